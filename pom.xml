@@ -41,16 +41,16 @@
     <!-- What makes a run of tests shorter, and is not how the console runs: short-lived JVMs gain nothing from a second compiler tier. -->
     <jvm.flags.quick>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</jvm.flags.quick>
     <!--
-      What the console needs on top when it is started: a bounded heap for up to nine nodes, and less inlining. With the default
+      What the console needs on top when it is started: a bounded heap for up to nine nodes, smaller objects, and less inlining. With the default
       limits, the second compiler tier takes one of two cores for as long as the report of a long recording takes.
     -->
-    <jvm.flags.console>-Xmx1g -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</jvm.flags.console>
+    <jvm.flags.console>-Xmx1g -XX:+UseCompactObjectHeaders -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</jvm.flags.console>
     <!--
       What a window needs on top of that: one compiler tier. The second one would take a core from the cluster for the first
       minute, and what it makes faster is not what the console waits for. And little room for new objects: the collector would
-      take 100 MB more for the garbage of ten seconds.
+      take 100 MB more for the garbage of ten seconds. Room for code and classes, whose growth would otherwise start full markings of the heap.
     -->
-    <jvm.flags.window>-XX:TieredStopAtLevel=1 -XX:MaxNewSize=32m</jvm.flags.window>
+    <jvm.flags.window>-XX:TieredStopAtLevel=1 -XX:MaxNewSize=32m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.window>
     <!--
       The packaged program has one set of flags for windows and for commands that reckon for long: what runs twenty times as
       often as usual is compiled a second time.

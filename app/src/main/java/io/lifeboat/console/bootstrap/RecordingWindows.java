@@ -13,6 +13,7 @@ import io.lifeboat.console.application.report.ReportFormat;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.fx.Carets;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
@@ -103,6 +104,7 @@ public final class RecordingWindows implements AutoCloseable {
     RecordingsView view = new RecordingsView(i18n, desk(), files, file -> open(file, preferences));
     Stage stage = new Stage();
     Scene scene = new Scene(view, LIST_WIDTH, LIST_HEIGHT);
+    Carets.keepCalm(scene);
     Themes.apply(scene, look.theme(), look.textScale());
     stage.setScene(scene);
     stage.titleProperty().bind(i18n.bind(RecordingMsg.TITLE));

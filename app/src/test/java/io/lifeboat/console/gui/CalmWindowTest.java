@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
+import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
+import javafx.animation.Animation;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.control.skin.TextInputControlSkin;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Pane;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +52,33 @@ class CalmWindowTest extends GuiTest {
           return null;
         });
     assertThat(newSince(before)).isNotEmpty();
+  }
+
+  @Test
+  void noCaretBlinksAfterItsFieldIsLeft() throws Exception {
+    press(KeyCode.CONTROL, KeyCode.K);
+    type("logs");
+    await("a blinking caret", () -> isBlinking("palette-field"));
+
+    press(KeyCode.ESCAPE);
+
+    await("a caret at rest", () -> !isBlinking("palette-field"));
+    awaitFrames();
+    assertThat(onFx(() -> isBlinking("palette-field"))).isFalse();
+  }
+
+  /** JavaFX does not tell whether a caret's animation runs, so this reads its private fields. */
+  private boolean isBlinking(String id) {
+    try {
+      Object skin = ((TextField) stage().getScene().lookup("#" + id)).getSkin();
+      Field blinking = TextInputControlSkin.class.getDeclaredField("caretBlinking");
+      Field timeline = blinking.getType().getDeclaredField("caretTimeline");
+      blinking.setAccessible(true);
+      timeline.setAccessible(true);
+      return ((Animation) timeline.get(blinking.get(skin))).getStatus() == Animation.Status.RUNNING;
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("the skin of text fields has changed", e);
+    }
   }
 
   private void awaitCommit(long index) throws Exception {

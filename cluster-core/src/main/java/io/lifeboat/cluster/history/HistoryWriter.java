@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
@@ -37,8 +36,13 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
   private static final int QUEUE_CAPACITY = 16_384;
   private static final int BATCH = 1_024;
-  private static final long IDLE_POLL_MS = 25;
+
+  /** How long an event waits for others, to be written with them. */
   private static final long GATHERING_NANOS = 100_000_000L;
+
+  /** How long levels wait if no event follows. They arrive a hundred times a second. */
+  private static final long LEVELS_NANOS = 1_000_000_000L;
+
   private static final long CLOSE_LIMIT_MS = 10_000;
 
   /** Space that is reserved for the last notes. */
@@ -48,12 +52,14 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
 
   private final Path file;
   private final long maxBytes;
+  private final int queueCapacity;
   private final BlockingQueue<FactRecord> queue;
   private final AtomicLong dropped = new AtomicLong();
   private final OutputStream out;
   private final UnaryOperator<String> cleaned;
   private final Thread thread;
   private volatile long lastOffered;
+  private volatile boolean urgent;
   private volatile boolean closing;
   private volatile @Nullable IOException failure;
 
@@ -76,6 +82,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
     this.out = out;
     this.cleaned = cleaned;
     this.maxBytes = maxBytes;
+    this.queueCapacity = queueCapacity;
     this.queue = new ArrayBlockingQueue<>(queueCapacity);
     write(line(FactJson.write(new HistoryHeader(HistoryHeader.VERSION, clock.instant()))));
     this.thread = new Thread(this::run, "history-writer");
@@ -134,6 +141,14 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
     if (!queue.offer(record)) {
       dropped.incrementAndGet();
     }
+    if (isFilling() || (!urgent && !mayBeLeftOut(record.fact()))) {
+      urgent = true;
+      LockSupport.unpark(thread);
+    }
+  }
+
+  private boolean isFilling() {
+    return queue.size() >= Math.min(BATCH, queueCapacity / 2);
   }
 
   /** How many facts were dropped because the queue was full. */
@@ -150,6 +165,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   @Override
   public void close() {
     closing = true;
+    LockSupport.unpark(thread);
     try {
       thread.join(CLOSE_LIMIT_MS);
     } catch (InterruptedException e) {
@@ -185,14 +201,19 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   }
 
   private void take(List<FactRecord> batch) throws InterruptedException {
-    FactRecord first = queue.poll(IDLE_POLL_MS, TimeUnit.MILLISECONDS);
-    if (first != null) {
-      batch.add(first);
-      if (!closing && queue.remainingCapacity() > BATCH) {
-        // Facts arrive a hundred times a second, but the file is written ten times a second.
-        LockSupport.parkNanos(GATHERING_NANOS);
-      }
-      queue.drainTo(batch, BATCH - 1);
+    if (!closing && !urgent) {
+      LockSupport.parkNanos(LEVELS_NANOS);
+    }
+    if (!closing && !isFilling()) {
+      LockSupport.parkNanos(GATHERING_NANOS);
+    }
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    urgent = false;
+    queue.drainTo(batch, BATCH);
+    if (!queue.isEmpty()) {
+      urgent = true;
     }
   }
 
@@ -208,7 +229,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
         append(text, record, missing);
       }
     }
-    out.write(text.toByteArray());
+    text.writeTo(out);
   }
 
   /**

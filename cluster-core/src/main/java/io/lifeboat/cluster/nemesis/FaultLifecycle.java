@@ -53,6 +53,11 @@ public final class FaultLifecycle {
     return blocked;
   }
 
+  /** Whether no fault is active. */
+  public boolean isIdle() {
+    return injections.isEmpty();
+  }
+
   /** Adds a fault to the ledger. The caller then injects it and calls {@link #runs}. */
   ActiveFault open(
       FaultKind kind, List<NodeId> targets, CommandId id, long durationMs, Injection injection) {

@@ -31,6 +31,7 @@ final class JavaCommand {
           "--enable-native-access",
           "--sun-misc-unsafe",
           "-XX:AOTCache=",
+          "-XX:+UseCompactObjectHeaders", // without it, the cache does not fit
           "-Djava.util.concurrent.");
 
   private JavaCommand() {}

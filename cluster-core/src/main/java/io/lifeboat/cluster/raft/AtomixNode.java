@@ -378,6 +378,12 @@ public final class AtomixNode implements RaftLife, LocalLife {
             });
   }
 
+  /** Reports without waking the node's thread. */
+  @Override
+  public void sampleContact() {
+    leader.tell();
+  }
+
   /** The last levels that it reported. */
   @Override
   public NodeReport lastReport() {
@@ -617,6 +623,11 @@ public final class AtomixNode implements RaftLife, LocalLife {
   /** The records that were written or replaced since the last call. Callable from any thread. */
   public AcknowledgedState.News newRecords() {
     return mark.news();
+  }
+
+  /** Sets the listener that runs on the Raft thread whenever there may be {@link #newRecords}. */
+  public void onNewRecords(Runnable listener) {
+    mark.onNews(listener);
   }
 
   /**

@@ -21,6 +21,7 @@ import io.lifeboat.cluster.store.KeyValueOperations;
 import io.lifeboat.cluster.store.KeyValueType;
 import io.lifeboat.cluster.store.ReplicaProbe;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,6 +61,7 @@ final class ClientSession {
   private long answeredTerm;
   private SessionPool.@Nullable Request request;
   private @Nullable Opening opening;
+  private @Nullable Future<?> resend;
   private long attempt;
   private long sentNanos;
   private int unanswered;
@@ -135,7 +137,8 @@ final class ClientSession {
     }
     long term = pool.leaderTerm;
     sentNanos = System.nanoTime();
-    pool.thread.schedule(() -> resend(mine), patienceMs(current), TimeUnit.MILLISECONDS);
+    cancelResend();
+    resend = pool.thread.schedule(() -> resend(mine), patienceMs(current), TimeUnit.MILLISECONDS);
     unanswered++;
     if (session != 0) {
       if (current.operation.isWrite() || pool.readyNanos != null) {
@@ -359,7 +362,16 @@ final class ClientSession {
     }
     request = null;
     attempt++;
+    cancelResend();
     pool.isFree(this);
+  }
+
+  /** An outdated timer does nothing, but it would wake the thread. */
+  private void cancelResend() {
+    if (resend != null) {
+      resend.cancel(false);
+      resend = null;
+    }
   }
 
   private void resend(long mine) {

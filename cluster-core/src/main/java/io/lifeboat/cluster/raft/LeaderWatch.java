@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records when a node last heard from a leader, which restarts the engine's election timer, and
- * when it last had all committed entries. Network threads and the Raft thread write; the Raft
- * thread reports.
+ * when it last had all committed entries. Network threads and the Raft thread write.
  */
 final class LeaderWatch {
   private final NodeId self;
@@ -42,7 +41,7 @@ final class LeaderWatch {
     return facts.nowMicros() - caughtUpAtMicros <= withinMs * 1_000;
   }
 
-  void tell() {
+  synchronized void tell() {
     Fact.LeaderHeard latest = heard;
     if (latest != null && !latest.equals(told)) {
       told = latest;

@@ -27,6 +27,11 @@ public interface NodeLife {
   /** Checks the node on its own thread. Changes are reported as facts. */
   void sample();
 
+  /** Reports at least when it last heard from its leader. This may cost less than a sample. */
+  default void sampleContact() {
+    sample();
+  }
+
   /** The last levels that it reported. */
   NodeReport lastReport();
 

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -228,7 +229,8 @@ public final class SessionPool implements LeaderListener, AutoCloseable {
         : waiting.offer(request))) {
       request.end(new OperationResult.Fail(OperationResult.Reason.OVERLOADED));
     } else {
-      thread.schedule(() -> expire(request), request.leftNanos(), TimeUnit.NANOSECONDS);
+      request.expiry =
+          thread.schedule(() -> expire(request), request.leftNanos(), TimeUnit.NANOSECONDS);
       dispatch();
     }
   }
@@ -337,6 +339,7 @@ public final class SessionPool implements LeaderListener, AutoCloseable {
     final long deadlineNanos;
     int attemptsThatMayHaveArrived;
     @Nullable ClientSession carrier;
+    @Nullable Future<?> expiry;
     boolean ended;
 
     Request(Operation operation, CompletableFuture<OperationResult> result, long deadlineNanos) {
@@ -352,6 +355,9 @@ public final class SessionPool implements LeaderListener, AutoCloseable {
     void end(OperationResult outcome) {
       if (!ended) {
         ended = true;
+        if (expiry != null) {
+          expiry.cancel(false);
+        }
         result.complete(outcome);
       }
     }

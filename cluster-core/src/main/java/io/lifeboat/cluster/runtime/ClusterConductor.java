@@ -39,6 +39,15 @@ final class ClusterConductor implements AutoCloseable {
   private static final long LEVELS_MS = 100;
   private static final long AVAILABILITY_MS = 50;
   private static final long FIGURES_MS = 250;
+
+  /**
+   * A batch of the load is answered within its period of figures, and meets no sample of levels.
+   */
+  private static final long BATCH_BEFORE_FIGURES_MS = 40;
+
+  /** Just before a batch, all replicas have applied the previous one and show the same digest. */
+  private static final long DIGESTS_BEFORE_FIGURES_MS = 100;
+
   private static final long DIGESTS_MS = 500;
   private static final long HISTORY_MS = 1_000;
   private static final long CARE_MS = 250;
@@ -54,7 +63,9 @@ final class ClusterConductor implements AutoCloseable {
   ClusterConductor(ClusterConfig config, FactSink facts, DataDirectory data) throws IOException {
     this.config = config;
     parts = new ClusterParts(config, facts, data, threads);
-    inbox = new CommandInbox(threads.conductor, parts.handlers, parts.faults, parts.gateway);
+    inbox =
+        new CommandInbox(
+            threads.conductor, parts.handlers, parts.faults, parts.gateway, parts.rest);
   }
 
   /** Starts every node and the load; completes when every node has joined. */
@@ -77,17 +88,22 @@ final class ClusterConductor implements AutoCloseable {
                               .start(slot, null)
                               .exceptionally(NodeProcesses::unlessSuperseded))
                   .toArray(CompletableFuture[]::new);
-          threads.every(LEVELS_MS, parts.sampler::sampleLevels);
+          threads.every(LEVELS_MS, parts.rest.slowing(parts.sampler::sampleLevels));
+          threads.every(LEVELS_MS, parts.rest.whileSlow(parts.sampler::sampleContacts));
           threads.every(AVAILABILITY_MS, parts.gateway::checkAvailability);
-          threads.every(AVAILABILITY_MS, parts.gateway::expire);
-          threads.every(Degradation.TICK_MS, parts.degradation::tick);
+          threads.every(AVAILABILITY_MS, parts.rest.slowing(parts.gateway::expire));
+          threads.every(FIGURES_MS, parts.rest::check);
+          threads.every(FIGURES_MS, BATCH_BEFORE_FIGURES_MS, parts.workload::sendBatch);
+          threads.every(Degradation.TICK_MS, parts.rest.slowing(parts.degradation::tick));
           threads.every(FIGURES_MS, parts.sampler::figures);
           threads.every(HISTORY_MS, parts.judge::report);
-          threads.every(DIGESTS_MS, parts.sampler::sampleDigests);
+          threads.every(DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, parts.sampler::sampleDigests);
           if (config.algorithm() == Algorithm.RAFT
               && config.hosting().placement() != Placement.HOSTS) {
             // A Paxos node that cannot write stops, and reports why.
-            threads.every(LEVELS_MS, () -> parts.disks.sample(parts.context.facts.nowMicros()));
+            threads.every(
+                LEVELS_MS,
+                parts.rest.slowing(() -> parts.disks.sample(parts.context.facts.nowMicros())));
           }
           threads.every(CARE_MS, parts.scans::startIfDue);
           threads.every(CARE_MS, parts.repairs::startNext);

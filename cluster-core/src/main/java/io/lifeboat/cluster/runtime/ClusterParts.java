@@ -72,6 +72,7 @@ final class ClusterParts {
   final WriteLedger writes = new WriteLedger();
   final OperationJudge judge;
   final WorkloadGenerator workload;
+  final Rest rest;
   final WriteAuditor auditor;
   final FaultLifecycle faults;
   final NodeProcesses processes;
@@ -142,7 +143,8 @@ final class ClusterParts {
     DigestSampler digests = new DigestSampler();
     DamagedReplicas copies = new DamagedReplicas();
     ScanFindings findings = new ScanFindings(context, copies);
-    LeaderChanges leaders = new LeaderChanges(context, sessions, gateway, workload);
+    this.rest = new Rest(facts::nowMicros, () -> context.leader().isPresent(), this::isAllWell);
+    LeaderChanges leaders = new LeaderChanges(context, sessions, gateway, workload, rest);
     this.security = new SecurityPolicy(context);
     StartCheck check = new StartCheck(context, findings, switchesOn::contains);
     this.nodes =
@@ -186,6 +188,7 @@ final class ClusterParts {
             new PolicyHost(ScriptEngines::new, () -> facts.nowMicros() / 1_000),
             settings,
             InstantSource.system());
+    rest.onChange(() -> workload.inBatches(rest.isResting()));
     this.sampler = new ClusterSampler(context, gateway, links, faults, digests);
     ProcessFaults processFaults = new ProcessFaults(context, faults, processes);
     this.handlers =
@@ -221,6 +224,10 @@ final class ClusterParts {
     } else {
       switchesOn.remove(SwitchName.SCHEDULED_BACKUP);
     }
+  }
+
+  private boolean isAllWell() {
+    return faults.isIdle() && degradation.isAllWell();
   }
 
   private boolean isKnownDamaged(NodeId node) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Regularly reads values that change without an event: levels, traffic, digests and suspicions. */
 final class ClusterSampler {
@@ -42,10 +43,19 @@ final class ClusterSampler {
   }
 
   void sampleLevels() {
+    forEachRunning(NodeLife::sample);
+  }
+
+  /** The estimate of an election timer needs these reports ten times a second, even at rest. */
+  void sampleContacts() {
+    forEachRunning(NodeLife::sampleContact);
+  }
+
+  private void forEachRunning(Consumer<NodeLife> action) {
     for (NodeSlot slot : context.slots()) {
       NodeLife life = slot.life;
       if (life != null && slot.status == NodeStatus.RUNNING) {
-        life.sample();
+        action.accept(life);
       }
     }
   }

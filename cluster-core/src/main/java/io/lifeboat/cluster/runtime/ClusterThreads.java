@@ -22,6 +22,8 @@ final class ClusterThreads {
 
   final ScheduledThreadPoolExecutor backups = executor("cluster-backups");
 
+  private final long originNanos = System.nanoTime();
+
   private static ScheduledThreadPoolExecutor executor(String name) {
     ScheduledThreadPoolExecutor executor =
         new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name(name).daemon(true).factory());
@@ -30,8 +32,18 @@ final class ClusterThreads {
     return executor;
   }
 
-  /** Runs a task regularly on the conductor's thread; an error does not end it. */
+  /**
+   * Runs a task regularly on the conductor's thread; an error does not end it. All periods count
+   * from the same moment, so tasks that are due together wake the thread once.
+   */
   void every(long periodMs, Runnable task) {
+    every(periodMs, 0, task);
+  }
+
+  /** Runs a task like {@link #every(long, Runnable)}, but this long before each period ends. */
+  void every(long periodMs, long earlyMs, Runnable task) {
+    long period = TimeUnit.MILLISECONDS.toNanos(periodMs);
+    long elapsed = System.nanoTime() - originNanos + TimeUnit.MILLISECONDS.toNanos(earlyMs);
     conductor.scheduleAtFixedRate(
         () -> {
           try {
@@ -40,9 +52,9 @@ final class ClusterThreads {
             LOG.error("A periodic task failed and is tried again", e);
           }
         },
-        periodMs,
-        periodMs,
-        TimeUnit.MILLISECONDS);
+        period - elapsed % period,
+        period,
+        TimeUnit.NANOSECONDS);
   }
 
   /** Stops a backup that is being written. It has no name yet, so it does not count. */

@@ -32,14 +32,21 @@ final class CommandInbox {
   private final CommandHandlers handlers;
   private final FaultLifecycle faults;
   private final Gateway gateway;
+  private final Rest rest;
   private final Semaphore free = new Semaphore(SIZE);
   private final Map<CommandId, CompletableFuture<Outcome>> unanswered = new ConcurrentHashMap<>();
 
-  CommandInbox(Executor thread, CommandHandlers handlers, FaultLifecycle faults, Gateway gateway) {
+  CommandInbox(
+      Executor thread,
+      CommandHandlers handlers,
+      FaultLifecycle faults,
+      Gateway gateway,
+      Rest rest) {
     this.thread = thread;
     this.handlers = handlers;
     this.faults = faults;
     this.gateway = gateway;
+    this.rest = rest;
   }
 
   CompletionStage<Outcome> submit(CommandId id, Command command) {
@@ -73,6 +80,7 @@ final class CommandInbox {
       if (command instanceof NemesisCommand.Inject && faults.isBlocked()) {
         return Outcomes.done(FailReason.FAULTS_BLOCKED, Explanation.FAULTS_LOCKED);
       }
+      rest.disturb();
       gateway.tally();
       return handlers.handle(id, command);
     } catch (NoSuchNodeException e) {

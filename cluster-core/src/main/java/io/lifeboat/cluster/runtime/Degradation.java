@@ -40,9 +40,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides, ten times a second, how the gateway handles each class of requests. It combines the
- * policy with hysteresis, the choices of operators, and the floor. Confined to the conductor's
- * thread.
+ * Decides how the gateway handles each class of requests: ten times a second, or twice while all is
+ * well. It combines the policy with hysteresis, the choices of operators, and the floor. Confined
+ * to the conductor's thread.
  */
 final class Degradation implements AutoCloseable {
   static final long TICK_MS = 100;
@@ -54,7 +54,10 @@ final class Degradation implements AutoCloseable {
   private static final int SETTLING = 5;
 
   private static final long UP_AFTER_MICROS = 10_000_000;
-  private static final int HEALTH_EVERY = 5;
+
+  /** Health is reported twice a second. Ticks jitter, so this is a little less. */
+  private static final long HEALTH_MICROS = 450_000;
+
   private static final long LONGEST_MS = 86_400_000;
   private static final int MOST_WORDS = 200;
 
@@ -70,7 +73,7 @@ final class Degradation implements AutoCloseable {
   private boolean degrades;
   private Hysteresis steadying = new Hysteresis(CALM_MS);
   private @Nullable String loading;
-  private int ticks;
+  private long reportedMicros = -HEALTH_MICROS;
   private int ticksWithLeader;
   private Health health;
 
@@ -105,6 +108,13 @@ final class Degradation implements AutoCloseable {
 
   // Ticks
 
+  /** Whether the service was normal and without errors at the last tick. */
+  boolean isAllWell() {
+    return health.errorRate() == 0
+        && health.queueDepth() == 0
+        && news.level() == ServiceLevel.NORMAL;
+  }
+
   void tick() {
     if (closed) {
       return;
@@ -131,7 +141,8 @@ final class Degradation implements AutoCloseable {
       PolicyTable steady = steadying.next(given.table(), context.facts.nowMicros());
       byPolicy = Decisions.decide(steady, null, Map.of(), health);
       table = Decisions.decide(steady, level, positions, health);
-      if (ticks++ % HEALTH_EVERY == 0) {
+      if (context.facts.nowMicros() - reportedMicros >= HEALTH_MICROS) {
+        reportedMicros = context.facts.nowMicros();
         context.observed(new Fact.HealthMeasured(health), null);
       }
     } else {

@@ -17,19 +17,26 @@ final class LeaderChanges implements LeaderListener {
   private final SessionPool sessions;
   private final Gateway gateway;
   private final WorkloadGenerator workload;
+  private final Rest rest;
   private final AtomicBoolean loadStarted = new AtomicBoolean();
 
   LeaderChanges(
-      ClusterContext context, SessionPool sessions, Gateway gateway, WorkloadGenerator workload) {
+      ClusterContext context,
+      SessionPool sessions,
+      Gateway gateway,
+      WorkloadGenerator workload,
+      Rest rest) {
     this.context = context;
     this.sessions = sessions;
     this.gateway = gateway;
     this.workload = workload;
+    this.rest = rest;
   }
 
   @Override
   public void elected(NodeId node, long term) {
     context.won(node, term);
+    context.run(rest::disturb);
     sessions.elected(node, term);
   }
 
@@ -49,6 +56,7 @@ final class LeaderChanges implements LeaderListener {
   @Override
   public void lost(NodeId node, long term) {
     context.lost(node, term);
+    context.run(rest::disturb);
     sessions.lost(node, term);
     gateway.tally();
   }

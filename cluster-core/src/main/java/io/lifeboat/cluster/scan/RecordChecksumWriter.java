@@ -11,9 +11,10 @@ import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,23 +24,41 @@ import org.slf4j.LoggerFactory;
  */
 public final class RecordChecksumWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RecordChecksumWriter.class);
-  private static final long EVERY_MS = 20;
+
+  /** The delay after a new record. The records that follow within it are handled together. */
+  private static final long SOON_MS = 20;
+
+  /** The period of looking for nodes that have started, and of repeating what failed. */
+  private static final long EVERY_MS = 250;
 
   private final ClusterContext context;
   private final Map<NodeId, Kept> kept = new HashMap<>();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("record-marks").daemon(true).factory());
+  private final AtomicBoolean planned = new AtomicBoolean();
+  private final ScheduledThreadPoolExecutor thread =
+      new ScheduledThreadPoolExecutor(
+          1, Thread.ofPlatform().name("record-marks").daemon(true).factory());
 
   private record Kept(AtomixNode life, RecordChecksums marks) {}
 
   public RecordChecksumWriter(ClusterContext context) {
     this.context = context;
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     var _ =
         thread.scheduleWithFixedDelay(this::writeNew, EVERY_MS, EVERY_MS, TimeUnit.MILLISECONDS);
   }
 
+  private void writeSoon() {
+    if (planned.compareAndSet(false, true)) {
+      try {
+        var _ = thread.schedule(this::writeNew, SOON_MS, TimeUnit.MILLISECONDS);
+      } catch (RejectedExecutionException closed) {
+        LOG.trace("No checksums are stored after the end", closed);
+      }
+    }
+  }
+
   private void writeNew() {
+    planned.set(false);
     try {
       letGo();
       for (NodeSlot slot : context.slots()) {
@@ -71,6 +90,7 @@ public final class RecordChecksumWriter implements AutoCloseable {
       if (now == null) {
         now = new Kept(life, RecordChecksums.open(node, context.data.of(node)));
         kept.put(node, now);
+        life.onNewRecords(this::writeSoon);
       }
       AcknowledgedState.News news = life.newRecords();
       now.marks.note(news.changedFrom(), news.upTo());

@@ -44,6 +44,7 @@ public final class AcknowledgedState implements AutoCloseable {
   private long vote;
   private boolean closed;
   private long changedFrom = Long.MAX_VALUE;
+  private Runnable newsListener = () -> {};
 
   /**
    * The stored state.
@@ -159,6 +160,12 @@ public final class AcknowledgedState implements AutoCloseable {
   /** Entries from this index on may have been replaced. */
   public synchronized void mayHaveChanged(long from) {
     changedFrom = Math.min(changedFrom, from);
+    newsListener.run();
+  }
+
+  /** Sets the listener that runs whenever there may be {@link #news}. It must not wait. */
+  public synchronized void onNews(Runnable listener) {
+    newsListener = listener;
   }
 
   /**
@@ -200,6 +207,9 @@ public final class AcknowledgedState implements AutoCloseable {
   private void keep(long index, long inTerm, long votedFor) {
     if (closed || (sequence > 0 && index == acknowledged && inTerm == term && votedFor == vote)) {
       return;
+    }
+    if (index != acknowledged) {
+      newsListener.run();
     }
     acknowledged = index;
     term = inTerm;

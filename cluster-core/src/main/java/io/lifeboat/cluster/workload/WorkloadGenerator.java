@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * The built-in client. It starts operations at a steady rate, whether earlier ones have been
  * answered or not, up to {@value #IN_FLIGHT_LIMIT} open ones. A seed determines keys and kinds, but
  * not the time at which an operation reaches the cluster.
+ *
+ * <p>A light load can be {@linkplain #inBatches sent in batches}. The number of operations is the
+ * same, but the engine replicates several with one message.
  */
 public final class WorkloadGenerator {
   private static final String CLIENT = "client";
@@ -42,6 +45,8 @@ public final class WorkloadGenerator {
   private WorkloadSettings settings;
   private Strain strain = Strain.NONE;
   private boolean held;
+  private boolean running;
+  private boolean batched;
   private @Nullable ScheduledFuture<?> ticking;
   private long startedNanos;
   private long issued;
@@ -114,13 +119,51 @@ public final class WorkloadGenerator {
     if (rate() > 0 && !held) {
       startedNanos = System.nanoTime();
       issued = 0;
+      running = true;
+      schedule();
+    }
+  }
+
+  private void schedule() {
+    cancel();
+    if (running && !isBatched()) {
       long tick = rate() <= COARSE_UP_TO_RATE ? COARSE_TICK_MS : FINE_TICK_MS;
-      ticking = thread.scheduleAtFixedRate(this::tick, tick, tick, TimeUnit.MILLISECONDS);
+      ticking = thread.scheduleAtFixedRate(this::tick, 0, tick, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private boolean isBatched() {
+    return batched && rate() <= COARSE_UP_TO_RATE;
+  }
+
+  /**
+   * Sets whether a load of up to {@value #COARSE_UP_TO_RATE} operations a second waits for {@link
+   * #sendBatch}. When this ends, the operations that are due are sent at once.
+   */
+  public synchronized void inBatches(boolean on) {
+    boolean before = isBatched();
+    batched = on;
+    if (isBatched() != before) {
+      schedule();
+    }
+  }
+
+  /**
+   * Starts the operations that are due, if the load waits for this. Call it four times a second.
+   */
+  public synchronized void sendBatch() {
+    if (isBatched()) {
+      tick();
     }
   }
 
   /** Stops the load. Open operations continue. */
   public synchronized void stop() {
+    running = false;
+    cancel();
+  }
+
+  private void cancel() {
     if (ticking != null) {
       ticking.cancel(false);
       ticking = null;
@@ -145,13 +188,13 @@ public final class WorkloadGenerator {
   }
 
   private synchronized void tick() {
-    if (ticking == null) {
+    if (!running) {
       return;
     }
     double seconds = (System.nanoTime() - startedNanos) / 1e9;
     long due = (long) (seconds * rate());
     // Operations that were missed during a pause of this process are not sent afterwards.
-    issued = Math.max(issued, due - rate() / 4 - 1);
+    issued = Math.max(issued, due - rate() / (rate() <= COARSE_UP_TO_RATE ? 2 : 4) - 1);
     while (issued < due) {
       issued++;
       if (inFlight.get() < IN_FLIGHT_LIMIT) {

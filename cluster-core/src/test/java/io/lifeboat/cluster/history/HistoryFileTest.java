@@ -2,6 +2,7 @@ package io.lifeboat.cluster.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -39,6 +41,19 @@ class HistoryFileTest {
     assertThat(history.header().startedAt()).isEqualTo(Instant.parse("2026-04-01T12:00:00Z"));
     assertThat(history.end()).isEqualTo(History.End.CLOSED);
     assertThat(history.isComplete()).isTrue();
+  }
+
+  @Test
+  void levelsReachTheFileWithoutAnEventOrAnEnd() throws IOException {
+    NodeId node = NodeId.of(1);
+    Fact levels = new Fact.NodeLevels(node, 1, node, 7, 7, 7);
+    try (HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES)) {
+      writer.onFact(new FactRecord(1, 0, "n1", null, levels));
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> Files.readString(file).contains("node-levels"));
+    }
   }
 
   @Test

@@ -171,6 +171,7 @@ final class NodeMatrix extends GridPane {
     private final Label name = new Label();
     private final Map<FilePart, CellView> cells = new EnumMap<>(FilePart.class);
     private final Label phi = new Label();
+    private final Tooltip phiMeans = tooltip("");
     private final Label verdict = new Label();
     private final ProgressBar progress = new ProgressBar();
     private final HBox words = new HBox(progress, verdict);
@@ -185,6 +186,7 @@ final class NodeMatrix extends GridPane {
       name.getStyleClass().add("detection-node");
       name.setMinWidth(Region.USE_PREF_SIZE);
       phi.setId("phi-" + node);
+      phi.setTooltip(phiMeans);
       phi.setMinWidth(Region.USE_PREF_SIZE);
       verdict.setId("verdict-" + node);
       verdict.setWrapText(true);
@@ -256,7 +258,7 @@ final class NodeMatrix extends GridPane {
       cells.forEach((part, view) -> view.show(Objects.requireNonNull(row.cells().get(part))));
       LinkSuspicion link = row.suspicion();
       phi.setText(link == null ? "?" : i18n.number(link.phi(), 1));
-      phi.setTooltip(tooltip(i18n.text(suspicion(link))));
+      phiMeans.setText(i18n.text(suspicion(link)));
       verdict.setText(i18n.text(row.verdict()));
       verdict.pseudoClassStateChanged(TROUBLED, row.damaged());
       Double done = row.progress();

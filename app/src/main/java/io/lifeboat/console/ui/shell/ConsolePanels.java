@@ -49,6 +49,10 @@ final class ConsolePanels {
   static final String CLUSTER = "cluster";
   static final String EVENTS = "occurrences";
   private static final String DETECTION = "detection";
+
+  /** The panels in which most of the picture changes with every drawing. */
+  private static final Set<String> COSTLY = Set.of("logs", "links", DETECTION);
+
   private static final String DEGRADATION = "degradation";
   private static final String TIMELINE = "timeline";
 
@@ -206,8 +210,9 @@ final class ConsolePanels {
    * Draws the panels that are on the screen.
    *
    * @param eventful whether something happened a moment ago
+   * @param offBeat whether the costly panels omit this drawing
    */
-  void show(ConsoleState shown, long nowNanos, boolean eventful) {
+  void show(ConsoleState shown, long nowNanos, boolean eventful, boolean offBeat) {
     ConsoleState latest = display.latest();
     badge(bottomRight, AlarmActions.LIST, latest.shownAlarms().active().size());
     badge(centre, DETECTION, DetectionPanel.damaged(latest));
@@ -215,7 +220,7 @@ final class ConsolePanels {
     badge(centre, DEGRADATION, latest.run().isComingUp() ? 0 : DegradationPanel.on(latest));
     policyDesk.follow();
     trends.setEventful(eventful);
-    panels.show(shown, nowNanos);
+    panels.show(shown, nowNanos, offBeat ? COSTLY : Set.of());
   }
 
   private void badge(TabGroup group, String panel, long count) {

@@ -16,6 +16,7 @@ import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.action.Actions.Refused;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.fx.Carets;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -230,6 +231,7 @@ public final class ConsoleWindow {
 
   private void followLook() {
     Themes.apply(scene, look.theme(), look.textScale());
+    Carets.keepCalm(scene);
     look.themeProperty()
         .addListener(
             (o, was, is) -> {
@@ -431,7 +433,7 @@ public final class ConsoleWindow {
     overlays.tour().show(display.latest(), display.selected());
     side.show(shown);
     user.show();
-    panels.show(shown, now, frames.isEventful(now));
+    panels.show(shown, now, frames.isEventful(now), frames.isOffBeat());
     message.tick(now);
   }
 

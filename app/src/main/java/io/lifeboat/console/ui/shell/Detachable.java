@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.control.Lazy;
+import io.lifeboat.console.ui.fx.Carets;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.theme.Look;
@@ -70,6 +71,7 @@ final class Detachable extends StackPane {
     BorderPane root = new BorderPane(content.get());
     root.getStyleClass().add("detached");
     Scene scene = new Scene(root, 900, 420);
+    Carets.keepCalm(scene);
     Themes.apply(scene, look.theme(), look.textScale());
     Stage window = new Stage();
     window.titleProperty().bind(i18n.bind(title));

@@ -72,6 +72,11 @@ final class FrameLoop {
     return pace.isEventful(now);
   }
 
+  /** Whether costly panels omit the current drawing. */
+  boolean isOffBeat() {
+    return pace.isOffBeat();
+  }
+
   private void frame(long now) {
     double seconds = lastFrame == 0 ? 0 : Math.min(0.1, (now - lastFrame) / 1e9);
     lastFrame = now;
@@ -107,6 +112,7 @@ final class FrameLoop {
 
   /** Draws the latest state without waiting for the next frame. */
   void drawNow() {
+    pace.drawAll();
     take(states.get());
     painter.show(display.shown(), System.nanoTime());
   }

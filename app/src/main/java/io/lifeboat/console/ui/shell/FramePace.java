@@ -27,6 +27,7 @@ final class FramePace {
   private long drawnAt = Long.MIN_VALUE;
   private long eventsSeen = -1;
   private boolean alarmed;
+  private boolean offBeat;
 
   /** Records the displayed state. */
   void see(ConsoleState state, long now) {
@@ -74,6 +75,17 @@ final class FramePace {
       return false;
     }
     drawnAt = now;
+    offBeat = period == CALM_PERIOD && !offBeat;
     return true;
+  }
+
+  /** Whether costly panels omit the drawing that is due. When idle, they omit every second one. */
+  boolean isOffBeat() {
+    return offBeat;
+  }
+
+  /** Records that everything is drawn out of turn. */
+  void drawAll() {
+    offBeat = false;
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -103,9 +104,9 @@ final class Panels {
   }
 
   /** Draws the visible panels. */
-  void show(ConsoleState state, long nowNanos) {
+  void show(ConsoleState state, long nowNanos, Set<String> except) {
     for (Panel panel : panels.values()) {
-      if (isOnScreen(panel.id())) {
+      if (isOnScreen(panel.id()) && !except.contains(panel.id())) {
         panel.painter().show(state, nowNanos);
       }
     }

@@ -1,0 +1,99 @@
+package io.lifeboat.cluster.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.model.WorkloadSettings;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** No operation is answered here, so all that were started are in flight. */
+class WorkloadGeneratorTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+  private final FactSink nowhere =
+      new FactSink() {
+        @Override
+        public void offer(String observer, @Nullable CommandId cause, Fact fact) {}
+
+        @Override
+        public long nowMicros() {
+          return System.nanoTime() / 1_000;
+        }
+      };
+  private final WorkloadGenerator load =
+      new WorkloadGenerator(
+          new Gateway(
+              (operation, limitMs) -> new CompletableFuture<>(),
+              read -> new CompletableFuture<>(),
+              nowhere,
+              timer,
+              5_000,
+              250),
+          new WriteLedger(),
+          new OperationRecorder(nowhere::nowMicros, "k", true),
+          timer,
+          WorkloadSettings.DEFAULT,
+          1,
+          "k");
+
+  @AfterEach
+  void stop() {
+    timer.shutdownNow();
+  }
+
+  @Test
+  void aLightLoadWaitsForItsBatch() {
+    load.inBatches(true);
+    load.apply(WorkloadSettings.DEFAULT);
+    assertThat(timer.getTaskCount()).isZero();
+
+    await().atMost(PATIENCE).until(this::inFlightAfterABatch, count -> count >= 10);
+
+    assertThat(timer.getTaskCount()).isZero();
+  }
+
+  @Test
+  void itContinuesByItselfWhenBatchesEnd() {
+    load.inBatches(true);
+    load.apply(WorkloadSettings.DEFAULT);
+
+    load.inBatches(false);
+
+    await().atMost(PATIENCE).until(load::inFlight, count -> count >= 10);
+  }
+
+  @Test
+  void aHeavyLoadIsNeverBatched() {
+    load.inBatches(true);
+    load.apply(WorkloadSettings.DEFAULT.withOperationsPerSecond(101));
+
+    await().atMost(PATIENCE).until(load::inFlight, count -> count >= 10);
+  }
+
+  @Test
+  void aHeldLoadSendsNothingEitherWay() {
+    load.hold();
+    load.apply(WorkloadSettings.DEFAULT);
+
+    load.inBatches(true);
+    await().during(Duration.ofMillis(200)).atMost(PATIENCE).until(() -> inFlightAfterABatch() == 0);
+    load.inBatches(false);
+
+    assertThat(timer.getTaskCount()).isZero();
+  }
+
+  private int inFlightAfterABatch() {
+    load.sendBatch();
+    return load.inFlight();
+  }
+}
