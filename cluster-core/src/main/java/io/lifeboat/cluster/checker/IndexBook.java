@@ -1,6 +1,9 @@
 package io.lifeboat.cluster.checker;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +40,7 @@ final class IndexBook<V> {
     }
 
     Chunk replaced(int place, Object value) {
-      Object[] next = values.clone();
+      Object[] next = Arrays.copyOf(values, values.length);
       next[place] = value;
       return new Chunk(keys, next);
     }
@@ -110,6 +113,20 @@ final class IndexBook<V> {
       return new IndexBook<>(next, capacity, size, forgottenUpTo);
     }
     return inserted(chunk, old.inserted(-place - 1, key, value)).bounded();
+  }
+
+  /** The values that fit, the highest key first. */
+  List<V> descending(Predicate<V> fits) {
+    List<V> found = new ArrayList<>();
+    for (int chunk = chunks.length - 1; chunk >= 0; chunk--) {
+      Object[] values = chunks[chunk].values;
+      for (int i = values.length - 1; i >= 0; i--) {
+        if (fits.test(value(values[i]))) {
+          found.add(value(values[i]));
+        }
+      }
+    }
+    return found;
   }
 
   private IndexBook<V> inserted(int chunk, Chunk grown) {

@@ -152,9 +152,13 @@ final class LeaderCompleteness {
   /** Compares what was committed in earlier terms with this leader's log. */
   private LeaderCompleteness lookingBack(Term leader, FactRecord record) {
     LeaderCompleteness result = this;
-    for (Term earlier = terms.below(leader.term);
-        earlier != null;
-        earlier = terms.below(earlier.term)) {
+    // Nothing that is known of this leader can confirm or contradict a lower commit index.
+    long lowest =
+        Math.min(
+            leader.isReady() ? leader.readyIndex : Long.MAX_VALUE,
+            leader.shape == null ? Long.MAX_VALUE : leader.shape.firstKnown());
+    for (Term earlier :
+        terms.descending(each -> each.committed >= lowest && each.term < leader.term)) {
       result = result.compare(earlier, leader, record);
     }
     return result;

@@ -5,7 +5,10 @@ import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,6 +22,9 @@ public final class HistoryTape implements Closeable {
   private static final byte[] NOTE = ascii("{\"note\":");
   private static final int MAX_HEADER_BYTES = 4_096;
   private static final int LONGEST_LINE = FactJson.MAX_LINE_CHARS;
+  private static final long ONES = 0x0101_0101_0101_0101L;
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final int PIECE = 1 << 20;
 
   private final String name;
@@ -223,7 +229,15 @@ public final class HistoryTape implements Closeable {
 
   /** The position of the next line break, or -1. */
   public static int indexOfBreak(byte[] bytes, int from) {
-    for (int i = from; i < bytes.length; i++) {
+    int at = from;
+    // Skips eight bytes at a time: a byte of the word is zero exactly if it was a line feed.
+    for (; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
+      long word = (long) WORDS.get(bytes, at) ^ (ONES * '\n');
+      if (((word - ONES) & ~word & (ONES * 0x80)) != 0) {
+        break;
+      }
+    }
+    for (int i = at; i < bytes.length; i++) {
       if (bytes[i] == '\n') {
         return i;
       }

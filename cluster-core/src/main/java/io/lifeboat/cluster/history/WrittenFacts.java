@@ -39,7 +39,7 @@ final class WrittenFacts extends WrittenLine {
   private @Nullable FactRecord record() {
     long sequence = number("{\"sequence\":");
     long micros = number(",\"atMicros\":");
-    String observer = name(",\"observer\":\"");
+    String observer = observer(",\"observer\":\"");
     expect(",\"fact\":{\"kind\":\"");
     if (differs()) {
       return null;
@@ -127,7 +127,7 @@ final class WrittenFacts extends WrittenLine {
 
   private TermRun run() {
     TermRun run = new TermRun(number("{\"fromIndex\":"), number(",\"term\":"));
-    expect("}");
+    expect('}');
     return run;
   }
 
@@ -145,7 +145,7 @@ final class WrittenFacts extends WrittenLine {
             optionalNumber(",\"endedMicros\":"),
             optionalNumber(",\"revision\":"),
             next(",\"answeredBy\":\"") ? node(",\"answeredBy\":\"") : null);
-    expect("}");
+    expect('}');
     return operation;
   }
 
@@ -183,7 +183,7 @@ final class WrittenFacts extends WrittenLine {
             number(",\"nextIndex\":"),
             number(",\"matchIndex\":"),
             small(",\"failures\":"));
-    expect("}");
+    expect('}');
     return progress;
   }
 
@@ -191,7 +191,7 @@ final class WrittenFacts extends WrittenLine {
     LinkSuspicion suspicion =
         new LinkSuspicion(
             node("{\"by\":\""), node(",\"of\":\""), number(",\"silentMs\":"), decimal(",\"phi\":"));
-    expect("}");
+    expect('}');
     return suspicion;
   }
 
@@ -200,9 +200,9 @@ final class WrittenFacts extends WrittenLine {
     NodeId to = node(",\"to\":\"");
     expect(",\"sent\":{");
     Map<MessageKind, Long> sent = new EnumMap<>(MessageKind.class);
-    while (!differs() && !starts("}")) {
+    while (!differs() && !starts('}')) {
       if (!sent.isEmpty()) {
-        expect(",");
+        expect(',');
       }
       MessageKind kind = constant("\"", MESSAGES);
       refuseIf(sent.put(kind, number(":")) != null);
@@ -210,7 +210,7 @@ final class WrittenFacts extends WrittenLine {
     long lost = number(",\"lost\":");
     Long rtt = optionalNumber(",\"rttMicros\":");
     Long most = optionalNumber(",\"rttMaxMicros\":");
-    expect("}");
+    expect('}');
     return new LinkTraffic(from, to, sent, lost, rtt, most);
   }
 }

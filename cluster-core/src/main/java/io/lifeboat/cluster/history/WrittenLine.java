@@ -5,7 +5,6 @@ import io.lifeboat.cluster.model.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +15,12 @@ import org.jspecify.annotations.Nullable;
 class WrittenLine {
   private static final int MOST_DIGITS = 18;
 
-  /** The names of all observers, shared by all facts. */
-  private static final List<String> OBSERVERS =
-      List.of("n1", "n2", "n3", "n4", "n5", "n6", "n7", "n8", "n9", "client", FactRecord.CONDUCTOR);
-
-  private static final Map<Integer, String> BY_HASH = byHash();
-
   private final byte[] bytes;
+
+  /** The same bytes, because strings are compared with each other several bytes at a time. */
+  private final String line;
+
+  private final int from;
   private final int end;
   private int at;
 
@@ -34,22 +32,18 @@ class WrittenLine {
 
   WrittenLine(byte[] bytes, int from, int end) {
     this.bytes = bytes;
+    this.line = new String(bytes, from, end - from, StandardCharsets.ISO_8859_1);
+    this.from = from;
     this.at = from;
     this.end = end;
-  }
-
-  private static Map<Integer, String> byHash() {
-    Map<Integer, String> names = new java.util.HashMap<>();
-    OBSERVERS.forEach(name -> names.put(name.hashCode(), name));
-    return Map.copyOf(names);
   }
 
   final <T> List<T> list(String before, Supplier<T> element) {
     expect(before);
     List<T> list = new ArrayList<>();
-    while (!differs && !starts("]")) {
+    while (!differs && !starts(']')) {
       if (!list.isEmpty()) {
-        expect(",");
+        expect(',');
       }
       list.add(element.get());
     }
@@ -57,16 +51,17 @@ class WrittenLine {
   }
 
   final boolean next(String text) {
-    int length = text.length();
-    if (differs || end - at < length) {
-      return false;
-    }
-    for (int i = 0; i < length; i++) {
-      if (bytes[at + i] != text.charAt(i)) {
-        return false;
-      }
-    }
-    return true;
+    return !differs && line.startsWith(text, at - from);
+  }
+
+  final boolean starts(char sign) {
+    boolean there = !differs && at < end && bytes[at] == sign;
+    at += there ? 1 : 0;
+    return there;
+  }
+
+  final void expect(char sign) {
+    differs |= !starts(sign);
   }
 
   final boolean starts(String text) {
@@ -76,16 +71,18 @@ class WrittenLine {
   }
 
   final void expect(String text) {
-    differs |= !starts(text);
+    differs |= !text.isEmpty() && !starts(text);
   }
 
   final long number(String before) {
     expect(before);
     int first = at;
+    int here = first;
     long value = 0;
-    while (at < end && bytes[at] >= '0' && bytes[at] <= '9') {
-      value = value * 10 + bytes[at++] - '0';
+    for (byte digit; here < end && (digit = bytes[here]) >= '0' && digit <= '9'; here++) {
+      value = value * 10 + digit - '0';
     }
+    at = here;
     int digits = at - first;
     differs |= digits == 0 || digits > MOST_DIGITS || (digits > 1 && bytes[first] == '0');
     return value;
@@ -103,7 +100,7 @@ class WrittenLine {
     while (at < end && (bytes[at] == '.' || (bytes[at] >= '0' && bytes[at] <= '9'))) {
       at++;
     }
-    String text = new String(bytes, first, at - first, StandardCharsets.ISO_8859_1);
+    String text = line.substring(first - from, at - from);
     int point = text.indexOf('.');
     boolean isDecimal =
         point > 0
@@ -114,26 +111,27 @@ class WrittenLine {
     return isDecimal ? Double.parseDouble(text) : 0;
   }
 
-  final String name(String before) {
+  /** The name of an observer. All facts share these strings. */
+  final String observer(String before) {
     expect(before);
-    int hash = 0;
-    int first = at;
-    while (at < end && bytes[at] != '"') {
-      hash = 31 * hash + bytes[at++];
+    if (starts(FactRecord.CONDUCTOR)) {
+      expect('"');
+      return FactRecord.CONDUCTOR;
     }
-    String known = BY_HASH.get(hash);
-    int after = at;
-    at = first;
-    differs |= known == null || known.length() != after - first;
-    expect(known == null ? "\"" : known);
-    expect("\"");
-    return known == null ? "" : known;
+    return node("").value();
   }
 
   final NodeId node(String before) {
-    String name = name(before);
-    differs |= name.isEmpty() || name.equals(FactRecord.CONDUCTOR);
-    return differs ? NodeId.CLIENT : NodeId.named(name);
+    expect(before);
+    NodeId node = NodeId.CLIENT;
+    if (end - at > 2 && bytes[at] == 'n' && bytes[at + 1] >= '1' && bytes[at + 1] <= '9') {
+      node = NodeId.of(bytes[at + 1] - '0');
+      at += 2;
+    } else {
+      expect(node.value());
+    }
+    expect('"');
+    return node;
   }
 
   final String digest(String before) {
@@ -142,8 +140,8 @@ class WrittenLine {
     while (at < end && Character.digit(bytes[at], 16) >= 0) {
       at++;
     }
-    String digest = new String(bytes, first, at - first, StandardCharsets.ISO_8859_1);
-    expect("\"");
+    String digest = line.substring(first - from, at - from);
+    expect('"');
     return digest;
   }
 
@@ -151,20 +149,26 @@ class WrittenLine {
   final String text(String before) {
     expect(before);
     int first = at;
-    while (at < end && bytes[at] >= ' ' && bytes[at] != '"' && bytes[at] != '\\') {
-      at++;
+    int here = first;
+    while (here < end && isPlain(bytes[here])) {
+      here++;
     }
-    String text = new String(bytes, first, at - first, StandardCharsets.ISO_8859_1);
-    expect("\"");
+    at = here;
+    String text = line.substring(first - from, at - from);
+    expect('"');
     return text;
   }
 
+  private static boolean isPlain(byte sign) {
+    return sign >= ' ' && sign != '"' && sign != '\\';
+  }
+
   final @Nullable String optionalText(String before) {
-    return next(before) ? text(before) : null;
+    return starts(before) ? text("") : null;
   }
 
   final @Nullable Long optionalNumber(String before) {
-    return next(before) ? (Long) number(before) : null;
+    return starts(before) ? (Long) number("") : null;
   }
 
   /** The enum constant with this name, or the first one when there is none. */

@@ -2,7 +2,6 @@ package io.lifeboat.cluster.model;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +14,10 @@ public record NodeId(@JsonValue String value) implements Comparable<NodeId> {
   /** The built-in client. It has links like a node, but no vote and no log. */
   public static final NodeId CLIENT = new NodeId("client");
 
-  private static final List<NodeId> NODES =
-      IntStream.rangeClosed(1, 9).mapToObj(number -> new NodeId("n" + number)).toList();
+  private static final NodeId[] NODES =
+      IntStream.rangeClosed(1, 9)
+          .mapToObj(number -> new NodeId("n" + number))
+          .toArray(NodeId[]::new);
 
   @JsonCreator
   public NodeId {
@@ -33,7 +34,7 @@ public record NodeId(@JsonValue String value) implements Comparable<NodeId> {
 
   /** The node with this number, 1 to 9. */
   public static NodeId of(int number) {
-    return number >= 1 && number <= NODES.size() ? NODES.get(number - 1) : new NodeId("n" + number);
+    return number >= 1 && number <= NODES.length ? NODES[number - 1] : new NodeId("n" + number);
   }
 
   /** The node or client with this name. */
@@ -45,7 +46,8 @@ public record NodeId(@JsonValue String value) implements Comparable<NodeId> {
 
   /** 1 to 9 for a node, 0 for the client. */
   public int number() {
-    return isClient() ? 0 : value.charAt(1) - '0';
+    char second = value.charAt(1);
+    return second > '9' ? 0 : second - '0';
   }
 
   public boolean isClient() {
@@ -61,7 +63,7 @@ public record NodeId(@JsonValue String value) implements Comparable<NodeId> {
   // uses a method handle, which is ten times slower with the first compiler tier.
   @Override
   public boolean equals(@Nullable Object other) {
-    return this == other || (other instanceof NodeId node && value.equals(node.value));
+    return this == other || (other instanceof NodeId node && number() == node.number());
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,16 +16,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeMap<V> extends AbstractMap<NodeId, V> {
   private static final int ENDPOINTS = 10;
-  private static final NodeMap<?> EMPTY = new NodeMap<>(new Object[ENDPOINTS], 0);
+  private static final NodeMap<?> EMPTY = new NodeMap<>(new Object[ENDPOINTS], NodeSet.NONE);
 
   /** Nodes are ordered by number; the client comes first. */
   private final @Nullable Object[] values;
 
-  private final int size;
+  private final NodeSet nodes;
 
-  private NodeMap(@Nullable Object[] values, int size) {
+  private NodeMap(@Nullable Object[] values, NodeSet nodes) {
     this.values = values;
-    this.size = size;
+    this.nodes = nodes;
   }
 
   @SuppressWarnings("unchecked") // It is empty, so the type does not matter.
@@ -41,15 +42,15 @@ public final class NodeMap<V> extends AbstractMap<NodeId, V> {
     }
     @Nullable Object[] values = new @Nullable Object[ENDPOINTS];
     map.forEach((node, value) -> values[node.number()] = Objects.requireNonNull(value));
-    return new NodeMap<>(values, map.size());
+    return new NodeMap<>(values, NodeSet.copyOf(map.keySet()));
   }
 
   /** The map with a new value for this node. */
   public NodeMap<V> with(NodeId node, V value) {
     int number = node.number();
-    @Nullable Object[] next = values.clone();
+    @Nullable Object[] next = copy();
     next[number] = Objects.requireNonNull(value);
-    return new NodeMap<>(next, values[number] == null ? size + 1 : size);
+    return new NodeMap<>(next, values[number] == null ? nodes.plus(node) : nodes);
   }
 
   /** The map without this node. */
@@ -58,9 +59,33 @@ public final class NodeMap<V> extends AbstractMap<NodeId, V> {
     if (values[number] == null) {
       return this;
     }
-    @Nullable Object[] next = values.clone();
+    @Nullable Object[] next = copy();
     next[number] = null;
-    return size == 1 ? empty() : new NodeMap<>(next, size - 1);
+    return size() == 1 ? empty() : new NodeMap<>(next, nodes.minus(node));
+  }
+
+  /** The first compiler tier makes {@code clone} a call into the virtual machine. */
+  private @Nullable Object[] copy() {
+    @Nullable Object[] next = new @Nullable Object[ENDPOINTS];
+    System.arraycopy(values, 0, next, 0, ENDPOINTS);
+    return next;
+  }
+
+  @Override
+  public NodeSet keySet() {
+    return nodes;
+  }
+
+  @Override
+  public void forEach(BiConsumer<? super NodeId, ? super V> action) {
+    for (NodeId node : nodes) {
+      action.accept(node, Objects.requireNonNull(get(node)));
+    }
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return nodes.size() == 0;
   }
 
   @Override
@@ -76,13 +101,13 @@ public final class NodeMap<V> extends AbstractMap<NodeId, V> {
 
   @Override
   public int size() {
-    return size;
+    return nodes.size();
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof NodeMap<?> map
-        ? size == map.size && Arrays.equals(values, map.values)
+        ? map == this || (nodes.equals(map.nodes) && Arrays.equals(values, map.values))
         : super.equals(other);
   }
 
@@ -97,7 +122,7 @@ public final class NodeMap<V> extends AbstractMap<NodeId, V> {
     return new AbstractSet<>() {
       @Override
       public int size() {
-        return size;
+        return nodes.size();
       }
 
       @Override

@@ -190,6 +190,10 @@ final class AlarmBook {
    */
   private record Flood(List<Long> raises, boolean on) {
     Flood next(List<AlarmTransition> transitions, long now) {
+      if (transitions.isEmpty()
+          && (raises.isEmpty() || raises.getFirst() + FLOOD_WINDOW_MICROS > now)) {
+        return this;
+      }
       List<Long> all = new ArrayList<>(raises);
       boolean flooding = on;
       for (AlarmTransition transition : transitions) {

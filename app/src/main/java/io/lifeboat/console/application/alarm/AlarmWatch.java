@@ -3,7 +3,6 @@ package io.lifeboat.console.application.alarm;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.CertificateInfo;
-import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.console.application.alarm.Situation.Phase;
 import io.lifeboat.console.application.alarm.Situation.Replica;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 record AlarmWatch(
     @Nullable Long settledMicros,
     boolean settled,
-    Map<NodeId, Long> runningSince,
+    NodeMap<Long> runningSince,
     LeaderChangeTimes changes,
     CommitLag lag,
     ApplyStall stall,
@@ -51,7 +50,7 @@ record AlarmWatch(
       new AlarmWatch(
           null,
           false,
-          Map.of(),
+          NodeMap.empty(),
           LeaderChangeTimes.NONE,
           CommitLag.NONE,
           ApplyStall.NONE,
@@ -63,7 +62,6 @@ record AlarmWatch(
           null);
 
   AlarmWatch {
-    runningSince = NodeMap.copyOf(runningSince);
     signals = Map.copyOf(signals);
   }
 
@@ -83,7 +81,7 @@ record AlarmWatch(
     long at = record.atMicros();
     Long from = settledFrom(after.phase(), at);
     boolean isAsBefore = after == last && settled;
-    Map<NodeId, Long> running = isAsBefore ? runningSince : running(after.replicas(), at);
+    NodeMap<Long> running = isAsBefore ? runningSince : running(after.replicas(), at);
     Pauses nextPauses = pauses.next(record);
     boolean up = settled || after.phase() == Phase.RUNNING;
     LeaderChangeTimes nextChanges = up ? changes.next(record) : changes.nextAtStart(record);
@@ -128,9 +126,11 @@ record AlarmWatch(
       }
     }
     nextProgress.enter(found);
-    nextLinks
-        .degradedUntil(after, running.keySet())
-        .forEach((subject, until) -> found.until(key(subject), until));
+    if (!isSound(nextLinks, after)) {
+      nextLinks
+          .degradedUntil(after, running.keySet())
+          .forEach((subject, until) -> found.until(key(subject), until));
+    }
     after.damage().enter(found);
     after.degradation().enter(found);
     after.fullDisks().forEach(found::disk);
@@ -150,7 +150,7 @@ record AlarmWatch(
         nextPauses,
         after.broken().size(),
         nextProgress,
-        found.signals(),
+        sameIfEqual(found.signals()),
         after);
   }
 
@@ -181,7 +181,12 @@ record AlarmWatch(
         new SignalBook(signals, now.electionTimeoutMs(), from, pauses, next.atMicros());
     found.keepAllExcept(ProgressSignals.KINDS);
     next.enter(found);
-    return found.signals();
+    return sameIfEqual(found.signals());
+  }
+
+  /** The book compares the signals with every fact, which is immediate for the same object. */
+  private Map<AlarmKey, Signal> sameIfEqual(Map<AlarmKey, Signal> found) {
+    return found.equals(signals) ? signals : found;
   }
 
   /** Whether none of these signals has expired yet. */
@@ -223,7 +228,7 @@ record AlarmWatch(
     return phase == Phase.RUNNING && !settled ? Math.min(limit, at) : limit;
   }
 
-  private Map<NodeId, Long> running(List<Replica> replicas, long at) {
+  private NodeMap<Long> running(List<Replica> replicas, long at) {
     NodeMap<Long> next = NodeMap.empty();
     for (Replica replica : replicas) {
       if (replica.runs()) {

@@ -4,8 +4,9 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.console.application.timeline.Chronicle;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +34,8 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
    */
   record Point(long atMicros, long index) {}
 
-  CommitLag next(FactRecord record, Set<NodeId> running) {
-    CommitLag now = running.containsAll(reported.keySet()) ? this : without(running);
+  CommitLag next(FactRecord record, NodeSet running) {
+    CommitLag now = running.includes(reported.keySet()) ? this : without(running);
     return switch (record.fact()) {
       case Fact.NodeLevels f when running.contains(f.node()) ->
           now.reported(f.node(), f.commitIndex(), record.atMicros());
@@ -70,24 +71,27 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
   }
 
   private CommitLag measured(Chronicle<Point> points, NodeMap<Long> now) {
-    NodeMap<Long> next = NodeMap.empty();
-    for (Map.Entry<NodeId, Long> each : now.entrySet()) {
-      NodeId node = each.getKey();
-      Long index = each.getValue();
-      Long since = behind.get(node);
-      if (since == null || !index.equals(reported.get(node))) {
-        int first = firstBeyond(points, index);
-        since = first < points.size() ? (Long) points.get(first).atMicros : null;
+    NodeMap<Long> next = behind;
+    for (NodeId node : behind.keySet()) {
+      next = now.containsKey(node) ? next : next.without(node);
+    }
+    long top = points.isEmpty() ? Long.MIN_VALUE : points.get(points.size() - 1).index;
+    for (NodeId node : now.keySet()) {
+      Long index = Objects.requireNonNull(now.get(node));
+      if (index >= top) {
+        next = next.without(node);
+      } else if (!behind.containsKey(node) || !index.equals(reported.get(node))) {
+        next = next.with(node, points.get(firstBeyond(points, index)).atMicros);
       }
-      next = since == null ? next : next.with(node, since);
     }
     return new CommitLag(points, now, next);
   }
 
   /** The indices of the points increase. */
   private static int firstBeyond(Chronicle<Point> points, long index) {
-    int low = 0;
+    // A replica is usually behind by one point.
     int high = points.size();
+    int low = high > 1 && points.get(high - 2).index <= index ? high - 1 : 0;
     while (low < high) {
       int middle = (low + high) >>> 1;
       if (points.get(middle).index > index) {

@@ -1,6 +1,8 @@
 package io.lifeboat.console.application.alarm;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeMap;
+import io.lifeboat.cluster.model.NodeSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -31,11 +33,11 @@ public record DamageKnown(
   static final long OVERDUE_MICROS = 10L * 60 * 1_000_000;
 
   public DamageKnown {
-    files = Set.copyOf(files);
-    quarantined = Set.copyOf(quarantined);
-    differing = Set.copyOf(differing);
-    repairFailed = Set.copyOf(repairFailed);
-    scannedMicros = Map.copyOf(scannedMicros);
+    files = NodeSet.copyOf(files);
+    quarantined = NodeSet.copyOf(quarantined);
+    differing = NodeSet.copyOf(differing);
+    repairFailed = NodeSet.copyOf(repairFailed);
+    scannedMicros = NodeMap.copyOf(scannedMicros);
   }
 
   void enter(SignalBook found) {

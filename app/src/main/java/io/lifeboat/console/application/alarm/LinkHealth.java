@@ -6,7 +6,9 @@ import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +45,7 @@ record LinkHealth(Map<Link, Long> wholeSince, Map<Link, List<Period>> periods, S
 
   LinkHealth {
     wholeSince = Map.copyOf(wholeSince);
-    periods = Map.copyOf(periods);
+    periods = Collections.unmodifiableMap(periods);
     bad = Set.copyOf(bad);
   }
 
@@ -83,22 +85,31 @@ record LinkHealth(Map<Link, Long> wholeSince, Map<Link, List<Period>> periods, S
   }
 
   private LinkHealth counted(Fact.Traffic traffic, long at, Situation after, Sound sound) {
-    Map<Link, List<Period>> next = new HashMap<>();
-    periods.forEach((link, counted) -> next.put(link, recent(counted, at, sound.from(link))));
+    Map<Link, List<Period>> next = HashMap.newHashMap(periods.size());
     long from = at - traffic.periodMs() * MICROS_PER_MS;
     for (LinkTraffic counted : traffic.links()) {
       Link link = new Link(counted.from(), counted.to());
-      if (from >= sound.from(link)) {
+      long soundFrom = sound.from(link);
+      if (from >= soundFrom && !after.cut().contains(link)) {
         long sent = 0;
         for (long each : counted.sent().values()) {
           sent += each;
         }
-        List<Period> all = new ArrayList<>(next.getOrDefault(link, List.of()));
+        List<Period> known = next.getOrDefault(link, periods.getOrDefault(link, List.of()));
+        List<Period> all = recent(known, at, soundFrom);
         all.add(new Period(at, sent, counted.lost(), counted.rttMicros()));
-        next.put(link, List.copyOf(all));
+        next.put(link, all);
       }
     }
-    next.entrySet().removeIf(e -> e.getValue().isEmpty() || after.cut().contains(e.getKey()));
+    for (Map.Entry<Link, List<Period>> silent : periods.entrySet()) {
+      Link link = silent.getKey();
+      if (!next.containsKey(link) && !after.cut().contains(link)) {
+        List<Period> left = recent(silent.getValue(), at, sound.from(link));
+        if (!left.isEmpty()) {
+          next.put(link, left);
+        }
+      }
+    }
     long slow = slowMicros(next.values(), after.heartbeatMs() * MICROS_PER_MS);
     Set<Link> nowBad = new HashSet<>();
     next.forEach(
@@ -112,11 +123,13 @@ record LinkHealth(Map<Link, Long> wholeSince, Map<Link, List<Period>> periods, S
 
   private static List<Period> recent(List<Period> counted, long at, long soundFrom) {
     long from = Math.max(at - WINDOW_MICROS, soundFrom);
-    int old = 0;
-    while (old < counted.size() && counted.get(old).atMicros <= from) {
-      old++;
+    List<Period> recent = new ArrayList<>(counted.size() + 1);
+    for (int i = 0; i < counted.size(); i++) {
+      if (!recent.isEmpty() || counted.get(i).atMicros > from) {
+        recent.add(counted.get(i));
+      }
     }
-    return old == 0 ? counted : List.copyOf(counted.subList(old, counted.size()));
+    return recent;
   }
 
   /**
@@ -124,13 +137,14 @@ record LinkHealth(Map<Link, Long> wholeSince, Map<Link, List<Period>> periods, S
    * is compared with most of the others, up to a limit.
    */
   private static long slowMicros(Collection<List<Period>> links, long heartbeatMicros) {
-    long[] usual =
-        links.stream()
-            .mapToLong(LinkHealth::usualMicros)
-            .filter(micros -> micros >= 0)
-            .sorted()
-            .toArray();
-    long median = usual.length < COMPARED_LINKS ? 0 : usual[usual.length / 2];
+    long[] usual = new long[links.size()];
+    int timed = 0;
+    for (List<Period> link : links) {
+      usual[timed] = usualMicros(link);
+      timed += usual[timed] < 0 ? 0 : 1;
+    }
+    Arrays.sort(usual, 0, timed);
+    long median = timed < COMPARED_LINKS ? 0 : usual[timed / 2];
     return Math.max(
         heartbeatMicros, Math.min(SLOWER_THAN_MOST * median, MOST_HEARTBEATS * heartbeatMicros));
   }

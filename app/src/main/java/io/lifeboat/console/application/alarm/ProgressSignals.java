@@ -2,7 +2,7 @@ package io.lifeboat.console.application.alarm;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -24,14 +24,13 @@ record ProgressSignals(
       new ProgressSignals(NodeMap.empty(), NodeMap.empty(), Long.MIN_VALUE, Long.MAX_VALUE);
 
   /** Evaluates the running replicas. A time in the past counts as that of the last evaluation. */
-  ProgressSignals next(Map<NodeId, Long> runningSince, CommitLag lag, ApplyStall stall, long at) {
+  ProgressSignals next(NodeMap<Long> runningSince, CommitLag lag, ApplyStall stall, long at) {
     long now = Math.max(at, atMicros);
     NodeMap<Long> nextLagging = NodeMap.empty();
     NodeMap<Long> nextStalled = NodeMap.empty();
     long due = Long.MAX_VALUE;
-    for (Map.Entry<NodeId, Long> running : runningSince.entrySet()) {
-      NodeId node = running.getKey();
-      Long lags = lag.from(node, running.getValue());
+    for (NodeId node : runningSince.keySet()) {
+      Long lags = lag.from(node, Objects.requireNonNull(runningSince.get(node)));
       if (lags != null && lags <= now) {
         nextLagging = nextLagging.with(node, lags);
       } else if (lags != null) {

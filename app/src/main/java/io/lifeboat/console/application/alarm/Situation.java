@@ -3,6 +3,7 @@ package io.lifeboat.console.application.alarm;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Set;
@@ -69,7 +70,7 @@ public record Situation(
 
   public Situation {
     replicas = List.copyOf(replicas);
-    down = Set.copyOf(down);
+    down = NodeSet.copyOf(down);
     cut = Set.copyOf(cut);
     broken = List.copyOf(broken);
     fullDisks = Set.copyOf(fullDisks);

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.drill;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.console.application.drill.DrillReducer.Course;
 import io.lifeboat.console.application.drill.DrillReducer.Moment;
@@ -7,6 +8,7 @@ import io.lifeboat.console.application.reducer.ConsoleReducer;
 import io.lifeboat.console.application.state.ConsoleState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the course of a recorded drill, with the same result as {@link DrillReducer}. A score
- * needs less than a window: no event log, and alarms only for the trainee's state. A second thread
- * computes that state, in batches.
+ * needs less than a window: no event log and few of the levels. It needs the trainee's state only
+ * for the alarms that he acknowledges. A second thread computes that state, in batches, as long as
+ * an acknowledgement may follow.
  */
 final class CourseReader implements AutoCloseable {
   private static final int BATCH = 1_024;
@@ -30,6 +33,7 @@ final class CourseReader implements AutoCloseable {
           Thread.ofPlatform().daemon().name("trainee-picture").factory());
   private final Deque<Batch> batches = new ArrayDeque<>();
   private List<FactRecord> waiting = new ArrayList<>(BATCH);
+  private boolean waitingNeedAlarms;
   private ConsoleReducer truth = ConsoleReducer.blank();
   private TraineeView filter = TraineeView.START;
   private ConsoleReducer seen = ConsoleReducer.ofTrainee();
@@ -46,11 +50,16 @@ final class CourseReader implements AutoCloseable {
       List<ConsoleState> states,
       CompletableFuture<List<ConsoleState>> traineeBefore) {}
 
-  /** Adds a fact, which may be processed later. */
-  void take(FactRecord record) {
+  /**
+   * Adds a fact, which may be processed later.
+   *
+   * @param mayAcknowledge whether this fact or a later one may acknowledge an alarm
+   */
+  void take(FactRecord record, boolean mayAcknowledge) {
     if (hasEnded()) {
       return;
     }
+    waitingNeedAlarms |= mayAcknowledge;
     waiting.add(record);
     if (waiting.size() == BATCH) {
       fold(AHEAD);
@@ -78,6 +87,7 @@ final class CourseReader implements AutoCloseable {
     if (!waiting.isEmpty() && !hasEnded()) {
       batches.add(states(waiting));
       waiting = new ArrayList<>(BATCH);
+      waitingNeedAlarms = false;
     }
     while (batches.size() > left && !hasEnded()) {
       judge(batches.remove());
@@ -86,14 +96,28 @@ final class CourseReader implements AutoCloseable {
 
   private Batch states(List<FactRecord> facts) {
     CompletableFuture<List<ConsoleState>> traineeBefore =
-        CompletableFuture.supplyAsync(() -> seenBefore(facts), second);
+        waitingNeedAlarms
+            ? CompletableFuture.supplyAsync(() -> seenBefore(facts), second)
+            : CompletableFuture.completedFuture(
+                Collections.nCopies(facts.size(), ConsoleState.BLANK_OF_TRAINEE));
     List<ConsoleState> states = new ArrayList<>(facts.size() + 1);
     states.add(truth.state());
     for (FactRecord record : facts) {
-      truth = truth.nextWithoutAlarms(record);
+      truth = isOnlyShown(record.fact()) ? truth : truth.nextWithoutAlarms(record);
       states.add(truth.state());
     }
     return new Batch(facts, states, traineeBefore);
+  }
+
+  /** Whether a fact changes only parts of the true state that no standard of a task examines. */
+  private static boolean isOnlyShown(Fact fact) {
+    return fact instanceof Fact.LeaderHeard
+        || fact instanceof Fact.Replication
+        || fact instanceof Fact.ReplicaDigest
+        || fact instanceof Fact.ClientTally
+        || fact instanceof Fact.Traffic
+        || fact instanceof Fact.Suspicions
+        || fact instanceof Fact.OperationHistory;
   }
 
   private void judge(Batch batch) {

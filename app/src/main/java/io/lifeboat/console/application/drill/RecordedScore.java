@@ -8,10 +8,8 @@ import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.history.ParsedAhead;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +30,6 @@ public record RecordedScore(
     long noted,
     boolean thinned) {
 
-  private static final byte[] DRILL = "begin-drill".getBytes(StandardCharsets.US_ASCII);
-  private static final int PIECE = 1 << 20;
-
   /**
    * Reads a recording, up to the first damage.
    *
@@ -43,7 +38,7 @@ public record RecordedScore(
   public static RecordedScore of(Path file) throws IOException {
     try (HistoryTape tape = HistoryTape.open(file);
         CourseReader course = new CourseReader()) {
-      Reading reading = new Reading(tape, mayHoldDrill(tape) ? course : null);
+      Reading reading = new Reading(tape, DrillTraces.in(tape), course);
       HistoryDamagedException.Damage damage = null;
       try {
         boolean torn = ParsedAhead.read(tape, reading::take);
@@ -72,17 +67,14 @@ public record RecordedScore(
   private static final class Reading {
     private final HistoryTape tape;
     private final List<HistoryNote> notes = new ArrayList<>();
-    private final @Nullable CourseReader course;
+    private final DrillTraces traces;
+    private final CourseReader course;
     private History.End end = History.End.OPEN;
     private long lastSequence;
 
-    /**
-     * Reads this recording.
-     *
-     * @param course null when it cannot contain a drill, so that its facts need not be evaluated
-     */
-    Reading(HistoryTape tape, @Nullable CourseReader course) {
+    Reading(HistoryTape tape, DrillTraces traces, CourseReader course) {
       this.tape = tape;
+      this.traces = traces;
       this.course = course;
     }
 
@@ -97,43 +89,18 @@ public record RecordedScore(
                 line, 1, "fact " + record.sequence() + " follows fact " + lastSequence);
           }
           lastSequence = record.sequence();
-          if (course != null) {
-            course.take(record);
+          if (traces.mayHoldDrill()) {
+            course.take(record, traces.mayAcknowledgeFrom(line));
           }
         }
         case HistoryLine.OfNote(HistoryNote note) -> {
           end = note.note() == HistoryNote.Kind.CLOSED ? History.End.CLOSED : end;
-          if (course == null || !course.isOver()) {
+          if (!course.isOver()) {
             notes.add(note);
           }
         }
       }
     }
-  }
-
-  /**
-   * Whether this recording can contain a drill, according to its bytes. An escaped character could
-   * hide the word, so such a recording is evaluated too.
-   */
-  private static boolean mayHoldDrill(HistoryTape tape) throws IOException {
-    long from = tape.begin();
-    while (true) {
-      byte[] piece = tape.read(from, PIECE);
-      for (int i = 0; i < piece.length - DRILL.length; i++) {
-        if ((piece[i] == DRILL[0] && startsAt(piece, i, DRILL))
-            || (piece[i] == '\\' && piece[i + 1] == 'u')) {
-          return true;
-        }
-      }
-      if (piece.length < PIECE) {
-        return false;
-      }
-      from += piece.length - DRILL.length;
-    }
-  }
-
-  private static boolean startsAt(byte[] bytes, int from, byte[] word) {
-    return Arrays.equals(bytes, from, from + word.length, word, 0, word.length);
   }
 
   /** The score; empty when there was no drill. */

@@ -25,6 +25,9 @@ final class DerivedEvents {
   private DerivedEvents() {}
 
   static List<EventText> of(NarrationContext context) {
+    if (changesOnlyFigures(context)) {
+      return List.of();
+    }
     List<EventText> events = new ArrayList<>();
     if (context.record().fact() instanceof Fact.LeaderElected f) {
       twoLeaders(context, f, events);
@@ -153,5 +156,16 @@ final class DerivedEvents {
                 Text.of(FactsMsg.TWO_LEADERS_WHY, voted),
                 leaders)
             .because(grounds));
+  }
+
+  /** Whether the fact is a level that left everything unchanged which the events here depend on. */
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
+  private static boolean changesOnlyFigures(NarrationContext context) {
+    ConsoleState before = context.before();
+    ConsoleState after = context.after();
+    return context.record().fact() instanceof Fact.Level
+        && before.service() == after.service()
+        && before.elections().splitVote() == after.elections().splitVote()
+        && before.logs().transfers().isEmpty();
   }
 }

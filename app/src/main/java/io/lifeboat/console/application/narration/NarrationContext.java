@@ -12,6 +12,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,13 +41,14 @@ public record NarrationContext(
 
   /** The command with this id, or null when it is no longer known. */
   @Nullable Command command(@Nullable CommandId id) {
-    return id == null
-        ? null
-        : after.commands().stream()
-            .filter(asked -> asked.id().equals(id))
-            .map(CommandView::command)
-            .findFirst()
-            .orElse(null);
+    // The command is usually one of the latest.
+    List<CommandView> commands = after.commands();
+    for (int i = commands.size() - 1; id != null && i >= 0; i--) {
+      if (commands.get(i).id().equals(id)) {
+        return commands.get(i).command();
+      }
+    }
+    return null;
   }
 
   /** The command that certainly caused the fact, or null. */

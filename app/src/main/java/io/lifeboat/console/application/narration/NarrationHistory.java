@@ -8,7 +8,6 @@ import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.timeline.Chronicle;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -71,23 +70,13 @@ public record NarrationHistory(Chronicle<Told> told, NodeMap<FactRecord> heard, 
 
   /** The latest matching event, or null. */
   @Nullable Told last(Predicate<Told> fits) {
-    for (int i = told.size() - 1; i >= 0; i--) {
-      if (fits.test(told.get(i))) {
-        return told.get(i);
-      }
-    }
-    return null;
+    List<Told> found = told.last(1, fits);
+    return found.isEmpty() ? null : found.getFirst();
   }
 
   /** The latest matching events, newest first, up to a limit. */
   List<Told> last(int most, Predicate<Told> fits) {
-    List<Told> found = new ArrayList<>();
-    for (int i = told.size() - 1; i >= 0 && found.size() < most; i--) {
-      if (fits.test(told.get(i))) {
-        found.add(told.get(i));
-      }
-    }
-    return found;
+    return told.last(most, fits);
   }
 
   /** Adds when a node heard from a leader. */

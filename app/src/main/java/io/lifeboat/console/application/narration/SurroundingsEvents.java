@@ -53,6 +53,9 @@ final class SurroundingsEvents {
   /** Adds the accuracy of the timestamp if the event was observed on another machine. */
   static EventText timed(NarrationContext context, EventText event) {
     SurroundingsView around = context.after().run().surroundings();
+    if (around.hosts().isEmpty()) {
+      return event;
+    }
     return around.hosts().keySet().stream()
         .filter(node -> node.value().equals(context.record().observer()))
         .findFirst()

@@ -3,6 +3,8 @@ package io.lifeboat.console.application.reducer;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeMap;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.RepairPhase;
@@ -26,13 +28,13 @@ import io.lifeboat.console.application.state.ClusterEvent.Weight;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.DetectionView.Soundness;
+import io.lifeboat.console.application.state.FilesView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -61,15 +63,13 @@ final class AlarmFolding {
         rests ? service.voters() : service.available(),
         rests ? Quorum.margin(service.voters(), service.voters()) : service.margin(),
         rests ? null : service.downSinceMicros(),
-        state.nodes().stream().map(AlarmFolding::replica).toList(),
+        replicas(state),
         rests ? Set.of() : down(state),
         state.cutLinks(),
         broken(state.safety()),
         damage(state),
         DegradationAlarms.known(state.degradation()),
-        state.logs().disks().values().stream()
-            .map(full -> new AlarmSubject.Disk(full.node(), full.disk()))
-            .collect(Collectors.toSet()),
+        fullDisks(state),
         state.run().surroundings().certificates());
   }
 
@@ -109,13 +109,26 @@ final class AlarmFolding {
         nodes(state, node -> view.stateOf(node.node()).soundness() == Soundness.DAMAGED),
         difference != null && difference.suspects().isEmpty(),
         nodes(state, node -> repairFailed(view.repairs().get(node.node()))),
-        state.switchesOn().contains(SwitchName.SCRUBBING)
-            ? state.nodes().stream()
-                .filter(node -> node.takesPart() && view.filesOf(node.node()).scan() != null)
-                .collect(
-                    Collectors.toMap(
-                        NodeView::node, node -> view.filesOf(node.node()).scannedMicros()))
-            : Map.of());
+        state.switchesOn().contains(SwitchName.SCRUBBING) ? scannedMicros(state) : NodeMap.empty());
+  }
+
+  private static NodeMap<Long> scannedMicros(ConsoleState state) {
+    NodeMap<Long> scanned = NodeMap.empty();
+    for (NodeView node : state.nodes()) {
+      FilesView files = state.detection().filesOf(node.node());
+      if (node.takesPart() && files.scan() != null) {
+        scanned = scanned.with(node.node(), files.scannedMicros());
+      }
+    }
+    return scanned;
+  }
+
+  private static Set<AlarmSubject.Disk> fullDisks(ConsoleState state) {
+    return state.logs().disks().isEmpty()
+        ? Set.of()
+        : state.logs().disks().values().stream()
+            .map(full -> new AlarmSubject.Disk(full.node(), full.disk()))
+            .collect(Collectors.toSet());
   }
 
   private static boolean repairFailed(DetectionView.@Nullable RepairView repair) {
@@ -123,11 +136,20 @@ final class AlarmFolding {
   }
 
   private static Set<NodeId> nodes(ConsoleState state, Predicate<NodeView> which) {
-    return state.nodes().stream().filter(which).map(NodeView::node).collect(Collectors.toSet());
+    NodeSet found = NodeSet.NONE;
+    for (NodeView node : state.nodes()) {
+      found = which.test(node) ? found.plus(node.node()) : found;
+    }
+    return found;
   }
 
-  private static Replica replica(NodeView node) {
-    return new Replica(node.node(), node.takesPart(), node.staleLeader());
+  private static List<Replica> replicas(ConsoleState state) {
+    Replica[] replicas = new Replica[state.nodes().size()];
+    for (int i = 0; i < replicas.length; i++) {
+      NodeView node = state.nodes().get(i);
+      replicas[i] = new Replica(node.node(), node.takesPart(), node.staleLeader());
+    }
+    return List.of(replicas);
   }
 
   /** The operator's response to alarms in a fact, or null. */

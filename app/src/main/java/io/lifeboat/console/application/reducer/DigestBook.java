@@ -5,7 +5,6 @@ import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.console.application.state.DigestMatch;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,10 +68,10 @@ final class DigestBook {
   }
 
   /** The digests are equal when more than half of the reporting replicas agree. */
-  private static DigestMatch compare(Map<NodeId, String> reported, String digest) {
+  private static DigestMatch compare(NodeMap<String> reported, String digest) {
     int same = 0;
-    for (String each : reported.values()) {
-      same += digest.equals(each) ? 1 : 0;
+    for (NodeId node : reported.keySet()) {
+      same += digest.equals(reported.get(node)) ? 1 : 0;
     }
     return same * 2 > reported.size() ? DigestMatch.EQUAL : DigestMatch.DIFFERS;
   }

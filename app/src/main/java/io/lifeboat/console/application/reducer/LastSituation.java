@@ -36,7 +36,7 @@ record LastSituation(
     return last != null && last.structure == structure && last.isOf(state)
         ? last
         : new LastSituation(
-            AlarmFolding.situation(state),
+            situation(state, last),
             structure,
             state.nodes().size(),
             state.run(),
@@ -53,9 +53,24 @@ record LastSituation(
         && run == state.run()
         && service == state.service()
         && cut == state.cutLinks()
-        && detection == state.detection()
+        && knowsSameDamage(detection, state.detection())
         && degradation == state.degradation()
         && switchesOn == state.switchesOn()
         && situation.broken().equals(AlarmFolding.broken(state.safety()));
+  }
+
+  /** Suspicions change twice a second, but no alarm depends on them. */
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
+  private static boolean knowsSameDamage(DetectionView one, DetectionView other) {
+    return one.files() == other.files()
+        && one.states() == other.states()
+        && one.difference() == other.difference()
+        && one.repairs() == other.repairs();
+  }
+
+  /** Keeps the last object if it is equal, so that the alarms need not examine it again. */
+  private static Situation situation(ConsoleState state, @Nullable LastSituation last) {
+    Situation now = AlarmFolding.situation(state);
+    return last != null && last.situation.equals(now) ? last.situation : now;
   }
 }

@@ -61,11 +61,11 @@ final class LinksReducer {
 
   /** Applies a counting period. Links that it does not list had no messages. */
   static LinksView traffic(LinksView before, Fact.Traffic fact) {
-    Map<Link, LinkView> known = new HashMap<>(before.known());
-    known.replaceAll((link, view) -> silent(view));
+    Map<Link, LinkView> known = HashMap.newHashMap(before.known().size());
     for (LinkTraffic traffic : fact.links()) {
       Link link = new Link(traffic.from(), traffic.to());
-      LinkView was = known.getOrDefault(link, LinkView.blank(link));
+      LinkView counted = known.get(link);
+      LinkView was = counted == null ? before.link(link.from(), link.to()) : counted;
       known.put(
           link,
           new LinkView(
@@ -78,6 +78,11 @@ final class LinksReducer {
               was.lostTotal() + traffic.lost(),
               traffic.rttMicros(),
               traffic.rttMaxMicros()));
+    }
+    for (LinkView view : before.known().values()) {
+      if (!known.containsKey(view.link())) {
+        known.put(view.link(), silent(view));
+      }
     }
     TrafficView traffic =
         new TrafficView(before.traffic().number() + 1, fact.periodMs(), fact.links());

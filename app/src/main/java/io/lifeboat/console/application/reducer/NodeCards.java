@@ -35,20 +35,18 @@ final class NodeCards {
 
   /** Changes one node, and adds it if it is new. */
   void change(NodeId node, Consumer<NodeCard> change) {
-    List<NodeView> next = new ArrayList<>(nodes);
     int place = 0;
-    while (place < next.size() && next.get(place).node().compareTo(node) < 0) {
+    while (place < nodes.size() && nodes.get(place).node().number() < node.number()) {
       place++;
     }
-    boolean known = place < next.size() && next.get(place).node().equals(node);
-    NodeCard card = known ? NodeCard.of(next.get(place)) : new NodeCard(node);
+    boolean known = place < nodes.size() && nodes.get(place).node().equals(node);
+    NodeCard card = known ? NodeCard.of(nodes.get(place)) : new NodeCard(node);
     change.accept(card);
-    if (known) {
-      next.set(place, card.view());
-    } else {
-      next.add(place, card.view());
+    NodeView[] next = new NodeView[known ? nodes.size() : nodes.size() + 1];
+    for (int i = 0; i < next.length; i++) {
+      next[i] = i == place ? card.view() : nodes.get(known || i < place ? i : i - 1);
     }
-    nodes = List.copyOf(next);
+    nodes = List.of(next);
   }
 
   void changeAll(Consumer<NodeCard> change) {

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.fact.FailoverTracker;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.Role;
@@ -25,6 +26,7 @@ import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.timeline.TimelineMark;
 import io.lifeboat.console.application.timeline.TimelineReducer;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -340,11 +342,14 @@ final class ReducerStep {
 
   private void rejudge() {
     draft.members = MembersReducer.current(draft.members, leaderKnown());
-    draft.nodes.changeAll(
-        card ->
-            card.unreachable =
-                draft.reachability.unreachable().contains(card.node)
-                    || draft.run.surroundings().isSilent(card.node));
+    for (NodeView node : draft.nodes.views()) {
+      boolean unreachable =
+          draft.reachability.unreachable().contains(node.node())
+              || draft.run.surroundings().isSilent(node.node());
+      if (unreachable != node.unreachable()) {
+        draft.nodes.change(node.node(), card -> card.unreachable = unreachable);
+      }
+    }
     Topology topology = topology();
     long highestTerm = draft.elected == null ? 0 : draft.elected.term();
     draft.nodes.changeAll(
@@ -380,22 +385,28 @@ final class ReducerStep {
   }
 
   private void rejudgeDigests() {
-    draft.nodes.changeAll(
-        card -> {
-          DigestBook.Judgement judgement = draft.digests.judge(card.node);
-          boolean runs = card.status == NodeStatus.RUNNING;
-          card.digestIndex = judgement.index();
-          card.digest = judgement.digest();
-          card.digestVerdict = runs ? judgement.verdict() : DigestMatch.NOT_KNOWN;
-        });
+    for (NodeView node : draft.nodes.views()) {
+      DigestBook.Judgement judgement = draft.digests.judge(node.node());
+      DigestMatch verdict =
+          node.status() == NodeStatus.RUNNING ? judgement.verdict() : DigestMatch.NOT_KNOWN;
+      if (node.digestIndex() != judgement.index()
+          || node.digestVerdict() != verdict
+          || !Objects.equals(node.digest(), judgement.digest())) {
+        draft.nodes.change(
+            node.node(),
+            card -> {
+              card.digestIndex = judgement.index();
+              card.digest = judgement.digest();
+              card.digestVerdict = verdict;
+            });
+      }
+    }
   }
 
   private Topology topology() {
-    Set<NodeId> running = new HashSet<>();
+    NodeSet running = NodeSet.NONE;
     for (NodeView node : draft.nodes.views()) {
-      if (node.counts()) {
-        running.add(node.node());
-      }
+      running = node.counts() ? running.plus(node.node()) : running;
     }
     return new Topology(
         draft.members.voters(), running, draft.run.surroundings().unusable(draft.links.cut()));

@@ -33,14 +33,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class RecordingIndex implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RecordingIndex.class);
-  private static final int PIECE = 256 * 1024;
 
-  /** The first states must be available quickly. */
-  private static final int FIRST_PIECE = 32 * 1024;
+  /** Small, so that the states of the pieces under way fit in the processor's cache. */
+  private static final int PIECE = 64 * 1024;
 
   private static final int READERS =
       Math.clamp(Runtime.getRuntime().availableProcessors() - 1L, 1, 4);
-  private static final int AHEAD = READERS * 2 + 1;
+  private static final int AHEAD = 12;
   private static final long FOLLOW_NANOS = 100_000_000;
   private static final long CLOSE_LIMIT_MS = 2_000;
 
@@ -270,8 +269,7 @@ public final class RecordingIndex implements AutoCloseable {
     boolean more = true;
     while (!closing) {
       while (more && ahead.size() < AHEAD) {
-        int most = read == tape.begin() ? FIRST_PIECE : PIECE;
-        byte[] bytes = tape.lines(read, most, offsets.size() + 2L);
+        byte[] bytes = tape.lines(read, PIECE, offsets.size() + 2L);
         more = bytes.length > 0;
         if (more) {
           long offset = read;

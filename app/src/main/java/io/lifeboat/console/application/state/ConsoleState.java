@@ -96,7 +96,12 @@ public record ConsoleState(
   }
 
   /** Returns a copy with different alarms and their events. */
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
   public ConsoleState withAlarms(AlarmsView next, Chronicle<ClusterEvent> told) {
+    boolean sameEvents = told == record.occurrences();
+    if (sameEvents && next == alarms) {
+      return this;
+    }
     return new ConsoleState(
         run,
         lastSequence,
@@ -117,7 +122,7 @@ public record ConsoleState(
         detection,
         degradation,
         next,
-        new RecordView(told, record.failovers(), record.commands()));
+        sameEvents ? record : new RecordView(told, record.failovers(), record.commands()));
   }
 
   /** The alarms to show, one for each cause. A trainee must also acknowledge brief ones. */
@@ -183,7 +188,12 @@ public record ConsoleState(
   }
 
   public Optional<NodeView> node(NodeId id) {
-    return nodes.stream().filter(n -> n.node().equals(id)).findFirst();
+    for (NodeView node : nodes) {
+      if (node.node().equals(id)) {
+        return Optional.of(node);
+      }
+    }
+    return Optional.empty();
   }
 
   /** The current voters, running nodes and connections. */

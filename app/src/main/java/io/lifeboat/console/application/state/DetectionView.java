@@ -6,11 +6,12 @@ import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeMap;
+import io.lifeboat.cluster.model.NodeSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,11 +42,11 @@ public record DetectionView(
           Map.of(), Map.of(), null, List.of(), Map.of(), Map.of(), List.of(), List.of());
 
   public DetectionView {
-    files = Map.copyOf(files);
-    states = Map.copyOf(states);
+    files = NodeMap.copyOf(files);
+    states = NodeMap.copyOf(states);
     keys = List.copyOf(keys);
-    records = Map.copyOf(records);
-    repairs = Map.copyOf(repairs);
+    records = NodeMap.copyOf(records);
+    repairs = NodeMap.copyOf(repairs);
     backups = List.copyOf(backups);
     suspicions = List.copyOf(suspicions);
   }
@@ -120,10 +121,11 @@ public record DetectionView(
 
   /** The nodes that another node suspects. */
   public Set<NodeId> suspected() {
-    return suspicions.stream()
-        .filter(link -> link.phi() >= SUSPECTED_PHI)
-        .map(LinkSuspicion::of)
-        .collect(Collectors.toSet());
+    NodeSet suspected = NodeSet.NONE;
+    for (LinkSuspicion link : suspicions) {
+      suspected = link.phi() >= SUSPECTED_PHI ? suspected.plus(link.of()) : suspected;
+    }
+    return suspected;
   }
 
   /** Whether this node has known damage that is not repaired. */

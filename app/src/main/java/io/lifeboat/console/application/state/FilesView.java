@@ -47,7 +47,8 @@ public record FilesView(
   }
 
   public boolean isDamaged() {
-    return findings.stream().anyMatch(f -> f.kind().weight() == Weight.DAMAGE)
+    return (!findings.isEmpty()
+            && findings.stream().anyMatch(f -> f.kind().weight() == Weight.DAMAGE))
         || (scan != null && scan.verdict() == ScanVerdict.DAMAGED);
   }
 

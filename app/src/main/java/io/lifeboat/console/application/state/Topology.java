@@ -142,7 +142,8 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
 
   /** Whether any of its links is cut in any direction, including the client's. */
   public boolean isPartlyCut(NodeId node) {
-    return cut.stream().anyMatch(link -> link.from().equals(node) || link.to().equals(node));
+    return !cut.isEmpty()
+        && cut.stream().anyMatch(link -> link.from().equals(node) || link.to().equals(node));
   }
 
   public Topology withRunning(NodeId node) {

@@ -1,10 +1,12 @@
 package io.lifeboat.console.application.timeline;
 
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
+import java.util.function.Predicate;
 
 /**
  * An immutable, bounded list that is optimised for frequent appends. A new list shares all but its
@@ -44,7 +46,7 @@ public final class Chronicle<E> extends AbstractList<E> implements RandomAccess 
   public Chronicle<E> plus(E element) {
     int last = chunks.length - 1;
     boolean full = chunks.length == 0 || chunks[last].length == CHUNK;
-    Object[][] next = Arrays.copyOf(chunks, full ? chunks.length + 1 : chunks.length);
+    Object[][] next = copy(full ? chunks.length + 1 : chunks.length);
     if (full) {
       next[chunks.length] = new Object[] {element};
     } else {
@@ -73,10 +75,32 @@ public final class Chronicle<E> extends AbstractList<E> implements RandomAccess 
   /** Replaces the element at this position. */
   public Chronicle<E> with(int index, E element) {
     int at = skipped + Objects.checkIndex(index, size);
-    Object[][] next = chunks.clone();
-    next[at / CHUNK] = next[at / CHUNK].clone();
+    Object[][] next = copy(chunks.length);
+    next[at / CHUNK] = Arrays.copyOf(next[at / CHUNK], next[at / CHUNK].length);
     next[at / CHUNK][at % CHUNK] = element;
     return new Chronicle<>(capacity, next, skipped, size, dropped);
+  }
+
+  /** Up to this many of the last elements that fit, the latest first. */
+  @SuppressWarnings("unchecked") // As in get.
+  public List<E> last(int most, Predicate<? super E> fits) {
+    List<E> found = new ArrayList<>();
+    for (int chunk = chunks.length - 1; chunk >= 0; chunk--) {
+      Object[] elements = chunks[chunk];
+      int first = chunk == 0 ? skipped : 0;
+      for (int i = elements.length - 1; i >= first; i--) {
+        if (fits.test((E) elements[i]) && found.add((E) elements[i]) && found.size() >= most) {
+          return found;
+        }
+      }
+    }
+    return found;
+  }
+
+  private Object[][] copy(int length) {
+    Object[][] next = new Object[length][];
+    System.arraycopy(chunks, 0, next, 0, chunks.length);
+    return next;
   }
 
   @Override
