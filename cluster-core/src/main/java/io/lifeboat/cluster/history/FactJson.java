@@ -28,7 +28,11 @@ public final class FactJson {
   static final int MAX_LINE_CHARS = 4 * 1024 * 1024;
 
   private static final JsonMapper MAPPER = build();
-  private static final ObjectReader FACTS = MAPPER.readerFor(FactRecord.class);
+
+  /** Made on first use: it examines every kind of fact, and most starts only write facts. */
+  private static final class Reading {
+    static final ObjectReader FACTS = MAPPER.readerFor(FactRecord.class);
+  }
 
   private FactJson() {}
 
@@ -49,7 +53,7 @@ public final class FactJson {
   /** Reads one line of UTF-8 without decoding it to a string first. */
   static FactRecord fromBytes(byte[] bytes, int from, int length) {
     try {
-      FactRecord fact = FACTS.readValue(bytes, from, length);
+      FactRecord fact = Reading.FACTS.readValue(bytes, from, length);
       if (fact != null) {
         return fact;
       }

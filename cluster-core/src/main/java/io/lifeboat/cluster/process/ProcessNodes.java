@@ -6,6 +6,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.Binding;
 import io.lifeboat.cluster.network.NetworkMap;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -41,6 +43,13 @@ public final class ProcessNodes implements NodeFactory {
   private final long originNanos;
   private final Map<Host, OtherMachine> hosts = new ConcurrentHashMap<>();
   private final Map<NodeLine, Machine> lines = new ConcurrentHashMap<>();
+
+  /**
+   * Limits the processes that start here at once. With few cores a quorum starts first, so that its
+   * election timeout passes while the others start.
+   */
+  private final Semaphore starts;
+
   private @Nullable Machine here;
   private List<ToNode> sent = List.of();
   private boolean closed;
@@ -56,6 +65,8 @@ public final class ProcessNodes implements NodeFactory {
     this.isOn = isOn;
     this.check = check;
     this.refusals = refusals;
+    int cores = Runtime.getRuntime().availableProcessors();
+    this.starts = new Semaphore(Math.max(cores, Quorum.of(context.config.size())), true);
     this.originNanos = System.nanoTime() - context.facts.nowMicros() * 1_000;
     context.network.onChange(this::inform);
     context.observed(new Fact.NodesHosted(context.config.hosting().names()), null);
@@ -80,6 +91,24 @@ public final class ProcessNodes implements NodeFactory {
                         there.basePort() + slot.node.number(),
                         Binding.LOOPBACK.secret()))
             .orElse(Binding.LOOPBACK);
+    if (host.isPresent()) {
+      return open(slot, cause, whenDead, machine, binding);
+    }
+    starts.acquireUninterruptibly();
+    try {
+      return open(slot, cause, whenDead, machine, binding);
+    } finally {
+      starts.release();
+    }
+  }
+
+  private NodeLife open(
+      NodeSlot slot,
+      @Nullable CommandId cause,
+      Consumer<String> whenDead,
+      Machine machine,
+      Binding binding)
+      throws IOException {
     NodeLine line = new NodeLine(slot.node, machine, context, leaders, refusals);
     RemoteLife life = RemoteLife.of(context.config.algorithm(), line, machine);
     line.send(
@@ -89,7 +118,7 @@ public final class ProcessNodes implements NodeFactory {
             machine.root(),
             binding,
             originNanos + machine.aheadNanos(),
-            host.isPresent() && isOn.test(SwitchName.SCAN_BEFORE_START),
+            machine instanceof OtherMachine && isOn.test(SwitchName.SCAN_BEFORE_START),
             slot.tookPart,
             cause,
             map()));

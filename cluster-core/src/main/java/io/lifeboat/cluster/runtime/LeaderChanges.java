@@ -7,11 +7,17 @@ import io.lifeboat.cluster.raft.LeaderListener;
 import io.lifeboat.cluster.raft.Operation;
 import io.lifeboat.cluster.raft.SessionPool;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Passes on changes of leadership. The load starts when the first leader is ready. Thread-safe. */
+/**
+ * Passes on changes of leadership. The load starts when the first leader is ready and the other
+ * nodes have started. Thread-safe.
+ */
 final class LeaderChanges implements LeaderListener {
   private static final long FIRST_READ_TIMEOUT_MS = 5_000;
+  private static final long STARTS_LIMIT_MS = 5_000;
 
   private final ClusterContext context;
   private final SessionPool sessions;
@@ -62,6 +68,15 @@ final class LeaderChanges implements LeaderListener {
   }
 
   private void startLoad() {
-    context.run(() -> workload.apply(workload.settings()));
+    context.run(
+        () -> {
+          CompletableFuture<?>[] starts =
+              context.slots().stream().map(slot -> slot.started).toArray(CompletableFuture[]::new);
+          var _ =
+              CompletableFuture.allOf(starts)
+                  .completeOnTimeout(null, STARTS_LIMIT_MS, TimeUnit.MILLISECONDS)
+                  .whenComplete(
+                      (all, error) -> context.run(() -> workload.apply(workload.settings())));
+        });
   }
 }

@@ -5,7 +5,7 @@ import ch.qos.logback.classic.LoggerContext;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.ParseResult;
 
-/** Sets the log levels. The defaults are in logback.xml. */
+/** Sets the log levels. The defaults are in {@code LogProvider}. */
 public final class Logging {
   private Logging() {}
 

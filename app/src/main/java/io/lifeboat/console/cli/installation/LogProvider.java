@@ -1,24 +1,26 @@
 package io.lifeboat.console.cli.installation;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.joran.JoranConfigurator;
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.CoreConstants;
-import ch.qos.logback.core.joran.spi.JoranException;
-import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
 import org.slf4j.helpers.BasicMarkerFactory;
-import org.slf4j.helpers.Reporter;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Configures Logback explicitly. By default SLF4J and Logback search every jar for providers, which
- * takes a fifth of the startup time.
+ * Configures Logback in code. By default SLF4J and Logback search every jar for providers and parse
+ * XML, which takes a fifth of the startup time of the console and of each node process.
  */
 public final class LogProvider implements SLF4JServiceProvider {
-  private static final String FILE = "/logback.xml";
+  private static final String PATTERN = "%d{HH:mm:ss.SSS} %-5level [%thread] %logger{24}: %msg%n";
 
   private final LoggerContext context = new LoggerContext();
   private final IMarkerFactory markers = new BasicMarkerFactory();
@@ -37,17 +39,29 @@ public final class LogProvider implements SLF4JServiceProvider {
   public void initialize() {
     context.setName(CoreConstants.DEFAULT_CONTEXT_NAME);
     context.setMDCAdapter(diagnosis);
-    URL file = LogProvider.class.getResource(FILE);
-    if (file != null) {
-      JoranConfigurator configurator = new JoranConfigurator();
-      configurator.setContext(context);
-      try {
-        configurator.doConfigure(file);
-      } catch (JoranException e) {
-        Reporter.error("The log cannot be configured by " + file, e);
-      }
-    }
+    Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+    root.setLevel(Level.WARN);
+    root.addAppender(standardError());
+    // The engine logs stack traces of the faults that this program injects on purpose.
+    context.getLogger("io.atomix").setLevel(Level.ERROR);
+    context.getLogger("io.netty").setLevel(Level.ERROR);
     context.start();
+  }
+
+  /** Standard output stays free for what a command prints. */
+  private ConsoleAppender<ILoggingEvent> standardError() {
+    PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+    encoder.setContext(context);
+    encoder.setCharset(StandardCharsets.UTF_8);
+    encoder.setPattern(PATTERN);
+    encoder.start();
+    ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
+    appender.setContext(context);
+    appender.setName("stderr");
+    appender.setTarget("System.err");
+    appender.setEncoder(encoder);
+    appender.start();
+    return appender;
   }
 
   @Override
