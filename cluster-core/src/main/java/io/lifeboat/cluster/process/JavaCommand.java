@@ -21,10 +21,8 @@ final class JavaCommand {
           // All nodes can share the pages of the startup cache only if it is not relocated.
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:ArchiveRelocationMode=0",
-          // The cache would have the window's code compiled at once, and a start is mostly code
-          // that runs once.
+          // The cache would have the code that its training used compiled at once.
           "-XX:-AOTReplayTraining",
-          "-XX:CompileThresholdScaling=4",
           "-XX:+ExitOnOutOfMemoryError",
           "-XX:+DisplayVMOutputToStderr",
           "-Xlog:disable");

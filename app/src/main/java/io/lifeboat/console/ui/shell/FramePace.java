@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
 
 /**
  * Decides how often to draw. During events or user input, messages move and figures update ten
@@ -29,6 +30,9 @@ final class FramePace {
   private boolean alarmed;
   private boolean offBeat;
 
+  /** Until the first node has started, no figure changes, and the nodes need the processor. */
+  private boolean awaitingNodes;
+
   /** Records the displayed state. */
   void see(ConsoleState state, long now) {
     long events = state.occurrencesDropped() + state.occurrences().size();
@@ -38,6 +42,9 @@ final class FramePace {
       eventsSeen = events;
       eventfulUntil = now + EVENT_NANOS;
     }
+    awaitingNodes =
+        state.phase() == ConsoleState.Phase.STARTING
+            && state.nodes().stream().noneMatch(NodeView::takesPart);
     alarmed = state.shownAlarms().unacknowledged() > 0;
   }
 
@@ -68,7 +75,7 @@ final class FramePace {
 
   /** Whether figures and lists are due to be drawn. If so, marks them as drawn. */
   boolean isDue(long now) {
-    boolean busy = isEventful(now) || isUsed(now);
+    boolean busy = (isEventful(now) && !awaitingNodes) || isUsed(now);
     long period = busy ? BUSY_PERIOD : alarmed ? ALARM_PERIOD : CALM_PERIOD;
     // Frames jitter, so use the one nearest to the due time.
     if (drawnAt != Long.MIN_VALUE && now - drawnAt < period - BUSY_PERIOD / 4) {

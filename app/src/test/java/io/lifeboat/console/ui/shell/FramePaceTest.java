@@ -2,8 +2,11 @@ package io.lifeboat.console.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** How much of a window is drawn, on a clock of the test. */
@@ -57,6 +60,16 @@ class FramePaceTest {
 
     assertThat(drawn(Facts.healthy(5).killed(1).ready(2, 2).state(), 5)).isEqualTo(50);
     assertThat(pace.showsMessages(now)).isTrue();
+  }
+
+  @Test
+  void littleIsDrawnUntilTheFirstNodeHasStarted() {
+    Facts waiting = new Facts();
+    waiting.add(new Fact.ClusterStarting(List.of(NodeId.of(1)), 500, 100, false, 42));
+    waiting.add(new Fact.NodeStarting(NodeId.of(1)));
+
+    assertThat(drawn(waiting.state(), 3)).isEqualTo(6);
+    assertThat(drawn(Facts.starting(5).state(), 3)).isEqualTo(30);
   }
 
   @Test
