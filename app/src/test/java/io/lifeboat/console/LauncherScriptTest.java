@@ -112,6 +112,16 @@ class LauncherScriptTest {
   }
 
   @Test
+  void onlyAWindowWithAClusterGetsTheFlagsThatSpareIt() throws Exception {
+    // The headless platform needs no display.
+    Map<String, String> headless = Map.of("LIFEBOAT_JAVA_OPTS", "-Dglass.platform=Headless");
+    assertThat(run(headless, "--seed", "3").text()).contains("window.args");
+    assertThat(run(headless, "open", "long.lifeboat").text())
+        .startsWith("java ")
+        .doesNotContain("window.args");
+  }
+
+  @Test
   void aChangedSourceIsBuiltAndAFailureSaid() throws Exception {
     Path source = Files.writeString(root.resolve("pom.xml"), "");
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(100)));

@@ -10,17 +10,25 @@ import java.util.List;
  * #MOST}. Thread-safe.
  */
 final class Checkpoints {
-  static final int MOST = 1_024;
+  static final int MOST = 512;
 
   private static final int FIRST_DISTANCE = 256;
+  private static final int LONGEST_FIRST_DISTANCE = 2_048;
 
   private final List<ConsoleReducer> folds = new ArrayList<>();
-  private int distance = FIRST_DISTANCE;
+  private int distance;
 
   /** A state and the number of lines before it. */
   record Checkpoint(int lines, ConsoleReducer fold) {}
 
-  Checkpoints() {
+  /**
+   * @param lines about how many lines will come, so that no states are kept only to be removed
+   */
+  Checkpoints(long lines) {
+    distance = FIRST_DISTANCE;
+    while ((long) distance * MOST < lines && distance < LONGEST_FIRST_DISTANCE) {
+      distance *= 2;
+    }
     folds.add(ConsoleReducer.blank());
   }
 

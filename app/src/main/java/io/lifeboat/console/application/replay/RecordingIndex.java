@@ -39,7 +39,8 @@ public final class RecordingIndex implements AutoCloseable {
 
   private static final int READERS =
       Math.clamp(Runtime.getRuntime().availableProcessors() - 1L, 1, 4);
-  private static final int AHEAD = 12;
+  private static final int AHEAD = 8;
+  private static final int USUAL_LINE_BYTES = 250;
   private static final long FOLLOW_NANOS = 100_000_000;
   private static final long CLOSE_LIMIT_MS = 2_000;
 
@@ -47,7 +48,7 @@ public final class RecordingIndex implements AutoCloseable {
   private final boolean follows;
   private final LongColumn offsets = new LongColumn();
   private final LongColumn times = new LongColumn();
-  private final Checkpoints checkpoints = new Checkpoints();
+  private final Checkpoints checkpoints;
   private final Landmarks landmarks = new Landmarks();
   private final Thread thread = new Thread(this::build, "replay-index");
   private volatile Reached reached;
@@ -110,6 +111,7 @@ public final class RecordingIndex implements AutoCloseable {
   private RecordingIndex(HistoryTape tape, boolean follows) throws IOException {
     this.tape = tape;
     this.follows = follows;
+    this.checkpoints = new Checkpoints(tape.size() / USUAL_LINE_BYTES);
     Progress none = new Progress(0, 0, tape.begin(), tape.size(), false, History.End.OPEN, null);
     this.reached = new Reached(none, ConsoleReducer.blank());
     thread.setDaemon(true);

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,8 @@ class ReplayCostTest {
   private static final Logger log = LoggerFactory.getLogger(ReplayCostTest.class);
   private static final int FACTS = Integer.getInteger("replay.facts", 1_000_000);
   private static final int SEEKS = 500;
+  private static final Pattern OPERATIONS =
+      Pattern.compile("\"kind\":\"(operation-history|operations-judged)\"");
 
   @TempDir Path folder;
 
@@ -154,6 +157,14 @@ class ReplayCostTest {
     Scenario scenario = ShippedScenarios.shipped("flapping-leader");
     try (HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES)) {
       new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT).run(scenario, 42, writer);
+    }
+    if (!Boolean.parseBoolean(System.getProperty("replay.operations", "true"))) {
+      // Version 0.1 did not record the clients' operations, which are half of the bytes.
+      Files.write(
+          file,
+          Files.readAllLines(file).stream()
+              .filter(line -> !OPERATIONS.matcher(line).find())
+              .toList());
     }
     return file;
   }
