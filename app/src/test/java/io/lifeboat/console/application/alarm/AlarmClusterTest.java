@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.reducer.ConsoleStore;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ServiceStatus;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +31,8 @@ class AlarmClusterTest {
     try (EmbeddedCluster cluster = new EmbeddedCluster(config);
         ConsoleStore store = ConsoleStore.of(cluster)) {
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
-      await().atMost(LIMIT).until(() -> store.latest().service().leaderReady());
+      // Alarms begin when the start is over, which is when clients were first served.
+      await().atMost(LIMIT).until(() -> store.latest().service().status() == ServiceStatus.UP);
       NodeId leader = store.latest().service().leader();
       for (NodeId node : cluster.config().nodes()) {
         if (!node.equals(leader)) {
