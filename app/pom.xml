@@ -249,6 +249,8 @@ commit=${commit}
 </echo>
                     <echo file="${launcher.directory}/window.args" encoding="${sun.jnu.encoding}">${jvm.flags.window}
 </echo>
+                    <echo file="${launcher.directory}/replay.args" encoding="${sun.jnu.encoding}">${jvm.flags.replay}
+</echo>
                   </target>
                 </configuration>
               </execution>

@@ -112,13 +112,21 @@ class LauncherScriptTest {
   }
 
   @Test
-  void onlyAWindowWithAClusterGetsTheFlagsThatSpareIt() throws Exception {
+  void aWindowWithAClusterAndAReplayGetTheirOwnFlags() throws Exception {
     // The headless platform needs no display.
     Map<String, String> headless = Map.of("LIFEBOAT_JAVA_OPTS", "-Dglass.platform=Headless");
     assertThat(run(headless, "--seed", "3").text()).contains("window.args");
-    assertThat(run(headless, "open", "long.lifeboat").text())
+    assertThat(run(headless, "open", "long.lifeboat").text()).contains("replay.args");
+    assertThat(run(Map.of(), "report", "long.lifeboat").text()).contains("replay.args");
+    assertThat(run(Map.of(), "run", "x", "--history", "x.lifeboat").text())
         .startsWith("java ")
-        .doesNotContain("window.args");
+        .doesNotContain("replay.args", "window.args");
+  }
+
+  @Test
+  void aCollectorThatTheUserChoseStaysTheOnlyOne() throws Exception {
+    Ended ended = run(Map.of("LIFEBOAT_JAVA_OPTS", "-XX:+UseSerialGC"), "report", "x.lifeboat");
+    assertThat(ended.text()).contains("UseSerialGC").doesNotContain("replay.args");
   }
 
   @Test
