@@ -233,7 +233,7 @@ public final class HistoryTape implements Closeable {
     // Skips eight bytes at a time: a byte of the word is zero exactly if it was a line feed.
     for (; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
       long word = (long) WORDS.get(bytes, at) ^ (ONES * '\n');
-      if (((word - ONES) & ~word & (ONES * 0x80)) != 0) {
+      if (((word - ONES) & ~word & (ONES << 7)) != 0) {
         break;
       }
     }
