@@ -65,7 +65,7 @@ final class ClusterConductor implements AutoCloseable {
     parts = new ClusterParts(config, facts, data, threads);
     inbox =
         new CommandInbox(
-            threads.conductor, parts.handlers, parts.faults, parts.gateway, parts.rest);
+            threads.conductor, parts.handlers, parts.faults, parts.gateway, parts.idleMode);
   }
 
   /** Starts every node and the load; completes when every node has joined. */
@@ -88,13 +88,13 @@ final class ClusterConductor implements AutoCloseable {
                               .start(slot, null)
                               .exceptionally(NodeProcesses::unlessSuperseded))
                   .toArray(CompletableFuture[]::new);
-          threads.every(LEVELS_MS, parts.rest.slowing(parts.sampler::sampleLevels));
-          threads.every(LEVELS_MS, parts.rest.whileSlow(parts.sampler::sampleContacts));
+          threads.every(LEVELS_MS, parts.idleMode.throttled(parts.sampler::sampleLevels));
+          threads.every(LEVELS_MS, parts.idleMode.whileThrottled(parts.sampler::sampleContacts));
           threads.every(AVAILABILITY_MS, parts.gateway::checkAvailability);
-          threads.every(AVAILABILITY_MS, parts.rest.slowing(parts.gateway::expire));
-          threads.every(FIGURES_MS, parts.rest::check);
+          threads.every(AVAILABILITY_MS, parts.idleMode.throttled(parts.gateway::expire));
+          threads.every(FIGURES_MS, parts.idleMode::check);
           threads.every(FIGURES_MS, BATCH_BEFORE_FIGURES_MS, parts.workload::sendBatch);
-          threads.every(Degradation.TICK_MS, parts.rest.slowing(parts.degradation::tick));
+          threads.every(Degradation.TICK_MS, parts.idleMode.throttled(parts.degradation::tick));
           threads.every(FIGURES_MS, parts.sampler::figures);
           threads.every(HISTORY_MS, parts.judge::report);
           threads.every(DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, parts.sampler::sampleDigests);
@@ -103,7 +103,8 @@ final class ClusterConductor implements AutoCloseable {
             // A Paxos node that cannot write stops, and reports why.
             threads.every(
                 LEVELS_MS,
-                parts.rest.slowing(() -> parts.disks.sample(parts.context.facts.nowMicros())));
+                parts.idleMode.throttled(
+                    () -> parts.disks.sample(parts.context.facts.nowMicros())));
           }
           threads.every(CARE_MS, parts.scans::startIfDue);
           threads.every(CARE_MS, parts.repairs::startNext);

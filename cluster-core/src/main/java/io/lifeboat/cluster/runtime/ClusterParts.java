@@ -72,7 +72,7 @@ final class ClusterParts {
   final WriteLedger writes = new WriteLedger();
   final OperationJudge judge;
   final WorkloadGenerator workload;
-  final Rest rest;
+  final IdleMode idleMode;
   final WriteAuditor auditor;
   final FaultLifecycle faults;
   final NodeProcesses processes;
@@ -143,8 +143,9 @@ final class ClusterParts {
     DigestSampler digests = new DigestSampler();
     DamagedReplicas copies = new DamagedReplicas();
     ScanFindings findings = new ScanFindings(context, copies);
-    this.rest = new Rest(facts::nowMicros, () -> context.leader().isPresent(), this::isAllWell);
-    LeaderChanges leaders = new LeaderChanges(context, sessions, gateway, workload, rest);
+    this.idleMode =
+        new IdleMode(facts::nowMicros, () -> context.leader().isPresent(), this::isAllWell);
+    LeaderChanges leaders = new LeaderChanges(context, sessions, gateway, workload, idleMode);
     this.security = new SecurityPolicy(context);
     StartCheck check = new StartCheck(context, findings, switchesOn::contains);
     this.nodes =
@@ -188,7 +189,7 @@ final class ClusterParts {
             new PolicyHost(ScriptEngines::new, () -> facts.nowMicros() / 1_000),
             settings,
             InstantSource.system());
-    rest.onChange(() -> workload.inBatches(rest.isResting()));
+    idleMode.onChange(() -> workload.inBatches(idleMode.isIdle()));
     this.sampler = new ClusterSampler(context, gateway, links, faults, digests);
     ProcessFaults processFaults = new ProcessFaults(context, faults, processes);
     this.handlers =

@@ -46,7 +46,7 @@ final class ClusterSampler {
     forEachRunning(NodeLife::sample);
   }
 
-  /** The estimate of an election timer needs these reports ten times a second, even at rest. */
+  /** The estimate of an election timer needs these reports ten times a second, even when idle. */
   void sampleContacts() {
     forEachRunning(NodeLife::sampleContact);
   }

@@ -32,7 +32,7 @@ final class CommandInbox {
   private final CommandHandlers handlers;
   private final FaultLifecycle faults;
   private final Gateway gateway;
-  private final Rest rest;
+  private final IdleMode idleMode;
   private final Semaphore free = new Semaphore(SIZE);
   private final Map<CommandId, CompletableFuture<Outcome>> unanswered = new ConcurrentHashMap<>();
 
@@ -41,12 +41,12 @@ final class CommandInbox {
       CommandHandlers handlers,
       FaultLifecycle faults,
       Gateway gateway,
-      Rest rest) {
+      IdleMode idleMode) {
     this.thread = thread;
     this.handlers = handlers;
     this.faults = faults;
     this.gateway = gateway;
-    this.rest = rest;
+    this.idleMode = idleMode;
   }
 
   CompletionStage<Outcome> submit(CommandId id, Command command) {
@@ -80,7 +80,7 @@ final class CommandInbox {
       if (command instanceof NemesisCommand.Inject && faults.isBlocked()) {
         return Outcomes.done(FailReason.FAULTS_BLOCKED, Explanation.FAULTS_LOCKED);
       }
-      rest.disturb();
+      idleMode.wake();
       gateway.tally();
       return handlers.handle(id, command);
     } catch (NoSuchNodeException e) {

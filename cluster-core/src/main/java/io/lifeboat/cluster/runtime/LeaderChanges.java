@@ -23,7 +23,7 @@ final class LeaderChanges implements LeaderListener {
   private final SessionPool sessions;
   private final Gateway gateway;
   private final WorkloadGenerator workload;
-  private final Rest rest;
+  private final IdleMode idleMode;
   private final AtomicBoolean loadStarted = new AtomicBoolean();
 
   LeaderChanges(
@@ -31,18 +31,18 @@ final class LeaderChanges implements LeaderListener {
       SessionPool sessions,
       Gateway gateway,
       WorkloadGenerator workload,
-      Rest rest) {
+      IdleMode idleMode) {
     this.context = context;
     this.sessions = sessions;
     this.gateway = gateway;
     this.workload = workload;
-    this.rest = rest;
+    this.idleMode = idleMode;
   }
 
   @Override
   public void elected(NodeId node, long term) {
     context.won(node, term);
-    context.run(rest::disturb);
+    context.run(idleMode::wake);
     sessions.elected(node, term);
   }
 
@@ -62,7 +62,7 @@ final class LeaderChanges implements LeaderListener {
   @Override
   public void lost(NodeId node, long term) {
     context.lost(node, term);
-    context.run(rest::disturb);
+    context.run(idleMode::wake);
     sessions.lost(node, term);
     gateway.tally();
   }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes the course of a recorded drill, with the same result as {@link DrillReducer}. A score
  * needs less than a window: no event log and few of the levels. It needs the trainee's state only
- * for the alarms that he acknowledges. A second thread computes that state, in batches, as long as
- * an acknowledgement may follow.
+ * for the acknowledged alarms. A second thread computes that state, in batches, as long as an
+ * acknowledgement may follow.
  */
 final class CourseReader implements AutoCloseable {
   private static final int BATCH = 1_024;

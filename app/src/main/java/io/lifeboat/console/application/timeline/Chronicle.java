@@ -89,8 +89,11 @@ public final class Chronicle<E> extends AbstractList<E> implements RandomAccess 
       Object[] elements = chunks[chunk];
       int first = chunk == 0 ? skipped : 0;
       for (int i = elements.length - 1; i >= first; i--) {
-        if (fits.test((E) elements[i]) && found.add((E) elements[i]) && found.size() >= most) {
+        if (found.size() >= most) {
           return found;
+        }
+        if (fits.test((E) elements[i])) {
+          found.add((E) elements[i]);
         }
       }
     }

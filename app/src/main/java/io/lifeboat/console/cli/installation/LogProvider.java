@@ -17,7 +17,7 @@ import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
  * Configures Logback in code. By default SLF4J and Logback search every jar for providers and parse
- * XML, which takes a fifth of the startup time of the console and of each node process.
+ * XML, which delays the start of the console and of each node process.
  */
 public final class LogProvider implements SLF4JServiceProvider {
   private static final String PATTERN = "%d{HH:mm:ss.SSS} %-5level [%thread] %logger{24}: %msg%n";

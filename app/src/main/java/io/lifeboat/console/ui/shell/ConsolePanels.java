@@ -210,9 +210,9 @@ final class ConsolePanels {
    * Draws the panels that are on the screen.
    *
    * @param eventful whether something happened a moment ago
-   * @param offBeat whether the costly panels omit this drawing
+   * @param skipsCostly whether the costly panels omit this drawing
    */
-  void show(ConsoleState shown, long nowNanos, boolean eventful, boolean offBeat) {
+  void show(ConsoleState shown, long nowNanos, boolean eventful, boolean skipsCostly) {
     ConsoleState latest = display.latest();
     badge(bottomRight, AlarmActions.LIST, latest.shownAlarms().active().size());
     badge(centre, DETECTION, DetectionPanel.damaged(latest));
@@ -220,7 +220,7 @@ final class ConsolePanels {
     badge(centre, DEGRADATION, latest.run().isComingUp() ? 0 : DegradationPanel.on(latest));
     policyDesk.follow();
     trends.setEventful(eventful);
-    panels.show(shown, nowNanos, offBeat ? COSTLY : Set.of());
+    panels.show(shown, nowNanos, skipsCostly ? COSTLY : Set.of());
   }
 
   private void badge(TabGroup group, String panel, long count) {

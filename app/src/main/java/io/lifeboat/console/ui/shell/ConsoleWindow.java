@@ -433,7 +433,7 @@ public final class ConsoleWindow {
     overlays.tour().show(display.latest(), display.selected());
     side.show(shown);
     user.show();
-    panels.show(shown, now, frames.isEventful(now), frames.isOffBeat());
+    panels.show(shown, now, frames.isEventful(now), frames.skipsCostlyPanels());
     message.tick(now);
   }
 

@@ -73,8 +73,8 @@ final class FrameLoop {
   }
 
   /** Whether costly panels omit the current drawing. */
-  boolean isOffBeat() {
-    return pace.isOffBeat();
+  boolean skipsCostlyPanels() {
+    return pace.skipsCostlyPanels();
   }
 
   private void frame(long now) {

@@ -28,7 +28,7 @@ final class FramePace {
   private long drawnAt = Long.MIN_VALUE;
   private long eventsSeen = -1;
   private boolean alarmed;
-  private boolean offBeat;
+  private boolean skipsCostly;
 
   /** Until the first node has started, no figure changes, and the nodes need the processor. */
   private boolean awaitingNodes;
@@ -82,17 +82,17 @@ final class FramePace {
       return false;
     }
     drawnAt = now;
-    offBeat = period == CALM_PERIOD && !offBeat;
+    skipsCostly = period == CALM_PERIOD && !skipsCostly;
     return true;
   }
 
   /** Whether costly panels omit the drawing that is due. When idle, they omit every second one. */
-  boolean isOffBeat() {
-    return offBeat;
+  boolean skipsCostlyPanels() {
+    return skipsCostly;
   }
 
   /** Records that everything is drawn out of turn. */
   void drawAll() {
-    offBeat = false;
+    skipsCostly = false;
   }
 }

@@ -39,17 +39,17 @@ class FramePaceTest {
   @Test
   void costlyPanelsOmitEverySecondDrawingOnlyInCalm() {
     drawn(CALM, 10);
-    assertThat(offBeats(CALM, 4)).isEqualTo(4);
+    assertThat(skippedDrawings(CALM, 4)).isEqualTo(4);
 
-    assertThat(offBeats(Facts.healthy(5).killed(1).state(), 4)).isZero();
+    assertThat(skippedDrawings(Facts.healthy(5).killed(1).state(), 4)).isZero();
   }
 
-  private int offBeats(ConsoleState state, int seconds) {
+  private int skippedDrawings(ConsoleState state, int seconds) {
     int omitted = 0;
     for (int i = 0; i < seconds * 10; i++) {
       now += 100 * MS;
       pace.see(state, now);
-      omitted += pace.isDue(now) && pace.isOffBeat() ? 1 : 0;
+      omitted += pace.isDue(now) && pace.skipsCostlyPanels() ? 1 : 0;
     }
     return omitted;
   }

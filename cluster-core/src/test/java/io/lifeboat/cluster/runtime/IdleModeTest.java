@@ -6,23 +6,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class RestTest {
+class IdleModeTest {
   private long micros;
   private boolean hasLeader = true;
   private boolean allWell = true;
   private int runs;
   private int standIns;
-  private final Rest rest = new Rest(() -> micros, () -> hasLeader, () -> allWell);
-  private final Runnable task = rest.slowing(() -> runs++);
-  private final Runnable standIn = rest.whileSlow(() -> standIns++);
+  private final IdleMode idleMode = new IdleMode(() -> micros, () -> hasLeader, () -> allWell);
+  private final Runnable task = idleMode.throttled(() -> runs++);
+  private final Runnable standIn = idleMode.whileThrottled(() -> standIns++);
 
-  /** Calls everything ten times a second, and returns how often the slowed task ran. */
+  /** Calls everything ten times a second, and returns how often the throttled task ran. */
   private int runsIn(int seconds) {
     runs = 0;
     standIns = 0;
     for (int i = 0; i < seconds * 10; i++) {
       micros += 100_000;
-      rest.check();
+      idleMode.check();
       task.run();
       standIn.run();
     }
@@ -30,7 +30,7 @@ class RestTest {
   }
 
   @Test
-  void aTaskRunsTwiceASecondAtRest() {
+  void aTaskRunsTwiceASecondWhileIdle() {
     assertThat(runsIn(1)).isEqualTo(10);
     assertThat(standIns).isZero();
     runsIn(2);
@@ -40,12 +40,12 @@ class RestTest {
   }
 
   @Test
-  void aCommandEndsTheRestBeforeItIsCarriedOut() {
+  void aCommandWakesTheClusterBeforeItIsCarriedOut() {
     List<Boolean> changes = new ArrayList<>();
-    rest.onChange(() -> changes.add(rest.isResting()));
+    idleMode.onChange(() -> changes.add(idleMode.isIdle()));
     int before = runsIn(3);
 
-    rest.disturb();
+    idleMode.wake();
 
     assertThat(changes).containsExactly(true, false);
     assertThat(runs).isEqualTo(before + 1);
@@ -53,21 +53,21 @@ class RestTest {
   }
 
   @Test
-  void aClusterWithoutALeaderNeverRests() {
+  void aClusterWithoutALeaderIsNeverIdle() {
     runsIn(3);
     hasLeader = false;
     runsIn(5);
 
-    assertThat(rest.isResting()).isFalse();
+    assertThat(idleMode.isIdle()).isFalse();
     assertThat(runsIn(1)).isEqualTo(10);
   }
 
   @Test
-  void nothingIsSlowedDuringAFault() {
+  void nothingIsThrottledDuringAFault() {
     allWell = false;
     runsIn(3);
 
-    assertThat(rest.isResting()).isTrue();
+    assertThat(idleMode.isIdle()).isTrue();
     assertThat(runsIn(1)).isEqualTo(10);
     assertThat(standIns).isZero();
   }
