@@ -365,7 +365,7 @@ public final class ReplayPlayer implements AutoCloseable {
   private long current() {
     Long wanted = target;
     long end = index.progress().endMicros();
-    return Math.min(wanted == null ? shown.micros : wanted, Math.max(end, shown.micros));
+    return Math.min(wanted == null ? takenMicros : wanted, Math.max(end, shown.micros));
   }
 
   private void run() {
@@ -382,6 +382,11 @@ public final class ReplayPlayer implements AutoCloseable {
         log.error("The recording cannot be read", e);
       }
     }
+  }
+
+  private long take(long micros) {
+    takenMicros = micros;
+    return micros;
   }
 
   private boolean isClosed() {
@@ -411,10 +416,10 @@ public final class ReplayPlayer implements AutoCloseable {
           if (target == null && playing) {
             anchor(moment);
           }
-          return moment;
+          return take(moment);
         }
         if (toEnd && end > shown.micros) {
-          return end;
+          return take(end);
         }
         long sinceFrame = System.nanoTime() - frameNanos;
         if (wanted == null && playing && sinceFrame >= FRAME_NANOS) {
@@ -422,11 +427,11 @@ public final class ReplayPlayer implements AutoCloseable {
           long moment = anchorMicros + (long) (passed * speed.factor());
           if (moment >= end && progress.complete()) {
             playing = false;
-            return end;
+            return take(end);
           }
           if (Math.min(moment, end) > shown.micros) {
             frameNanos = System.nanoTime();
-            return Math.min(moment, end);
+            return take(Math.min(moment, end));
           }
         }
         long nanos = playing || first || wanted != null ? FRAME_NANOS : IDLE_NANOS;

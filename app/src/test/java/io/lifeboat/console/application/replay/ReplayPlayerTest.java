@@ -64,6 +64,15 @@ class ReplayPlayerTest {
   }
 
   @Test
+  void aStepStartsFromAMomentThatIsNotShownYet() {
+    for (int step = 0; step < 2_000; step++) {
+      player.seekBy(1_000);
+      player.landmarks(); // gives the player's thread time to take the step
+    }
+    at(2_000_000);
+  }
+
+  @Test
   void itPlaysAsFastAsAskedAndStopsAtTheEnd() {
     player.play();
     nanos.addAndGet(1_500_000_000L);
