@@ -44,6 +44,7 @@ public final class ReplayPlayer implements AutoCloseable {
 
   // Guarded by the lock
   private @Nullable Long target = 0L;
+  private long takenMicros; // the moment that is shown, or being computed
   private boolean playing;
   private boolean toEnd;
   private boolean first;
@@ -141,7 +142,7 @@ public final class ReplayPlayer implements AutoCloseable {
           playing = true;
           anchor(over ? 0 : from);
           // Playing from the current position needs no new state.
-          target = shown.micros == anchorMicros ? null : anchorMicros;
+          target = takenMicros == anchorMicros ? null : anchorMicros;
         });
   }
 
@@ -365,7 +366,7 @@ public final class ReplayPlayer implements AutoCloseable {
   private long current() {
     Long wanted = target;
     long end = index.progress().endMicros();
-    return Math.min(wanted == null ? takenMicros : wanted, Math.max(end, shown.micros));
+    return Math.min(wanted == null ? takenMicros : wanted, Math.max(end, takenMicros));
   }
 
   private void run() {
