@@ -366,6 +366,7 @@ public enum Explanation {
   private final List<Slot> slots;
 
   private final Pattern pattern;
+  private final String longestPart;
   private final int letters;
 
   private static final class Syntax {
@@ -413,6 +414,11 @@ public enum Explanation {
     }
     regex.append(Pattern.quote(text.substring(end)));
     this.slots = List.copyOf(found);
+    this.longestPart =
+        Syntax.PLACEHOLDER
+            .splitAsStream(text)
+            .max(Comparator.comparingInt(String::length))
+            .orElse("");
     this.letters = own + text.length() - end;
     this.pattern = Pattern.compile(regex.toString(), Pattern.DOTALL);
   }
@@ -464,6 +470,9 @@ public enum Explanation {
   /** Recognises the explanation that a text came from; empty when there is none. */
   public static Optional<Found> find(String text) {
     for (Explanation each : IN_ORDER) {
+      if (!text.contains(each.longestPart)) {
+        continue; // much faster than the pattern
+      }
       Matcher matcher = each.pattern.matcher(text);
       if (matcher.matches()) {
         return Optional.of(each.found(matcher));

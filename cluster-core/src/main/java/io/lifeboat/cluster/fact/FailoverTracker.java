@@ -88,6 +88,14 @@ public final class FailoverTracker {
     return append(earlier, latest);
   }
 
+  /** Whether {@link #failovers} is certainly the same as for the other tracker. Fast. */
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between trackers.
+  public boolean hasFailoversOf(FailoverTracker other) {
+    return earlier == other.earlier
+        && latest == other.latest
+        && isWithdrawn() == other.isWithdrawn();
+  }
+
   /** The state after another fact; the same object when the fact does not matter. */
   public FailoverTracker next(FactRecord record) {
     long at = record.atMicros();

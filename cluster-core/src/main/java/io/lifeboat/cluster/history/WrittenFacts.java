@@ -122,6 +122,24 @@ final class WrittenFacts extends WrittenLine {
     } else if (starts("term-advanced\"")) {
       return new Fact.TermAdvanced(node(",\"node\":\""), number(",\"term\":"));
     }
+    return ofFailover();
+  }
+
+  private @Nullable Fact ofFailover() {
+    if (starts("leader-elected\"")) {
+      return new Fact.LeaderElected(node(",\"node\":\""), number(",\"term\":"));
+    } else if (starts("leader-ready\"")) {
+      return new Fact.LeaderReady(
+          node(",\"node\":\""), number(",\"term\":"), number(",\"index\":"));
+    } else if (starts("stepped-down\"")) {
+      return new Fact.SteppedDown(node(",\"node\":\""), number(",\"term\":"));
+    } else if (starts("first-write-acknowledged\"")) {
+      return new Fact.FirstWriteAcknowledged(node(",\"leader\":\""), number(",\"term\":"));
+    } else if (starts("service-unavailable\"")) {
+      return new Fact.ServiceUnavailable(number(",\"sinceMicros\":"));
+    } else if (starts("service-available\"")) {
+      return new Fact.ServiceAvailable(number(",\"unavailableMs\":"));
+    }
     return null;
   }
 

@@ -41,6 +41,12 @@ class WrittenFactsTest {
                   || fact.fact() instanceof Fact.LogShape
                   || fact.fact() instanceof Fact.OperationHistory
                   || fact.fact() instanceof Fact.RoleChanged
+                  || fact.fact() instanceof Fact.LeaderElected
+                  || fact.fact() instanceof Fact.LeaderReady
+                  || fact.fact() instanceof Fact.SteppedDown
+                  || fact.fact() instanceof Fact.FirstWriteAcknowledged
+                  || fact.fact() instanceof Fact.ServiceUnavailable
+                  || fact.fact() instanceof Fact.ServiceAvailable
                   || fact.fact() instanceof Fact.TermAdvanced);
       if (isFrequent) {
         assertThat(read(FactJson.toLine(fact))).as(FactJson.toLine(fact)).isEqualTo(fact);

@@ -21,9 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param before the state before it
  * @param after the state after it
  * @param story the events that were reported before it
+ * @param eventsDropped how many events have left the event log. The states have no current events
+ *     or alarms.
  */
 public record NarrationContext(
-    FactRecord record, ConsoleState before, ConsoleState after, NarrationHistory story) {
+    FactRecord record,
+    ConsoleState before,
+    ConsoleState after,
+    NarrationHistory story,
+    long eventsDropped) {
 
   long at() {
     return record.atMicros();
@@ -31,7 +37,7 @@ public record NarrationContext(
 
   /** The open group with this fact added, or a new one. */
   Group group(Group.Key key) {
-    Group open = story.open(key, at(), after.occurrencesDropped());
+    Group open = story.open(key, at(), eventsDropped);
     return open == null ? Group.begin(key, at()) : open.again(at());
   }
 

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.RunView;
+import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.ServiceView;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ record LastSituation(
     RunView run,
     ServiceView service,
     Set<Link> cut,
+    SafetyView safety,
     DetectionView detection,
     DegradationView degradation,
     Set<SwitchName> switchesOn) {
@@ -42,6 +44,7 @@ record LastSituation(
             state.run(),
             state.service(),
             state.cutLinks(),
+            state.safety(),
             state.detection(),
             state.degradation(),
             state.switchesOn());
@@ -56,7 +59,8 @@ record LastSituation(
         && knowsSameDamage(detection, state.detection())
         && degradation == state.degradation()
         && switchesOn == state.switchesOn()
-        && situation.broken().equals(AlarmFolding.broken(state.safety()));
+        && (safety == state.safety()
+            || situation.broken().equals(AlarmFolding.broken(state.safety())));
   }
 
   /** Suspicions change twice a second, but no alarm depends on them. */

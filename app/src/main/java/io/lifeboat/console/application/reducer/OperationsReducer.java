@@ -34,10 +34,10 @@ final class OperationsReducer {
 
   /** The current verdict. */
   static Judgement judgement(SafetyView view) {
-    return view.judgements().stream()
-        .filter(judgement -> judgement.property() == Property.LINEARIZABILITY)
-        .findFirst()
-        .orElse(NOT_KNOWN);
+    List<Judgement> all = view.judgements();
+    return !all.isEmpty() && all.getLast().property() == Property.LINEARIZABILITY
+        ? all.getLast()
+        : NOT_KNOWN;
   }
 
   /** A new run starts without operations. */

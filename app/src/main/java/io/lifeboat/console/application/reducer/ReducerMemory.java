@@ -42,64 +42,22 @@ record ReducerMemory(
           0,
           null);
 
-  ReducerMemory with(AlarmDesk desk) {
-    return new ReducerMemory(
-        failovers,
-        elected,
-        downSinceMicros,
-        digests,
-        buffers,
-        desk,
-        checker,
-        reachability,
-        story,
-        structure,
-        situation);
-  }
-
-  ReducerMemory with(NarrationHistory next) {
-    return new ReducerMemory(
-        failovers,
-        elected,
-        downSinceMicros,
-        digests,
-        buffers,
-        alarms,
-        checker,
-        reachability,
-        next,
-        structure,
-        situation);
-  }
-
-  ReducerMemory with(LastSituation next) {
-    return new ReducerMemory(
-        failovers,
-        elected,
-        downSinceMicros,
-        digests,
-        buffers,
-        alarms,
-        checker,
-        reachability,
-        story,
-        structure,
-        next);
-  }
-
-  /** Copies everything except alarms and events from another state. */
-  ReducerMemory withFollowing(ReducerMemory other) {
-    return new ReducerMemory(
-        failovers,
-        elected,
-        downSinceMicros,
-        digests,
-        buffers,
-        other.alarms,
-        checker,
-        reachability,
-        other.story,
-        structure,
-        other.situation);
+  /** Replaces the data for alarms and events. */
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
+  ReducerMemory with(AlarmDesk desk, NarrationHistory history, @Nullable LastSituation last) {
+    return desk == alarms && history == story && last == situation
+        ? this
+        : new ReducerMemory(
+            failovers,
+            elected,
+            downSinceMicros,
+            digests,
+            buffers,
+            desk,
+            checker,
+            reachability,
+            history,
+            structure,
+            last);
   }
 }

@@ -187,17 +187,17 @@ final class ReducerStep {
     }
     FailoverTracker before = draft.tracker;
     draft.tracker = draft.tracker.next(record);
-    if (draft.tracker != before) {
+    if (!draft.tracker.hasFailoversOf(before)) {
       draft.failovers = draft.tracker.failovers();
     }
   }
 
   /** Checks Raft's safety properties with this fact. */
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
   void check(FactRecord record) {
     SafetyView before = draft.safety;
     SafetyChecker next = draft.checker.next(record);
-    boolean news = next != draft.checker;
-    if (news) {
+    if (next != draft.checker) {
       draft.safety = SafetyReducer.view(before, draft.checker, next);
       draft.checker = next;
     }
@@ -205,7 +205,8 @@ final class ReducerStep {
       draft.safety = OperationsReducer.started(draft.safety);
     } else if (record.fact() instanceof Fact.OperationsJudged judged) {
       draft.safety = OperationsReducer.judged(draft.safety, judged, record);
-    } else if (!news) {
+    }
+    if (draft.safety == before) {
       return;
     }
     for (ClusterEvent broken :

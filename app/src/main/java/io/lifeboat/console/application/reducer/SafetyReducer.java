@@ -21,9 +21,12 @@ final class SafetyReducer {
 
   /** The verdicts of this checker. Unchanged ones are shared with the previous state. */
   static SafetyView view(SafetyView before, SafetyChecker was, SafetyChecker now) {
-    List<Judgement> judgements = new ArrayList<>();
     List<SafetyFinding> old = was.findings();
     List<SafetyFinding> next = now.findings();
+    if (before.judgements().size() == next.size() + 1 && next.equals(old)) {
+      return before;
+    }
+    List<Judgement> judgements = new ArrayList<>();
     for (int i = 0; i < next.size(); i++) {
       boolean same =
           old.size() == next.size()

@@ -32,11 +32,13 @@ final class Checkpoints {
     folds.add(ConsoleReducer.blank());
   }
 
-  /** Offers the state after this many lines, which is kept if one is due. */
-  synchronized void passed(int lines, ConsoleReducer fold) {
-    if (lines != folds.size() * distance) {
-      return;
-    }
+  /** Whether the state after this many lines is the next one to keep. */
+  synchronized boolean isDue(int lines) {
+    return lines == folds.size() * distance;
+  }
+
+  /** Keeps the state that is due. */
+  synchronized void add(ConsoleReducer fold) {
     folds.add(fold);
     if (folds.size() > MOST) {
       List<ConsoleReducer> kept = new ArrayList<>();

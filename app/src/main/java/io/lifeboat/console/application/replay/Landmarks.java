@@ -8,7 +8,6 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.console.application.alarm.AlarmMsg;
 import io.lifeboat.console.application.replay.Landmark.Kind;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
@@ -41,12 +40,11 @@ final class Landmarks {
     return firstReady;
   }
 
-  /** Adds another line. */
-  void passed(HistoryLine line, ConsoleState after, long atMicros) {
+  /** Adds another line, with the event log after it. */
+  void passed(HistoryLine line, Chronicle<ClusterEvent> all, long atMicros) {
     if (line instanceof HistoryLine.OfFact read) {
       fact(read.fact(), atMicros);
     }
-    Chronicle<ClusterEvent> all = after.record().occurrences();
     long now = all.dropped() + all.size();
     int news = (int) Math.min(now - told, all.size());
     for (int i = all.size() - news; i < all.size(); i++) {

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.history.HistoryHeader;
 import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryTape;
+import io.lifeboat.console.application.reducer.AlarmsAndEvents;
 import io.lifeboat.console.application.reducer.ConsoleReducer;
 import io.lifeboat.console.application.replay.Checkpoints.Checkpoint;
 import io.lifeboat.console.application.text.ReplayMsg;
@@ -317,7 +318,7 @@ public final class RecordingIndex implements AutoCloseable {
 
   private void fold(FoldedPiece folded) throws IOException {
     Piece piece = folded.piece;
-    ConsoleReducer fold = reached.fold;
+    AlarmsAndEvents fold = new AlarmsAndEvents(reached.fold);
     int count = offsets.size();
     for (int i = 0; i < piece.lines.size(); i++) {
       HistoryLine line = piece.lines.get(i);
@@ -325,18 +326,21 @@ public final class RecordingIndex implements AutoCloseable {
       if (line instanceof HistoryLine.OfFact read) {
         lastMicros = Math.max(lastMicros, read.fact().atMicros());
       }
-      fold = ReplayReducer.next(fold, folded.lines.get(i));
+      ReplayReducer.add(fold, folded.lines.get(i));
       count++;
       offsets.add(piece.offset + piece.starts.get(i));
       times.add(lastMicros);
-      landmarks.passed(line, fold.state(), lastMicros);
-      checkpoints.passed(count, fold);
+      landmarks.passed(line, fold.events(), lastMicros);
+      if (checkpoints.isDue(count)) {
+        checkpoints.add(fold.result());
+      }
     }
     long upTo = piece.offset + piece.bytes.length;
     long size = Math.max(upTo, tape.size());
     reached =
         new Reached(
-            new Progress(count, lastMicros, upTo, size, false, History.End.OPEN, null), fold);
+            new Progress(count, lastMicros, upTo, size, false, History.End.OPEN, null),
+            fold.result());
     HistoryDamagedException damage = piece.damage;
     if (damage != null) {
       throw tape.damaged(count + 2L, damage.damage().column(), damage.damage().message());

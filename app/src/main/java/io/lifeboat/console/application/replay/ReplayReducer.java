@@ -3,6 +3,7 @@ package io.lifeboat.console.application.replay;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
+import io.lifeboat.console.application.reducer.AlarmsAndEvents;
 import io.lifeboat.console.application.reducer.ConsoleReducer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,34 +37,26 @@ public final class ReplayReducer {
     };
   }
 
-  /** The state after a line whose effects, except alarms, were already computed. */
-  public static ConsoleReducer next(ConsoleReducer before, CoreFolder.Folded folded) {
-    if (!(folded.line() instanceof HistoryLine.OfFact(FactRecord record))) {
-      return before.with(folded.before(), folded.after());
-    }
-    ConsoleReducer waited = until(before, record.atMicros() - 1);
-    if (folded.isFolded()) {
-      try {
-        return waited.next(record, folded.before(), folded.after());
-      } catch (RuntimeException e) {
-        log.error("Fact {} could not be folded in", record.sequence(), e);
+  /** Adds a line whose effects, except alarms and events, were already computed. */
+  public static void add(AlarmsAndEvents fold, CoreFolder.Folded folded) {
+    if (folded.line() instanceof HistoryLine.OfFact(FactRecord record)) {
+      fold.until(record.atMicros() - 1);
+      if (folded.isFolded()) {
+        try {
+          fold.add(record, folded.before(), folded.after());
+          return;
+        } catch (RuntimeException e) {
+          log.error("Fact {} could not be folded in", record.sequence(), e);
+        }
       }
     }
-    return waited.with(folded.before(), folded.after());
+    fold.skip(folded.before(), folded.after());
   }
 
   /** The state at this time without further facts. */
   public static ConsoleReducer until(ConsoleReducer before, long micros) {
-    ConsoleReducer fold = before;
-    long due = fold.nextDueMicros();
-    while (due <= micros) {
-      fold = fold.next(due);
-      long next = fold.nextDueMicros();
-      if (next <= due) {
-        return fold.next(micros);
-      }
-      due = next;
-    }
-    return fold;
+    AlarmsAndEvents fold = new AlarmsAndEvents(before);
+    fold.until(micros);
+    return fold.result();
   }
 }

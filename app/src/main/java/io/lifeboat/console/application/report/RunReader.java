@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.alarm.AlarmKey;
 import io.lifeboat.console.application.alarm.AlarmTransition;
 import io.lifeboat.console.application.recording.SideNotes;
+import io.lifeboat.console.application.reducer.AlarmsAndEvents;
 import io.lifeboat.console.application.reducer.ConsoleReducer;
 import io.lifeboat.console.application.replay.CoreFolder;
 import io.lifeboat.console.application.replay.ReplayReducer;
@@ -64,7 +65,7 @@ public final class RunReader {
   private final CoreFolder core = new CoreFolder();
   private final Deque<Future<List<CoreFolder.Folded>>> ahead = new ArrayDeque<>();
   private List<HistoryLine> waiting = new ArrayList<>(BATCH);
-  private ConsoleReducer fold = ConsoleReducer.blank();
+  private final AlarmsAndEvents fold = new AlarmsAndEvents(ConsoleReducer.blank());
   private long facts;
   private long missing;
   private long lastSequence;
@@ -162,9 +163,9 @@ public final class RunReader {
   private void takeFolded() throws IOException {
     try {
       for (CoreFolder.Folded folded : ahead.remove().get()) {
-        fold = ReplayReducer.next(fold, folded);
-        collectEvents(fold.state().record().occurrences());
-        alarms(fold.state().alarms().history());
+        ReplayReducer.add(fold, folded);
+        collectEvents(fold.events());
+        alarms(fold.alarms().history());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -282,7 +283,8 @@ public final class RunReader {
       SideNotes notes,
       @Nullable Text notesProblem,
       @Nullable Damage damage) {
-    ConsoleState last = ReplayReducer.until(fold, lastMicros).state();
+    fold.until(lastMicros);
+    ConsoleState last = fold.result().state();
     return new RunReport(
         String.valueOf(file.getFileName()),
         notes.title(),

@@ -90,11 +90,6 @@ public record ConsoleState(
         RecordView.NONE);
   }
 
-  /** Returns a copy with more events. */
-  public ConsoleState withOccurrences(Chronicle<ClusterEvent> told) {
-    return withAlarms(alarms, told);
-  }
-
   /** Returns a copy with different alarms and their events. */
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
   public ConsoleState withAlarms(AlarmsView next, Chronicle<ClusterEvent> told) {

@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.trend;
 
-import java.util.Arrays;
 
 /**
  * The latest part of a time series in a fixed number of buckets. The samples in one bucket become
@@ -18,29 +17,16 @@ public final class TrendBuffer {
   private final Merge merge;
   private final int capacity;
   private final long bucketMicros;
-  private final long[] atMicros;
-  private final double[] values;
-
-  /** The value of the last point. The array may contain an older one there. */
-  private final double lastValue;
+  private final Series points;
 
   /** How many numbers the last point combines. */
   private final int inLast;
 
-  private TrendBuffer(
-      Merge merge,
-      int capacity,
-      long bucketMicros,
-      long[] at,
-      double[] values,
-      double lastValue,
-      int inLast) {
+  private TrendBuffer(Merge merge, int capacity, long bucketMicros, Series points, int inLast) {
     this.merge = merge;
     this.capacity = capacity;
     this.bucketMicros = bucketMicros;
-    this.atMicros = at;
-    this.values = values;
-    this.lastValue = lastValue;
+    this.points = points;
     this.inLast = inLast;
   }
 
@@ -52,33 +38,25 @@ public final class TrendBuffer {
    */
   public static TrendBuffer of(Merge merge, long windowMicros, int capacity) {
     long bucket = Math.max(1, windowMicros / capacity);
-    return new TrendBuffer(merge, capacity, bucket, new long[0], new double[0], Double.NaN, 0);
+    return new TrendBuffer(merge, capacity, bucket, Series.EMPTY, 0);
   }
 
   /** Adds a sample, which must not be older than the last one. */
   public TrendBuffer plus(long at, double value) {
-    int size = values.length;
-    boolean sameBucket = size > 0 && at / bucketMicros == atMicros[size - 1] / bucketMicros;
+    int size = points.size();
+    boolean sameBucket = size > 0 && at / bucketMicros == points.atMicros(size - 1) / bucketMicros;
     return sameBucket ? merged(value) : appended(at, value);
   }
 
   private TrendBuffer appended(long at, double value) {
-    int from = Math.max(firstWithin(at), values.length + 1 - capacity);
-    int kept = values.length - from;
-    long[] nextAt = Arrays.copyOfRange(atMicros, from, from + kept + 1);
-    double[] nextValues = Arrays.copyOfRange(values, from, from + kept + 1);
-    if (kept > 0) {
-      nextValues[kept - 1] = lastValue;
-    }
-    nextAt[kept] = at;
-    nextValues[kept] = value;
-    return copy(nextAt, nextValues, value, Double.isNaN(value) ? 0 : 1);
+    int dropped = Math.max(firstWithin(at), points.size() + 1 - capacity);
+    return copy(points.plus(at, value, dropped), Double.isNaN(value) ? 0 : 1);
   }
 
   /** The first point within the time window. */
   private int firstWithin(long now) {
     int first = 0;
-    while (first < values.length && now - atMicros[first] > bucketMicros * capacity) {
+    while (first < points.size() && now - points.atMicros(first) > bucketMicros * capacity) {
       first++;
     }
     return first;
@@ -88,7 +66,7 @@ public final class TrendBuffer {
     if (Double.isNaN(value)) {
       return this;
     }
-    double before = lastValue;
+    double before = points.value(points.size() - 1);
     double now =
         inLast == 0
             ? value
@@ -100,14 +78,14 @@ public final class TrendBuffer {
     if (inLast > 0 && merge != Merge.MEAN && now == before) {
       return this;
     }
-    return copy(atMicros, values, now, inLast + 1);
+    return copy(points.withLast(now), inLast + 1);
   }
 
-  private TrendBuffer copy(long[] at, double[] next, double last, int numbersInLast) {
-    return new TrendBuffer(merge, capacity, bucketMicros, at, next, last, numbersInLast);
+  private TrendBuffer copy(Series next, int numbersInLast) {
+    return new TrendBuffer(merge, capacity, bucketMicros, next, numbersInLast);
   }
 
   public Series series() {
-    return values.length == 0 ? Series.EMPTY : Series.of(atMicros, values, lastValue);
+    return points;
   }
 }

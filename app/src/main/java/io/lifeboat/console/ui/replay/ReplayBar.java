@@ -40,6 +40,9 @@ public final class ReplayBar extends VBox {
   private static final long STEP_MICROS = 5_000_000;
   private static final long LANDMARKS_NANOS = 250_000_000;
 
+  /** Each new length moves all marks, and drawing them takes time from the index. */
+  private static final long READING_NANOS = 1_000_000_000;
+
   private final I18n i18n;
   private final ReplayController controller;
   private final Consumer<String> say;
@@ -51,6 +54,7 @@ public final class ReplayBar extends VBox {
   private final TextField note = new TextField();
   private List<Landmark> landmarks = List.of();
   private long landmarksAt = System.nanoTime() - LANDMARKS_NANOS;
+  private @Nullable Progress drawn;
   private boolean showing;
   private boolean playing;
 
@@ -335,9 +339,9 @@ public final class ReplayBar extends VBox {
     }
     Standing standing = player.standing();
     long at = controller.atMicros(standing);
-    long end = standing.endMicros();
-    long whole = Math.max(controller.endMicros(), whole(standing.progress()));
-    track.show(at, end, whole, landmarks(player));
+    Progress progress = follow(player, standing);
+    long end = progress.endMicros();
+    track.show(at, end, Math.max(controller.endMicros(), whole(progress)), landmarks);
     position.setText(
         i18n.text(
             ReplayMsg.POSITION, Moments.of(at), Moments.of(Math.max(end, controller.endMicros()))));
@@ -355,17 +359,26 @@ public final class ReplayBar extends VBox {
                   : i18n.text(ReplayMsg.WITH_KEY, name, "Space")));
       play.setAccessibleText(i18n.text(name));
     }
-    status.setText(status(standing));
+    status.setText(status(standing, progress));
   }
 
-  private List<Landmark> landmarks(ReplayPlayer player) {
+  /** Updates the landmarks when that is due. Returns the progress to show with them. */
+  private Progress follow(ReplayPlayer player, Standing standing) {
     long now = System.nanoTime();
+    Progress last = drawn;
+    if (last != null
+        && isReading(standing.progress())
+        && standing.atMicros() <= last.endMicros()
+        && now - landmarksAt < READING_NANOS) {
+      return last;
+    }
     if (now - landmarksAt > LANDMARKS_NANOS) {
       landmarksAt = now;
       List<Landmark> next = player.landmarks();
       landmarks = next.equals(landmarks) ? landmarks : next;
     }
-    return landmarks;
+    drawn = standing.progress();
+    return standing.progress();
   }
 
   /** While loading, the total length is estimated from the part already read. */
@@ -375,8 +388,11 @@ public final class ReplayBar extends VBox {
         : (long) (progress.endMicros() * ((double) progress.bytes() / progress.bytesRead()));
   }
 
-  private String status(Standing standing) {
-    Progress progress = standing.progress();
+  private static boolean isReading(Progress progress) {
+    return !progress.complete() && progress.bytesRead() + 65_536 < progress.bytes();
+  }
+
+  private String status(Standing standing, Progress progress) {
     Text damage = progress.damageWords();
     if (standing.notesProblem() != null) {
       return i18n.text(ReplayMsg.NOTES_NOT_KEPT, standing.notesProblem());
@@ -384,7 +400,7 @@ public final class ReplayBar extends VBox {
     if (damage != null) {
       return i18n.text(damage);
     }
-    if (!progress.complete() && progress.bytesRead() + 65_536 < progress.bytes()) {
+    if (isReading(progress)) {
       double part = (double) progress.bytesRead() / Math.max(1, progress.bytes());
       return i18n.text(ReplayMsg.STATUS_READING, part);
     }

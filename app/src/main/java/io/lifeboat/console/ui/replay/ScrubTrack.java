@@ -31,6 +31,10 @@ final class ScrubTrack extends Region {
 
   private final Look look;
   private final Canvas canvas = new Canvas();
+
+  /** A separate layer, because a long recording has hundreds of marks that rarely move. */
+  private final Canvas marks = new Canvas();
+
   private final LongConsumer onScrub;
   private List<Landmark> landmarks = List.of();
   private long at;
@@ -50,11 +54,11 @@ final class ScrubTrack extends Region {
     setMinSize(120, HEIGHT);
     setPrefHeight(HEIGHT);
     setMaxHeight(HEIGHT);
-    getChildren().add(canvas);
+    getChildren().addAll(marks, canvas);
     setOnMousePressed(this::point);
     setOnMouseDragged(this::point);
     setOnMouseReleased(e -> dragged = false);
-    look.themeProperty().addListener((o, was, is) -> paint());
+    look.themeProperty().addListener((o, was, is) -> paintAll());
     focusedProperty().addListener((o, was, is) -> paint());
   }
 
@@ -63,19 +67,18 @@ final class ScrubTrack extends Region {
    * @param readableMicros the end of the loaded range
    * @param wholeMicros the total length, as far as known
    */
-  void show(long atMicros, long readableMicros, long wholeMicros, List<Landmark> marks) {
-    boolean same =
-        at == atMicros
-            && readable == readableMicros
-            && whole == Math.max(1, wholeMicros)
-            && landmarks.equals(marks);
-    if (same) {
+  void show(long atMicros, long readableMicros, long wholeMicros, List<Landmark> found) {
+    boolean sameMarks = whole == Math.max(1, wholeMicros) && landmarks.equals(found);
+    if (sameMarks && at == atMicros && readable == readableMicros) {
       return;
     }
     at = atMicros;
     readable = readableMicros;
     whole = Math.max(1, wholeMicros);
-    landmarks = marks;
+    landmarks = found;
+    if (!sameMarks) {
+      paintMarks();
+    }
     paint();
     notifyAccessibleAttributeChanged(AccessibleAttribute.VALUE);
   }
@@ -109,7 +112,9 @@ final class ScrubTrack extends Region {
     if (canvas.getWidth() != getWidth() || canvas.getHeight() != getHeight()) {
       canvas.setWidth(getWidth());
       canvas.setHeight(getHeight());
-      paint();
+      marks.setWidth(getWidth());
+      marks.setHeight(getHeight());
+      paintAll();
     }
   }
 
@@ -135,6 +140,26 @@ final class ScrubTrack extends Region {
     return MARGIN + Math.clamp((double) micros / whole, 0, 1) * (getWidth() - 2 * MARGIN);
   }
 
+  private void paintAll() {
+    paintMarks();
+    paint();
+  }
+
+  private void paintMarks() {
+    GraphicsContext g = marks.getGraphicsContext2D();
+    g.clearRect(0, 0, marks.getWidth(), marks.getHeight());
+    double[] last = new double[Landmark.Kind.values().length];
+    Arrays.fill(last, -MARK);
+    for (Landmark mark : landmarks) {
+      double place = x(mark.atMicros());
+      // Draw only one of several marks of a kind that would cover most of each other.
+      if (place - last[mark.kind().ordinal()] >= MARK) {
+        last[mark.kind().ordinal()] = place;
+        paint(g, look.theme().palette(), mark);
+      }
+    }
+  }
+
   private void paint() {
     GraphicsContext g = canvas.getGraphicsContext2D();
     Palette palette = look.theme().palette();
@@ -143,16 +168,6 @@ final class ScrubTrack extends Region {
     line(g, palette.faint(), MARGIN, right, 4);
     line(g, palette.muted(), MARGIN, x(readable), 4);
     line(g, palette.notice(), MARGIN, x(at), 4);
-    double[] last = new double[Landmark.Kind.values().length];
-    Arrays.fill(last, -MARK);
-    for (Landmark mark : landmarks) {
-      double place = x(mark.atMicros());
-      // Draw only one of several overlapping marks of a kind.
-      if (place - last[mark.kind().ordinal()] >= 2) {
-        last[mark.kind().ordinal()] = place;
-        paint(g, palette, mark);
-      }
-    }
     double x = x(at);
     g.setFill(palette.plot());
     g.setStroke(isFocused() ? palette.notice() : palette.line());

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.reducer.AlarmsAndEvents;
 import io.lifeboat.console.application.reducer.ConsoleReducer;
 import io.lifeboat.console.application.state.ConsoleState;
 import java.util.ArrayList;
@@ -18,11 +19,12 @@ class CoreFolderTest {
   @Test
   void aPictureThatIsFoldedInTwoStepsIsTheSame() {
     ConsoleReducer once = ConsoleReducer.blank();
-    ConsoleReducer twice = ConsoleReducer.blank();
+    AlarmsAndEvents second = new AlarmsAndEvents(ConsoleReducer.blank());
     List<HistoryLine> lines = lines();
     for (CoreFolder.Folded folded : new CoreFolder().fold(lines)) {
       once = ReplayReducer.next(once, folded.line());
-      twice = ReplayReducer.next(twice, folded);
+      ReplayReducer.add(second, folded);
+      ConsoleReducer twice = second.result();
       assertThat(seen(twice.state())).isEqualTo(seen(once.state()));
       assertThat(twice.nextDueMicros()).isEqualTo(once.nextDueMicros());
     }
