@@ -69,6 +69,7 @@ class HistoryFileTest {
     for (String saved :
         List.of(
             "\uFEFF" + text.replace("\n", "\r\n"),
+            text.replace('\n', '\r'),
             text + "\r\n\n",
             text.strip(),
             text.replaceAll("(?m)^\\{\"sequence\":", "{ \"sequence\": "),
@@ -76,8 +77,10 @@ class HistoryFileTest {
       Files.writeString(file, saved);
       assertWhole();
     }
-    Files.write(file, ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE));
-    assertWhole();
+    for (String saved : List.of(text, text.replace('\n', '\r'))) {
+      Files.write(file, ("\uFEFF" + saved).getBytes(StandardCharsets.UTF_16LE));
+      assertWhole();
+    }
   }
 
   private void assertWhole() throws IOException {
