@@ -14,6 +14,7 @@ import io.lifeboat.console.bootstrap.RecordingWindows;
 import io.lifeboat.console.bootstrap.RecordingWindows.Opened;
 import java.nio.file.Path;
 import java.util.Locale;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TableView;
@@ -93,6 +94,25 @@ class RecordingWindowTest extends GuiTest {
     await("why", () -> textOf("face-preview").startsWith("This is a recording"));
     press(KeyCode.A);
     await("why alarms stay", () -> textOf("message").startsWith("This is a recording"));
+  }
+
+  @Test
+  void theSmallestWindowShowsItsTopAndItsBottom() throws Exception {
+    Scene scene = opened.stage().getScene();
+    onFx(
+        () -> {
+          opened.stage().setWidth(1000);
+          opened.stage().setHeight(700);
+          return null;
+        });
+    await("the small window", () -> scene.getRoot().getLayoutBounds().getHeight() <= 700);
+
+    await(
+        "all of it inside",
+        () -> {
+          scene.getRoot().layout();
+          return scene.getRoot().getChildrenUnmodifiable().getFirst().getLayoutY() == 0;
+        });
   }
 
   @Test

@@ -31,11 +31,12 @@ public record NarrationHistory(Chronicle<Told> told, NodeMap<FactRecord> heard, 
    * An event as it is kept here.
    *
    * @param record the first fact of the event
+   * @param fact the fact of that record; searches for causes read it very often
    * @param links the links concerned, when they were changed together
    */
-  record Told(FactRecord record, Text title, Set<Link> links) {
-    Fact fact() {
-      return record.fact();
+  record Told(FactRecord record, Fact fact, Text title, Set<Link> links) {
+    Told(FactRecord record, Text title, Set<Link> links) {
+      this(record, record.fact(), title, links);
     }
 
     /** Whether it reports that this direction was cut. */

@@ -31,6 +31,8 @@ final class Arrangement {
     lower =
         new SteadySplit(Orientation.HORIZONTAL, bottomLeft, bottomRight, width -> LOWER_DIVIDER);
     main = new SteadySplit(Orientation.VERTICAL, upper, lower, height -> MAIN_DIVIDER);
+    // In a low window the panels give way, or the status and the footer would be pushed out.
+    main.setMinHeight(0);
   }
 
   Node pane() {
