@@ -345,8 +345,8 @@
               <arg>-Xlint:all,-processing,-path</arg>
               <!-- As fast as with both tiers, and a third less processor time. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xms512m</arg>
+              <arg>-J-XX:+UseParallelGC</arg>
+              <arg>-J-Xms1g</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -677,6 +677,14 @@
       <id>package</id>
       <modules>
         <module>packaging</module>
+      </modules>
+    </profile>
+
+    <!-- ./lifeboat test, with -T2: the compiler uses one core, so the tests of cluster-core run on the other while app is compiled. -->
+    <profile>
+      <id>overlap</id>
+      <modules>
+        <module>core-tests</module>
       </modules>
     </profile>
 
