@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.trend;
 
-
 /**
  * The latest part of a time series in a fixed number of buckets. The samples in one bucket become
  * one point, so a fast source needs no more space than a slow one. Immutable.
