@@ -17,6 +17,7 @@
   </licenses>
 
   <modules>
+    <module>format-check</module>
     <module>assets</module>
     <module>cluster-core</module>
     <module>app</module>
@@ -39,7 +40,8 @@
     <!-- What only tests need on top; app adds the headless window system. -->
     <jvm.flags.test>-Xmx1536m -XX:+EnableDynamicAgentLoading</jvm.flags.test>
     <!-- What makes a run of tests shorter, and is not how the console runs: short-lived JVMs gain nothing from a second compiler tier. -->
-    <jvm.flags.quick>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</jvm.flags.quick>
+    <jvm.flags.quick>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms512m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${jvm.flags.pages}</jvm.flags.quick>
+    <jvm.flags.pages></jvm.flags.pages>
     <!--
       What the console needs on top when it is started: a bounded heap for up to nine nodes, smaller objects, and less inlining. With the default
       limits, the second compiler tier takes one of two cores for as long as the report of a long recording takes.
@@ -99,6 +101,7 @@
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.36.1</google-java-format.version>
+    <formatter.root>${project.basedir}</formatter.root>
     <formatter.jar>${project.build.directory}/google-java-format.jar</formatter.jar>
     <formatter.sources>${project.build.directory}/sources-to-format.txt</formatter.sources>
     <!-- What Error Prone is told in every module. Its warnings fail the build, since warnings do (-Werror). -->
@@ -355,9 +358,10 @@
           <version>3.2.0</version>
           <configuration>
             <target>
+              <property name="root" location="${formatter.root}"/>
               <pathconvert property="sources" pathsep="${line.separator}">
-                <fileset dir="${project.basedir}" includes="*/src/*/java/**/*.java"/>
-                <map from="${project.basedir}${file.separator}" to=""/>
+                <fileset dir="${root}" includes="*/src/*/java/**/*.java"/>
+                <map from="${root}${file.separator}" to=""/>
               </pathconvert>
               <echo file="${formatter.sources}" message="${sources}"/>
             </target>
@@ -495,6 +499,19 @@
       </properties>
     </profile>
 
+    <!-- Where Linux gives huge pages only on request, tests take less processor time with them. Other systems refuse the flag. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <jvm.flags.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</jvm.flags.pages>
+      </properties>
+    </profile>
+
     <!-- The gates stand unless -Dgates=off says otherwise: quick local work only, never CI. -->
     <profile>
       <id>gates</id>
@@ -551,59 +568,6 @@
                   <compilerArgs combine.children="append">
                     <arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:OFF</arg>
                   </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <!-- Format: the formatter reads Java 25 and so runs on the toolchain's JDK. Once, for all modules. -->
-          <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>formatter</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>copy</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>sources-to-format</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>check-format (mend with: ./lifeboat format)</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>false</skip>
-                  <arguments>
-                    <argument>-XX:+UseParallelGC</argument>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-jar</argument>
-                    <argument>${formatter.jar}</argument>
-                    <argument>--dry-run</argument>
-                    <argument>--set-exit-if-changed</argument>
-                    <argument>@${formatter.sources}</argument>
-                  </arguments>
                 </configuration>
               </execution>
             </executions>
