@@ -5,7 +5,6 @@ import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.policy.ChosenFiles;
@@ -14,7 +13,6 @@ import io.lifeboat.console.ui.theme.Fonts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import javafx.application.Platform;
 import javafx.stage.Stage;
@@ -61,23 +59,8 @@ public final class RecordingApplication {
     Preferences preferences = settings.load(Locale.getDefault()).preferences();
     Preferences inLanguage = language == null ? preferences : preferences.withLanguage(language);
     Preferences chosen = theme == null ? inLanguage : inLanguage.withTheme(theme);
-    CompletableFuture<Void> started = new CompletableFuture<>();
-    new RecordingWindows(
-            recordings, new ChosenFiles(), (path, e) -> refused(chosen, e), () -> leave(true))
-        .open(
-            file,
-            chosen,
-            task -> {
-              started.join();
-              FxThread.later(task);
-            });
     try {
-      Platform.startup(
-          () -> {
-            Platform.setImplicitExit(false);
-            Fonts.load();
-            started.complete(null);
-          });
+      Platform.startup(() -> open(chosen));
       ended.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -86,6 +69,15 @@ public final class RecordingApplication {
       log.debug("LB-005", e);
     }
     return exitCode;
+  }
+
+  private void open(Preferences preferences) {
+    Platform.setImplicitExit(false);
+    Fonts.load();
+    RecordingWindows windows =
+        new RecordingWindows(
+            recordings, new ChosenFiles(), (path, e) -> refused(preferences, e), () -> leave(true));
+    windows.open(file, preferences);
   }
 
   private void refused(Preferences preferences, IOException e) {

@@ -26,7 +26,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
@@ -73,15 +72,6 @@ public final class RecordingWindows implements AutoCloseable {
 
   /** Opens a recording asynchronously in a separate window. */
   public void open(Path file, Preferences preferences) {
-    open(file, preferences, FxThread::later);
-  }
-
-  /**
-   * Starts to read a recording at once. Any thread may call this, even before JavaFX has started.
-   *
-   * @param fxThread runs a task on the JavaFX thread
-   */
-  void open(Path file, Preferences preferences, Executor fxThread) {
     Thread.ofVirtual()
         .name("open-recording")
         .start(
@@ -89,10 +79,10 @@ public final class RecordingWindows implements AutoCloseable {
               try {
                 ReplayPlayer player = ReplayPlayer.of(file, RecordingIndex.open(file, false));
                 player.showFirst();
-                fxThread.execute(() -> show(player, preferences));
+                FxThread.later(() -> show(player, preferences));
               } catch (IOException e) {
                 log.warn("{} cannot be opened", file.getFileName(), e);
-                fxThread.execute(() -> refused.accept(file, e));
+                FxThread.later(() -> refused.accept(file, e));
               }
             });
   }

@@ -90,6 +90,7 @@ public final class TabGroup extends BorderPane {
    */
   public void add(String id, ObservableValue<String> name, Node content) {
     contents.put(id, content);
+    setAlignment(content, Pos.TOP_CENTER); // a panel that does not fit keeps its top
     ToggleButton button = new ToggleButton();
     button.setId("show-" + id);
     button.getStyleClass().addAll("small", "deck-button");

@@ -4,6 +4,7 @@ import io.lifeboat.console.ui.control.TabGroup;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.SplitPane;
+import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,8 @@ final class Arrangement {
   private static final double MAIN_DIVIDER = 0.68;
 
   private static final double LOWER_DIVIDER = 0.38;
+
+  private static final double DIVIDER = 6;
 
   private final SidePanel side;
   private final TabGroup bottomLeft;
@@ -31,8 +34,19 @@ final class Arrangement {
     lower =
         new SteadySplit(Orientation.HORIZONTAL, bottomLeft, bottomRight, width -> LOWER_DIVIDER);
     main = new SteadySplit(Orientation.VERTICAL, upper, lower, height -> MAIN_DIVIDER);
-    // In a low window the panels give way, or the status and the footer would be pushed out.
+    // In a low window the lower area gives way, or the status and the footer would be pushed out.
     main.setMinHeight(0);
+    main.heightProperty().subscribe(this::fitLowerArea);
+  }
+
+  private void fitLowerArea() {
+    bottomLeft.setMinHeight(Region.USE_COMPUTED_SIZE);
+    bottomRight.setMinHeight(Region.USE_COMPUTED_SIZE);
+    double room = Math.max(0, main.getHeight() - upper.minHeight(-1) - DIVIDER);
+    if (room < lower.minHeight(-1)) {
+      bottomLeft.setMinHeight(room);
+      bottomRight.setMinHeight(room);
+    }
   }
 
   Node pane() {
