@@ -77,7 +77,7 @@ public final class RecordingWindows implements AutoCloseable {
         .start(
             () -> {
               try {
-                ReplayPlayer player = ReplayPlayer.of(file, RecordingIndex.open(file, false));
+                ReplayPlayer player = ReplayPlayer.of(file, RecordingIndex.openPaused(file));
                 player.showFirst();
                 FxThread.later(() -> show(player, preferences));
               } catch (IOException e) {
@@ -169,6 +169,7 @@ public final class RecordingWindows implements AutoCloseable {
     opened.add(one);
     stage.setOnCloseRequest(e -> close(one));
     window.show(stage);
+    player.index().resume();
   }
 
   private void report(RecordingsDesk desk, Path file, ReportFormat format, Stage owner, I18n i18n) {

@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -45,6 +46,10 @@ public final class RecordingIndex implements AutoCloseable {
   private static final long FOLLOW_NANOS = 100_000_000;
   private static final long CLOSE_LIMIT_MS = 2_000;
 
+  /** How many lines are available at least while the index is paused. */
+  static final int START_LINES = 4_000;
+
+  private final CountDownLatch resumed = new CountDownLatch(1);
   private final HistoryTape tape;
   private final boolean follows;
   private final LongColumn offsets = new LongColumn();
@@ -125,6 +130,24 @@ public final class RecordingIndex implements AutoCloseable {
    * @throws HistoryDamagedException if it is not a recording of a known version
    */
   public static RecordingIndex open(Path file, boolean follows) throws IOException {
+    RecordingIndex index = start(file, follows);
+    index.resume();
+    return index;
+  }
+
+  /**
+   * Opens a finished recording and reads only its start until {@link #resume}. That leaves the
+   * processor to a window that is being built.
+   */
+  public static RecordingIndex openPaused(Path file) throws IOException {
+    return start(file, false);
+  }
+
+  public void resume() {
+    resumed.countDown();
+  }
+
+  private static RecordingIndex start(Path file, boolean follows) throws IOException {
     HistoryTape tape = HistoryTape.open(file);
     try {
       RecordingIndex index = new RecordingIndex(tape, follows);
@@ -287,6 +310,9 @@ public final class RecordingIndex implements AutoCloseable {
       }
       FoldedPiece piece = next.get();
       fold(piece);
+      if (offsets.size() >= START_LINES) {
+        resumed.await();
+      }
       folded = piece.piece.offset + piece.piece.bytes.length;
     }
     return folded;

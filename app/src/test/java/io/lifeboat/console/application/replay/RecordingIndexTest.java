@@ -57,6 +57,20 @@ class RecordingIndexTest {
   }
 
   @Test
+  void aPausedIndexHasTheStartAndReadsTheRestWhenResumed() throws IOException {
+    List<FactRecord> facts = RecordedRuns.killed(RecordingIndex.START_LINES / 2);
+    Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
+    try (RecordingIndex index = RecordingIndex.openPaused(file)) {
+      await().atMost(LIMIT).until(() -> index.progress().lines() >= RecordingIndex.START_LINES);
+      await().during(Duration.ofMillis(300)).until(() -> index.progress().lines() < facts.size());
+
+      index.resume();
+      await().atMost(LIMIT).until(() -> index.progress().complete());
+      assertThat(index.progress().lines()).isEqualTo(facts.size() + 1);
+    }
+  }
+
+  @Test
   void aMomentBetweenFactsHasTheAlarmsThatHaveFallenDueByThen() throws IOException {
     List<FactRecord> facts = RecordedRuns.killed(3);
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);

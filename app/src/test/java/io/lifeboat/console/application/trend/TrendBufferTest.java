@@ -33,6 +33,24 @@ class TrendBufferTest {
   }
 
   @Test
+  void aLongSeriesKeepsEveryPointWhateverElseContinuesIt() {
+    TrendBuffer buffer = TrendBuffer.of(TrendBuffer.Merge.LAST, 1_000, 100);
+    for (int i = 0; i < 300; i++) {
+      TrendBuffer before = buffer;
+      buffer = before.plus(i * 10L, -1).plus(i * 10L + 1, i);
+      Series other = before.plus(i * 10L + 5, -2).series();
+
+      Series series = buffer.series();
+      assertThat(series.size()).isEqualTo(Math.min(i + 1, 100)).isEqualTo(other.size());
+      for (int point = 0; point < series.size(); point++) {
+        int number = i + 1 - series.size() + point;
+        assertThat(series.atMicros(point)).isEqualTo(number * 10L);
+        assertThat(series.value(point)).isEqualTo(number);
+      }
+    }
+  }
+
+  @Test
   void forgetsWhatIsOlderThanItsWindow() {
     TrendBuffer buffer = buffer(TrendBuffer.Merge.LAST).plus(0, 1).plus(10, 2).plus(45, 3);
     assertThat(tell(buffer)).isEqualTo("10:2.0 45:3.0");
