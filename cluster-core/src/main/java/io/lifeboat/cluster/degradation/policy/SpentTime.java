@@ -6,7 +6,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The time that a piece of work has used since it started. If the JVM cannot measure processor
- * time, elapsed time counts. Thread-safe if its clocks are.
+ * time, elapsed time counts. Pauses for garbage collection never count. Thread-safe if its clocks
+ * are.
  */
 public final class SpentTime {
   private final TimeLimit limit;
@@ -32,12 +33,12 @@ public final class SpentTime {
   /** Measures the calling thread from now on. Other threads may read it. */
   public static SpentTime ofThisThread(TimeLimit limit) {
     Thread thread = Thread.currentThread();
-    return new SpentTime(limit, () -> ProcessorTime.of(thread), System::nanoTime);
+    return new SpentTime(limit, () -> ProcessorTime.of(thread), RunningTime::nanos);
   }
 
   /** Measures the decisions of a policy, on whatever thread they run. */
   public static SpentTime of(TimeLimit limit, Policy policy) {
-    return new SpentTime(limit, policy::cpuNanos, System::nanoTime);
+    return new SpentTime(limit, policy::cpuNanos, RunningTime::nanos);
   }
 
   public boolean isOver() {

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.degradation.script;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.degradation.policy.ProcessorTime;
+import io.lifeboat.cluster.degradation.policy.RunningTime;
 import io.lifeboat.cluster.degradation.policy.SpentTime;
 import io.lifeboat.cluster.degradation.policy.TimeLimit;
 import io.lifeboat.cluster.model.Health;
@@ -247,7 +248,7 @@ final class PythonHost implements AutoCloseable {
    */
   private boolean interrupt(Future<?> result) {
     Thread working = Objects.requireNonNull(worker);
-    SpentTime since = new SpentTime(STOPPING, () -> ProcessorTime.of(working), System::nanoTime);
+    SpentTime since = new SpentTime(STOPPING, () -> ProcessorTime.of(working), RunningTime::nanos);
     Exception last = null;
     while (!since.isOver()) {
       try {
