@@ -54,7 +54,7 @@
     -->
     <jvm.flags.window>-XX:TieredStopAtLevel=1 -XX:MaxNewSize=32m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.window>
     <!-- Instead of those, for a program that only reads a recording: a longer pause disturbs no cluster there. -->
-    <jvm.flags.replay>-XX:+UseParallelGC -Xmn128m -XX:MetaspaceSize=128m</jvm.flags.replay>
+    <jvm.flags.replay>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xmn128m -XX:MaxTenuringThreshold=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.replay>
     <!--
       The packaged program has one set of flags for windows and for commands that reckon for long: what runs twenty times as
       often as usual is compiled a second time.

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.checker;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderAppendOnly {
   private final Leading leading;
-  private final PerNode<Own> own;
+  private final NodeMap<Own> own;
   private final SafetyFinding finding;
 
   /**
@@ -25,7 +26,7 @@ final class LeaderAppendOnly {
 
   private record Last(long index, long sequence) {}
 
-  private LeaderAppendOnly(Leading leading, PerNode<Own> own, SafetyFinding finding) {
+  private LeaderAppendOnly(Leading leading, NodeMap<Own> own, SafetyFinding finding) {
     this.leading = leading;
     this.own = own;
     this.finding = finding;
@@ -33,7 +34,7 @@ final class LeaderAppendOnly {
 
   static LeaderAppendOnly start() {
     return new LeaderAppendOnly(
-        Leading.nobody(), PerNode.empty(), SafetyFinding.none(SafetyProperty.LEADER_APPEND_ONLY));
+        Leading.nobody(), NodeMap.empty(), SafetyFinding.none(SafetyProperty.LEADER_APPEND_ONLY));
   }
 
   LeaderAppendOnly next(FactRecord record) {
@@ -41,7 +42,7 @@ final class LeaderAppendOnly {
       case Fact.NodeLevels f -> levels(f, record);
       case Fact.LogShape f -> shape(new Shape(f, record.sequence()), record);
       case Fact.FactsDropped f ->
-          new LeaderAppendOnly(Leading.nobody(), PerNode.empty(), finding.withMissing(f.count()));
+          new LeaderAppendOnly(Leading.nobody(), NodeMap.empty(), finding.withMissing(f.count()));
       default -> {
         Leading next = leading.next(record.fact());
         yield next == leading ? this : new LeaderAppendOnly(next, own, finding);
@@ -61,7 +62,7 @@ final class LeaderAppendOnly {
     }
     Own before = own(f.node(), term);
     Last last = new Last(f.lastLogIndex(), record.sequence());
-    PerNode<Own> next = own.with(f.node(), new Own(term, last, before.shape));
+    NodeMap<Own> next = own.with(f.node(), new Own(term, last, before.shape));
     if (before.last == null) {
       return new LeaderAppendOnly(leading, next, finding);
     }
@@ -85,7 +86,7 @@ final class LeaderAppendOnly {
       return this;
     }
     Own known = own(shape.node(), term);
-    PerNode<Own> next = own.with(shape.node(), new Own(term, known.last, shape));
+    NodeMap<Own> next = own.with(shape.node(), new Own(term, known.last, shape));
     Shape before = known.shape;
     if (before == null) {
       return new LeaderAppendOnly(leading, next, finding);
@@ -113,7 +114,7 @@ final class LeaderAppendOnly {
             sequences));
   }
 
-  private LeaderAppendOnly broken(PerNode<Own> next, FactRecord record, Contradiction what) {
+  private LeaderAppendOnly broken(NodeMap<Own> next, FactRecord record, Contradiction what) {
     return new LeaderAppendOnly(leading, next, finding.contradicted(what, record.atMicros()));
   }
 

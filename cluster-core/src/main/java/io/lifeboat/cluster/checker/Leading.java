@@ -2,6 +2,7 @@ package io.lifeboat.cluster.checker;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.Role;
 import org.jspecify.annotations.Nullable;
 
@@ -12,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * election.
  */
 final class Leading {
-  private final PerNode<Long> terms;
+  private final NodeMap<Long> terms;
 
-  private Leading(PerNode<Long> terms) {
+  private Leading(NodeMap<Long> terms) {
     this.terms = terms;
   }
 
   static Leading nobody() {
-    return new Leading(PerNode.empty());
+    return new Leading(NodeMap.empty());
   }
 
   /** The term this node leads, or null. */
@@ -46,7 +47,7 @@ final class Leading {
     };
   }
 
-  private Leading with(PerNode<Long> next) {
+  private Leading with(NodeMap<Long> next) {
     return next == terms ? this : new Leading(next);
   }
 }

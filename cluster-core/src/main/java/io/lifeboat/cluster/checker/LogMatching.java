@@ -2,6 +2,7 @@ package io.lifeboat.cluster.checker;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.NodeMap;
 import java.util.List;
 
 /**
@@ -12,11 +13,11 @@ import java.util.List;
  * in the reports, contents by the digests of committed blocks. Immutable.
  */
 final class LogMatching {
-  private final PerNode<Shape> shapes;
+  private final NodeMap<Shape> shapes;
   private final Blocks blocks;
   private final SafetyFinding finding;
 
-  private LogMatching(PerNode<Shape> shapes, Blocks blocks, SafetyFinding finding) {
+  private LogMatching(NodeMap<Shape> shapes, Blocks blocks, SafetyFinding finding) {
     this.shapes = shapes;
     this.blocks = blocks;
     this.finding = finding;
@@ -28,7 +29,7 @@ final class LogMatching {
 
   /** Paxos reports blocks of decrees without terms, so the same comparison checks its property. */
   static LogMatching start(SafetyProperty property) {
-    return new LogMatching(PerNode.empty(), Blocks.none(), SafetyFinding.none(property));
+    return new LogMatching(NodeMap.empty(), Blocks.none(), SafetyFinding.none(property));
   }
 
   LogMatching next(FactRecord record) {
@@ -42,7 +43,7 @@ final class LogMatching {
 
   private LogMatching shape(Shape shape, FactRecord record) {
     SafetyFinding found = finding;
-    for (Shape other : shapes.all()) {
+    for (Shape other : shapes.values()) {
       Shape.Comparison comparison = other.compare(shape);
       if (comparison == null) {
         continue;

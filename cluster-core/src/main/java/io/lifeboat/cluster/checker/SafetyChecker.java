@@ -59,6 +59,9 @@ public final class SafetyChecker {
     if (record.fact() instanceof Fact.ClusterStarting starting) {
       return starting.consensus() == Algorithm.RAFT ? START : start(starting.consensus());
     }
+    if (!isEvidence(record.fact())) {
+      return this;
+    }
     LeaderPerTerm nextElections = elections.next(record);
     LeaderAppendOnly nextAppends = appends.next(record);
     LogMatching nextMatching = matching.next(record);
@@ -73,6 +76,30 @@ public final class SafetyChecker {
     return same
         ? this
         : new SafetyChecker(nextElections, nextAppends, nextMatching, nextCompleteness, nextStates);
+  }
+
+  /** False for the frequent facts that say nothing about roles, logs or states. */
+  private static boolean isEvidence(Fact fact) {
+    return !(fact instanceof Fact.LeaderHeard
+        || fact instanceof Fact.Replication
+        || fact instanceof Fact.ClientTally
+        || fact instanceof Fact.MessageSent
+        || fact instanceof Fact.MessageAnswered
+        || fact instanceof Fact.Traffic
+        || fact instanceof Fact.ClientOperations);
+  }
+
+  /** How many properties are violated. */
+  public int violations() {
+    return violations(elections.finding())
+        + violations(appends.finding())
+        + violations(matching.finding())
+        + violations(completeness.finding())
+        + violations(states.finding());
+  }
+
+  private static int violations(SafetyFinding finding) {
+    return finding.contradiction() == null ? 0 : 1;
   }
 
   public SafetyFinding finding(SafetyProperty property) {

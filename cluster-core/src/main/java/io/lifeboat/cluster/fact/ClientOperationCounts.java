@@ -2,9 +2,7 @@ package io.lifeboat.cluster.fact;
 
 import io.lifeboat.cluster.model.Failover;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +34,13 @@ record ClientOperationCounts(List<Tally> recent, @Nullable Tally atLoss) {
 
   /** Chooses the counts closest to the loss again. */
   ClientOperationCounts withLossAt(long atMicros) {
-    Tally nearest =
-        Stream.concat(Stream.ofNullable(atLoss), recent.stream())
-            .filter(tally -> distance(tally, atMicros) <= NEAR_MICROS)
-            .min(Comparator.comparingLong(tally -> distance(tally, atMicros)))
-            .orElse(null);
+    Tally nearest = atLoss != null && distance(atLoss, atMicros) <= NEAR_MICROS ? atLoss : null;
+    for (Tally tally : recent) {
+      long distance = distance(tally, atMicros);
+      if (nearest == null ? distance <= NEAR_MICROS : distance < distance(nearest, atMicros)) {
+        nearest = tally;
+      }
+    }
     return new ClientOperationCounts(recent, nearest);
   }
 

@@ -503,7 +503,7 @@ public final class FailoverTracker {
   }
 
   private FailoverTracker with(FailoverCauseCandidates next) {
-    return next.equals(suspects)
+    return Objects.equals(next, suspects)
         ? this
         : new FailoverTracker(scene, next, tallies, leadership, earlier, latest, loss);
   }

@@ -188,13 +188,15 @@ public final class HistoryTape implements Closeable {
   public HistoryLine parse(byte[] bytes, int from, int to, long line)
       throws HistoryDamagedException {
     try {
+      FactRecord frequent = WrittenFacts.read(bytes, from, to - from);
+      if (frequent != null) {
+        return new HistoryLine.OfFact(frequent);
+      }
       if (isNote(bytes, from, to)) {
         String text = new String(bytes, from, to - from, StandardCharsets.UTF_8);
         return new HistoryLine.OfNote(FactJson.read(text, HistoryNote.class));
       }
-      FactRecord frequent = WrittenFacts.read(bytes, from, to - from);
-      return new HistoryLine.OfFact(
-          frequent == null ? FactJson.fromBytes(bytes, from, to - from) : frequent);
+      return new HistoryLine.OfFact(FactJson.fromBytes(bytes, from, to - from));
     } catch (MalformedFactException e) {
       throw damaged(line, e);
     }

@@ -51,7 +51,7 @@ class WrittenLine {
   }
 
   final boolean next(String text) {
-    return !differs && line.startsWith(text, at - from);
+    return !differs && at < end && bytes[at] == text.charAt(0) && line.startsWith(text, at - from);
   }
 
   final boolean starts(char sign) {

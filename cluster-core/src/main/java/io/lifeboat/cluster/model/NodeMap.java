@@ -95,6 +95,12 @@ public final class NodeMap<V> extends AbstractMap<NodeId, V> {
   }
 
   @Override
+  public V getOrDefault(@Nullable Object key, V fallback) {
+    V value = get(key);
+    return value == null ? fallback : value;
+  }
+
+  @Override
   public boolean containsKey(@Nullable Object key) {
     return get(key) != null;
   }

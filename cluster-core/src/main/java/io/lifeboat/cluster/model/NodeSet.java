@@ -55,6 +55,11 @@ public final class NodeSet extends AbstractSet<NodeId> {
     return ALL[bits & other.bits];
   }
 
+  /** The nodes that are in either set. */
+  public NodeSet or(NodeSet other) {
+    return ALL[bits | other.bits];
+  }
+
   /** Whether every node of the other set is in this one. */
   public boolean includes(NodeSet other) {
     return (other.bits & ~bits) == 0;

@@ -55,6 +55,21 @@ class NodeSetAndMapTest {
     }
   }
 
+  @Test
+  void aMapOfLinksIsTheSameAsAnyOtherMap() {
+    Map<Link, Integer> plain = new HashMap<>();
+    assertThat(LinkMap.empty()).isEqualTo(plain);
+    for (int i = 0; i < 300; i++) {
+      plain.put(new Link(any(), any()), i);
+      LinkMap<Integer> links = LinkMap.copyOf(plain);
+      assertThat(links).isEqualTo(plain).hasSameHashCodeAs(plain).hasSameSizeAs(plain);
+      assertThat(plain).isEqualTo(links);
+      Link other = new Link(any(), any());
+      assertThat(links.containsKey(other)).isEqualTo(plain.containsKey(other));
+      assertThat(links.links()).isEqualTo(plain.keySet().stream().sorted().toList());
+    }
+  }
+
   private NodeId any() {
     int number = random.nextInt(10);
     return number == 0 ? NodeId.CLIENT : NodeId.of(number);

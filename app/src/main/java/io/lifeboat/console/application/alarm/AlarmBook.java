@@ -52,6 +52,7 @@ final class AlarmBook {
   private final long nextDueMicros;
   private final AlarmsView view;
 
+  @SuppressWarnings("ReferenceEquality") // The history is replaced only when it grows.
   private AlarmBook(
       Map<AlarmKey, AlarmInstance> alarms,
       Map<AlarmKey, Signal> signals,
@@ -68,7 +69,7 @@ final class AlarmBook {
     this.nowMicros = nowMicros;
     this.nextDueMicros = dueMicros();
     AlarmsView now = makeView();
-    this.view = now.equals(before) ? before : now;
+    this.view = history == before.history() && now.equals(before) ? before : now;
   }
 
   /** The book after a step, and the transitions, oldest first. */

@@ -6,7 +6,6 @@ import io.lifeboat.cluster.model.CertificateInfo;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.console.application.alarm.Situation.Phase;
 import io.lifeboat.console.application.alarm.Situation.Replica;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param brokenBefore how many properties were known to be violated
  * @param progress which conditions on the progress of replicas are among the signals
  * @param signals the conditions that hold, by alarm
+ * @param firstEndMicros when the first of these conditions ends without further facts
  * @param last the state of the console in which they were found
  */
 record AlarmWatch(
@@ -39,6 +39,7 @@ record AlarmWatch(
     int brokenBefore,
     ProgressSignals progress,
     Map<AlarmKey, Signal> signals,
+    long firstEndMicros,
     @Nullable Situation last) {
 
   /**
@@ -59,6 +60,7 @@ record AlarmWatch(
           0,
           ProgressSignals.NONE,
           Map.of(),
+          Signal.NO_END,
           null);
 
   AlarmWatch {
@@ -96,7 +98,8 @@ record AlarmWatch(
         && nextPauses == pauses
         && nextChanges == changes
         && areLinksAsBefore
-        && goOn(signals.values(), at)) {
+        && at < firstEndMicros) {
+      Map<AlarmKey, Signal> next = signals(nextProgress, after, from);
       return new AlarmWatch(
           from,
           true,
@@ -108,7 +111,8 @@ record AlarmWatch(
           pauses,
           brokenBefore,
           nextProgress,
-          signals(nextProgress, after, from),
+          next,
+          firstEnd(next),
           after);
     }
 
@@ -139,6 +143,7 @@ record AlarmWatch(
         AlarmKind.CERTIFICATE_EXPIRING,
         after.certificates().all().stream().anyMatch(CertificateInfo::needsRenewal));
     after.broken().forEach(found::broken);
+    Map<AlarmKey, Signal> next = sameIfEqual(found.signals());
     return new AlarmWatch(
         from,
         up,
@@ -150,13 +155,16 @@ record AlarmWatch(
         nextPauses,
         after.broken().size(),
         nextProgress,
-        sameIfEqual(found.signals()),
+        next,
+        firstEnd(next),
         after);
   }
 
   /** The conditions at {@link ProgressSignals#dueMicros()}, if no fact has come until then. */
   AlarmWatch whenDue() {
     ProgressSignals next = progress.next(runningSince, lag, stall, progress.dueMicros());
+    Map<AlarmKey, Signal> found =
+        signals(next, Objects.requireNonNull(last), Objects.requireNonNull(settledMicros));
     return new AlarmWatch(
         settledMicros,
         settled,
@@ -168,7 +176,8 @@ record AlarmWatch(
         pauses,
         brokenBefore,
         next,
-        signals(next, Objects.requireNonNull(last), Objects.requireNonNull(settledMicros)),
+        found,
+        firstEnd(found),
         last);
   }
 
@@ -189,14 +198,16 @@ record AlarmWatch(
     return found.equals(signals) ? signals : found;
   }
 
-  /** Whether none of these signals has expired yet. */
-  private static boolean goOn(Collection<Signal> signals, long at) {
-    for (Signal signal : signals) {
-      if (signal.untilMicros() <= at) {
-        return false;
-      }
+  @SuppressWarnings("ReferenceEquality") // A wrong result of this comparison only costs time.
+  private long firstEnd(Map<AlarmKey, Signal> next) {
+    if (next == signals) {
+      return firstEndMicros;
     }
-    return true;
+    long first = Signal.NO_END;
+    for (Signal signal : next.values()) {
+      first = Math.min(first, signal.untilMicros());
+    }
+    return first;
   }
 
   private static boolean isSound(LinkHealth health, Situation now) {

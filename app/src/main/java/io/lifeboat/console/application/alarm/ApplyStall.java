@@ -21,8 +21,10 @@ record ApplyStall(NodeMap<Applied> nodes) {
 
   ApplyStall next(FactRecord record, NodeSet running) {
     NodeMap<Applied> next = nodes;
-    for (NodeId node : nodes.keySet()) {
-      next = running.contains(node) ? next : next.without(node);
+    if (!running.includes(nodes.keySet())) {
+      for (NodeId node : nodes.keySet()) {
+        next = running.contains(node) ? next : next.without(node);
+      }
     }
     if (record.fact() instanceof Fact.NodeLevels levels && running.contains(levels.node())) {
       Applied before = next.get(levels.node());

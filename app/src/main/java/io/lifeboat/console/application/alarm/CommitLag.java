@@ -36,12 +36,12 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
 
   CommitLag next(FactRecord record, NodeSet running) {
     CommitLag now = running.includes(reported.keySet()) ? this : without(running);
-    return switch (record.fact()) {
-      case Fact.NodeLevels f when running.contains(f.node()) ->
-          now.reported(f.node(), f.commitIndex(), record.atMicros());
-      case Fact.LeaderReady f -> measured(reached(f.index(), record.atMicros()), now.reported);
-      default -> now;
-    };
+    if (record.fact() instanceof Fact.NodeLevels f && running.contains(f.node())) {
+      return now.reported(f.node(), f.commitIndex(), record.atMicros());
+    }
+    return record.fact() instanceof Fact.LeaderReady f
+        ? measured(reached(f.index(), record.atMicros()), now.reported)
+        : now;
   }
 
   private CommitLag without(Set<NodeId> running) {
@@ -52,12 +52,24 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
     return measured(highest, still);
   }
 
+  @SuppressWarnings("ReferenceEquality") // The same list is returned if nothing has changed.
   private CommitLag reported(NodeId node, long index, long at) {
     Long before = reported.get(node);
     if (before != null && before == index) {
       return this;
     }
-    return measured(reached(index, at), reported.with(node, index));
+    Chronicle<Point> points = reached(index, at);
+    NodeMap<Long> now = reported.with(node, index);
+    if (points != highest) {
+      return measured(points, now);
+    }
+    // The cluster's index is the same, so only this replica has changed.
+    return new CommitLag(
+        points,
+        now,
+        index >= points.get(points.size() - 1).index
+            ? behind.without(node)
+            : behind.with(node, points.get(firstBeyond(points, index)).atMicros));
   }
 
   private Chronicle<Point> reached(long index, long at) {

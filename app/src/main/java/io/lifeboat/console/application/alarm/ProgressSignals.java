@@ -2,6 +2,7 @@ package io.lifeboat.console.application.alarm;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
+import io.lifeboat.cluster.model.NodeSet;
 import java.util.Objects;
 import java.util.Set;
 
@@ -29,7 +30,8 @@ record ProgressSignals(
     NodeMap<Long> nextLagging = NodeMap.empty();
     NodeMap<Long> nextStalled = NodeMap.empty();
     long due = Long.MAX_VALUE;
-    for (NodeId node : runningSince.keySet()) {
+    NodeSet waiting = lag.behind().keySet().or(stall.nodes().keySet());
+    for (NodeId node : waiting.and(runningSince.keySet())) {
       Long lags = lag.from(node, Objects.requireNonNull(runningSince.get(node)));
       if (lags != null && lags <= now) {
         nextLagging = nextLagging.with(node, lags);

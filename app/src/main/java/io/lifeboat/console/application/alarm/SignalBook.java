@@ -5,6 +5,7 @@ import io.lifeboat.console.application.alarm.Situation.BrokenProperty;
 import io.lifeboat.console.application.text.Text;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -124,7 +125,15 @@ final class SignalBook {
 
   private void put(AlarmKey key, long from, long until, @Nullable Text evidence) {
     long delay = key.kind().onDelayMicros(electionTimeoutMs) + pauses.lostSince(from);
-    found.put(key, new Signal(from, until, delay, evidence));
+    // An unchanged signal stays the same object, which later comparisons see at once.
+    Signal last = before.get(key);
+    boolean same =
+        last != null
+            && last.fromMicros() == from
+            && last.untilMicros() == until
+            && last.onDelayMicros() == delay
+            && Objects.equals(last.evidence(), evidence);
+    found.put(key, same ? last : new Signal(from, until, delay, evidence));
   }
 
   private long began(AlarmKey key) {

@@ -3,30 +3,44 @@ package io.lifeboat.console.application.narration;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.narration.NarrationHistory.Told;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.Evidence;
+import io.lifeboat.console.application.state.VoteRoundView;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the earlier facts that explain an event. It never guesses. */
 final class CauseFinder {
   private final NarrationContext context;
-  private final TreeSet<Evidence> found =
-      new TreeSet<>(Comparator.comparingLong(Evidence::sequence));
+  private final List<Evidence> found = new ArrayList<>();
 
   CauseFinder(NarrationContext context) {
     this.context = context;
   }
 
-  private void add(Told told) {
-    found.add(new Evidence(told.record().sequence(), told.record().atMicros(), told.title()));
+  private CauseFinder with(List<Told> events) {
+    for (Told told : events) {
+      add(new Evidence(told.record().sequence(), told.record().atMicros(), told.title()));
+    }
+    return this;
+  }
+
+  /** Each fact is listed once, in the order of the sequence numbers. */
+  private void add(Evidence evidence) {
+    int place = 0;
+    while (place < found.size() && found.get(place).sequence() < evidence.sequence()) {
+      place++;
+    }
+    if (place == found.size() || found.get(place).sequence() != evidence.sequence()) {
+      found.add(place, evidence);
+    }
   }
 
   /** The command that caused the event. */
@@ -35,24 +49,65 @@ final class CauseFinder {
   }
 
   CauseFinder asked(@Nullable CommandId id) {
-    return id == null
-        ? this
-        : last(told -> told.fact() instanceof Fact.CommandRequested f && f.id().equals(id));
+    return id == null ? this : last(Fact.CommandRequested.class, f -> f.id().equals(id));
   }
 
   /** The latest matching fact. */
   CauseFinder last(Predicate<Told> fits) {
-    Told told = context.story().last(fits);
-    if (told != null) {
-      add(told);
-    }
-    return this;
+    return with(context.story().last(fits));
+  }
+
+  CauseFinder last(Class<? extends Fact> kind) {
+    return with(context.story().last(kind));
+  }
+
+  <F extends Fact> CauseFinder last(Class<F> kind, Predicate<F> fits) {
+    return with(context.story().last(kind, fits));
+  }
+
+  /** Adds this event, if there is one. */
+  CauseFinder with(@Nullable Told told) {
+    return with(told == null ? List.of() : List.of(told));
   }
 
   /** The latest matching facts. */
   CauseFinder all(Predicate<Told> fits) {
-    context.story().last(ClusterEvent.EVIDENCE, fits).forEach(this::add);
-    return this;
+    return with(context.story().last(ClusterEvent.EVIDENCE, fits));
+  }
+
+  <F extends Fact> CauseFinder all(Class<F> kind, Predicate<F> fits) {
+    return with(context.story().all(kind, fits));
+  }
+
+  /** The pre-votes that were granted in this round. */
+  CauseFinder promisesFor(VoteRoundView poll) {
+    return with(
+        context
+            .story()
+            .last(
+                ClusterEvent.EVIDENCE, Fact.MessageAnswered.class, told -> isPromise(told, poll)));
+  }
+
+  private static boolean isPromise(Told told, VoteRoundView poll) {
+    return told.fact() instanceof Fact.MessageAnswered f
+        && f.message() == MessageKind.POLL
+        && f.from().equals(poll.candidate())
+        && f.term() == poll.term()
+        && f.granted()
+        && told.record().atMicros() >= poll.sinceMicros();
+  }
+
+  /** The last time that links of this node were cut. */
+  CauseFinder cutOf(NodeId node) {
+    return with(
+        context
+            .story()
+            .last(
+                1,
+                Fact.LinkCut.class,
+                told ->
+                    told.links().stream()
+                        .anyMatch(link -> link.from().equals(node) || link.to().equals(node))));
   }
 
   /** The facts that this command certainly caused. */
@@ -65,7 +120,7 @@ final class CauseFinder {
     FactRecord record = context.story().heard().get(node);
     if (record != null && record.fact() instanceof Fact.LeaderHeard f) {
       Text text = Text.of(FactsMsg.EVIDENCE_HEARD, f.node(), f.leader(), f.term());
-      found.add(new Evidence(record.sequence(), f.heardAtMicros(), text));
+      add(new Evidence(record.sequence(), f.heardAtMicros(), text));
     }
     return this;
   }
@@ -89,12 +144,12 @@ final class CauseFinder {
 
   /** The winner of this term. */
   CauseFinder electionOf(long term) {
-    return all(told -> told.fact() instanceof Fact.LeaderElected f && f.term() == term);
+    return all(Fact.LeaderElected.class, f -> f.term() == term);
   }
 
   /** The oldest first. If there are too many, only the latest are kept. */
   List<Evidence> evidence() {
-    List<Evidence> all = List.copyOf(found);
-    return all.subList(Math.max(0, all.size() - ClusterEvent.EVIDENCE), all.size());
+    int tooMany = found.size() - ClusterEvent.EVIDENCE;
+    return List.copyOf(tooMany > 0 ? found.subList(tooMany, found.size()) : found);
   }
 }

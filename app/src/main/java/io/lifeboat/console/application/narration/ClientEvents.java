@@ -36,7 +36,7 @@ final class ClientEvents {
                 FactsMsg.NOT_KNOWN_WHY,
                 f.count(),
                 context.msSince(f.firstStartedMicros()) / 1_000.0))
-        .because(loss(context).last(told -> told.fact() instanceof Fact.ServiceUnavailable));
+        .because(loss(context).last(Fact.ServiceUnavailable.class));
   }
 
   static EventText unavailable(NarrationContext context, Fact.ServiceUnavailable f) {
@@ -86,15 +86,14 @@ final class ClientEvents {
         .because(
             context
                 .grounds()
-                .last(told -> told.fact() instanceof Fact.ServiceUnavailable)
-                .last(told -> told.fact() instanceof Fact.LeaderReady)
-                .last(told -> told.fact() instanceof Fact.FirstWriteAcknowledged));
+                .last(Fact.ServiceUnavailable.class)
+                .last(Fact.LeaderReady.class)
+                .last(Fact.FirstWriteAcknowledged.class));
   }
 
   /** Why the last leader was lost. */
   private static CauseFinder loss(NarrationContext context) {
-    NarrationHistory.Told ready =
-        context.story().last(told -> told.fact() instanceof Fact.LeaderReady);
+    NarrationHistory.Told ready = context.story().last(Fact.LeaderReady.class);
     NodeId leader = ready != null && ready.fact() instanceof Fact.LeaderReady f ? f.node() : null;
     return context.grounds().lossOf(leader);
   }

@@ -222,10 +222,7 @@ final class DegradationEvents {
         .because(
             context
                 .grounds()
-                .last(
-                    told ->
-                        told.fact() instanceof Fact.PolicyFaulted f
-                            && f.fault().policy().equals(policy)));
+                .last(Fact.PolicyFaulted.class, f -> f.fault().policy().equals(policy)));
   }
 
   static EventText tolerance(NarrationContext context, ToleranceLevel level) {

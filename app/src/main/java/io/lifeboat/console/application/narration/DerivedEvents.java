@@ -58,9 +58,7 @@ final class DerivedEvents {
     CauseFinder grounds =
         context
             .grounds()
-            .last(
-                told ->
-                    told.fact() instanceof Fact.LeaderElected f && f.node().equals(stale.node()))
+            .last(Fact.LeaderElected.class, f -> f.node().equals(stale.node()))
             .lossOf(stale.node())
             .electionOf(term)
             .asked();
@@ -89,15 +87,10 @@ final class DerivedEvents {
         context
             .grounds()
             .all(
-                told ->
-                    told.fact() instanceof Fact.RoleChanged f
-                        && f.role() == Role.CANDIDATE
-                        && f.term() == split.term())
+                Fact.RoleChanged.class, f -> f.role() == Role.CANDIDATE && f.term() == split.term())
             .all(
-                told ->
-                    told.fact() instanceof Fact.MessageAnswered f
-                        && f.message() == MessageKind.VOTE
-                        && f.term() == split.term())
+                Fact.MessageAnswered.class,
+                f -> f.message() == MessageKind.VOTE && f.term() == split.term())
             .asked();
     events.add(
         EventText.of(
@@ -127,9 +120,7 @@ final class DerivedEvents {
     Set<NodeId> leaders = new TreeSet<>(Set.of(f.node()));
     context
         .story()
-        .last(
-            ClusterEvent.EVIDENCE,
-            told -> told.fact() instanceof Fact.LeaderElected e && e.term() == f.term())
+        .all(Fact.LeaderElected.class, e -> e.term() == f.term())
         .forEach(told -> leaders.add(((Fact.LeaderElected) told.fact()).node()));
     if (leaders.size() < 2) {
       return;
@@ -146,8 +137,9 @@ final class DerivedEvents {
             .grounds()
             .electionOf(f.term())
             .all(
-                told -> leaders.stream().anyMatch(l -> ElectionEvents.isVoteFor(told, l, f.term())))
-            .last(told -> told.fact() instanceof Fact.SwitchChanged);
+                Fact.MessageAnswered.class,
+                vote -> leaders.stream().anyMatch(l -> ElectionEvents.isVoteFor(vote, l, f.term())))
+            .last(Fact.SwitchChanged.class);
     events.add(
         EventText.of(
                 ClusterEvent.Category.ELECTION,

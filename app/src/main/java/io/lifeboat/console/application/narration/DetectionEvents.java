@@ -54,12 +54,7 @@ final class DetectionEvents {
             Text.of(DetectionMsg.QUARANTINED_WHY, Explanations.of(f.reason())),
             Set.of(f.node()))
         .because(
-            context
-                .grounds()
-                .asked()
-                .last(
-                    told ->
-                        told.fact() instanceof Fact.DamageFound d && d.node().equals(f.node())));
+            context.grounds().asked().last(Fact.DamageFound.class, d -> d.node().equals(f.node())));
   }
 
   static EventText recordsRead(NarrationContext context, Fact.JournalRecords f) {
@@ -105,12 +100,7 @@ final class DetectionEvents {
             Text.of(DetectionMsg.KEYS_DIFFER, f.node(), f.reference(), f.total(), f.index()),
             Text.of(DetectionMsg.KEYS_DIFFER_WHY, f.compared(), f.keys()),
             Set.of(f.node()))
-        .because(
-            context
-                .grounds()
-                .last(
-                    told ->
-                        told.fact() instanceof Fact.ReplicasDiffer d && d.index() == f.index()));
+        .because(context.grounds().last(Fact.ReplicasDiffer.class, d -> d.index() == f.index()));
   }
 
   static EventText repair(NarrationContext context, Fact.RepairChanged f) {

@@ -56,16 +56,12 @@ final class ElectionEvents {
         context
             .grounds()
             .asked()
-            .all(
-                told ->
-                    told.fact() instanceof Fact.RoleChanged r
-                        && r.term() == term
-                        && stands(r, rivals));
+            .all(Fact.RoleChanged.class, r -> r.term() == term && stands(r, rivals));
     Text why = Text.of(FactsMsg.BECAME_CANDIDATE_WHY);
     VoteRoundView poll = wonPoll(context, node);
     if (poll != null) {
       why = sentences(polled(poll), why);
-      grounds.lastHeartbeat(node).all(told -> isPromise(told, poll));
+      grounds.lastHeartbeat(node).promisesFor(poll);
     } else if (context.record().cause() != null) {
       why = sentences(Text.of(FactsMsg.CANDIDATE_TOLD), why);
     }
@@ -87,15 +83,6 @@ final class ElectionEvents {
       round = context.before().elections().lastRoundOf(node);
     }
     return round != null && round.kind() == MessageKind.POLL && round.hasMajority() ? round : null;
-  }
-
-  private static boolean isPromise(NarrationHistory.Told told, VoteRoundView poll) {
-    return told.fact() instanceof Fact.MessageAnswered f
-        && f.message() == MessageKind.POLL
-        && f.from().equals(poll.candidate())
-        && f.term() == poll.term()
-        && f.granted()
-        && told.record().atMicros() >= poll.sinceMicros();
   }
 
   /** The other candidates in this term that have not lost yet, as far as is known. */
@@ -133,9 +120,7 @@ final class ElectionEvents {
 
   private static long ledTerm(NarrationContext context, NodeId node, NodeView was) {
     NarrationHistory.Told elected =
-        context
-            .story()
-            .last(told -> told.fact() instanceof Fact.LeaderElected f && f.node().equals(node));
+        context.story().last(Fact.LeaderElected.class, f -> f.node().equals(node));
     return elected != null && elected.fact() instanceof Fact.LeaderElected f
         ? f.term()
         : was.term();
@@ -160,7 +145,7 @@ final class ElectionEvents {
       return term(
           f,
           sentences(Text.of(FactsMsg.TERM_OF_CANDIDATE, ahead.node()), rule),
-          grounds.last(told -> told.fact() instanceof Fact.RoleChanged r && stands(r, candidate)));
+          grounds.last(Fact.RoleChanged.class, r -> stands(r, candidate)));
     }
     if (ahead == null
         && was != null
@@ -179,7 +164,7 @@ final class ElectionEvents {
               Text.of(FactsMsg.TERM_RAISED, f.node(), f.term()),
               sentences(polled(poll), Text.of(FactsMsg.BECAME_CANDIDATE_WHY)),
               f.node())
-          .because(grounds.lastHeartbeat(f.node()).all(told -> isPromise(told, poll)));
+          .because(grounds.lastHeartbeat(f.node()).promisesFor(poll));
     }
     return term(f, rule, grounds);
   }
@@ -222,13 +207,12 @@ final class ElectionEvents {
             .grounds()
             .asked()
             .lossOf(failover == null ? null : failover.lost())
-            .all(told -> isVoteFor(told, f.node(), f.term()));
+            .all(Fact.MessageAnswered.class, vote -> isVoteFor(vote, f.node(), f.term()));
     return EventText.election(Weight.NOTICE, title, why, f.node()).because(grounds);
   }
 
-  static boolean isVoteFor(NarrationHistory.Told told, NodeId candidate, long term) {
-    return told.fact() instanceof Fact.MessageAnswered f
-        && f.message() == MessageKind.VOTE
+  static boolean isVoteFor(Fact.MessageAnswered f, NodeId candidate, long term) {
+    return f.message() == MessageKind.VOTE
         && f.from().equals(candidate)
         && f.term() == term
         && f.granted();
@@ -282,7 +266,7 @@ final class ElectionEvents {
             .grounds()
             .lossOf(failover == null ? null : failover.lost())
             .electionOf(f.term())
-            .last(told -> told.fact() instanceof Fact.LeaderReady r && r.term() == f.term());
+            .last(Fact.LeaderReady.class, r -> r.term() == f.term());
     return EventText.of(
             ClusterEvent.Category.CLIENT,
             Weight.NOTICE,
@@ -302,12 +286,8 @@ final class ElectionEvents {
             .asked()
             .asked(fault == null ? null : fault.cause())
             .electionOf(f.term())
-            .last(told -> cutOff(told, f.node()))
-            .last(
-                told ->
-                    told.fact() instanceof Fact.LeaderElected e
-                        && e.term() > f.term()
-                        && !e.node().equals(f.node()));
+            .cutOf(f.node())
+            .last(Fact.LeaderElected.class, e -> e.term() > f.term() && !e.node().equals(f.node()));
     return EventText.election(
             Weight.NOTICE,
             Text.of(FactsMsg.STEPPED_DOWN, f.node(), f.term()),
@@ -354,10 +334,5 @@ final class ElectionEvents {
       }
     }
     return null;
-  }
-
-  private static boolean cutOff(NarrationHistory.Told told, NodeId node) {
-    return told.fact() instanceof Fact.LinkCut
-        && told.links().stream().anyMatch(l -> l.from().equals(node) || l.to().equals(node));
   }
 }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.narration;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Weight;
 import io.lifeboat.console.application.state.Evidence;
@@ -25,13 +26,13 @@ public record EventText(
     @Nullable Group group) {
 
   public EventText {
-    nodes = Set.copyOf(nodes);
+    nodes = NodeSet.copyOf(nodes);
     evidence = List.copyOf(evidence);
   }
 
   static EventText of(
       Category category, Weight weight, Text title, Text why, Collection<NodeId> nodes) {
-    return new EventText(category, weight, title, why, Set.copyOf(nodes), List.of(), null);
+    return new EventText(category, weight, title, why, NodeSet.copyOf(nodes), List.of(), null);
   }
 
   static EventText process(NodeId node, Weight weight, Text title, Text why) {

@@ -161,7 +161,7 @@ final class FaultEvents {
             .grounds()
             .asked(cause)
             .asked()
-            .all(told -> told.fact() instanceof Fact.FaultChanged c && c.id().equals(f.id()));
+            .all(Fact.FaultChanged.class, c -> c.id().equals(f.id()));
     switch (f.phase()) {
       case RUNNING, VERIFIED, COMPLETED -> grounds.consequencesOf(context.record().cause());
       case INJECTING, REVERTING, FAILED -> {}

@@ -53,10 +53,7 @@ final class MembershipEvents {
                 .grounds()
                 .asked()
                 .asked(change == null ? null : change.command())
-                .last(
-                    told ->
-                        told.fact() instanceof Fact.ConfigurationChanged c
-                            && c.index() < f.index()));
+                .last(Fact.ConfigurationChanged.class, c -> c.index() < f.index()));
   }
 
   /** The previous configuration: the node's own, or else the cluster's. */
@@ -133,11 +130,7 @@ final class MembershipEvents {
             Weight.NOTICE,
             Text.of(FactsMsg.NODE_REMOVED, f.node()),
             Text.of(FactsMsg.NODE_REMOVED_WHY))
-        .because(
-            context
-                .grounds()
-                .asked()
-                .last(told -> told.fact() instanceof Fact.ConfigurationChanged));
+        .because(context.grounds().asked().last(Fact.ConfigurationChanged.class));
   }
 
   // Logs

@@ -124,10 +124,7 @@ final class MessageEvents {
         context
             .grounds()
             .asked()
-            .all(
-                told ->
-                    told.fact() instanceof Fact.MessageActedOn a
-                        && a.message().id() == message.id()));
+            .all(Fact.MessageActedOn.class, a -> a.message().id() == message.id()));
   }
 
   private static EventText acted(InFlightMessage message, FactsMsg title, FactsMsg why) {

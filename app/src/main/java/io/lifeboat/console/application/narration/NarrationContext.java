@@ -30,6 +30,10 @@ public record NarrationContext(
     ConsoleState after,
     NarrationHistory story,
     long eventsDropped) {
+  private static final Comparator<NodeView> AHEAD =
+      Comparator.comparingLong(NodeView::term)
+          .thenComparing(node -> node.role() == Role.LEADER)
+          .thenComparing(node -> node.role() == Role.CANDIDATE);
 
   long at() {
     return record.atMicros();
@@ -76,14 +80,16 @@ public record NarrationContext(
    * prefers the latest term, then a leader, then a candidate.
    */
   @Nullable NodeView aheadOf(NodeId node, long term) {
-    return before.nodes().stream()
-        .filter(other -> !other.node().equals(node) && other.term() >= term)
-        .filter(other -> other.status().isUp() || other.status() == NodeStatus.FROZEN)
-        .filter(other -> !before.cutLinks().contains(new Link(other.node(), node)))
-        .max(
-            Comparator.comparingLong(NodeView::term)
-                .thenComparing(other -> other.role() == Role.LEADER)
-                .thenComparing(other -> other.role() == Role.CANDIDATE))
-        .orElse(null);
+    NodeView ahead = null;
+    for (NodeView other : before.nodes()) {
+      if (!other.node().equals(node)
+          && other.term() >= term
+          && (other.status().isUp() || other.status() == NodeStatus.FROZEN)
+          && !before.cutLinks().contains(new Link(other.node(), node))
+          && (ahead == null || AHEAD.compare(other, ahead) > 0)) {
+        ahead = other;
+      }
+    }
+    return ahead;
   }
 }

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.timeline.Chronicle;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,12 +32,16 @@ public record NarrationHistory(Chronicle<Told> told, NodeMap<FactRecord> heard, 
    * An event as it is kept here.
    *
    * @param record the first fact of the event
-   * @param fact the fact of that record; searches for causes read it very often
+   * @param kind the class of that fact; searches for causes read it very often
    * @param links the links concerned, when they were changed together
    */
-  record Told(FactRecord record, Fact fact, Text title, Set<Link> links) {
+  record Told(FactRecord record, Class<? extends Fact> kind, Text title, Set<Link> links) {
     Told(FactRecord record, Text title, Set<Link> links) {
-      this(record, record.fact(), title, links);
+      this(record, record.fact().getClass(), title, links);
+    }
+
+    Fact fact() {
+      return record.fact();
     }
 
     /** Whether it reports that this direction was cut. */
@@ -80,8 +85,39 @@ public record NarrationHistory(Chronicle<Told> told, NodeMap<FactRecord> heard, 
     return told.last(most, fits);
   }
 
+  /** The latest event of this kind, or null. */
+  @Nullable Told last(Class<? extends Fact> kind) {
+    return last(kind, _ -> true);
+  }
+
+  /** The latest event of this kind whose fact matches, or null. */
+  <F extends Fact> @Nullable Told last(Class<F> kind, Predicate<F> fits) {
+    List<Told> found = last(1, kind, told -> fits.test(kind.cast(told.fact())));
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  /** The latest events of this kind whose facts match, as many as an event has evidence. */
+  <F extends Fact> List<Told> all(Class<F> kind, Predicate<F> fits) {
+    return last(ClusterEvent.EVIDENCE, kind, told -> fits.test(kind.cast(told.fact())));
+  }
+
+  /** The latest matching events of this kind, newest first. Faster than a search without a kind. */
+  List<Told> last(int most, Class<? extends Fact> kind, Predicate<Told> fits) {
+    List<Told> found = new ArrayList<>();
+    for (int i = told.size() - 1; i >= 0; i--) {
+      Told each = told.get(i);
+      if (each.kind == kind && fits.test(each)) {
+        found.add(each);
+        if (found.size() == most) {
+          break;
+        }
+      }
+    }
+    return found;
+  }
+
   /** Adds when a node heard from a leader. */
-  NarrationHistory plusHeard(FactRecord record, Fact.LeaderHeard fact) {
+  public NarrationHistory plusHeard(FactRecord record, Fact.LeaderHeard fact) {
     return new NarrationHistory(told, heard.with(fact.node(), record), groups);
   }
 

@@ -95,11 +95,7 @@ final class ProcessEvents {
             Weight.NORMAL,
             Text.of(FactsMsg.NODE_UNFROZEN, node),
             Text.of(FactsMsg.NODE_UNFROZEN_WHY))
-        .because(
-            context
-                .grounds()
-                .asked()
-                .last(told -> told.fact() instanceof Fact.NodeFrozen f && f.node().equals(node)));
+        .because(context.grounds().asked().last(Fact.NodeFrozen.class, f -> f.node().equals(node)));
   }
 
   /** Describes a process that has stopped, permanently or temporarily. */
@@ -129,12 +125,7 @@ final class ProcessEvents {
                 Text.of(FactsMsg.DISK_FREE, f.node(), f.disk(), freeKb),
                 Text.of(FactsMsg.DISK_FREE_WHY, f.node()))
             .because(
-                context
-                    .grounds()
-                    .last(
-                        told ->
-                            told.fact() instanceof Fact.DiskSpace full
-                                && full.node().equals(f.node())));
+                context.grounds().last(Fact.DiskSpace.class, full -> full.node().equals(f.node())));
   }
 
   static EventText died(Fact.NodeDied f) {

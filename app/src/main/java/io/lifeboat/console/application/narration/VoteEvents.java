@@ -82,10 +82,8 @@ final class VoteEvents {
         context
             .grounds()
             .last(
-                told ->
-                    told.fact() instanceof Fact.RoleChanged r
-                        && r.role() == Role.CANDIDATE
-                        && r.node().equals(f.from()));
+                Fact.RoleChanged.class,
+                r -> r.role() == Role.CANDIDATE && r.node().equals(f.from()));
     return question(
             f.from(),
             group,
@@ -176,10 +174,8 @@ final class VoteEvents {
             context
                 .grounds()
                 .last(
-                    told ->
-                        told.fact() instanceof Fact.MessageAnswered a
-                            && a.message() == MessageKind.POLL
-                            && a.from().equals(asks)));
+                    Fact.MessageAnswered.class,
+                    a -> a.message() == MessageKind.POLL && a.from().equals(asks)));
   }
 
   // Responses
@@ -260,7 +256,7 @@ final class VoteEvents {
     }
     NarrationHistory.Told stands = story.last(told -> stands(told, f));
     if (stands != null) {
-      grounds.last(told -> told.equals(stands));
+      grounds.with(stands);
       return Text.of(FactsMsg.REFUSED_STANDS, f.from(), f.to());
     }
     Text reason = termOrLog(context, f);
@@ -269,7 +265,7 @@ final class VoteEvents {
 
   private static Text votedFor(
       NodeId other, Fact.MessageAnswered f, NarrationHistory.Told because, CauseFinder grounds) {
-    grounds.last(told -> told.equals(because));
+    grounds.with(because);
     return Text.of(FactsMsg.REFUSED_VOTED, f.from(), f.to(), other);
   }
 
@@ -325,9 +321,9 @@ final class VoteEvents {
     return event
         .because(
             grounds.last(
-                told ->
-                    told.fact() instanceof Fact.MessageSent s
-                        && s.message() == f.message()
+                Fact.MessageSent.class,
+                s ->
+                    s.message() == f.message()
                         && s.from().equals(f.from())
                         && s.term() == f.term()))
         .in(group);
@@ -339,11 +335,15 @@ final class VoteEvents {
     CauseFinder grounds =
         context
             .grounds()
-            .last(told -> ElectionEvents.isVoteFor(told, f.grantedTo(), f.term()) && by(told, f))
             .last(
-                told ->
-                    told.fact() instanceof Fact.MessageSent s
-                        && s.message() == MessageKind.VOTE
+                Fact.MessageAnswered.class,
+                vote ->
+                    ElectionEvents.isVoteFor(vote, f.grantedTo(), f.term())
+                        && vote.to().equals(f.node()))
+            .last(
+                Fact.MessageSent.class,
+                s ->
+                    s.message() == MessageKind.VOTE
                         && s.from().equals(f.candidate())
                         && s.term() == f.term());
     return EventText.election(
@@ -353,9 +353,5 @@ final class VoteEvents {
             f.node(),
             f.candidate())
         .because(grounds);
-  }
-
-  private static boolean by(NarrationHistory.Told told, Fact.VoteRefused f) {
-    return told.fact() instanceof Fact.MessageAnswered a && a.to().equals(f.node());
   }
 }

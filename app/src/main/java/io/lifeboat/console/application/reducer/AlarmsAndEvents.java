@@ -1,10 +1,12 @@
 package io.lifeboat.console.application.reducer;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.console.application.alarm.AlarmAction;
 import io.lifeboat.console.application.alarm.AlarmDesk;
 import io.lifeboat.console.application.alarm.AlarmTransition;
 import io.lifeboat.console.application.alarm.AlarmsView;
+import io.lifeboat.console.application.alarm.Situation;
 import io.lifeboat.console.application.narration.NarrationContext;
 import io.lifeboat.console.application.narration.NarrationHistory;
 import io.lifeboat.console.application.narration.NarrationHistory.Chapter;
@@ -28,6 +30,9 @@ public final class AlarmsAndEvents {
   /** The latest state. Its alarms and events are replaced by the other fields. */
   private ConsoleReducer core;
 
+  /** The last fact. It is later than that state after {@link #addMeasurement}. */
+  private long sequence;
+
   private AlarmDesk desk;
   private NarrationHistory story;
   private Chronicle<ClusterEvent> events;
@@ -36,6 +41,7 @@ public final class AlarmsAndEvents {
   /** Continues from this complete state. */
   public AlarmsAndEvents(ConsoleReducer start) {
     core = start;
+    sequence = start.state().lastSequence();
     desk = start.memory().alarms();
     story = start.memory().story();
     events = start.state().record().occurrences();
@@ -92,6 +98,7 @@ public final class AlarmsAndEvents {
    */
   public void add(FactRecord record, ConsoleReducer before, ConsoleReducer after) {
     ConsoleReducer oldCore = core;
+    long oldSequence = sequence;
     AlarmDesk oldDesk = desk;
     NarrationHistory oldStory = story;
     Chronicle<ClusterEvent> oldEvents = events;
@@ -103,11 +110,26 @@ public final class AlarmsAndEvents {
       watch(record, before.state());
     } catch (RuntimeException e) {
       core = oldCore;
+      sequence = oldSequence;
       desk = oldDesk;
       story = oldStory;
       events = oldEvents;
       situation = oldSituation;
       throw e;
+    }
+  }
+
+  /**
+   * Adds a fact for which {@link ReducerStep#add} returned false. Another fact must be added before
+   * {@link #result} is complete again.
+   */
+  public void addMeasurement(FactRecord record) {
+    at(record.atMicros());
+    sequence = record.sequence();
+    if (record.fact() instanceof Fact.LeaderHeard heard) {
+      story = story.plusHeard(record, heard);
+    } else if (!AlarmDesk.isBeside(record.fact())) {
+      apply(desk.next(record, situation()));
     }
   }
 
@@ -126,6 +148,7 @@ public final class AlarmsAndEvents {
       events = events.plus(event);
     }
     core = after;
+    sequence = after.state().lastSequence();
   }
 
   private void narrate(FactRecord record, ConsoleState before) {
@@ -140,13 +163,17 @@ public final class AlarmsAndEvents {
     if (AlarmDesk.isBeside(record.fact()) && isAsSafe(core.state().safety(), before.safety())) {
       return;
     }
-    LastSituation now = LastSituation.of(core.state(), core.memory().structure(), situation);
-    situation = now;
-    apply(desk.next(record, now.situation()));
+    apply(desk.next(record, situation()));
     AlarmAction action = AlarmFolding.action(record.fact(), desk.view());
     if (action != null) {
       act(action, record.atMicros());
     }
+  }
+
+  private Situation situation() {
+    LastSituation now = LastSituation.of(core.state(), situation);
+    situation = now;
+    return now.situation();
   }
 
   /** Whether no further Raft property was found to be violated. */
@@ -158,7 +185,7 @@ public final class AlarmsAndEvents {
     desk = step.desk();
     if (!step.transitions().isEmpty()) {
       for (AlarmTransition transition : step.transitions()) {
-        events = events.plus(AlarmFolding.occurrence(transition, core.state().lastSequence()));
+        events = events.plus(AlarmFolding.occurrence(transition, sequence));
       }
     }
   }

@@ -94,10 +94,8 @@ public final class ConsoleReducer {
 
   /** The state after another fact, without updating the alarms or the event log. */
   public ConsoleReducer nextWithoutAlarms(FactRecord record) {
-    ReducerStep step =
-        new ReducerStep(state, memory, record.sequence(), record.atMicros(), record.cause());
-    step.fold(record);
-    step.check(record);
+    ReducerStep step = new ReducerStep(this);
+    step.add(record);
     return step.result();
   }
 
@@ -133,8 +131,7 @@ public final class ConsoleReducer {
 
   /** The state after a gap of this many unprocessed facts. The state shows the gap. */
   public ConsoleReducer missing(long count) {
-    ReducerStep step =
-        new ReducerStep(state, memory, state.lastSequence(), state.nowMicros(), null);
+    ReducerStep step = new ReducerStep(this);
     step.mark(TimelineMark.Kind.FACTS_MISSING, null);
     step.check(
         new FactRecord(

@@ -1,70 +1,58 @@
 package io.lifeboat.console.application.reducer;
 
-import io.lifeboat.cluster.model.Link;
-import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.alarm.Situation;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.DetectionView;
-import io.lifeboat.console.application.state.RunView;
-import io.lifeboat.console.application.state.SafetyView;
+import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ServiceView;
-import java.util.Set;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the alarm data, together with the parts of the state that it depends on. Nine out of ten
- * facts change none of them.
+ * Caches the alarm data, together with the state that it was taken from. Nine out of ten facts
+ * change nothing that it depends on. {@link #isOf} must compare all that {@link
+ * AlarmFolding#situation} reads.
  */
-record LastSituation(
-    Situation situation,
-    long structure,
-    int nodes,
-    RunView run,
-    ServiceView service,
-    Set<Link> cut,
-    SafetyView safety,
-    DetectionView detection,
-    DegradationView degradation,
-    Set<SwitchName> switchesOn) {
+// Unchanged parts are shared between states, and comparing their contents would take time.
+@SuppressWarnings("ReferenceEquality")
+record LastSituation(Situation situation, ConsoleState state) {
 
   /**
-   * The data for this state.
+   * The data for this state. It is the same object as before if it is equal, so that the alarms
+   * need not examine it again.
    *
-   * @param structure a counter for changes of nodes and links
    * @param last the cached data, or null
    */
-  static LastSituation of(ConsoleState state, long structure, @Nullable LastSituation last) {
-    return last != null && last.structure == structure && last.isOf(state)
-        ? last
-        : new LastSituation(
-            situation(state, last),
-            structure,
-            state.nodes().size(),
-            state.run(),
-            state.service(),
-            state.cutLinks(),
-            state.safety(),
-            state.detection(),
-            state.degradation(),
-            state.switchesOn());
+  static LastSituation of(ConsoleState state, @Nullable LastSituation last) {
+    if (last == null) {
+      return new LastSituation(AlarmFolding.situation(state), state);
+    }
+    if (last.state == state) {
+      return last;
+    }
+    if (last.isOf(state)) {
+      return new LastSituation(last.situation, state);
+    }
+    Situation now = AlarmFolding.situation(state);
+    return new LastSituation(last.situation.equals(now) ? last.situation : now, state);
   }
 
-  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
-  private boolean isOf(ConsoleState state) {
-    return nodes == state.nodes().size()
-        && run == state.run()
-        && service == state.service()
-        && cut == state.cutLinks()
-        && knowsSameDamage(detection, state.detection())
-        && degradation == state.degradation()
-        && switchesOn == state.switchesOn()
-        && (safety == state.safety()
-            || situation.broken().equals(AlarmFolding.broken(state.safety())));
+  private boolean isOf(ConsoleState other) {
+    return state.run() == other.run()
+        && state.cutLinks() == other.cutLinks()
+        && state.degradation() == other.degradation()
+        && state.switchesOn() == other.switchesOn()
+        && state.logs().disks() == other.logs().disks()
+        && state.members().current() == other.members().current()
+        && knowsSameDamage(state.detection(), other.detection())
+        && isAsAvailable(state.service(), other.service())
+        && haveSameStatus(state.nodes(), other.nodes())
+        && (state.safety() == other.safety()
+            || situation.broken().equals(AlarmFolding.broken(other.safety())));
   }
 
   /** Suspicions change twice a second, but no alarm depends on them. */
-  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
   private static boolean knowsSameDamage(DetectionView one, DetectionView other) {
     return one.files() == other.files()
         && one.states() == other.states()
@@ -72,9 +60,25 @@ record LastSituation(
         && one.repairs() == other.repairs();
   }
 
-  /** Keeps the last object if it is equal, so that the alarms need not examine it again. */
-  private static Situation situation(ConsoleState state, @Nullable LastSituation last) {
-    Situation now = AlarmFolding.situation(state);
-    return last != null && last.situation.equals(now) ? last.situation : now;
+  private static boolean isAsAvailable(ServiceView one, ServiceView other) {
+    return (one.leader() == null) == (other.leader() == null)
+        && one.voters() == other.voters()
+        && one.available() == other.available()
+        && one.margin() == other.margin()
+        && Objects.equals(one.downSinceMicros(), other.downSinceMicros());
+  }
+
+  private static boolean haveSameStatus(List<NodeView> some, List<NodeView> others) {
+    boolean same = some.size() == others.size();
+    for (int i = 0; same && some != others && i < some.size(); i++) {
+      NodeView one = some.get(i);
+      NodeView other = others.get(i);
+      same =
+          one.node().equals(other.node())
+              && one.status() == other.status()
+              && one.takesPart() == other.takesPart()
+              && one.staleLeader() == other.staleLeader();
+    }
+    return same;
   }
 }

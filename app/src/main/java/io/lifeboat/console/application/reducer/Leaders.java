@@ -10,6 +10,7 @@ import io.lifeboat.console.application.timeline.IsolationSpan;
 import io.lifeboat.console.application.timeline.LeadershipSpan;
 import io.lifeboat.console.application.timeline.NodeMoment;
 import io.lifeboat.console.application.timeline.RoleBand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -75,8 +76,12 @@ public final class Leaders {
     if (elected == null || elected.over() || !topology.reachesQuorum(elected.node())) {
       return null;
     }
-    NodeId winner = elected.node();
-    return nodes.stream().filter(n -> n.node().equals(winner)).findFirst().orElse(null);
+    for (NodeView node : nodes) {
+      if (node.node().equals(elected.node())) {
+        return node;
+      }
+    }
+    return null;
   }
 
   /** Without a leader, the term of the members that could elect one. */
@@ -99,7 +104,11 @@ public final class Leaders {
 
   /** The nodes for the timeline. */
   static List<NodeMoment> moments(List<NodeView> nodes) {
-    return nodes.stream().map(Leaders::moment).toList();
+    List<NodeMoment> moments = new ArrayList<>(nodes.size());
+    for (NodeView node : nodes) {
+      moments.add(moment(node));
+    }
+    return moments;
   }
 
   private static NodeMoment moment(NodeView node) {

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.reducer;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkMap;
 import io.lifeboat.console.application.state.LinkView;
 import io.lifeboat.console.application.state.LinksView;
 import io.lifeboat.console.application.state.MessageCounts;
@@ -10,6 +11,7 @@ import io.lifeboat.console.application.state.TrafficView;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Updates the state of links. */
@@ -61,32 +63,35 @@ final class LinksReducer {
 
   /** Applies a counting period. Links that it does not list had no messages. */
   static LinksView traffic(LinksView before, Fact.Traffic fact) {
-    Map<Link, LinkView> known = HashMap.newHashMap(before.known().size());
+    LinkMap.Builder<LinkView> known = new LinkMap.Builder<>();
     for (LinkTraffic traffic : fact.links()) {
       Link link = new Link(traffic.from(), traffic.to());
       LinkView counted = known.get(link);
       LinkView was = counted == null ? before.link(link.from(), link.to()) : counted;
+      MessageCounts sent = MessageCounts.of(traffic.sent());
       known.put(
           link,
           new LinkView(
               link,
               was.cut(),
               was.disturbances(),
-              MessageCounts.of(traffic.sent()),
-              was.total().plus(traffic.sent()),
+              sent,
+              was.total().plus(sent),
               traffic.lost(),
               was.lostTotal() + traffic.lost(),
               traffic.rttMicros(),
               traffic.rttMaxMicros()));
     }
-    for (LinkView view : before.known().values()) {
-      if (!known.containsKey(view.link())) {
-        known.put(view.link(), silent(view));
+    LinkMap<LinkView> earlier = LinkMap.copyOf(before.known());
+    for (Link link : earlier.links()) {
+      if (known.get(link) == null) {
+        known.put(link, silent(Objects.requireNonNull(earlier.get(link))));
       }
     }
     TrafficView traffic =
         new TrafficView(before.traffic().number() + 1, fact.periodMs(), fact.links());
-    return new LinksView(before.cut(), known, traffic, before.inFlightTotal(), before.inFlight());
+    return new LinksView(
+        before.cut(), known.build(), traffic, before.inFlightTotal(), before.inFlight());
   }
 
   private static LinkView silent(LinkView view) {

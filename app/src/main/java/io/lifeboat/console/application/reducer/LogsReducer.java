@@ -71,19 +71,18 @@ final class LogsReducer {
         transfer != null && f.commitIndex() > transfer.lastIndex()
             ? transferOver(view, f.node())
             : view;
-    return change(
+    NodeLog log = before.log(f.node());
+    return with(
         before,
-        f.node(),
-        log ->
-            new NodeLog(
-                f.node(),
-                log.firstIndex(),
-                log.snapshotIndex(),
-                f.lastLogIndex(),
-                f.commitIndex(),
-                f.appliedIndex(),
-                log.runs(),
-                log.fetched()));
+        new NodeLog(
+            f.node(),
+            log.firstIndex(),
+            log.snapshotIndex(),
+            f.lastLogIndex(),
+            f.commitIndex(),
+            f.appliedIndex(),
+            log.runs(),
+            log.fetched()));
   }
 
   static LogsView opened(LogsView before, NodeId node, long lastIndex) {
@@ -160,8 +159,11 @@ final class LogsReducer {
   }
 
   private static LogsView change(LogsView before, NodeId node, UnaryOperator<NodeLog> change) {
-    Map<NodeId, NodeLog> next =
-        NodeMap.copyOf(before.logs()).with(node, change.apply(before.log(node)));
+    return with(before, change.apply(before.log(node)));
+  }
+
+  private static LogsView with(LogsView before, NodeLog log) {
+    Map<NodeId, NodeLog> next = NodeMap.copyOf(before.logs()).with(log.node(), log);
     return new LogsView(
         next, before.replication(), before.transfers(), before.disks(), before.slots());
   }

@@ -12,6 +12,7 @@ import io.lifeboat.console.application.state.MembersView.ChangeKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Updates the members of the cluster. */
@@ -25,7 +26,8 @@ final class MembersReducer {
 
   static MembersView reported(MembersView before, Fact.ConfigurationChanged f) {
     Map<NodeId, MemberConfiguration> reported = new HashMap<>(before.reported());
-    reported.put(f.node(), new MemberConfiguration(f.index(), f.term(), f.members()));
+    MemberConfiguration own = new MemberConfiguration(f.index(), f.term(), f.members());
+    reported.put(f.node(), own.equals(before.current()) ? before.current() : own);
     return new MembersView(
         before.current(), before.currentFrom(), before.committed(), reported, before.change());
   }
@@ -58,7 +60,7 @@ final class MembersReducer {
     MemberConfiguration own = leader == null ? null : before.reported().get(leader);
     MemberConfiguration current = own == null ? before.committed() : own;
     NodeId from = own == null ? null : leader;
-    boolean same = current.equals(before.current());
+    boolean same = Objects.equals(current, before.current());
     return same
         ? before
         : new MembersView(current, from, before.committed(), before.reported(), before.change());

@@ -8,7 +8,7 @@ import io.lifeboat.console.application.state.NodeView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A mutable {@link NodeView} for the duration of one fact. */
+/** A mutable {@link NodeView} for the duration of one step. */
 final class NodeCard {
   final NodeId node;
   NodeStatus status = NodeStatus.NEW;

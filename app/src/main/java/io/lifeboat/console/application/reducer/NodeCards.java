@@ -7,21 +7,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** The nodes while one fact is processed, ordered by number. */
+/** The nodes while facts are processed, ordered by number. Their views are made on demand. */
 final class NodeCards {
+  private static final int NUMBERS = 10;
+
   private List<NodeView> nodes;
+
+  /** The nodes whose views are out of date, by number; null if there are none. */
+  private @Nullable NodeCard @Nullable [] changed;
 
   NodeCards(List<NodeView> nodes) {
     this.nodes = nodes;
   }
 
+  int size() {
+    return nodes.size();
+  }
+
   List<NodeView> views() {
+    if (changed != null) {
+      NodeView[] next = new NodeView[nodes.size()];
+      for (int i = 0; i < next.length; i++) {
+        NodeCard card = changed(nodes.get(i).node());
+        next[i] = card == null ? nodes.get(i) : card.view();
+      }
+      nodes = List.of(next);
+      changed = null;
+    }
     return nodes;
   }
 
   Optional<NodeView> find(NodeId node) {
-    for (NodeView view : nodes) {
+    for (NodeView view : views()) {
       if (view.node().equals(node)) {
         return Optional.of(view);
       }
@@ -31,42 +50,53 @@ final class NodeCards {
 
   void begin(List<NodeId> ids) {
     nodes = ids.stream().sorted().map(node -> new NodeCard(node).view()).toList();
+    changed = null;
   }
 
   /** Changes one node, and adds it if it is new. */
   void change(NodeId node, Consumer<NodeCard> change) {
+    change.accept(card(node));
+  }
+
+  /** The card of a node, which is added if it is new. It is valid until a view is requested. */
+  NodeCard card(NodeId node) {
+    NodeCard card = changed(node);
+    if (card == null) {
+      card = NodeCard.of(viewOrNew(node));
+      changed = changed == null ? new NodeCard[NUMBERS] : changed;
+      changed[node.number()] = card;
+    }
+    return card;
+  }
+
+  private @Nullable NodeCard changed(NodeId node) {
+    return changed == null ? null : changed[node.number()];
+  }
+
+  private NodeView viewOrNew(NodeId node) {
     int place = 0;
     while (place < nodes.size() && nodes.get(place).node().number() < node.number()) {
       place++;
     }
-    boolean known = place < nodes.size() && nodes.get(place).node().equals(node);
-    NodeCard card = known ? NodeCard.of(nodes.get(place)) : new NodeCard(node);
-    change.accept(card);
-    NodeView[] next = new NodeView[known ? nodes.size() : nodes.size() + 1];
-    for (int i = 0; i < next.length; i++) {
-      next[i] = i == place ? card.view() : nodes.get(known || i < place ? i : i - 1);
+    if (place == nodes.size() || !nodes.get(place).node().equals(node)) {
+      List<NodeView> more = new ArrayList<>(nodes);
+      more.add(place, new NodeCard(node).view());
+      nodes = List.copyOf(more);
     }
-    nodes = List.of(next);
-  }
-
-  void changeAll(Consumer<NodeCard> change) {
-    List<NodeView> next = new ArrayList<>(nodes.size());
-    for (NodeView view : nodes) {
-      NodeCard card = NodeCard.of(view);
-      change.accept(card);
-      next.add(card.view());
-    }
-    nodes = List.copyOf(next);
+    return nodes.get(place);
   }
 
   /** The difference between the highest and the lowest commit index of running nodes, or NaN. */
   double commitSpread() {
     long least = Long.MAX_VALUE;
     long most = Long.MIN_VALUE;
-    for (NodeView node : nodes) {
-      if (node.status() == NodeStatus.RUNNING) {
-        least = Math.min(least, node.commitIndex());
-        most = Math.max(most, node.commitIndex());
+    for (int i = nodes.size() - 1; i >= 0; i--) {
+      NodeView view = nodes.get(i);
+      NodeCard card = changed(view.node());
+      if ((card == null ? view.status() : card.status) == NodeStatus.RUNNING) {
+        long index = card == null ? view.commitIndex() : card.commitIndex;
+        least = Math.min(least, index);
+        most = Math.max(most, index);
       }
     }
     return least > most ? Double.NaN : most - least;

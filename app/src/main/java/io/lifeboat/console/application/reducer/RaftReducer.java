@@ -9,6 +9,7 @@ import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.MemberConfiguration;
 import io.lifeboat.console.application.state.VoteRoundView;
 import io.lifeboat.console.application.timeline.TimelineMark;
+import java.util.Objects;
 
 /** Updates roles, terms and log positions. */
 final class RaftReducer {
@@ -67,24 +68,22 @@ final class RaftReducer {
   }
 
   static void nodeLevels(StateBuilder draft, Fact.NodeLevels f) {
-    draft.structureChanged =
-        draft.nodes.find(f.node()).map(node -> node.term() != f.term()).orElse(false);
     MemberConfiguration committed = draft.members.committed();
     draft.members = MembersReducer.committed(draft.members, f.node(), f.commitIndex());
-    draft.structureChanged = draft.structureChanged || !draft.members.committed().equals(committed);
     draft.logs = LogsReducer.levels(draft.logs, f);
+    int known = draft.nodes.size();
     if (f.leader() != null) {
       VotesReducer.endRound(draft, f.node(), false);
     }
-    draft.nodes.change(
-        f.node(),
-        card -> {
-          card.term = f.term();
-          card.leaderBelief = f.leader();
-          card.commitIndex = f.commitIndex();
-          card.appliedIndex = f.appliedIndex();
-          card.lastLogIndex = f.lastLogIndex();
-        });
+    NodeCard card = draft.nodes.card(f.node());
+    draft.structureChanged =
+        (card.term != f.term() && draft.nodes.size() == known)
+            || !Objects.equals(draft.members.committed(), committed);
+    card.term = f.term();
+    card.leaderBelief = f.leader();
+    card.commitIndex = f.commitIndex();
+    card.appliedIndex = f.appliedIndex();
+    card.lastLogIndex = f.lastLogIndex();
     draft.buffers = draft.buffers.spread(draft.nodes.commitSpread(), draft.at);
     draft.trends = ClientsReducer.ofSpread(draft.trends, draft.buffers);
   }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param downSinceMicros when the service became unavailable, or null
  * @param reachability which nodes respond; only for a trainee
- * @param structure a counter for changes that affect leadership, links or the status of the service
  * @param situation the last data for alarms, or null
  */
 record ReducerMemory(
@@ -26,7 +25,6 @@ record ReducerMemory(
     SafetyChecker checker,
     Reachability reachability,
     NarrationHistory story,
-    long structure,
     @Nullable LastSituation situation) {
   static final ReducerMemory BLANK =
       new ReducerMemory(
@@ -39,7 +37,6 @@ record ReducerMemory(
           SafetyChecker.start(),
           Reachability.NONE,
           NarrationHistory.BLANK,
-          0,
           null);
 
   /** Replaces the data for alarms and events. */
@@ -57,7 +54,6 @@ record ReducerMemory(
             checker,
             reachability,
             history,
-            structure,
             last);
   }
 }

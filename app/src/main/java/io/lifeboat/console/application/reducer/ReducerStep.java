@@ -1,7 +1,6 @@
 package io.lifeboat.console.application.reducer;
 
 import io.lifeboat.cluster.checker.SafetyChecker;
-import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -16,9 +15,9 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.CommandView;
-import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.DigestMatch;
+import io.lifeboat.console.application.state.ElectionsView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.SurroundingsView;
@@ -26,29 +25,118 @@ import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.timeline.TimelineMark;
 import io.lifeboat.console.application.timeline.TimelineReducer;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of {@link ConsoleReducer}: processes one fact and creates the next immutable state. Each
- * subject has its own reducer. This class decides which subjects a fact concerns, and updates what
- * depends on all of them.
+ * One step of {@link ConsoleReducer}: processes one or more facts without alarms and events, and
+ * creates the next immutable state. Each subject has its own reducer. This class decides which
+ * subjects a fact concerns, and updates what depends on all of them. Use it on one thread only.
  */
-final class ReducerStep {
+// Unchanged parts are shared between states, and comparing their contents would take time.
+@SuppressWarnings("ReferenceEquality")
+public final class ReducerStep {
   private final StateBuilder draft;
 
-  ReducerStep(
-      ConsoleState state, ReducerMemory memory, long sequence, long at, @Nullable CommandId cause) {
-    draft = new StateBuilder(state, memory, sequence, at, cause);
+  // What the verdicts and the failovers in the draft were last computed from
+  private SafetyChecker shownChecker;
+  private FailoverTracker shownTracker;
+
+  public ReducerStep(ConsoleReducer start) {
+    draft = new StateBuilder(start.state(), start.memory());
+    shownChecker = draft.checker;
+    shownTracker = draft.tracker;
   }
 
-  void fold(FactRecord record) {
-    draft.structureChanged = isStructural(record.fact());
+  /**
+   * Whether this is one of the frequent measurements. Events and alarms need no state between two
+   * of them, unless {@link #add} says so.
+   */
+  public static boolean isMeasurement(Fact fact) {
+    return fact instanceof Fact.NodeLevels
+        || fact instanceof Fact.LeaderHeard
+        || fact instanceof Fact.ReplicaDigest
+        || fact instanceof Fact.Replication
+        || fact instanceof Fact.LogBlock
+        || fact instanceof Fact.ClientTally
+        || fact instanceof Fact.Traffic
+        || fact instanceof Fact.ClientOperations
+        || fact instanceof Fact.LogShape
+        || fact instanceof Fact.Suspicions;
+  }
+
+  /**
+   * Processes a fact. If that fails, this step must not be used any more.
+   *
+   * @return false if it was a measurement that changed nothing which events or alarms read from the
+   *     state
+   */
+  public boolean add(FactRecord record) {
+    draft.sequence = record.sequence();
+    draft.at = record.atMicros();
+    draft.cause = record.cause();
+    boolean isMeasurement = isMeasurement(record.fact());
+    boolean wasTransferring = !draft.logs.transfers().isEmpty();
+    ElectionsView.SplitVote split = draft.elections.splitVote();
+    int nodes = draft.nodes.size();
+    draft.structureChanged = !isMeasurement && isStructural(record.fact());
+    fold(record);
+    draft.tracker = draft.tracker.next(record);
+    boolean isViolated = check(record);
+    if (draft.structureChanged) {
+      rejudge();
+      draft.digestsChanged = true;
+    }
+    return !isMeasurement
+        || draft.structureChanged
+        || isViolated
+        || wasTransferring
+        || split != draft.elections.splitVote()
+        || nodes != draft.nodes.size();
+  }
+
+  /** The state after all facts so far. */
+  public ConsoleReducer result() {
+    showVerdicts();
+    if (draft.digestsChanged) {
+      rejudgeDigests();
+      draft.digestsChanged = false;
+    }
+    if (!draft.tracker.hasFailoversOf(shownTracker)) {
+      draft.failovers = draft.tracker.failovers();
+    }
+    shownTracker = draft.tracker;
+    return draft.result();
+  }
+
+  private void fold(FactRecord record) {
     if (draft.ledger.hidden()) {
       reportedBy(record.observer());
     }
+    // The cases are tested in order, so the frequent ones come first.
     switch (record.fact()) {
+      case Fact.NodeLevels f -> RaftReducer.nodeLevels(draft, f);
+      case Fact.LeaderHeard f -> draft.elections = ElectionsReducer.leaderHeard(draft.elections, f);
+      case Fact.ReplicaDigest f -> {
+        draft.digests = draft.digests.plus(f.node(), f.index(), f.digest());
+        draft.digestsChanged = true;
+      }
+      case Fact.Replication f -> draft.logs = LogsReducer.replication(draft.logs, f, draft.at);
+      case Fact.LogBlock _, Fact.BallotOvertaken _, Fact.NodeDied _, Fact.ConnectionRefused _ -> {}
+      case Fact.ClientTally _ -> {}
+      case Fact.Traffic f -> draft.links = LinksReducer.traffic(draft.links, f);
+      case Fact.ClientOperations f -> clientOperations(f);
+      case Fact.LogShape f -> draft.logs = LogsReducer.shape(draft.logs, f);
+      case Fact.Suspicions f -> suspicions(f);
+      case Fact.MessageSent f -> {
+        if (f.message() == MessageKind.INSTALL) {
+          draft.logs = LogsReducer.installing(draft.logs, f, draft.at);
+        }
+        VotesReducer.messageSent(draft, f);
+      }
+      case Fact.MessageAnswered f -> VotesReducer.answered(draft, f);
       case Fact.ClusterStarting f -> NodeLivesReducer.starting(draft, f);
       case Fact.ClusterStopped _ -> NodeLivesReducer.stopped(draft);
       case Fact.FactsDropped _ -> draft.mark(TimelineMark.Kind.FACTS_MISSING, null);
@@ -68,10 +156,7 @@ final class ReducerStep {
       case Fact.LeaderElected f -> RaftReducer.leaderElected(draft, f);
       case Fact.LeaderReady f -> RaftReducer.leaderReady(draft, f);
       case Fact.SteppedDown f -> RaftReducer.steppedDown(draft, f.node(), f.term());
-      case Fact.NodeLevels f -> RaftReducer.nodeLevels(draft, f);
       case Fact.LogCompacted f -> RaftReducer.logCompacted(draft, f);
-      case Fact.LogShape f -> draft.logs = LogsReducer.shape(draft.logs, f);
-      case Fact.LogBlock _, Fact.BallotOvertaken _, Fact.NodeDied _, Fact.ConnectionRefused _ -> {}
       case Fact.NodesHosted f -> surround(draft.run.surroundings().with(f));
       case Fact.ProcessFigures f -> surround(draft.run.surroundings().with(f));
       case Fact.HostClock f -> surround(draft.run.surroundings().with(f));
@@ -79,31 +164,17 @@ final class ReducerStep {
       case Fact.Slots f -> draft.logs = draft.logs.with(draft.logs.slots().with(f.row()));
       case Fact.SlotsTakenOver f -> draft.logs = draft.logs.with(draft.logs.slots().with(f));
       case Fact.LogEntries f -> draft.logs = LogsReducer.fetched(draft.logs, f);
-      case Fact.Replication f -> draft.logs = LogsReducer.replication(draft.logs, f, draft.at);
-      case Fact.LeaderHeard f -> draft.elections = ElectionsReducer.leaderHeard(draft.elections, f);
       case Fact.DiskSpace f -> draft.logs = LogsReducer.disk(draft.logs, f);
       case Fact.VoteRefused f -> draft.mark(TimelineMark.Kind.VOTE_REFUSED, f.node());
       case Fact.ConfigurationChanged f -> RaftReducer.configurationChanged(draft, f);
-      case Fact.MessageSent f -> {
-        if (f.message() == MessageKind.INSTALL) {
-          draft.logs = LogsReducer.installing(draft.logs, f, draft.at);
-        }
-        VotesReducer.messageSent(draft, f);
-      }
-      case Fact.MessageAnswered f -> VotesReducer.answered(draft, f);
       case Fact.MessageUnanswered f -> VotesReducer.unanswered(draft, f);
       case Fact.MessagesInFlight f -> draft.links = LinksReducer.inFlight(draft.links, f);
       case Fact.MessageActedOn f -> draft.mark(TimelineMark.Kind.MESSAGE, f.message().from());
-      case Fact.Traffic f -> draft.links = LinksReducer.traffic(draft.links, f);
       case Fact.LinkCut f ->
           draft.links = LinksReducer.cut(draft.links, new Link(f.from(), f.to()), true);
       case Fact.LinkHealed f ->
           draft.links = LinksReducer.cut(draft.links, new Link(f.from(), f.to()), false);
       case Fact.LinkDisturbed f -> draft.links = LinksReducer.disturbed(draft.links, f);
-      case Fact.ReplicaDigest f -> {
-        draft.digests = draft.digests.plus(f.node(), f.index(), f.digest());
-        draft.digestsChanged = true;
-      }
       case Fact.ScrubProgress f -> draft.detection = DetectionReducer.progress(draft.detection, f);
       case Fact.NodeScrubbed f -> {
         draft.detection = DetectionReducer.scanned(draft.detection, f, draft.at);
@@ -122,7 +193,6 @@ final class ReducerStep {
         f.suspects().forEach(node -> draft.mark(TimelineMark.Kind.DAMAGE, node));
       }
       case Fact.KeysDiffer f -> draft.detection = DetectionReducer.keys(draft.detection, f);
-      case Fact.Suspicions f -> suspicions(f);
       case Fact.RepairChanged f -> {
         draft.detection = DetectionReducer.repair(draft.detection, f, draft.at);
         draft.ledger = FaultLedgerReducer.repaired(draft.ledger, f);
@@ -170,8 +240,6 @@ final class ReducerStep {
         draft.workload = f.settings();
         draft.run = draft.run.asked(f.settings().enabled());
       }
-      case Fact.ClientOperations f -> clientOperations(f);
-      case Fact.ClientTally _ -> {}
       case Fact.OperationsNotKnown _, Fact.OperationHistory _, Fact.OperationsJudged _ -> {}
       case Fact.FirstWriteAcknowledged _ -> draft.run = draft.run.served();
       case Fact.ServiceUnavailable f -> {
@@ -185,34 +253,37 @@ final class ReducerStep {
         draft.timeline = TimelineReducer.available(draft.timeline, draft.at, draft.sequence);
       }
     }
-    FailoverTracker before = draft.tracker;
-    draft.tracker = draft.tracker.next(record);
-    if (!draft.tracker.hasFailoversOf(before)) {
-      draft.failovers = draft.tracker.failovers();
-    }
   }
 
-  /** Checks Raft's safety properties with this fact. */
-  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
-  void check(FactRecord record) {
-    SafetyView before = draft.safety;
-    SafetyChecker next = draft.checker.next(record);
-    if (next != draft.checker) {
-      draft.safety = SafetyReducer.view(before, draft.checker, next);
-      draft.checker = next;
+  /** Checks the safety properties with this fact. Returns whether it violates another one. */
+  boolean check(FactRecord record) {
+    SafetyChecker was = draft.checker;
+    draft.checker = was.next(record);
+    Fact fact = record.fact();
+    if ((draft.checker == was || draft.checker.violations() == was.violations())
+        && !(fact instanceof Fact.ClusterStarting || fact instanceof Fact.OperationsJudged)) {
+      return false;
     }
-    if (record.fact() instanceof Fact.ClusterStarting) {
+    SafetyView before = draft.safety;
+    showVerdicts();
+    if (fact instanceof Fact.ClusterStarting) {
       draft.safety = OperationsReducer.started(draft.safety);
-    } else if (record.fact() instanceof Fact.OperationsJudged judged) {
+    } else if (fact instanceof Fact.OperationsJudged judged) {
       draft.safety = OperationsReducer.judged(draft.safety, judged, record);
     }
-    if (draft.safety == before) {
-      return;
-    }
-    for (ClusterEvent broken :
-        SafetyReducer.broken(before, draft.safety, draft.at, draft.sequence)) {
-      draft.occurred(broken);
+    List<ClusterEvent> broken =
+        SafetyReducer.broken(before, draft.safety, draft.at, draft.sequence);
+    for (ClusterEvent event : broken) {
+      draft.occurred(event);
       draft.mark(TimelineMark.Kind.SAFETY_BROKEN, null);
+    }
+    return !broken.isEmpty();
+  }
+
+  private void showVerdicts() {
+    if (draft.checker != shownChecker) {
+      draft.safety = SafetyReducer.view(draft.safety, shownChecker, draft.checker);
+      shownChecker = draft.checker;
     }
   }
 
@@ -232,16 +303,6 @@ final class ReducerStep {
 
   void occurred(ClusterEvent occurrence) {
     draft.occurred(occurrence);
-  }
-
-  ConsoleReducer result() {
-    if (draft.structureChanged) {
-      rejudge();
-    }
-    if (draft.structureChanged || draft.digestsChanged) {
-      rejudgeDigests();
-    }
-    return draft.result();
   }
 
   private void surround(SurroundingsView next) {
@@ -288,9 +349,11 @@ final class ReducerStep {
   private void suspicions(Fact.Suspicions f) {
     Set<NodeId> before = draft.detection.suspected();
     draft.detection = DetectionReducer.suspicions(draft.detection, f);
-    draft.detection.suspected().stream()
-        .filter(node -> !before.contains(node))
-        .forEach(node -> draft.mark(TimelineMark.Kind.SUSPECTED, node));
+    for (NodeId node : draft.detection.suspected()) {
+      if (!before.contains(node)) {
+        draft.mark(TimelineMark.Kind.SUSPECTED, node);
+      }
+    }
     draft.buffers = draft.buffers.suspicion(f, draft.at);
     draft.trends = ClientsReducer.ofSuspicion(draft.trends, draft.buffers);
     if (draft.ledger.hidden()) {
@@ -353,14 +416,22 @@ final class ReducerStep {
     }
     Topology topology = topology();
     long highestTerm = draft.elected == null ? 0 : draft.elected.term();
-    draft.nodes.changeAll(
-        card -> {
-          boolean alive = card.status.isUp() || card.status == NodeStatus.FROZEN;
-          card.cutOff = topology.isCutOff(card.node);
-          card.partlyCut = !card.cutOff && topology.isPartlyCut(card.node);
-          card.staleLeader = alive && card.role == Role.LEADER && card.term < highestTerm;
-          card.ready = card.ready && !card.staleLeader;
-        });
+    for (NodeView node : draft.nodes.views()) {
+      boolean alive = node.status().isUp() || node.status() == NodeStatus.FROZEN;
+      boolean cutOff = topology.isCutOff(node.node());
+      boolean partlyCut = !cutOff && topology.isPartlyCut(node.node());
+      boolean stale = alive && node.role() == Role.LEADER && node.term() < highestTerm;
+      if (cutOff != node.cutOff()
+          || partlyCut != node.partlyCut()
+          || stale != node.staleLeader()
+          || (stale && node.ready())) {
+        NodeCard card = draft.nodes.card(node.node());
+        card.cutOff = cutOff;
+        card.partlyCut = partlyCut;
+        card.staleLeader = stale;
+        card.ready = card.ready && !stale;
+      }
+    }
     draft.service =
         Leaders.service(
             draft.nodes.views(),
@@ -393,13 +464,10 @@ final class ReducerStep {
       if (node.digestIndex() != judgement.index()
           || node.digestVerdict() != verdict
           || !Objects.equals(node.digest(), judgement.digest())) {
-        draft.nodes.change(
-            node.node(),
-            card -> {
-              card.digestIndex = judgement.index();
-              card.digest = judgement.digest();
-              card.digestVerdict = verdict;
-            });
+        NodeCard card = draft.nodes.card(node.node());
+        card.digestIndex = judgement.index();
+        card.digest = judgement.digest();
+        card.digestVerdict = verdict;
       }
     }
   }

@@ -12,6 +12,7 @@ import io.lifeboat.console.application.state.SafetyView.Verdict;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ final class SafetyReducer {
       boolean same =
           old.size() == next.size()
               && i < before.judgements().size()
-              && next.get(i).equals(old.get(i));
+              && Objects.equals(next.get(i), old.get(i));
       judgements.add(same ? before.judgements().get(i) : judgement(next.get(i)));
     }
     judgements.add(OperationsReducer.judgement(before));

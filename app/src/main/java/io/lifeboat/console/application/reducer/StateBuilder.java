@@ -35,11 +35,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A mutable copy of the state for one {@link ReducerStep}. It is used on one thread only. */
+/** A mutable copy of the state for a {@link ReducerStep}. It is used on one thread only. */
 final class StateBuilder {
-  final long sequence;
-  final long at;
-  final @Nullable CommandId cause;
+  // The current fact
+  long sequence;
+  long at;
+  @Nullable CommandId cause;
 
   // The visible state
   final NodeCards nodes;
@@ -72,19 +73,16 @@ final class StateBuilder {
   SafetyChecker checker;
   Reachability reachability;
   final NarrationHistory story;
-  private final long structure;
   private final @Nullable LastSituation situation;
 
-  /** Whether a change affects leadership, links or the status of the service. */
+  /** Whether the current fact affects leadership, links or the status of the service. */
   boolean structureChanged;
 
   boolean digestsChanged;
 
-  StateBuilder(
-      ConsoleState state, ReducerMemory memory, long sequence, long at, @Nullable CommandId cause) {
-    this.sequence = sequence;
-    this.at = at;
-    this.cause = cause;
+  StateBuilder(ConsoleState state, ReducerMemory memory) {
+    sequence = state.lastSequence();
+    at = state.nowMicros();
     nodes = new NodeCards(state.nodes());
     run = state.run();
     members = state.members();
@@ -113,7 +111,6 @@ final class StateBuilder {
     checker = memory.checker();
     reachability = memory.reachability();
     story = memory.story();
-    structure = memory.structure();
     situation = memory.situation();
   }
 
@@ -160,7 +157,6 @@ final class StateBuilder {
             checker,
             reachability,
             story,
-            structureChanged ? structure + 1 : structure,
             situation));
   }
 }

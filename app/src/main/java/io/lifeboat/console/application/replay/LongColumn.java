@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.replay;
 
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A list of numbers to which one thread appends and which any thread reads. */
 final class LongColumn {
@@ -8,15 +9,15 @@ final class LongColumn {
   private static final int CHUNK = 1 << BITS;
 
   private volatile long[][] chunks = new long[0][];
-  private volatile int size;
+  private final AtomicInteger size = new AtomicInteger();
 
   int size() {
-    return size;
+    return size.get();
   }
 
   /** Only one thread may append. */
   void add(long value) {
-    int at = size;
+    int at = size.get();
     long[][] known = chunks;
     if (at >> BITS == known.length) {
       known = Arrays.copyOf(known, known.length + 1);
@@ -24,11 +25,11 @@ final class LongColumn {
       chunks = known;
     }
     known[at >> BITS][at & (CHUNK - 1)] = value;
-    size = at + 1;
+    size.setRelease(at + 1);
   }
 
   long get(int index) {
-    if (index < 0 || index >= size) {
+    if (index < 0 || index >= size.get()) {
       throw new IndexOutOfBoundsException(index);
     }
     return chunks[index >> BITS][index & (CHUNK - 1)];

@@ -357,7 +357,7 @@ public final class RecordingIndex implements AutoCloseable {
       offsets.add(piece.offset + piece.starts.get(i));
       times.add(lastMicros);
       landmarks.passed(line, fold.events(), lastMicros);
-      if (checkpoints.isDue(count)) {
+      if (count % CoreFolder.STATE_DISTANCE == 0 && checkpoints.isDue(count)) {
         checkpoints.add(fold.result());
       }
     }

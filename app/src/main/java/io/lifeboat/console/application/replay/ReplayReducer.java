@@ -5,6 +5,7 @@ import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.console.application.reducer.AlarmsAndEvents;
 import io.lifeboat.console.application.reducer.ConsoleReducer;
+import io.lifeboat.console.application.replay.CoreFolder.Folded;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,19 +39,36 @@ public final class ReplayReducer {
   }
 
   /** Adds a line whose effects, except alarms and events, were already computed. */
-  public static void add(AlarmsAndEvents fold, CoreFolder.Folded folded) {
-    if (folded.line() instanceof HistoryLine.OfFact(FactRecord record)) {
-      fold.until(record.atMicros() - 1);
-      if (folded.isFolded()) {
-        try {
-          fold.add(record, folded.before(), folded.after());
-          return;
-        } catch (RuntimeException e) {
-          log.error("Fact {} could not be folded in", record.sequence(), e);
-        }
+  public static void add(AlarmsAndEvents fold, Folded folded) {
+    if (folded instanceof Folded.Measurement measurement) {
+      add(fold, measurement.record());
+    } else if (folded instanceof Folded.Change change) {
+      add(fold, change);
+    } else if (folded instanceof Folded.Skipped skipped) {
+      if (skipped.line() instanceof HistoryLine.OfFact read) {
+        fold.until(read.fact().atMicros() - 1);
       }
+      fold.skip(skipped.before(), skipped.after());
     }
-    fold.skip(folded.before(), folded.after());
+  }
+
+  private static void add(AlarmsAndEvents fold, FactRecord measurement) {
+    fold.until(measurement.atMicros() - 1);
+    try {
+      fold.addMeasurement(measurement);
+    } catch (RuntimeException e) {
+      log.error("Fact {} could not be folded in", measurement.sequence(), e);
+    }
+  }
+
+  private static void add(AlarmsAndEvents fold, Folded.Change change) {
+    fold.until(change.record().atMicros() - 1);
+    try {
+      fold.add(change.record(), change.before(), change.after());
+    } catch (RuntimeException e) {
+      log.error("Fact {} could not be folded in", change.record().sequence(), e);
+      fold.skip(change.before(), change.after());
+    }
   }
 
   /** The state at this time without further facts. */

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +38,7 @@ public record ClusterEvent(
   public static final int EVIDENCE = 12;
 
   public ClusterEvent {
-    nodes = Set.copyOf(nodes);
+    nodes = NodeSet.copyOf(nodes);
     evidence = List.copyOf(evidence);
   }
 

@@ -209,8 +209,12 @@ public record DegradationView(
 
   /** Whether the service is known to be reduced. */
   public boolean isDegraded() {
-    return (level != null && level.level() != ServiceLevel.NORMAL)
-        || switches.values().stream().anyMatch(SwitchView::on);
+    for (SwitchView each : switches.values()) {
+      if (each.on()) {
+        return true;
+      }
+    }
+    return level != null && level.level() != ServiceLevel.NORMAL;
   }
 
   /** How a class of requests is handled, if it is known. */

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkMap;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.Collection;
@@ -30,7 +31,7 @@ public record LinksView(
 
   public LinksView {
     cut = Set.copyOf(cut);
-    known = Map.copyOf(known);
+    known = LinkMap.copyOf(known);
     inFlight = List.copyOf(inFlight);
   }
 

@@ -15,16 +15,19 @@ public final class MessageCounts {
   }
 
   public static MessageCounts of(Map<MessageKind, Long> counts) {
-    return NONE.plus(counts);
+    long[] byKind = new long[NONE.byKind.length];
+    for (Map.Entry<MessageKind, Long> count : counts.entrySet()) {
+      byKind[count.getKey().ordinal()] = count.getValue();
+    }
+    return new MessageCounts(byKind);
   }
 
-  public MessageCounts plus(Map<MessageKind, Long> counts) {
-    if (counts.isEmpty()) {
-      return this;
+  public MessageCounts plus(MessageCounts other) {
+    long[] sums = new long[byKind.length];
+    for (int kind = 0; kind < sums.length; kind++) {
+      sums[kind] = byKind[kind] + other.byKind[kind];
     }
-    long[] next = byKind.clone();
-    counts.forEach((kind, count) -> next[kind.ordinal()] += count);
-    return new MessageCounts(next);
+    return new MessageCounts(sums);
   }
 
   public long of(MessageKind kind) {
