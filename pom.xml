@@ -44,7 +44,7 @@
     <jvm.flags.pages></jvm.flags.pages>
     <!--
       What the console needs on top when it is started: a bounded heap for up to nine nodes, smaller objects, and less inlining. With the default
-      limits, the second compiler tier takes one of two cores for as long as the report of a long recording takes.
+      limits, the second compiler tier takes one of two cores for the first seconds of a command.
     -->
     <jvm.flags.console>-Xmx1g -XX:+UseCompactObjectHeaders -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</jvm.flags.console>
     <!--
@@ -53,7 +53,10 @@
       take 100 MB more for the garbage of ten seconds. Room for code and classes, whose growth would otherwise start full markings of the heap.
     -->
     <jvm.flags.window>-XX:TieredStopAtLevel=1 -XX:MaxNewSize=32m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.window>
-    <!-- Instead of those, for a program that only reads a recording: a longer pause disturbs no cluster there. -->
+    <!--
+      Instead of those, for a program that only reads a recording: a longer pause disturbs no cluster there. On two cores, the second
+      compiler tier costs more than it saves. What survives two collections belongs to a checkpoint, so it is not copied again.
+    -->
     <jvm.flags.replay>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xmn128m -XX:MaxTenuringThreshold=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.replay>
     <!--
       The packaged program has one set of flags for windows and for commands that reckon for long: what runs twenty times as

@@ -47,6 +47,7 @@ final class Leading {
     };
   }
 
+  @SuppressWarnings("ReferenceEquality") // The same map is returned if nothing has changed.
   private Leading with(NodeMap<Long> next) {
     return next == terms ? this : new Leading(next);
   }

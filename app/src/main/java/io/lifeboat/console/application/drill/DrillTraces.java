@@ -4,6 +4,7 @@ import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryTape;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,6 +14,10 @@ import org.slf4j.LoggerFactory;
  */
 final class DrillTraces {
   private static final Logger log = LoggerFactory.getLogger(DrillTraces.class);
+
+  private static final byte[] FACT_KIND =
+      "\"fact\":{\"kind\":\"".getBytes(StandardCharsets.US_ASCII);
+  private static final int FACT_KIND_BRACE = "\"fact\":".length();
 
   private boolean mayHoldDrill;
   private long lastAlarmActionLine;
@@ -31,12 +36,30 @@ final class DrillTraces {
   }
 
   private void search(byte[] bytes, int from, int to, long number) {
+    if (isOtherFact(bytes, from, to)) {
+      return;
+    }
     String line = new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
     boolean escaped = line.indexOf('\\') >= 0 && line.contains("\\u");
     mayHoldDrill = mayHoldDrill || escaped || line.contains("begin-drill");
     if (escaped || line.contains("act-on-alarm")) {
       lastAlarmActionLine = number;
     }
+  }
+
+  /** Whether the start of a line already shows that its kind is not "command-requested". */
+  private static boolean isOtherFact(byte[] bytes, int from, int to) {
+    int brace = from + 1;
+    while (brace < to && bytes[brace] != '{') {
+      brace++;
+    }
+    int start = brace - FACT_KIND_BRACE;
+    int kind = start + FACT_KIND.length;
+    return start > from
+        && kind < to
+        && Arrays.equals(bytes, start, kind, FACT_KIND, 0, FACT_KIND.length)
+        && bytes[kind] != 'c'
+        && bytes[kind] != '\\';
   }
 
   boolean mayHoldDrill() {
