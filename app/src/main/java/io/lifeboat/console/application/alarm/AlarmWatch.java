@@ -4,6 +4,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.CertificateInfo;
 import io.lifeboat.cluster.model.NodeMap;
+import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.console.application.alarm.Situation.Phase;
 import io.lifeboat.console.application.alarm.Situation.Replica;
 import java.util.List;
@@ -81,7 +82,7 @@ record AlarmWatch(
       return this;
     }
     long at = record.atMicros();
-    Long from = settledFrom(after.phase(), at);
+    Long from = settledFrom(after, at);
     boolean isAsBefore = after == last && settled;
     NodeMap<Long> running = isAsBefore ? runningSince : running(after.replicas(), at);
     Pauses nextPauses = pauses.next(record);
@@ -234,9 +235,13 @@ record AlarmWatch(
         || fact instanceof Fact.Suspicions;
   }
 
-  private Long settledFrom(Phase phase, long at) {
+  /** The start is over with the first service, or when too many nodes have ended to get there. */
+  private Long settledFrom(Situation now, long at) {
     long limit = settledMicros == null ? at + START_LIMIT_MICROS : settledMicros;
-    return phase == Phase.RUNNING && !settled ? Math.min(limit, at) : limit;
+    boolean hasFailed =
+        !now.down().isEmpty()
+            && Quorum.margin(now.members(), now.members() - now.down().size()) < 0;
+    return (now.phase() == Phase.RUNNING || hasFailed) && !settled ? Math.min(limit, at) : limit;
   }
 
   private NodeMap<Long> running(List<Replica> replicas, long at) {

@@ -106,6 +106,13 @@ class AlarmConditionsTest {
   }
 
   @Test
+  void aMajorityThatEndsDuringTheStartIsAnAlarmAtOnce() {
+    Facts facts = Facts.starting(5).pause(1_000).killed(1).killed(2);
+    assertThat(later(facts, 30_000)).isEmpty();
+    assertThat(later(facts.killed(3), 2_000)).contains("quorum-lost/cluster");
+  }
+
+  @Test
   void aMemberThatComesUpLateHasTheOnDelayFromTheFirstLeaderOn() {
     Facts facts = new Facts();
     facts.add(new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1));
