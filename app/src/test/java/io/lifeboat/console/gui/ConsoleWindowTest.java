@@ -111,6 +111,16 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
+  void thePaletteKnowsWhichNodeLeads() {
+    press(KeyCode.CONTROL, KeyCode.K);
+    await("the palette", () -> isThere("palette-field"));
+    type("kill leader");
+    press(KeyCode.ENTER);
+
+    await("the killed leader", () -> cluster.asked().contains(new KillNode(NodeId.of(1), 0)));
+  }
+
+  @Test
   void theNameOfAPanelShowsItInThisWindow() throws Exception {
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));

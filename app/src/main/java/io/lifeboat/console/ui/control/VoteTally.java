@@ -30,6 +30,11 @@ public final class VoteTally {
 
   /** "votes 2 of 3", for a small place next to the candidate. */
   public static Text brief(VoteRoundView round) {
+    if (hasSurplus(round)) {
+      return Text.of(
+          isPreVote(round) ? LogMsg.TALLY_PRE_VOTES_SURPLUS : LogMsg.TALLY_VOTES_SURPLUS,
+          round.granted().size());
+    }
     return Text.of(
         isPreVote(round) ? LogMsg.TALLY_PRE_VOTES_BRIEF : LogMsg.TALLY_VOTES_BRIEF,
         round.granted().size(),
@@ -39,7 +44,14 @@ public final class VoteTally {
 
   /** "2/3", where there is no room for more. */
   public static Text figures(VoteRoundView round) {
-    return Text.of(LogMsg.TALLY_FIGURES, round.granted().size(), round.needed());
+    return hasSurplus(round)
+        ? Text.of(LogMsg.TALLY_FIGURES_SURPLUS, round.granted().size())
+        : Text.of(LogMsg.TALLY_FIGURES, round.granted().size(), round.needed());
+  }
+
+  /** Whether it has more votes than it needs. "5/3" would look like an error. */
+  private static boolean hasSurplus(VoteRoundView round) {
+    return round.granted().size() > round.needed();
   }
 
   /** The result, or that the round is still running. */

@@ -259,6 +259,7 @@ public enum UiMsg implements MessageKey {
   CMD_DETACH,
   PALETTE_PROMPT,
   PALETTE_EMPTY,
+  PALETTE_LEADER,
   SINGLE_KEY_OFF,
   HELP_TITLE,
   HELP_SELECT,

@@ -13,6 +13,7 @@ import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -118,7 +119,21 @@ final class PaletteEntries {
         actions.forNode(node.node(), duration).forEach(item -> all.add(entry(item, "")));
       }
     }
+    NodeId leader = state.service().leader();
+    if (leader != null) {
+      all.addAll(ofLeader(leader, duration));
+    }
     return all;
+  }
+
+  /** The actions on the leader once more, so that "Kill leader" is found without its number. */
+  private List<PaletteEntry> ofLeader(NodeId leader, long duration) {
+    String named = i18n.text(UiMsg.PALETTE_LEADER, leader);
+    return actions.forNode(leader, duration).stream()
+        .map(item -> entry(item, ""))
+        .filter(entry -> entry.name().contains(leader.value()))
+        .map(entry -> entry.named(entry.name().replace(leader.value(), named)))
+        .toList();
   }
 
   private PaletteEntry entry(ActionItem item, String keys) {

@@ -18,6 +18,10 @@ record PaletteEntry(
     this(name, line, keys, possible, run, run);
   }
 
+  PaletteEntry named(String other) {
+    return new PaletteEntry(other, line, keys, possible, run, unnamed);
+  }
+
   /**
    * The entries that match the query, or all for an empty query. An exact name comes first even if
    * disabled, so that Enter never runs a different command. Enabled entries follow, best match

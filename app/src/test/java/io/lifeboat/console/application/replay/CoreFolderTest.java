@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.replay;
 
-import io.lifeboat.console.application.alarm.AlarmTransition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
@@ -13,6 +12,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.alarm.AlarmKind;
+import io.lifeboat.console.application.alarm.AlarmTransition;
 import io.lifeboat.console.application.reducer.AlarmsAndEvents;
 import io.lifeboat.console.application.reducer.ConsoleReducer;
 import io.lifeboat.console.application.replay.CoreFolder.Folded;

@@ -56,6 +56,17 @@ class VoteTallyTest {
   }
 
   @Test
+  void moreVotesThanNeededAreNotShownAsAFraction() {
+    Facts facts = asked(MessageKind.VOTE, 1);
+    for (int voter : new int[] {1, 3, 4}) {
+      facts.answers(2, voter, MessageKind.VOTE, 1, true);
+    }
+
+    assertThat(VoteTally.brief(last(facts))).isEqualTo(Text.of(LogMsg.TALLY_VOTES_SURPLUS, 4));
+    assertThat(VoteTally.figures(last(facts))).isEqualTo(Text.of(LogMsg.TALLY_FIGURES_SURPLUS, 4));
+  }
+
+  @Test
   void anAnswerAfterTheRoundIsShownAsLateAndChangesNothing() {
     Facts facts = asked(MessageKind.POLL, 0);
     facts.answers(2, 1, MessageKind.POLL, 0, true).answers(2, 3, MessageKind.POLL, 0, true);
