@@ -82,11 +82,18 @@ class DrillByClicksTest extends GuiTest {
     until("the cue to acknowledge", () -> isThere("drill-task-acknowledge"));
     until("it is acknowledged", () -> isThere("banner-acknowledge") || isMet("acknowledge"));
     while (!onFx(() -> isMet("acknowledge"))) {
-      if (onFx(() -> isThere("banner-acknowledge"))) {
+      String alarm = onFx(this::waitingAlarm);
+      if (!alarm.isEmpty()) {
         click("banner-acknowledge");
+        // The button stays until the acknowledgement is a fact. A second click would lose it.
+        until("the next alarm", () -> isMet("acknowledge") || !waitingAlarm().equals(alarm));
       }
       awaitFrames();
     }
+  }
+
+  private String waitingAlarm() {
+    return isThere("banner-acknowledge") ? textOf("banner-title") : "";
   }
 
   private boolean isMet(String task) {
