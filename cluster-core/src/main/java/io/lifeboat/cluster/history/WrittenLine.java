@@ -17,10 +17,6 @@ class WrittenLine {
 
   private final byte[] bytes;
 
-  /** The same bytes, because strings are compared with each other several bytes at a time. */
-  private final String line;
-
-  private final int from;
   private final int end;
   private int at;
 
@@ -32,8 +28,6 @@ class WrittenLine {
 
   WrittenLine(byte[] bytes, int from, int end) {
     this.bytes = bytes;
-    this.line = new String(bytes, from, end - from, StandardCharsets.ISO_8859_1);
-    this.from = from;
     this.at = from;
     this.end = end;
   }
@@ -51,7 +45,18 @@ class WrittenLine {
   }
 
   final boolean next(String text) {
-    return !differs && at < end && bytes[at] == text.charAt(0) && line.startsWith(text, at - from);
+    int length = text.length();
+    if (differs || length > end - at) {
+      return false;
+    }
+    byte[] line = bytes;
+    int here = at;
+    for (int i = 0; i < length; i++) {
+      if (line[here + i] != text.charAt(i)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   final boolean starts(char sign) {
@@ -100,7 +105,7 @@ class WrittenLine {
     while (at < end && (bytes[at] == '.' || (bytes[at] >= '0' && bytes[at] <= '9'))) {
       at++;
     }
-    String text = line.substring(first - from, at - from);
+    String text = new String(bytes, first, at - first, StandardCharsets.ISO_8859_1);
     int point = text.indexOf('.');
     boolean isDecimal =
         point > 0
@@ -140,7 +145,7 @@ class WrittenLine {
     while (at < end && Character.digit(bytes[at], 16) >= 0) {
       at++;
     }
-    String digest = line.substring(first - from, at - from);
+    String digest = new String(bytes, first, at - first, StandardCharsets.ISO_8859_1);
     expect('"');
     return digest;
   }
@@ -154,7 +159,7 @@ class WrittenLine {
       here++;
     }
     at = here;
-    String text = line.substring(first - from, at - from);
+    String text = new String(bytes, first, at - first, StandardCharsets.ISO_8859_1);
     expect('"');
     return text;
   }
