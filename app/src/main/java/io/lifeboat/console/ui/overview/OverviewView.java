@@ -59,6 +59,10 @@ public final class OverviewView extends Region {
   private final ContextMenu menu = new ContextMenu();
   private Palette palette;
   private RingLayout layout = new RingLayout(List.of(), 0, 0, 40);
+
+  /** Whether the marks must be drawn even if none moves. */
+  private boolean hasNewMarks;
+
   private List<Edge> edges = List.of();
   private @Nullable OverviewViewModel last;
   private boolean resting;
@@ -194,6 +198,7 @@ public final class OverviewView extends Region {
     if (!resting && !display.reduceMotionProperty().get() && !display.frozenProperty().get()) {
       field.take(state.traffic());
       field.follow(state);
+      hasNewMarks = true;
     }
   }
 
@@ -327,9 +332,13 @@ public final class OverviewView extends Region {
       resting = !adds;
       showCaption();
     }
+    boolean moved = field.moves(pace);
     field.advance(seconds, pace);
-    particleLayer.draw(field, layout, palette);
-    return !still && (adds || !field.particles().isEmpty());
+    if (moved || still || hasNewMarks) {
+      hasNewMarks = false;
+      particleLayer.draw(field, layout, palette);
+    }
+    return !still && ((adds && pace > 0) || field.moves(pace));
   }
 
   private void showCaption() {
@@ -388,6 +397,7 @@ public final class OverviewView extends Region {
     if (!next.equals(layout)) {
       layout = next;
       particleLayer.cover(layout);
+      hasNewMarks = true;
       edgeLayer.draw(edges, layout);
     }
     List<Bounds> taken = new ArrayList<>();

@@ -117,6 +117,11 @@ final class ParticleField {
         });
   }
 
+  /** Whether a mark moves at this pace. In a paused replay, only responses do. */
+  boolean moves(double pace) {
+    return particles.stream().anyMatch(particle -> pace > 0 || particle.response);
+  }
+
   List<Particle> particles() {
     return particles;
   }

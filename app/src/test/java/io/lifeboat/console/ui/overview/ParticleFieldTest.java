@@ -39,6 +39,16 @@ class ParticleFieldTest {
   }
 
   @Test
+  void theMarksOfAPausedReplayNeedNoFrames() {
+    field.take(traffic(1, 1, 0));
+    field.advance(5, 0);
+
+    assertThat(field.particles()).hasSize(72);
+    assertThat(field.moves(0)).isFalse();
+    assertThat(field.moves(0.25)).isTrue();
+  }
+
+  @Test
   void marksAreBoundedHoweverManyMessages() {
     for (int period = 1; period <= 20; period++) {
       field.take(traffic(period, 10_000, 0));
