@@ -34,7 +34,7 @@ final class LeaderAppendOnly {
 
   static LeaderAppendOnly start() {
     return new LeaderAppendOnly(
-        Leading.nobody(), NodeMap.empty(), SafetyFinding.none(SafetyProperty.LEADER_APPEND_ONLY));
+        Leading.none(), NodeMap.empty(), SafetyFinding.none(SafetyProperty.LEADER_APPEND_ONLY));
   }
 
   LeaderAppendOnly next(FactRecord record) {
@@ -42,7 +42,7 @@ final class LeaderAppendOnly {
       case Fact.NodeLevels f -> levels(f, record);
       case Fact.LogShape f -> shape(new Shape(f, record.sequence()), record);
       case Fact.FactsDropped f ->
-          new LeaderAppendOnly(Leading.nobody(), NodeMap.empty(), finding.withMissing(f.count()));
+          new LeaderAppendOnly(Leading.none(), NodeMap.empty(), finding.withMissing(f.count()));
       default -> {
         Leading next = leading.next(record.fact());
         yield next == leading ? this : new LeaderAppendOnly(next, own, finding);

@@ -77,7 +77,7 @@ final class LeaderCompleteness {
 
   static LeaderCompleteness start() {
     return new LeaderCompleteness(
-        Leading.nobody(),
+        Leading.none(),
         IndexBook.ofCapacity(TERMS),
         SafetyFinding.none(SafetyProperty.LEADER_COMPLETENESS));
   }
@@ -88,7 +88,7 @@ final class LeaderCompleteness {
       case Fact.NodeLevels f -> levels(f, record);
       case Fact.LogShape f -> shape(new Shape(f, record.sequence()), record);
       case Fact.FactsDropped f ->
-          new LeaderCompleteness(Leading.nobody(), terms, finding.withMissing(f.count()));
+          new LeaderCompleteness(Leading.none(), terms, finding.withMissing(f.count()));
       default -> {
         Leading next = leading.next(record.fact());
         yield next == leading ? this : new LeaderCompleteness(next, terms, finding);

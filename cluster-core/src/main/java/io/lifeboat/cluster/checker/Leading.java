@@ -19,7 +19,7 @@ final class Leading {
     this.terms = terms;
   }
 
-  static Leading nobody() {
+  static Leading none() {
     return new Leading(NodeMap.empty());
   }
 
@@ -42,7 +42,7 @@ final class Leading {
       case Fact.NodeStopped f -> with(terms.without(f.node()));
       case Fact.NodeKilled f -> with(terms.without(f.node()));
       case Fact.NodeRemoved f -> with(terms.without(f.node()));
-      case Fact.ClusterStarting _, Fact.FactsDropped _ -> nobody();
+      case Fact.ClusterStarting _, Fact.FactsDropped _ -> none();
       default -> this;
     };
   }

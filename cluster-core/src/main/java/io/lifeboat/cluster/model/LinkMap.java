@@ -22,7 +22,8 @@ public final class LinkMap<V> extends AbstractMap<Link, V> {
 
   static {
     for (int place = 0; place < LINKS.length; place++) {
-      LINKS[place] = new Link(endpoint(place / ENDPOINTS), endpoint(place % ENDPOINTS));
+      LINKS[place] =
+          new Link(NodeId.endpoint(place / ENDPOINTS), NodeId.endpoint(place % ENDPOINTS));
     }
   }
 
@@ -73,10 +74,6 @@ public final class LinkMap<V> extends AbstractMap<Link, V> {
     Builder<V> builder = new Builder<>();
     map.forEach(builder::put);
     return builder.build();
-  }
-
-  private static NodeId endpoint(int number) {
-    return number == 0 ? NodeId.CLIENT : NodeId.of(number);
   }
 
   private static int place(Link link) {

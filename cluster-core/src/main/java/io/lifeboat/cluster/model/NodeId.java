@@ -37,6 +37,11 @@ public record NodeId(@JsonValue String value) implements Comparable<NodeId> {
     return number >= 1 && number <= NODES.length ? NODES[number - 1] : new NodeId("n" + number);
   }
 
+  /** The node or client with this {@link #number}. */
+  static NodeId endpoint(int number) {
+    return number == 0 ? CLIENT : of(number);
+  }
+
   /** The node or client with this name. */
   public static NodeId named(String name) {
     return name.length() == 2 && name.charAt(0) == 'n'

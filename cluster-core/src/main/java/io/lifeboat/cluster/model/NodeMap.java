@@ -163,7 +163,7 @@ public final class NodeMap<V> extends AbstractMap<NodeId, V> {
       if (at >= ENDPOINTS) {
         throw new NoSuchElementException();
       }
-      NodeId node = at == 0 ? NodeId.CLIENT : NodeId.of(at);
+      NodeId node = NodeId.endpoint(at);
       V value = (V) Objects.requireNonNull(values[at]);
       advance();
       return Map.entry(node, value);

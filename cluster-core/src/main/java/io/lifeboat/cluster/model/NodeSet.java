@@ -103,7 +103,7 @@ public final class NodeSet extends AbstractSet<NodeId> {
         }
         int number = Integer.numberOfTrailingZeros(left);
         left &= left - 1;
-        return number == 0 ? NodeId.CLIENT : NodeId.of(number);
+        return NodeId.endpoint(number);
       }
     };
   }
