@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.fact;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lifeboat.cluster.model.MessageCounts;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.Map;
@@ -23,7 +24,7 @@ public record LinkTraffic(
     @Nullable Long rttMicros,
     @Nullable Long rttMaxMicros) {
   public LinkTraffic {
-    sent = Map.copyOf(sent);
+    sent = MessageCounts.copyOf(sent);
   }
 
   public LinkTraffic(NodeId from, NodeId to, Map<MessageKind, Long> sent, long lost) {

@@ -13,11 +13,19 @@ import org.jspecify.annotations.Nullable;
  * first difference, all results are meaningless.
  */
 class WrittenLine {
+  private static final String CONDUCTOR = FactRecord.CONDUCTOR + '"';
   private static final int MOST_DIGITS = 18;
 
-  private final byte[] bytes;
+  /** Up to this many digits, a decimal is exactly the quotient of two doubles. */
+  private static final int EXACT_DIGITS = 15;
 
+  private final byte[] bytes;
+  private final int from;
   private final int end;
+
+  /** The same bytes. A string compares several of them at a time. */
+  private final String line;
+
   private int at;
 
   /**
@@ -28,6 +36,8 @@ class WrittenLine {
 
   WrittenLine(byte[] bytes, int from, int end) {
     this.bytes = bytes;
+    this.from = from;
+    this.line = new String(bytes, from, end - from, StandardCharsets.ISO_8859_1);
     this.at = from;
     this.end = end;
   }
@@ -44,19 +54,8 @@ class WrittenLine {
     return list;
   }
 
-  final boolean next(String text) {
-    int length = text.length();
-    if (differs || length > end - at) {
-      return false;
-    }
-    byte[] line = bytes;
-    int here = at;
-    for (int i = 0; i < length; i++) {
-      if (line[here + i] != text.charAt(i)) {
-        return false;
-      }
-    }
-    return true;
+  private boolean next(String text) {
+    return !differs && line.startsWith(text, at - from);
   }
 
   final boolean starts(char sign) {
@@ -70,26 +69,40 @@ class WrittenLine {
   }
 
   final boolean starts(String text) {
-    boolean there = next(text);
-    at += there ? text.length() : 0;
-    return there;
+    if (differs || !line.startsWith(text, at - from)) {
+      return false;
+    }
+    at += text.length();
+    return true;
   }
 
   final void expect(String text) {
-    differs |= !text.isEmpty() && !starts(text);
+    differs = !starts(text);
   }
 
   final long number(String before) {
     expect(before);
+    return number();
+  }
+
+  private long number() {
     int first = at;
-    int here = first;
-    long value = 0;
-    for (byte digit; here < end && (digit = bytes[here]) >= '0' && digit <= '9'; here++) {
+    long value = digits(0);
+    int digits = at - first;
+    differs |= digits > MOST_DIGITS || (digits > 1 && bytes[first] == '0');
+    return value;
+  }
+
+  /** Reads at least one digit, and appends all to a number. */
+  private long digits(long start) {
+    byte[] signs = bytes;
+    int here = at;
+    long value = start;
+    for (byte digit; here < end && (digit = signs[here]) >= '0' && digit <= '9'; here++) {
       value = value * 10 + digit - '0';
     }
+    differs |= here == at;
     at = here;
-    int digits = at - first;
-    differs |= digits == 0 || digits > MOST_DIGITS || (digits > 1 && bytes[first] == '0');
     return value;
   }
 
@@ -102,34 +115,32 @@ class WrittenLine {
   final double decimal(String before) {
     expect(before);
     int first = at;
-    while (at < end && (bytes[at] == '.' || (bytes[at] >= '0' && bytes[at] <= '9'))) {
-      at++;
+    long whole = number();
+    expect('.');
+    int fraction = at;
+    long all = digits(whole);
+    differs |= at - first - 1 > EXACT_DIGITS;
+    double divisor = 1;
+    for (int i = fraction; i < at; i++) {
+      divisor *= 10;
     }
-    String text = new String(bytes, first, at - first, StandardCharsets.ISO_8859_1);
-    int point = text.indexOf('.');
-    boolean isDecimal =
-        point > 0
-            && point == text.lastIndexOf('.')
-            && point < text.length() - 1
-            && (point == 1 || text.charAt(0) != '0');
-    differs |= !isDecimal;
-    return isDecimal ? Double.parseDouble(text) : 0;
+    return all / divisor;
   }
 
   /** The name of an observer. All facts share these strings. */
   final String observer(String before) {
     expect(before);
-    if (starts(FactRecord.CONDUCTOR)) {
-      expect('"');
-      return FactRecord.CONDUCTOR;
-    }
-    return node("").value();
+    return !isNode() && starts(CONDUCTOR) ? FactRecord.CONDUCTOR : node().value();
   }
 
   final NodeId node(String before) {
     expect(before);
+    return node();
+  }
+
+  private NodeId node() {
     NodeId node = NodeId.CLIENT;
-    if (end - at > 2 && bytes[at] == 'n' && bytes[at + 1] >= '1' && bytes[at + 1] <= '9') {
+    if (isNode()) {
       node = NodeId.of(bytes[at + 1] - '0');
       at += 2;
     } else {
@@ -139,29 +150,29 @@ class WrittenLine {
     return node;
   }
 
-  final String digest(String before) {
-    expect(before);
-    int first = at;
-    while (at < end && Character.digit(bytes[at], 16) >= 0) {
-      at++;
-    }
-    String digest = new String(bytes, first, at - first, StandardCharsets.ISO_8859_1);
-    expect('"');
-    return digest;
+  private boolean isNode() {
+    return end - at > 2 && bytes[at] == 'n' && bytes[at + 1] >= '1' && bytes[at + 1] <= '9';
+  }
+
+  final @Nullable NodeId optionalNode(String before) {
+    return starts(before) ? node() : null;
   }
 
   /** Reads a string that has no escapes and only single-byte characters. */
   final String text(String before) {
     expect(before);
+    return text();
+  }
+
+  private String text() {
     int first = at;
     int here = first;
     while (here < end && isPlain(bytes[here])) {
       here++;
     }
     at = here;
-    String text = new String(bytes, first, at - first, StandardCharsets.ISO_8859_1);
     expect('"');
-    return text;
+    return line.substring(first - from, here - from);
   }
 
   private static boolean isPlain(byte sign) {
@@ -169,11 +180,11 @@ class WrittenLine {
   }
 
   final @Nullable String optionalText(String before) {
-    return starts(before) ? text("") : null;
+    return starts(before) ? text() : null;
   }
 
   final @Nullable Long optionalNumber(String before) {
-    return starts(before) ? (Long) number("") : null;
+    return starts(before) ? (Long) number() : null;
   }
 
   /** The enum constant with this name, or the first one when there is none. */
@@ -182,7 +193,7 @@ class WrittenLine {
     for (E value : values) {
       String name = value.name();
       int after = at + name.length();
-      if (next(name) && after < end && bytes[after] == '"') {
+      if (after < end && bytes[after] == '"' && next(name)) {
         at = after + 1;
         return value;
       }
@@ -203,10 +214,6 @@ class WrittenLine {
   /** Marks the line as deviating if a check by the caller failed. */
   final void refuseIf(boolean wrong) {
     differs |= wrong;
-  }
-
-  final boolean differs() {
-    return differs;
   }
 
   /** Whether the whole line was read and had the expected form. */

@@ -2,8 +2,6 @@ package io.lifeboat.cluster.model;
 
 import java.util.AbstractMap;
 import java.util.AbstractSet;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -52,13 +50,14 @@ public final class LinkMap<V> extends AbstractMap<Link, V> {
     }
 
     public LinkMap<V> build() {
-      List<Link> links = new ArrayList<>(size);
-      for (int place = 0; links.size() < size; place++) {
+      Link[] links = new Link[size];
+      int found = 0;
+      for (int place = 0; found < size; place++) {
         if (values[place] != null) {
-          links.add(LINKS[place]);
+          links[found++] = LINKS[place];
         }
       }
-      return new LinkMap<>(values, Collections.unmodifiableList(links));
+      return new LinkMap<>(values, List.of(links));
     }
   }
 

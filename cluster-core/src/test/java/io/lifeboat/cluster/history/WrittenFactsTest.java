@@ -4,11 +4,47 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.LinkSuspicion;
+import io.lifeboat.cluster.model.NodeId;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WrittenFactsTest {
+  private static final Set<Class<? extends Fact>> FREQUENT =
+      Set.of(
+          Fact.NodeLevels.class,
+          Fact.LeaderHeard.class,
+          Fact.Replication.class,
+          Fact.ClientTally.class,
+          Fact.ClientOperations.class,
+          Fact.Traffic.class,
+          Fact.Suspicions.class,
+          Fact.ReplicaDigest.class,
+          Fact.ReplicasAgree.class,
+          Fact.NodeScrubbed.class,
+          Fact.MessageSent.class,
+          Fact.MessageAnswered.class,
+          Fact.LogBlock.class,
+          Fact.LogShape.class,
+          Fact.OperationHistory.class,
+          Fact.RoleChanged.class,
+          Fact.LeaderElected.class,
+          Fact.LeaderReady.class,
+          Fact.SteppedDown.class,
+          Fact.FirstWriteAcknowledged.class,
+          Fact.ServiceUnavailable.class,
+          Fact.ServiceAvailable.class,
+          Fact.TermAdvanced.class,
+          Fact.ConfigurationChanged.class,
+          Fact.FaultChanged.class,
+          Fact.SwitchChanged.class);
+
   @Test
   void whatIsReadIsWhatFactJsonReads() throws ReflectiveOperationException {
     RandomFacts random = new RandomFacts(7);
@@ -26,32 +62,42 @@ class WrittenFactsTest {
   @Test
   void theSamplesOfFrequentFactsAreAllRead() {
     for (FactRecord fact : SampleFacts.all()) {
-      boolean isFrequent =
-          fact.cause() == null
-              && (fact.fact() instanceof Fact.NodeLevels
-                  || fact.fact() instanceof Fact.LeaderHeard
-                  || fact.fact() instanceof Fact.Replication
-                  || fact.fact() instanceof Fact.ClientTally
-                  || fact.fact() instanceof Fact.ClientOperations
-                  || fact.fact() instanceof Fact.Traffic
-                  || fact.fact() instanceof Fact.ReplicaDigest
-                  || fact.fact() instanceof Fact.MessageSent
-                  || fact.fact() instanceof Fact.MessageAnswered
-                  || fact.fact() instanceof Fact.LogBlock
-                  || fact.fact() instanceof Fact.LogShape
-                  || fact.fact() instanceof Fact.OperationHistory
-                  || fact.fact() instanceof Fact.RoleChanged
-                  || fact.fact() instanceof Fact.LeaderElected
-                  || fact.fact() instanceof Fact.LeaderReady
-                  || fact.fact() instanceof Fact.SteppedDown
-                  || fact.fact() instanceof Fact.FirstWriteAcknowledged
-                  || fact.fact() instanceof Fact.ServiceUnavailable
-                  || fact.fact() instanceof Fact.ServiceAvailable
-                  || fact.fact() instanceof Fact.TermAdvanced);
-      if (isFrequent) {
+      if (FREQUENT.contains(fact.fact().getClass())) {
         assertThat(read(FactJson.toLine(fact))).as(FactJson.toLine(fact)).isEqualTo(fact);
       }
     }
+  }
+
+  @Test
+  void aDecimalIsReadAsJavaReadsIt() {
+    Random random = new Random(5);
+    int direct = 0;
+    for (int i = 0; i < 20_000; i++) {
+      String phi =
+          BigDecimal.valueOf(random.nextLong(1L << random.nextInt(1, 62)), random.nextInt(1, 18))
+              .toPlainString();
+      FactRecord read = read(withPhi(phi));
+      if (read != null) {
+        direct++;
+        assertThat(((Fact.Suspicions) read.fact()).links().getFirst().phi())
+            .as(phi)
+            .isEqualTo(Double.parseDouble(phi));
+      }
+    }
+    assertThat(direct).isGreaterThan(10_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "1.", ".5", "01.5", "1.5.2", "-1.5", "1.0E-4"})
+  void otherNumbersAreLeftToFactJson(String phi) {
+    assertThat(read(withPhi(phi))).isNull();
+  }
+
+  private static String withPhi(String phi) {
+    Fact fact =
+        new Fact.Suspicions(List.of(new LinkSuspicion(NodeId.of(1), NodeId.of(2), 3, 0.25)));
+    return FactJson.toLine(new FactRecord(1, 2, FactRecord.CONDUCTOR, null, fact))
+        .replace("0.25", phi);
   }
 
   /** One changed byte is either refused by both, or read in the same way by both. */

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkMap;
+import io.lifeboat.cluster.model.MessageCounts;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.alarm.LinkWindow.Period;
 import java.util.Arrays;
@@ -69,7 +70,8 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
       if (from == null || to == null) {
         return Long.MAX_VALUE;
       }
-      long whole = Math.max(settledMicros, wholeSince.getOrDefault(link, settledMicros));
+      Long healed = wholeSince.isEmpty() ? null : wholeSince.get(link);
+      long whole = healed == null ? settledMicros : Math.max(settledMicros, healed);
       return Math.max(whole, Math.max(from, to)) + SETTLING_MICROS;
     }
   }
@@ -81,10 +83,7 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
       Link link = new Link(counted.from(), counted.to());
       long soundFrom = sound.from(link);
       if (from >= soundFrom && !after.cut().contains(link)) {
-        long sent = 0;
-        for (long each : counted.sent().values()) {
-          sent += each;
-        }
+        long sent = MessageCounts.copyOf(counted.sent()).sum();
         LinkWindow known = windows.get(link);
         windows.put(
             link,

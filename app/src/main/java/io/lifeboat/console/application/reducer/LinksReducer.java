@@ -4,9 +4,9 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkMap;
+import io.lifeboat.cluster.model.MessageCounts;
 import io.lifeboat.console.application.state.LinkView;
 import io.lifeboat.console.application.state.LinksView;
-import io.lifeboat.console.application.state.MessageCounts;
 import io.lifeboat.console.application.state.TrafficView;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,7 +68,7 @@ final class LinksReducer {
       Link link = new Link(traffic.from(), traffic.to());
       LinkView counted = known.get(link);
       LinkView was = counted == null ? before.link(link.from(), link.to()) : counted;
-      MessageCounts sent = MessageCounts.of(traffic.sent());
+      MessageCounts sent = MessageCounts.copyOf(traffic.sent());
       known.put(
           link,
           new LinkView(
@@ -96,7 +96,7 @@ final class LinksReducer {
 
   private static LinkView silent(LinkView view) {
     boolean wasSilent =
-        view.last().equals(MessageCounts.NONE)
+        view.last().isEmpty()
             && view.lostLast() == 0
             && view.rttMicros() == null
             && view.rttMaxMicros() == null;

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
+import io.lifeboat.cluster.model.MessageCounts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
