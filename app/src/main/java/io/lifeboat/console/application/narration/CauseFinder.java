@@ -18,6 +18,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the earlier facts that explain an event. It never guesses. */
 final class CauseFinder {
+  /** The kinds of facts in {@link #isLossOf}. */
+  private static final List<Class<? extends Fact>> LOSSES =
+      List.of(
+          Fact.NodeKilled.class,
+          Fact.NodeStopped.class,
+          Fact.NodeFrozen.class,
+          Fact.SteppedDown.class,
+          Fact.LinkCut.class,
+          Fact.LinkDisturbed.class);
+
   private final NarrationContext context;
   private final List<Evidence> found = new ArrayList<>();
 
@@ -27,7 +37,7 @@ final class CauseFinder {
 
   private CauseFinder with(List<Told> events) {
     for (Told told : events) {
-      add(new Evidence(told.record().sequence(), told.record().atMicros(), told.title()));
+      with(told);
     }
     return this;
   }
@@ -67,14 +77,13 @@ final class CauseFinder {
 
   /** Adds this event, if there is one. */
   CauseFinder with(@Nullable Told told) {
-    return with(told == null ? List.of() : List.of(told));
+    if (told != null) {
+      add(new Evidence(told.record().sequence(), told.record().atMicros(), told.title()));
+    }
+    return this;
   }
 
   /** The latest matching facts. */
-  CauseFinder all(Predicate<Told> fits) {
-    return with(context.story().last(ClusterEvent.EVIDENCE, fits));
-  }
-
   <F extends Fact> CauseFinder all(Class<F> kind, Predicate<F> fits) {
     return with(context.story().all(kind, fits));
   }
@@ -82,10 +91,13 @@ final class CauseFinder {
   /** The pre-votes that were granted in this round. */
   CauseFinder promisesFor(VoteRoundView poll) {
     return with(
-        context
-            .story()
+        told()
             .last(
                 ClusterEvent.EVIDENCE, Fact.MessageAnswered.class, told -> isPromise(told, poll)));
+  }
+
+  private ToldEvents told() {
+    return context.story().told();
   }
 
   private static boolean isPromise(Told told, VoteRoundView poll) {
@@ -100,8 +112,7 @@ final class CauseFinder {
   /** The last time that links of this node were cut. */
   CauseFinder cutOf(NodeId node) {
     return with(
-        context
-            .story()
+        told()
             .last(
                 1,
                 Fact.LinkCut.class,
@@ -112,7 +123,12 @@ final class CauseFinder {
 
   /** The facts that this command certainly caused. */
   CauseFinder consequencesOf(@Nullable CommandId id) {
-    return id == null ? this : all(told -> id.equals(told.record().cause()));
+    if (id == null) {
+      return this;
+    }
+    Told request = context.story().last(Fact.CommandRequested.class, f -> f.id().equals(id));
+    long from = request == null ? 0 : request.position();
+    return with(told().last(ClusterEvent.EVIDENCE, from, told -> id.equals(told.record().cause())));
   }
 
   /** When this node last heard from a leader. */
@@ -127,7 +143,17 @@ final class CauseFinder {
 
   /** Why this leader was lost: its process ended, it stepped down, or its links were cut. */
   CauseFinder lossOf(@Nullable NodeId leader) {
-    return leader == null ? this : last(told -> isLossOf(told, leader));
+    if (leader == null) {
+      return this;
+    }
+    Told latest = null;
+    Predicate<Told> isLoss = told -> isLossOf(told, leader);
+    for (Class<? extends Fact> kind : LOSSES) {
+      for (Told loss : told().last(1, kind, isLoss)) {
+        latest = latest == null || loss.position() > latest.position() ? loss : latest;
+      }
+    }
+    return with(latest);
   }
 
   private static boolean isLossOf(Told told, NodeId leader) {

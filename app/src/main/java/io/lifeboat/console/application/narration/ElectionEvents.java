@@ -156,7 +156,8 @@ final class ElectionEvents {
               Text.of(FactsMsg.TERM_AGAIN, f.node(), f.term(), was.term()),
               Text.of(FactsMsg.TERM_AGAIN_WHY),
               f.node())
-          .because(grounds.last(told -> asksForVotes(told, f.node(), was.term())));
+          .because(
+              grounds.last(Fact.MessageSent.class, s -> asksForVotes(s, f.node(), was.term())));
     }
     if (ahead == null && poll != null) {
       return EventText.election(
@@ -175,11 +176,8 @@ final class ElectionEvents {
         .because(grounds);
   }
 
-  private static boolean asksForVotes(NarrationHistory.Told told, NodeId candidate, long term) {
-    return told.fact() instanceof Fact.MessageSent s
-        && s.message() == MessageKind.VOTE
-        && s.from().equals(candidate)
-        && s.term() == term;
+  private static boolean asksForVotes(Fact.MessageSent s, NodeId candidate, long term) {
+    return s.message() == MessageKind.VOTE && s.from().equals(candidate) && s.term() == term;
   }
 
   private static Text polled(VoteRoundView poll) {

@@ -41,6 +41,9 @@ public final class Explanations {
    * error or a user's text.
    */
   public static Object of(String words) {
+    if (words.isEmpty()) {
+      return words;
+    }
     if (COUNTS.matcher(words).matches()) {
       return disturbed(words);
     }

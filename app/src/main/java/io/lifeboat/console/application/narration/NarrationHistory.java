@@ -8,7 +8,6 @@ import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.timeline.Chronicle;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -22,24 +21,19 @@ import org.jspecify.annotations.Nullable;
  * @param heard the latest fact about when each node heard from a leader
  * @param groups the groups that may still grow, with their positions
  */
-public record NarrationHistory(Chronicle<Told> told, NodeMap<FactRecord> heard, OpenGroups groups) {
-  private static final int TOLD = 512;
-
+public record NarrationHistory(ToldEvents told, NodeMap<FactRecord> heard, OpenGroups groups) {
   public static final NarrationHistory BLANK =
-      new NarrationHistory(Chronicle.ofCapacity(TOLD), NodeMap.empty(), OpenGroups.NONE);
+      new NarrationHistory(ToldEvents.NONE, NodeMap.empty(), OpenGroups.NONE);
 
   /**
    * An event as it is kept here.
    *
    * @param record the first fact of the event
-   * @param kind the class of that fact; searches for causes read it very often
    * @param links the links concerned, when they were changed together
+   * @param position its position, counted from the start of the run
+   * @param previous the position of the previous event of its kind; negative if there is none
    */
-  record Told(FactRecord record, Class<? extends Fact> kind, Text title, Set<Link> links) {
-    Told(FactRecord record, Text title, Set<Link> links) {
-      this(record, record.fact().getClass(), title, links);
-    }
-
+  record Told(FactRecord record, Text title, Set<Link> links, long position, long previous) {
     Fact fact() {
       return record.fact();
     }
@@ -69,20 +63,15 @@ public record NarrationHistory(Chronicle<Told> told, NodeMap<FactRecord> heard, 
     return place != null
             && place.group().isOpenAt(atMicros)
             && place.occurrence() >= occurrencesDropped
-            && place.told() >= told.dropped()
+            && place.told() >= told.first()
         ? place.group()
         : null;
   }
 
   /** The latest matching event, or null. */
   @Nullable Told last(Predicate<Told> fits) {
-    List<Told> found = told.last(1, fits);
+    List<Told> found = told.last(1, 0, fits);
     return found.isEmpty() ? null : found.getFirst();
-  }
-
-  /** The latest matching events, newest first, up to a limit. */
-  List<Told> last(int most, Predicate<Told> fits) {
-    return told.last(most, fits);
   }
 
   /** The latest event of this kind, or null. */
@@ -92,28 +81,13 @@ public record NarrationHistory(Chronicle<Told> told, NodeMap<FactRecord> heard, 
 
   /** The latest event of this kind whose fact matches, or null. */
   <F extends Fact> @Nullable Told last(Class<F> kind, Predicate<F> fits) {
-    List<Told> found = last(1, kind, told -> fits.test(kind.cast(told.fact())));
+    List<Told> found = told.last(1, kind, each -> fits.test(kind.cast(each.fact())));
     return found.isEmpty() ? null : found.getFirst();
   }
 
   /** The latest events of this kind whose facts match, as many as an event has evidence. */
   <F extends Fact> List<Told> all(Class<F> kind, Predicate<F> fits) {
-    return last(ClusterEvent.EVIDENCE, kind, told -> fits.test(kind.cast(told.fact())));
-  }
-
-  /** The latest matching events of this kind, newest first. Faster than a search without a kind. */
-  List<Told> last(int most, Class<? extends Fact> kind, Predicate<Told> fits) {
-    List<Told> found = new ArrayList<>();
-    for (int i = told.size() - 1; i >= 0; i--) {
-      Told each = told.get(i);
-      if (each.kind == kind && fits.test(each)) {
-        found.add(each);
-        if (found.size() == most) {
-          break;
-        }
-      }
-    }
-    return found;
+    return told.last(ClusterEvent.EVIDENCE, kind, each -> fits.test(kind.cast(each.fact())));
   }
 
   /** Adds when a node heard from a leader. */
@@ -157,22 +131,20 @@ public record NarrationHistory(Chronicle<Told> told, NodeMap<FactRecord> heard, 
               record.cause(),
               event.evidence());
       Chronicle<ClusterEvent> list = occurrences.plus(one);
-      Chronicle<Told> told = story.told.plus(new Told(record, event.title(), linksOf(event)));
+      ToldEvents told = story.told.plus(record, event.title(), linksOf(event));
       Group group = event.group();
       if (group == null) {
         return new Chapter(new NarrationHistory(told, story.heard, story.groups), list);
       }
       long end = list.dropped() + list.size() - 1;
-      long toldEnd = told.dropped() + told.size() - 1;
       return new Chapter(
           new NarrationHistory(
-              told, story.heard, story.groups.with(new Place(group, end, toldEnd))),
+              told, story.heard, story.groups.with(new Place(group, end, story.told.end()))),
           list);
     }
 
     private Chapter grow(FactRecord record, EventText event, Group group, Place place) {
       int index = Math.toIntExact(place.occurrence() - occurrences.dropped());
-      int toldIndex = Math.toIntExact(place.told() - story.told.dropped());
       ClusterEvent first = occurrences.get(index);
       ClusterEvent grown =
           new ClusterEvent(
@@ -189,9 +161,7 @@ public record NarrationHistory(Chronicle<Told> told, NodeMap<FactRecord> heard, 
               first.evidence().size() >= event.evidence().size()
                   ? first.evidence()
                   : event.evidence());
-      Told before = story.told.get(toldIndex);
-      Chronicle<Told> told =
-          story.told.with(toldIndex, new Told(before.record(), event.title(), linksOf(event)));
+      ToldEvents told = story.told.with(place.told(), event.title(), linksOf(event));
       Place next = new Place(group, place.occurrence(), place.told());
       return new Chapter(
           new NarrationHistory(told, story.heard, story.groups.with(next)),

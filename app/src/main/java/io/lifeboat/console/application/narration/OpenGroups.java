@@ -49,7 +49,8 @@ final class OpenGroups {
     Place[] before = buckets[bucket];
     Place[] after = open(before, now, key, 1);
     after[after.length - 1] = place;
-    Place[][] next = buckets.clone();
+    Place[][] next = new Place[BUCKETS][];
+    System.arraycopy(buckets, 0, next, 0, BUCKETS);
     next[bucket] = after;
     int count = size - before.length + after.length;
     return count > MOST ? cleared(next, now, place) : new OpenGroups(next, count);
@@ -73,7 +74,7 @@ final class OpenGroups {
         open[count++] = place;
       }
     }
-    return Arrays.copyOf(open, count + room);
+    return count == places.length ? open : Arrays.copyOf(open, count + room);
   }
 
   private static int bucket(Group.Key key) {

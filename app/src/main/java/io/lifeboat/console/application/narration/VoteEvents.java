@@ -5,6 +5,7 @@ import static io.lifeboat.console.application.narration.Wording.sentences;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
@@ -93,19 +94,16 @@ final class VoteEvents {
   }
 
   private static EventText question(NodeId from, Group group, Text title, Text why) {
-    Set<NodeId> nodes = new HashSet<>(group.nodes());
-    nodes.add(from);
+    Set<NodeId> nodes = NodeSet.copyOf(group.nodes()).plus(from);
     return EventText.of(Category.ELECTION, Weight.NORMAL, title, why, nodes).in(group);
   }
 
   private static Set<NodeId> others(NarrationContext context, NodeId node) {
-    Set<NodeId> others = new TreeSet<>(context.before().members().voters());
-    others.remove(node);
-    return others;
+    return NodeSet.copyOf(context.before().members().voters()).minus(node);
   }
 
   private static Object asked(Set<NodeId> asked, Set<NodeId> others) {
-    return others.size() > 1 && asked.containsAll(others)
+    return others.size() > 1 && NodeSet.copyOf(asked).includes(NodeSet.copyOf(others))
         ? Text.of(FactsMsg.OTHERS)
         : Wording.of(asked);
   }
@@ -246,15 +244,15 @@ final class VoteEvents {
   private static Text voteRefusedFor(
       NarrationContext context, Fact.MessageAnswered f, CauseFinder grounds) {
     NarrationHistory story = context.story();
-    NarrationHistory.Told guarded = story.last(told -> isGuarded(told, f));
+    NarrationHistory.Told guarded = story.last(Fact.VoteRefused.class, v -> isGuarded(v, f));
     if (guarded != null && guarded.fact() instanceof Fact.VoteRefused v) {
       return votedFor(v.grantedTo(), f, guarded, grounds);
     }
-    NarrationHistory.Told given = story.last(told -> isGiven(told, f));
+    NarrationHistory.Told given = story.last(Fact.MessageAnswered.class, a -> isGiven(a, f));
     if (given != null && given.fact() instanceof Fact.MessageAnswered a) {
       return votedFor(a.from(), f, given, grounds);
     }
-    NarrationHistory.Told stands = story.last(told -> stands(told, f));
+    NarrationHistory.Told stands = story.last(Fact.RoleChanged.class, r -> stands(r, f));
     if (stands != null) {
       grounds.with(stands);
       return Text.of(FactsMsg.REFUSED_STANDS, f.from(), f.to());
@@ -269,29 +267,22 @@ final class VoteEvents {
     return Text.of(FactsMsg.REFUSED_VOTED, f.from(), f.to(), other);
   }
 
-  /** Whether this event shows that the vote guard rejected the vote. */
-  private static boolean isGuarded(NarrationHistory.Told told, Fact.MessageAnswered f) {
-    return told.fact() instanceof Fact.VoteRefused v
-        && v.node().equals(f.to())
-        && v.candidate().equals(f.from())
-        && v.term() == f.term();
+  /** Whether this fact shows that the vote guard rejected the vote. */
+  private static boolean isGuarded(Fact.VoteRefused v, Fact.MessageAnswered f) {
+    return v.node().equals(f.to()) && v.candidate().equals(f.from()) && v.term() == f.term();
   }
 
-  /** Whether this event shows that the voter voted for another candidate in this term. */
-  private static boolean isGiven(NarrationHistory.Told told, Fact.MessageAnswered f) {
-    return told.fact() instanceof Fact.MessageAnswered a
-        && a.message() == MessageKind.VOTE
+  /** Whether this fact shows that the voter voted for another candidate in this term. */
+  private static boolean isGiven(Fact.MessageAnswered a, Fact.MessageAnswered f) {
+    return a.message() == MessageKind.VOTE
         && a.to().equals(f.to())
         && a.term() == f.term()
         && a.granted();
   }
 
-  /** Whether this event shows that the voter is itself a candidate in this term. */
-  private static boolean stands(NarrationHistory.Told told, Fact.MessageAnswered f) {
-    return told.fact() instanceof Fact.RoleChanged r
-        && r.node().equals(f.to())
-        && r.role() == Role.CANDIDATE
-        && r.term() == f.term();
+  /** Whether this fact shows that the voter is itself a candidate in this term. */
+  private static boolean stands(Fact.RoleChanged r, Fact.MessageAnswered f) {
+    return r.node().equals(f.to()) && r.role() == Role.CANDIDATE && r.term() == f.term();
   }
 
   /** Explains a refusal by the voter's later term or longer log; null if it reported neither. */

@@ -15,11 +15,16 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 
 /** Names for the things in a cluster, as parts of sentences without a full stop. */
 public final class Wording {
+  private static final Comparator<NodeId> CLIENT_LAST =
+      (a, b) -> Integer.compare(place(a), place(b));
+
   private Wording() {}
 
   /** Names of nodes are the same in every language, but "client" is translated. */
@@ -60,10 +65,13 @@ public final class Wording {
 
   /** Ordered by number, the client last. */
   public static List<Object> of(Collection<NodeId> nodes) {
-    return nodes.stream()
-        .sorted((a, b) -> Integer.compare(place(a), place(b)))
-        .map(Wording::of)
-        .toList();
+    List<NodeId> sorted = new ArrayList<>(nodes);
+    sorted.sort(CLIENT_LAST);
+    List<Object> names = new ArrayList<>(sorted.size());
+    for (NodeId node : sorted) {
+      names.add(of(node));
+    }
+    return List.copyOf(names);
   }
 
   private static int place(NodeId node) {
