@@ -108,7 +108,7 @@ final class IndexBook<V> {
     Chunk old = chunks[chunk];
     int place = Arrays.binarySearch(old.keys, key);
     if (place >= 0) {
-      Chunk[] next = chunks.clone();
+      Chunk[] next = copyOfChunks();
       next[chunk] = old.replaced(place, value);
       return new IndexBook<>(next, capacity, size, forgottenUpTo);
     }
@@ -131,7 +131,7 @@ final class IndexBook<V> {
 
   private IndexBook<V> inserted(int chunk, Chunk grown) {
     if (grown.length() <= CHUNK) {
-      Chunk[] next = chunks.clone();
+      Chunk[] next = copyOfChunks();
       next[chunk] = grown;
       return new IndexBook<>(next, capacity, size + 1, forgottenUpTo);
     }
@@ -143,6 +143,13 @@ final class IndexBook<V> {
     next[chunk + 1] = grown.part(cut, grown.length());
     System.arraycopy(chunks, chunk + 1, next, chunk + 2, chunks.length - chunk - 1);
     return new IndexBook<>(next, capacity, size + 1, forgottenUpTo);
+  }
+
+  /** The first compiler tier makes {@code clone} a call into the virtual machine. */
+  private Chunk[] copyOfChunks() {
+    Chunk[] copy = new Chunk[chunks.length];
+    System.arraycopy(chunks, 0, copy, 0, copy.length);
+    return copy;
   }
 
   private IndexBook<V> bounded() {

@@ -33,7 +33,12 @@ record Shape(Fact.LogShape fact, long sequence) {
   }
 
   boolean hasTerm(long term) {
-    return fact.runs().stream().anyMatch(run -> run.term() == term);
+    for (TermRun run : fact.runs()) {
+      if (run.term() == term) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private int runAt(long index) {

@@ -21,10 +21,12 @@ record ClientOperationCounts(List<Tally> recent, @Nullable Tally atLoss) {
   record Tally(long atMicros, Fact.ClientTally counts) {}
 
   ClientOperationCounts and(Tally next) {
-    List<Tally> all = new ArrayList<>(recent);
-    all.add(next);
-    List<Tally> last = all.subList(Math.max(0, all.size() - KEPT), all.size());
-    return new ClientOperationCounts(List.copyOf(last), atLoss);
+    List<Tally> last = new ArrayList<>(recent);
+    if (last.size() == KEPT) {
+      last.removeFirst();
+    }
+    last.add(next);
+    return new ClientOperationCounts(last, atLoss);
   }
 
   /** Starts a new gap, because another leader was lost. */

@@ -122,24 +122,28 @@ record FailoverCauseCandidates(List<Suspect> list) {
 
   /** The candidates after one of them caused a loss. */
   FailoverCauseCandidates spent(FailoverCause cause) {
-    return new FailoverCauseCandidates(
-        list.stream().filter(one -> !one.once || one.cause != cause).toList());
+    List<Suspect> left = new ArrayList<>(list);
+    return left.removeIf(one -> one.once && one.cause == cause)
+        ? new FailoverCauseCandidates(List.copyOf(left))
+        : this;
   }
 
   @Nullable FailoverCause of(NodeId leader, long at, long settleMicros) {
-    return list.reversed().stream()
-        .filter(suspect -> suspect.fits(leader, at, settleMicros))
-        .map(Suspect::cause)
-        .findFirst()
-        .orElse(null);
+    for (Suspect suspect : list.reversed()) {
+      if (suspect.fits(leader, at, settleMicros)) {
+        return suspect.cause;
+      }
+    }
+    return null;
   }
 
   /** The cause that this command stands for when it stops a process, or null. */
   @Nullable FailoverCause of(String key) {
-    return list.stream()
-        .filter(suspect -> suspect.key.equals(key))
-        .map(Suspect::cause)
-        .findFirst()
-        .orElse(null);
+    for (Suspect suspect : list) {
+      if (suspect.key.equals(key)) {
+        return suspect.cause;
+      }
+    }
+    return null;
   }
 }

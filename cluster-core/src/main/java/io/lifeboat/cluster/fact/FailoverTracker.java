@@ -122,7 +122,7 @@ public final class FailoverTracker {
       case Fact.NodeStarted f -> with(scene.up(f.node()));
       case Fact.SteppedDown f -> leads(leadership.without(f.node()));
       case Fact.LeaderElected f when f.term() > leadership.term ->
-          with(scene.nobodyAsks()).leads(new Leadership(f.node(), f.term(), false, true));
+          with(scene.withoutAskers()).leads(new Leadership(f.node(), f.term(), false, true));
       case Fact.LeaderReady f when f.node().equals(leadership.leader) ->
           leads(new Leadership(f.node(), f.term(), true, true));
       case Fact.CommandRequested f when f.command() instanceof Housekeeping(boolean begins) ->
@@ -429,7 +429,7 @@ public final class FailoverTracker {
             open -> loss != null || isAwaitingReady(open),
             open -> open.withElected(node, term, msSince(open, at)));
     Leadership next = new Leadership(node, term, false, false);
-    return new FailoverTracker(scene.nobodyAsks(), suspects, tallies, next, earlier, now, null);
+    return new FailoverTracker(scene.withoutAskers(), suspects, tallies, next, earlier, now, null);
   }
 
   private boolean isAwaitingReady(Failover open) {

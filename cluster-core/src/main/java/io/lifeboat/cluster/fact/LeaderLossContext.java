@@ -7,6 +7,8 @@ import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeMap;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Quorum;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,7 +35,7 @@ record LeaderLossContext(
     Set<NodeId> down,
     Set<Link> cut,
     Map<Link, Long> disturbed,
-    Map<NodeId, Asking> asking,
+    NodeMap<Asking> asking,
     @Nullable CuttingFault fault) {
   private static final long UNTOLD_TIMEOUT_MICROS = 500_000;
   private static final long NOT_ENDED = Long.MAX_VALUE;
@@ -46,7 +48,7 @@ record LeaderLossContext(
 
   static final LeaderLossContext EMPTY =
       new LeaderLossContext(
-          Set.of(), 0, UNTOLD_TIMEOUT_MICROS, Set.of(), Set.of(), Map.of(), Map.of(), null);
+          Set.of(), 0, UNTOLD_TIMEOUT_MICROS, Set.of(), Set.of(), Map.of(), NodeMap.empty(), null);
 
   record CuttingFault(FailoverCause kind, @Nullable CommandId command) {}
 
@@ -61,7 +63,7 @@ record LeaderLossContext(
         Set.of(),
         Set.of(),
         Map.of(),
-        Map.of(),
+        NodeMap.empty(),
         null);
   }
 
@@ -99,33 +101,37 @@ record LeaderLossContext(
 
   /** When the nodes that are still asking for votes, and could be elected, first asked. */
   long noticedAt(long now) {
-    return askersAt(now).stream()
-        .filter(this::reachesQuorum)
-        .mapToLong(asker -> Objects.requireNonNull(asking.get(asker)).sinceMicros)
-        .min()
-        .orElse(now);
+    long first = Long.MAX_VALUE;
+    for (NodeId asker : askersAt(now)) {
+      if (reachesQuorum(asker)) {
+        first = Math.min(first, Objects.requireNonNull(asking.get(asker)).sinceMicros);
+      }
+    }
+    return first == Long.MAX_VALUE ? now : first;
   }
 
   Set<NodeId> askersAt(long now) {
-    return asking.entrySet().stream()
-        .filter(entry -> now - entry.getValue().lastMicros <= settleMicros())
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toUnmodifiableSet());
+    NodeSet askers = NodeSet.NONE;
+    for (NodeId node : asking.keySet()) {
+      if (now - Objects.requireNonNull(asking.get(node)).lastMicros <= settleMicros()) {
+        askers = askers.plus(node);
+      }
+    }
+    return askers;
   }
 
   LeaderLossContext asking(NodeId node, long at) {
     Asking before = asking.get(node);
     long since =
         before != null && at - before.lastMicros <= settleMicros() ? before.sinceMicros : at;
-    Map<NodeId, Asking> next = new HashMap<>(asking);
-    next.put(node, new Asking(since, at));
+    NodeMap<Asking> next = asking.with(node, new Asking(since, at));
     return new LeaderLossContext(
-        members, configuredIndex, timeoutMicros, down, cut, disturbed, Map.copyOf(next), fault);
+        members, configuredIndex, timeoutMicros, down, cut, disturbed, next, fault);
   }
 
-  LeaderLossContext nobodyAsks() {
+  LeaderLossContext withoutAskers() {
     return new LeaderLossContext(
-        members, configuredIndex, timeoutMicros, down, cut, disturbed, Map.of(), fault);
+        members, configuredIndex, timeoutMicros, down, cut, disturbed, NodeMap.empty(), fault);
   }
 
   LeaderLossContext injected(CuttingFault next) {

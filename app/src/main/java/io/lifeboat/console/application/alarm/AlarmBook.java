@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * All alarms with their history. Immutable and pure, like the state machine of each alarm. A time
@@ -25,12 +25,6 @@ final class AlarmBook {
   /** The maximum number of raises that are counted during a flood. */
   private static final int COUNTED_RAISES = 999;
 
-  private static final Comparator<AlarmLine> URGENT_FIRST =
-      Comparator.comparing(AlarmLine::priority)
-          .thenComparingLong(AlarmLine::raisedMicros)
-          .reversed()
-          .thenComparing(line -> line.key().id());
-
   /**
    * Transitions with the same time are sorted, so that their order does not depend on the time of
    * the call.
@@ -41,35 +35,27 @@ final class AlarmBook {
 
   static final AlarmBook EMPTY =
       new AlarmBook(
-          Map.of(), Map.of(), List.of(), false, List.of(), Long.MIN_VALUE, AlarmsView.NONE);
+          Map.of(), Map.of(), new Flood(List.of(), false), Long.MIN_VALUE, AlarmsView.NONE);
 
   private final Map<AlarmKey, AlarmInstance> alarms;
   private final Map<AlarmKey, Signal> signals;
-  private final List<Long> recentRaises;
-  private final boolean flood;
-  private final List<AlarmTransition> history;
+  private final Flood flood;
   private final long nowMicros;
   private final long nextDueMicros;
   private final AlarmsView view;
 
-  @SuppressWarnings("ReferenceEquality") // The history is replaced only when it grows.
   private AlarmBook(
       Map<AlarmKey, AlarmInstance> alarms,
       Map<AlarmKey, Signal> signals,
-      List<Long> recentRaises,
-      boolean flood,
-      List<AlarmTransition> history,
+      Flood flood,
       long nowMicros,
-      AlarmsView before) {
+      AlarmsView view) {
     this.alarms = alarms;
     this.signals = signals;
-    this.recentRaises = recentRaises;
     this.flood = flood;
-    this.history = history;
     this.nowMicros = nowMicros;
     this.nextDueMicros = dueMicros();
-    AlarmsView now = makeView();
-    this.view = history == before.history() && now.equals(before) ? before : now;
+    this.view = view;
   }
 
   /** The book after a step, and the transitions, oldest first. */
@@ -103,20 +89,18 @@ final class AlarmBook {
       return new Step(this, List.of());
     }
     boolean isDue = now >= nextDueMicros;
-    Set<AlarmKey> all = new LinkedHashSet<>(alarms.keySet());
-    all.addAll(found.keySet());
-    return step(
-        all,
-        key ->
-            isDue || isNews(key, found.get(key)) ? new AlarmInput.Observed(found.get(key)) : null,
-        Map.copyOf(found),
-        now);
-  }
-
-  /** Whether this signal is new to an alarm. */
-  private boolean isNews(AlarmKey key, @Nullable Signal found) {
-    AlarmInstance known = alarms.get(key);
-    return known == null || !Objects.equals(known.signal(), found);
+    List<AlarmKey> observed = new ArrayList<>();
+    for (AlarmInstance known : alarms.values()) {
+      if (isDue || !Objects.equals(known.signal(), found.get(known.key()))) {
+        observed.add(known.key());
+      }
+    }
+    for (AlarmKey key : found.keySet()) {
+      if (!alarms.containsKey(key)) {
+        observed.add(key);
+      }
+    }
+    return step(observed, key -> new AlarmInput.Observed(found.get(key)), Map.copyOf(found), now);
   }
 
   /** Applies an operator's response. */
@@ -136,32 +120,29 @@ final class AlarmBook {
     return step(all, key -> key.equals(alarm) ? input : new AlarmInput.TimePassed(), signals, now);
   }
 
-  /** The input for one alarm; null leaves it unchanged. */
-  private interface Inputs {
-    @Nullable AlarmInput of(AlarmKey key);
-  }
-
+  /** Gives an input to each of these alarms. The others stay unchanged. */
   private Step step(
-      Collection<AlarmKey> keys, Inputs inputs, Map<AlarmKey, Signal> nextSignals, long asked) {
+      Collection<AlarmKey> keys,
+      Function<AlarmKey, AlarmInput> inputs,
+      Map<AlarmKey, Signal> nextSignals,
+      long asked) {
     long now = Math.max(asked, nowMicros);
-    Map<AlarmKey, AlarmInstance> next = new LinkedHashMap<>();
+    Map<AlarmKey, AlarmInstance> next = new LinkedHashMap<>(alarms);
     List<AlarmTransition> fallenDue = new ArrayList<>();
     List<AlarmTransition> caused = new ArrayList<>();
+    // Most steps change only the condition of an alarm that is not shown.
+    boolean mayShow = now >= nextDueMicros;
     for (AlarmKey key : keys) {
-      AlarmInput input = inputs.of(key);
       AlarmInstance known = alarms.get(key);
-      if (input == null && known != null) {
-        next.put(key, known);
-        continue;
-      }
       AlarmInstance before = known == null ? AlarmInstance.normal(key) : known;
       AlarmMachine.Step waited = AlarmMachine.next(before, new AlarmInput.TimePassed(), now);
-      AlarmMachine.Step step =
-          AlarmMachine.next(
-              waited.alarm(), input == null ? new AlarmInput.TimePassed() : input, now);
+      AlarmMachine.Step step = AlarmMachine.next(waited.alarm(), inputs.apply(key), now);
       fallenDue.addAll(waited.transitions());
       caused.addAll(step.transitions());
-      if (!step.alarm().isAtRest()) {
+      mayShow |= before.state() != AlarmState.NORMAL || step.alarm().state() != AlarmState.NORMAL;
+      if (step.alarm().isAtRest()) {
+        next.remove(key);
+      } else {
         next.put(key, step.alarm());
       }
     }
@@ -169,20 +150,19 @@ final class AlarmBook {
     caused.sort(IN_ORDER);
     List<AlarmTransition> transitions = new ArrayList<>(fallenDue);
     transitions.addAll(caused);
-    Flood after = new Flood(recentRaises, flood).next(transitions, now);
-    AlarmBook book =
-        new AlarmBook(
-            next, nextSignals, after.raises(), after.on(), remembered(transitions), now, view);
-    return new Step(book, List.copyOf(transitions));
+    Flood after = flood.next(transitions, now);
+    AlarmsView shown =
+        mayShow || !transitions.isEmpty() ? viewOf(next.values(), after, transitions, now) : view;
+    return new Step(new AlarmBook(next, nextSignals, after, now, shown), List.copyOf(transitions));
   }
 
   private List<AlarmTransition> remembered(List<AlarmTransition> transitions) {
     if (transitions.isEmpty()) {
-      return history;
+      return view.history();
     }
-    List<AlarmTransition> all = new ArrayList<>(history);
+    List<AlarmTransition> all = new ArrayList<>(view.history());
     all.addAll(transitions);
-    return List.copyOf(all.subList(Math.max(0, all.size() - HISTORY), all.size()));
+    return all.subList(Math.max(0, all.size() - HISTORY), all.size());
   }
 
   /**
@@ -220,8 +200,8 @@ final class AlarmBook {
   }
 
   private long dueMicros() {
-    long due =
-        recentRaises.isEmpty() ? Long.MAX_VALUE : recentRaises.getFirst() + FLOOD_WINDOW_MICROS;
+    List<Long> raises = flood.raises();
+    long due = raises.isEmpty() ? Long.MAX_VALUE : raises.getFirst() + FLOOD_WINDOW_MICROS;
     for (AlarmInstance alarm : alarms.values()) {
       due = Math.min(due, AlarmMachine.nextDueMicros(alarm));
       if (alarm.isChattering(nowMicros)) {
@@ -231,18 +211,29 @@ final class AlarmBook {
     return due;
   }
 
-  private AlarmsView makeView() {
+  /** The view after a step; the same object if nothing in it has changed. */
+  private AlarmsView viewOf(
+      Collection<AlarmInstance> all, Flood after, List<AlarmTransition> transitions, long now) {
     List<AlarmLine> active = new ArrayList<>();
     List<AlarmLine> shelved = new ArrayList<>();
-    for (AlarmInstance alarm : alarms.values()) {
+    for (AlarmInstance alarm : all) {
       switch (alarm.state()) {
         case NORMAL -> {}
-        case SHELVED -> shelved.add(alarm.line(nowMicros));
-        case UNACKNOWLEDGED, ACKNOWLEDGED, RETURNED -> active.add(alarm.line(nowMicros));
+        case SHELVED -> shelved.add(alarm.line(now));
+        case UNACKNOWLEDGED, ACKNOWLEDGED, RETURNED -> active.add(alarm.line(now));
       }
     }
-    active.sort(URGENT_FIRST);
-    shelved.sort(URGENT_FIRST);
-    return new AlarmsView(active, shelved, flood, recentRaises.size(), history);
+    active.sort(AlarmBook::urgentFirst);
+    shelved.sort(AlarmBook::urgentFirst);
+    AlarmsView next =
+        new AlarmsView(active, shelved, after.on(), after.raises().size(), remembered(transitions));
+    return transitions.isEmpty() && next.equals(view) ? view : next;
+  }
+
+  /** By priority, then the latest first. */
+  private static int urgentFirst(AlarmLine one, AlarmLine other) {
+    int order = other.priority().compareTo(one.priority());
+    order = order == 0 ? Long.compare(other.raisedMicros(), one.raisedMicros()) : order;
+    return order == 0 ? one.key().id().compareTo(other.key().id()) : order;
   }
 }

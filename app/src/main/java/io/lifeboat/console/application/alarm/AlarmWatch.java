@@ -140,9 +140,9 @@ record AlarmWatch(
     after.degradation().enter(found);
     after.fullDisks().forEach(found::disk);
     found.cluster(AlarmKind.CERTIFICATE_REFUSED, !after.certificates().refused().isEmpty());
-    found.cluster(
-        AlarmKind.CERTIFICATE_EXPIRING,
-        after.certificates().all().stream().anyMatch(CertificateInfo::needsRenewal));
+    for (CertificateInfo certificate : after.certificates().all()) {
+      found.cluster(AlarmKind.CERTIFICATE_EXPIRING, certificate.needsRenewal());
+    }
     after.broken().forEach(found::broken);
     Map<AlarmKey, Signal> next = sameIfEqual(found.signals());
     return new AlarmWatch(

@@ -17,6 +17,7 @@ import io.lifeboat.console.application.alarm.AlarmSubject;
 import io.lifeboat.console.application.alarm.AlarmTransition;
 import io.lifeboat.console.application.alarm.AlarmsView;
 import io.lifeboat.console.application.alarm.DamageKnown;
+import io.lifeboat.console.application.alarm.DegradationKnown;
 import io.lifeboat.console.application.alarm.ShelfTime;
 import io.lifeboat.console.application.alarm.Situation;
 import io.lifeboat.console.application.alarm.Situation.BrokenProperty;
@@ -45,6 +46,11 @@ final class AlarmFolding {
   private AlarmFolding() {}
 
   static Situation situation(ConsoleState state) {
+    return situation(state, damage(state), DegradationAlarms.known(state.degradation()));
+  }
+
+  /** The same, with two parts that are already known. */
+  static Situation situation(ConsoleState state, DamageKnown damage, DegradationKnown degradation) {
     ServiceView service = state.service();
     // All nodes are stopped on purpose, so no response is needed.
     boolean rests = state.run().housekeeping();
@@ -67,8 +73,8 @@ final class AlarmFolding {
         rests ? Set.of() : down(state),
         state.cutLinks(),
         broken(state.safety()),
-        damage(state),
-        DegradationAlarms.known(state.degradation()),
+        damage,
+        degradation,
         fullDisks(state),
         state.run().surroundings().certificates());
   }
@@ -100,7 +106,7 @@ final class AlarmFolding {
         .toList();
   }
 
-  private static DamageKnown damage(ConsoleState state) {
+  static DamageKnown damage(ConsoleState state) {
     DetectionView view = state.detection();
     Fact.ReplicasDiffer difference = view.difference();
     return new DamageKnown(

@@ -50,7 +50,10 @@ final class ClientsReducer {
 
     /** Adds the highest suspicion, which is unknown if no node monitors another. */
     Buffers suspicion(Fact.Suspicions f, long at) {
-      double highest = f.links().stream().mapToDouble(LinkSuspicion::phi).max().orElse(Double.NaN);
+      double highest = f.links().isEmpty() ? Double.NaN : Double.NEGATIVE_INFINITY;
+      for (LinkSuspicion link : f.links()) {
+        highest = Math.max(highest, link.phi());
+      }
       return new Buffers(
           throughput,
           p50,

@@ -19,7 +19,17 @@ final class DigestBook {
   /** Sorted by index. */
   private final List<Reported> reported;
 
-  private record Reported(long index, NodeMap<String> digests) {}
+  /**
+   * The digests at one index.
+   *
+   * @param unanimous true if they are known to be equal, which saves comparing them again
+   */
+  private record Reported(long index, NodeMap<String> digests, boolean unanimous) {
+    Reported with(NodeId node, String digest) {
+      String other = digests.get(digests.keySet().iterator().next());
+      return new Reported(index, digests.with(node, digest), unanimous && digest.equals(other));
+    }
+  }
 
   private DigestBook(List<Reported> reported) {
     this.reported = reported;
@@ -32,18 +42,21 @@ final class DigestBook {
       place--;
     }
     if (place < next.size() && next.get(place).index == index) {
-      next.set(place, new Reported(index, next.get(place).digests.with(node, digest)));
+      next.set(place, next.get(place).with(node, digest));
     } else {
-      next.add(place, new Reported(index, NodeMap.<String>empty().with(node, digest)));
+      next.add(place, new Reported(index, NodeMap.<String>empty().with(node, digest), true));
     }
-    return new DigestBook(next.size() > INDICES ? next.subList(1, next.size()) : next);
+    if (next.size() > INDICES) {
+      next.removeFirst();
+    }
+    return new DigestBook(next);
   }
 
   /** Removes the reports of a restarted replica, which may apply the same indices again. */
   DigestBook without(NodeId node) {
     return new DigestBook(
         reported.stream()
-            .map(each -> new Reported(each.index, each.digests.without(node)))
+            .map(each -> new Reported(each.index, each.digests.without(node), each.unanimous))
             .filter(each -> !each.digests.isEmpty())
             .toList());
   }
@@ -58,7 +71,8 @@ final class DigestBook {
         continue;
       }
       if (each.digests.size() > 1) {
-        return new Judgement(each.index, digest, compare(each.digests, digest));
+        return new Judgement(
+            each.index, digest, each.unanimous ? DigestMatch.EQUAL : compare(each.digests, digest));
       }
       if (latest.digest() == null) {
         latest = new Judgement(each.index, digest, DigestMatch.NOT_KNOWN);

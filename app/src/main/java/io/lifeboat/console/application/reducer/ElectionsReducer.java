@@ -10,12 +10,9 @@ import io.lifeboat.console.application.state.LeaderHeardView;
 import io.lifeboat.console.application.state.VoteRoundView;
 import io.lifeboat.console.application.timeline.Chronicle;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -52,10 +49,8 @@ final class ElectionsReducer {
       VoteRoundView round = ended.get(i);
       if (round.candidate().equals(f.from()) && round.hasAsked(f.message(), f.term(), f.to())) {
         VoteRoundView next = round.plusLate(f.to(), f.granted());
-        return next.equals(round)
-            ? before
-            : new ElectionsView(
-                before.running(), ended.with(i, next), before.splitVote(), before.heard());
+        return new ElectionsView(
+            before.running(), ended.with(i, next), before.splitVote(), before.heard());
       }
     }
     return before;
@@ -73,7 +68,7 @@ final class ElectionsReducer {
       return before;
     }
     List<VoteRoundView> running = new ArrayList<>(before.running());
-    running.remove(round);
+    running.removeIf(each -> each.candidate().equals(node));
     return new ElectionsView(
         running, before.ended().plus(round.ended(at, won)), before.splitVote(), before.heard());
   }
@@ -83,12 +78,9 @@ final class ElectionsReducer {
     if (round == null) {
       return before;
     }
-    VoteRoundView changed = change.apply(round);
-    if (changed.equals(round)) {
-      return before;
-    }
     List<VoteRoundView> running = new ArrayList<>(before.running());
-    running.set(running.indexOf(round), changed);
+    running.replaceAll(
+        each -> each.candidate().equals(round.candidate()) ? change.apply(each) : each);
     return new ElectionsView(running, before.ended(), before.splitVote(), before.heard());
   }
 
@@ -120,49 +112,43 @@ final class ElectionsReducer {
   static ElectionsView judged(ElectionsView before, long electedTerm, long at, long sequence) {
     SplitVote known = before.splitVote();
     long after = Math.max(electedTerm, known == null ? 0 : known.term());
-    for (long term : votedTerms(before, after)) {
-      Map<NodeId, VoteRoundView> rounds = roundsOf(before, term);
-      if (rounds.size() > 1 && rounds.values().stream().noneMatch(VoteRoundView::canWin)) {
-        return new ElectionsView(
-            before.running(),
-            before.ended(),
-            new SplitVote(term, rounds.keySet(), at, sequence),
-            before.heard());
+    List<VoteRoundView> votes = votesAfter(before, after);
+    if (votes.size() < 2) {
+      return before;
+    }
+    SplitVote split = null;
+    for (VoteRoundView vote : votes) {
+      if (split == null || vote.term() > split.term()) {
+        NodeMap<VoteRoundView> rounds = roundsOf(votes, vote.term());
+        if (rounds.size() > 1 && rounds.values().stream().noneMatch(VoteRoundView::canWin)) {
+          split = new SplitVote(vote.term(), rounds.keySet(), at, sequence);
+        }
       }
     }
-    return before;
+    return split == null
+        ? before
+        : new ElectionsView(before.running(), before.ended(), split, before.heard());
   }
 
-  /** The later terms with candidates, highest first. */
-  private static Set<Long> votedTerms(ElectionsView elections, long after) {
-    Set<Long> terms = new TreeSet<>(Comparator.reverseOrder());
-    Chronicle<VoteRoundView> ended = elections.ended();
-    for (int i = 0; i < ended.size(); i++) {
-      addVotedTerm(terms, ended.get(i), after);
-    }
+  /** The rounds of votes in later terms, the latest first. */
+  private static List<VoteRoundView> votesAfter(ElectionsView elections, long after) {
+    Predicate<VoteRoundView> isLater =
+        round -> round.term() > after && round.kind() == MessageKind.VOTE;
+    List<VoteRoundView> votes = elections.ended().last(ElectionsView.ROUNDS, isLater);
     for (VoteRoundView round : elections.running()) {
-      addVotedTerm(terms, round, after);
+      if (isLater.test(round)) {
+        votes.addFirst(round);
+      }
     }
-    return terms;
-  }
-
-  private static void addVotedTerm(Set<Long> terms, VoteRoundView round, long after) {
-    if (round.term() > after && round.kind() == MessageKind.VOTE) {
-      terms.add(round.term());
-    }
+    return votes;
   }
 
   /** The latest round for each candidate in a term. */
-  private static Map<NodeId, VoteRoundView> roundsOf(ElectionsView elections, long term) {
-    Map<NodeId, VoteRoundView> rounds = new TreeMap<>();
-    for (VoteRoundView round : elections.ended()) {
-      if (round.kind() == MessageKind.VOTE && round.term() == term) {
-        rounds.put(round.candidate(), round);
-      }
-    }
-    for (VoteRoundView round : elections.running()) {
-      if (round.kind() == MessageKind.VOTE && round.term() == term) {
-        rounds.put(round.candidate(), round);
+  private static NodeMap<VoteRoundView> roundsOf(List<VoteRoundView> latestFirst, long term) {
+    NodeMap<VoteRoundView> rounds = NodeMap.empty();
+    for (VoteRoundView round : latestFirst) {
+      if (round.term() == term && !rounds.containsKey(round.candidate())) {
+        rounds = rounds.with(round.candidate(), round);
       }
     }
     return rounds;

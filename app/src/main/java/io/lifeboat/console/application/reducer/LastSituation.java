@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the alarm data, together with the state that it was taken from. Nine out of ten facts
- * change nothing that it depends on. {@link #isOf} must compare all that {@link
+ * change nothing that it depends on. The comparisons here must cover all that {@link
  * AlarmFolding#situation} reads.
  */
 // Unchanged parts are shared between states, and comparing their contents would take time.
@@ -31,23 +31,33 @@ record LastSituation(Situation situation, ConsoleState state) {
     if (last.state == state) {
       return last;
     }
-    if (last.isOf(state)) {
+    boolean sameDamage = last.hasDamageOf(state);
+    boolean sameDegradation = last.state.degradation() == state.degradation();
+    if (sameDamage && sameDegradation && last.hasRestOf(state)) {
       return new LastSituation(last.situation, state);
     }
-    Situation now = AlarmFolding.situation(state);
+    Situation now =
+        AlarmFolding.situation(
+            state,
+            sameDamage ? last.situation.damage() : AlarmFolding.damage(state),
+            sameDegradation
+                ? last.situation.degradation()
+                : DegradationAlarms.known(state.degradation()));
     return new LastSituation(last.situation.equals(now) ? last.situation : now, state);
   }
 
-  private boolean isOf(ConsoleState other) {
+  private boolean hasDamageOf(ConsoleState other) {
+    return state.switchesOn() == other.switchesOn()
+        && knowsSameDamage(state.detection(), other.detection())
+        && haveSameStatus(state.nodes(), other.nodes());
+  }
+
+  private boolean hasRestOf(ConsoleState other) {
     return state.run() == other.run()
         && state.cutLinks() == other.cutLinks()
-        && state.degradation() == other.degradation()
-        && state.switchesOn() == other.switchesOn()
         && state.logs().disks() == other.logs().disks()
         && state.members().current() == other.members().current()
-        && knowsSameDamage(state.detection(), other.detection())
         && isAsAvailable(state.service(), other.service())
-        && haveSameStatus(state.nodes(), other.nodes())
         && (state.safety() == other.safety()
             || situation.broken().equals(AlarmFolding.broken(other.safety())));
   }

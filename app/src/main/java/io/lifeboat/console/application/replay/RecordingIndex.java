@@ -17,12 +17,14 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,8 +32,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The index of a recording: the position and time of each line, some states, and the landmarks. It
- * is built in the background by several reading threads and one that computes states, and can be
- * used meanwhile. A recording that is still being written is followed. Thread-safe.
+ * is built in the background, and can be used meanwhile. A recording that is still being written is
+ * followed. Thread-safe.
  */
 public final class RecordingIndex implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RecordingIndex.class);
@@ -39,8 +41,10 @@ public final class RecordingIndex implements AutoCloseable {
   /** Small, so that the states of the pieces under way fit in the processor's cache. */
   private static final int PIECE = 64 * 1024;
 
+  /** The two threads that compute states also parse, so a reader needs a core that they leave. */
   private static final int READERS =
-      Math.clamp(Runtime.getRuntime().availableProcessors() - 1L, 1, 4);
+      Math.clamp(Runtime.getRuntime().availableProcessors() - 2L, 0, 3);
+
   private static final int AHEAD = 8;
   private static final int USUAL_LINE_BYTES = 250;
   private static final long FOLLOW_NANOS = 100_000_000;
@@ -113,6 +117,11 @@ public final class RecordingIndex implements AutoCloseable {
       @Nullable HistoryDamagedException damage) {}
 
   private record FoldedPiece(Piece piece, List<CoreFolder.Folded> lines) {}
+
+  /**
+   * A piece under way. It is parsed by the first thread that needs it or has nothing else to do.
+   */
+  private record Ahead(FutureTask<Piece> parsing, Future<FoldedPiece> folding) {}
 
   private RecordingIndex(HistoryTape tape, boolean follows) throws IOException {
     this.tape = tape;
@@ -224,7 +233,7 @@ public final class RecordingIndex implements AutoCloseable {
   private void build() {
     ExecutorService readers =
         Executors.newFixedThreadPool(
-            READERS, Thread.ofPlatform().daemon().name("replay-reader-", 0).factory());
+            Math.max(1, READERS), Thread.ofPlatform().daemon().name("replay-reader-", 0).factory());
     ExecutorService folder =
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("replay-folder").factory());
@@ -289,7 +298,7 @@ public final class RecordingIndex implements AutoCloseable {
   /** Reads and processes all complete lines from this position. Returns the position after them. */
   private long through(ExecutorService readers, ExecutorService folder, long from)
       throws IOException, InterruptedException, ExecutionException {
-    Deque<Future<FoldedPiece>> ahead = new ArrayDeque<>();
+    Deque<Ahead> ahead = new ArrayDeque<>();
     long read = from;
     long folded = from;
     boolean more = true;
@@ -299,16 +308,23 @@ public final class RecordingIndex implements AutoCloseable {
         more = bytes.length > 0;
         if (more) {
           long offset = read;
-          Future<Piece> parsed = readers.submit(() -> parse(offset, bytes));
-          ahead.add(folder.submit(() -> foldAhead(parsed.get())));
+          FutureTask<Piece> parsing = new FutureTask<>(() -> parse(offset, bytes));
+          if (READERS > 0) {
+            readers.execute(parsing);
+          }
+          ahead.add(new Ahead(parsing, folder.submit(() -> foldAhead(parsing))));
           read += bytes.length;
         }
       }
-      Future<FoldedPiece> next = ahead.poll();
+      Ahead next = ahead.poll();
       if (next == null) {
         return folded;
       }
-      FoldedPiece piece = next.get();
+      for (Iterator<Ahead> later = ahead.descendingIterator();
+          later.hasNext() && !next.folding.isDone(); ) {
+        later.next().parsing.run();
+      }
+      FoldedPiece piece = next.folding.get();
       fold(piece);
       if (offsets.size() >= START_LINES) {
         resumed.await();
@@ -338,7 +354,10 @@ public final class RecordingIndex implements AutoCloseable {
     return new Piece(offset, bytes, lines, starts, null);
   }
 
-  private FoldedPiece foldAhead(Piece piece) {
+  private FoldedPiece foldAhead(FutureTask<Piece> parsing)
+      throws InterruptedException, ExecutionException {
+    parsing.run();
+    Piece piece = parsing.get();
     return new FoldedPiece(piece, core.fold(piece.lines));
   }
 
