@@ -5,10 +5,7 @@ import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,8 +20,6 @@ public final class HistoryTape implements Closeable {
   private static final int MAX_HEADER_BYTES = 4_096;
   private static final int LONGEST_LINE = FactJson.MAX_LINE_CHARS;
   private static final long ONES = 0x0101_0101_0101_0101L;
-  private static final VarHandle WORDS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final int PIECE = 1 << 20;
 
   private final String name;
@@ -234,7 +229,7 @@ public final class HistoryTape implements Closeable {
     int at = from;
     // Skips eight bytes at a time: a byte of the word is zero exactly if it was a line feed.
     for (; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
-      long word = (long) WORDS.get(bytes, at) ^ (ONES * '\n');
+      long word = Literal.word(bytes, at) ^ (ONES * '\n');
       if (((word - ONES) & ~word & (ONES << 7)) != 0) {
         break;
       }

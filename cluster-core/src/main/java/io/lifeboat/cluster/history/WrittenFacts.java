@@ -14,7 +14,6 @@ import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageCounts;
 import io.lifeboat.cluster.model.MessageKind;
-import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.cluster.model.ReplicationProgress;
 import io.lifeboat.cluster.model.Role;
@@ -32,18 +31,20 @@ import org.jspecify.annotations.Nullable;
  * meaning.
  */
 final class WrittenFacts extends WrittenLine {
-  private static final Role[] ROLES = Role.values();
-  private static final MessageKind[] MESSAGES = MessageKind.values();
-  private static final ClientAction[] ACTIONS = ClientAction.values();
-  private static final OperationEnding[] ENDINGS = OperationEnding.values();
-  private static final MemberType[] MEMBER_TYPES = MemberType.values();
-  private static final FaultKind[] FAULTS = FaultKind.values();
-  private static final FaultPhase[] PHASES = FaultPhase.values();
-  private static final ScanOccasion[] OCCASIONS = ScanOccasion.values();
-  private static final ScanVerdict[] VERDICTS = ScanVerdict.values();
-  private static final SwitchName[] SWITCHES = SwitchName.values();
-  private static final DegradeSwitch[] DEGRADE_SWITCHES = DegradeSwitch.values();
-  private static final SwitchPosition[] POSITIONS = SwitchPosition.values();
+  private static final Literal NODE_LEVELS = quoted("node-levels");
+  private static final Literal LEADER_HEARD = quoted("leader-heard");
+  private static final Names<Role> ROLES = new Names<>(Role.values());
+  private static final Names<MessageKind> MESSAGES = new Names<>(MessageKind.values());
+  private static final Names<ClientAction> ACTIONS = new Names<>(ClientAction.values());
+  private static final Names<OperationEnding> ENDINGS = new Names<>(OperationEnding.values());
+  private static final Names<MemberType> MEMBER_TYPES = new Names<>(MemberType.values());
+  private static final Names<FaultKind> FAULTS = new Names<>(FaultKind.values());
+  private static final Names<FaultPhase> PHASES = new Names<>(FaultPhase.values());
+  private static final Names<ScanOccasion> OCCASIONS = new Names<>(ScanOccasion.values());
+  private static final Names<ScanVerdict> VERDICTS = new Names<>(ScanVerdict.values());
+  private static final Names<SwitchName> SWITCHES = new Names<>(SwitchName.values());
+  private static final Names<DegradeSwitch> DEGRADE_SWITCHES = new Names<>(DegradeSwitch.values());
+  private static final Names<SwitchPosition> POSITIONS = new Names<>(SwitchPosition.values());
 
   private WrittenFacts(byte[] bytes, int from, int end) {
     super(bytes, from, end);
@@ -55,13 +56,17 @@ final class WrittenFacts extends WrittenLine {
   }
 
   private @Nullable FactRecord record() {
-    long sequence = number("{\"sequence\":");
-    long micros = number(",\"atMicros\":");
-    String observer = observer(",\"observer\":\"");
-    String cause = optionalText(",\"cause\":\"");
-    expect(",\"fact\":{\"kind\":\"");
+    open();
+    long sequence = number(Field.SEQUENCE);
+    long micros = number(Field.AT_MICROS);
+    String observer = observer(Field.OBSERVER);
+    String cause = optionalText(Field.CAUSE);
+    expect(Field.FACT);
+    open();
+    expect(Field.KIND);
     Fact fact = fact();
-    expect("}}");
+    expect('}');
+    expect('}');
     return fact == null || !isWhole()
         ? null
         : new FactRecord(
@@ -70,77 +75,69 @@ final class WrittenFacts extends WrittenLine {
 
   /** Half of all facts are of the first two kinds, so their names are not copied. */
   private @Nullable Fact fact() {
-    if (starts("node-levels\"")) {
+    if (starts(NODE_LEVELS)) {
       return new Fact.NodeLevels(
-          node(",\"node\":\""),
-          number(",\"term\":"),
-          optionalNode(",\"leader\":\""),
-          number(",\"commitIndex\":"),
-          number(",\"appliedIndex\":"),
-          number(",\"lastLogIndex\":"));
+          node(Field.NODE),
+          number(Field.TERM),
+          optionalNode(Field.LEADER),
+          number(Field.COMMIT_INDEX),
+          number(Field.APPLIED_INDEX),
+          number(Field.LAST_LOG_INDEX));
     }
-    if (starts("leader-heard\"")) {
+    if (starts(LEADER_HEARD)) {
       return new Fact.LeaderHeard(
-          node(",\"node\":\""),
-          node(",\"leader\":\""),
-          number(",\"term\":"),
-          number(",\"heardAtMicros\":"));
+          node(Field.NODE), node(Field.LEADER), number(Field.TERM), number(Field.HEARD_AT_MICROS));
     }
-    return periodic(text(""));
+    return periodic(text());
   }
 
   private @Nullable Fact periodic(String kind) {
     return switch (kind) {
       case "replication" ->
           new Fact.Replication(
-              node(",\"leader\":\""), number(",\"term\":"), list(",\"members\":[", this::progress));
+              node(Field.LEADER), number(Field.TERM), objects(Field.MEMBERS, this::progress));
       case "replica-digest" ->
-          new Fact.ReplicaDigest(
-              node(",\"node\":\""), number(",\"index\":"), text(",\"digest\":\""));
+          new Fact.ReplicaDigest(node(Field.NODE), number(Field.INDEX), text(Field.DIGEST));
       case "client-tally" ->
           new Fact.ClientTally(
-              number(",\"acknowledged\":"),
-              number(",\"refused\":"),
-              number(",\"failed\":"),
-              number(",\"notKnown\":"));
+              number(Field.ACKNOWLEDGED),
+              number(Field.REFUSED),
+              number(Field.FAILED),
+              number(Field.NOT_KNOWN));
       case "client-operations" -> clientOperations();
-      case "traffic" ->
-          new Fact.Traffic(number(",\"periodMs\":"), list(",\"links\":[", this::link));
-      case "suspicions" -> new Fact.Suspicions(list(",\"links\":[", this::suspicion));
+      case "traffic" -> new Fact.Traffic(number(Field.PERIOD_MS), objects(Field.LINKS, this::link));
+      case "suspicions" -> new Fact.Suspicions(objects(Field.LINKS, this::suspicion));
       case "log-block" ->
           new Fact.LogBlock(
-              node(",\"node\":\""),
-              number(",\"fromIndex\":"),
-              number(",\"toIndex\":"),
-              number(",\"term\":"),
-              text(",\"digest\":\""));
+              node(Field.NODE),
+              number(Field.FROM_INDEX),
+              number(Field.TO_INDEX),
+              number(Field.TERM),
+              text(Field.DIGEST));
       case "log-shape" ->
           new Fact.LogShape(
-              node(",\"node\":\""),
-              number(",\"firstIndex\":"),
-              number(",\"lastIndex\":"),
-              number(",\"snapshotIndex\":"),
-              list(",\"runs\":[", this::run));
+              node(Field.NODE),
+              number(Field.FIRST_INDEX),
+              number(Field.LAST_INDEX),
+              number(Field.SNAPSHOT_INDEX),
+              objects(Field.RUNS, this::run));
       case "operation-history" ->
           new Fact.OperationHistory(
-              number(",\"number\":"),
-              list(",\"operations\":[", this::operation),
-              number(",\"completeUntilMicros\":"),
-              number(",\"notFollowed\":"));
+              number(Field.NUMBER),
+              objects(Field.OPERATIONS, this::operation),
+              number(Field.COMPLETE_UNTIL_MICROS),
+              number(Field.NOT_FOLLOWED));
       case "operations-judged" ->
           new Fact.OperationsJudged(
-              truth(",\"linearizable\":"),
-              number(",\"operations\":"),
-              number(",\"keys\":"),
-              number(",\"notFollowed\":"),
+              truth(Field.LINEARIZABLE),
+              number(Field.OPERATIONS),
+              number(Field.KEYS),
+              number(Field.NOT_FOLLOWED),
               null,
               null,
-              number(",\"untilMicros\":"));
+              number(Field.UNTIL_MICROS));
       case "replicas-agree" ->
-          new Fact.ReplicasAgree(
-              number(",\"index\":"),
-              text(",\"digest\":\""),
-              list(",\"nodes\":[", () -> node("\"")));
+          new Fact.ReplicasAgree(number(Field.INDEX), text(Field.DIGEST), nodes(Field.NODES));
       case "node-scrubbed" -> nodeScrubbed();
       default -> change(kind);
     };
@@ -150,45 +147,44 @@ final class WrittenFacts extends WrittenLine {
     return switch (kind) {
       case "message-sent" ->
           new Fact.MessageSent(
-              node(",\"from\":\""),
-              node(",\"to\":\""),
-              constant(",\"message\":\"", MESSAGES),
-              number(",\"term\":"));
+              node(Field.FROM),
+              node(Field.TO),
+              constant(Field.MESSAGE, MESSAGES),
+              number(Field.TERM));
       case "message-answered" ->
           new Fact.MessageAnswered(
-              node(",\"from\":\""),
-              node(",\"to\":\""),
-              constant(",\"message\":\"", MESSAGES),
-              number(",\"term\":"),
-              truth(",\"granted\":"));
+              node(Field.FROM),
+              node(Field.TO),
+              constant(Field.MESSAGE, MESSAGES),
+              number(Field.TERM),
+              truth(Field.GRANTED));
       case "role-changed" ->
-          new Fact.RoleChanged(
-              node(",\"node\":\""), constant(",\"role\":\"", ROLES), number(",\"term\":"));
-      case "term-advanced" -> new Fact.TermAdvanced(node(",\"node\":\""), number(",\"term\":"));
-      case "leader-elected" -> new Fact.LeaderElected(node(",\"node\":\""), number(",\"term\":"));
+          new Fact.RoleChanged(node(Field.NODE), constant(Field.ROLE, ROLES), number(Field.TERM));
+      case "term-advanced" -> new Fact.TermAdvanced(node(Field.NODE), number(Field.TERM));
+      case "leader-elected" -> new Fact.LeaderElected(node(Field.NODE), number(Field.TERM));
       case "leader-ready" ->
-          new Fact.LeaderReady(node(",\"node\":\""), number(",\"term\":"), number(",\"index\":"));
-      case "stepped-down" -> new Fact.SteppedDown(node(",\"node\":\""), number(",\"term\":"));
+          new Fact.LeaderReady(node(Field.NODE), number(Field.TERM), number(Field.INDEX));
+      case "stepped-down" -> new Fact.SteppedDown(node(Field.NODE), number(Field.TERM));
       case "first-write-acknowledged" ->
-          new Fact.FirstWriteAcknowledged(node(",\"leader\":\""), number(",\"term\":"));
-      case "service-unavailable" -> new Fact.ServiceUnavailable(number(",\"sinceMicros\":"));
-      case "service-available" -> new Fact.ServiceAvailable(number(",\"unavailableMs\":"));
+          new Fact.FirstWriteAcknowledged(node(Field.LEADER), number(Field.TERM));
+      case "service-unavailable" -> new Fact.ServiceUnavailable(number(Field.SINCE_MICROS));
+      case "service-available" -> new Fact.ServiceAvailable(number(Field.UNAVAILABLE_MS));
       case "configuration-changed" ->
           new Fact.ConfigurationChanged(
-              node(",\"node\":\""),
-              number(",\"index\":"),
-              number(",\"term\":"),
-              list(",\"members\":[", this::member));
+              node(Field.NODE),
+              number(Field.INDEX),
+              number(Field.TERM),
+              objects(Field.MEMBERS, this::member));
       case "fault-changed" ->
           new Fact.FaultChanged(
-              text(",\"id\":\""),
-              constant(",\"fault\":\"", FAULTS),
-              list(",\"targets\":[", () -> node("\"")),
-              constant(",\"phase\":\"", PHASES),
-              optionalNumber(",\"remainingMs\":"),
-              optionalText(",\"evidence\":\""));
+              text(Field.ID),
+              constant(Field.FAULT, FAULTS),
+              nodes(Field.TARGETS),
+              constant(Field.PHASE, PHASES),
+              optionalNumber(Field.REMAINING_MS),
+              optionalText(Field.EVIDENCE));
       case "switch-changed" ->
-          new Fact.SwitchChanged(constant(",\"name\":\"", SWITCHES), truth(",\"on\":"));
+          new Fact.SwitchChanged(constant(Field.NAME, SWITCHES), truth(Field.ON));
       case "degrade-switch-changed" -> degradeSwitchChanged();
       default -> null;
     };
@@ -196,27 +192,27 @@ final class WrittenFacts extends WrittenLine {
 
   private Fact nodeScrubbed() {
     return new Fact.NodeScrubbed(
-        node(",\"node\":\""),
-        constant(",\"occasion\":\"", OCCASIONS),
-        constant(",\"verdict\":\"", VERDICTS),
-        number(",\"findings\":"),
-        number(",\"records\":"),
-        number(",\"bytes\":"),
-        number(",\"firstIndex\":"),
-        number(",\"lastIndex\":"),
-        number(",\"snapshotIndex\":"),
-        number(",\"micros\":"),
-        list(",\"segments\":[", this::segment));
+        node(Field.NODE),
+        constant(Field.OCCASION, OCCASIONS),
+        constant(Field.VERDICT, VERDICTS),
+        number(Field.FINDINGS),
+        number(Field.RECORDS),
+        number(Field.BYTES),
+        number(Field.FIRST_INDEX),
+        number(Field.LAST_INDEX),
+        number(Field.SNAPSHOT_INDEX),
+        number(Field.MICROS),
+        objects(Field.SEGMENTS, this::segment));
   }
 
   /** Only a switch that no operator has set. */
   private Fact degradeSwitchChanged() {
     return new Fact.DegradeSwitchChanged(
-        constant(",\"name\":\"", DEGRADE_SWITCHES),
-        constant(",\"position\":\"", POSITIONS),
-        truth(",\"computedOn\":"),
-        truth(",\"on\":"),
-        truth(",\"local\":"),
+        constant(Field.NAME, DEGRADE_SWITCHES),
+        constant(Field.POSITION, POSITIONS),
+        truth(Field.COMPUTED_ON),
+        truth(Field.ON),
+        truth(Field.LOCAL),
         null,
         null,
         null,
@@ -224,104 +220,85 @@ final class WrittenFacts extends WrittenLine {
   }
 
   private SegmentSummary segment() {
-    SegmentSummary segment =
-        new SegmentSummary(
-            text("{\"file\":\""),
-            number(",\"firstIndex\":"),
-            number(",\"lastIndex\":"),
-            number(",\"records\":"),
-            number(",\"bytes\":"),
-            number(",\"damaged\":"));
-    expect('}');
-    return segment;
+    return new SegmentSummary(
+        text(Field.FILE),
+        number(Field.FIRST_INDEX),
+        number(Field.LAST_INDEX),
+        number(Field.RECORDS),
+        number(Field.BYTES),
+        number(Field.DAMAGED));
   }
 
   private Member member() {
-    Member member = new Member(node("{\"node\":\""), constant(",\"type\":\"", MEMBER_TYPES));
-    expect('}');
-    return member;
+    return new Member(node(Field.NODE), constant(Field.TYPE, MEMBER_TYPES));
   }
 
   private TermRun run() {
-    TermRun run = new TermRun(number("{\"fromIndex\":"), number(",\"term\":"));
-    expect('}');
-    return run;
+    return new TermRun(number(Field.FROM_INDEX), number(Field.TERM));
   }
 
   private ClientOperation operation() {
-    ClientOperation operation =
-        new ClientOperation(
-            text("{\"client\":\""),
-            text(",\"key\":\""),
-            constant(",\"action\":\"", ACTIONS),
-            optionalText(",\"argument\":\""),
-            optionalText(",\"expected\":\""),
-            optionalText(",\"result\":\""),
-            constant(",\"ending\":\"", ENDINGS),
-            number(",\"calledMicros\":"),
-            optionalNumber(",\"endedMicros\":"),
-            optionalNumber(",\"revision\":"),
-            optionalNode(",\"answeredBy\":\""));
-    expect('}');
-    return operation;
+    return new ClientOperation(
+        text(Field.CLIENT),
+        text(Field.KEY),
+        constant(Field.ACTION, ACTIONS),
+        optionalText(Field.ARGUMENT),
+        optionalText(Field.EXPECTED),
+        optionalText(Field.RESULT),
+        constant(Field.ENDING, ENDINGS),
+        number(Field.CALLED_MICROS),
+        optionalNumber(Field.ENDED_MICROS),
+        optionalNumber(Field.REVISION),
+        optionalNode(Field.ANSWERED_BY));
   }
 
   private Fact clientOperations() {
     return new Fact.ClientOperations(
-        number(",\"periodMs\":"),
-        number(",\"acknowledgedReads\":"),
-        number(",\"acknowledgedWrites\":"),
-        number(",\"refused\":"),
-        number(",\"failed\":"),
-        number(",\"notKnown\":"),
-        small(",\"inFlight\":"),
-        number(",\"p50Micros\":"),
-        number(",\"p99Micros\":"),
-        number(",\"maxMicros\":"));
+        number(Field.PERIOD_MS),
+        number(Field.ACKNOWLEDGED_READS),
+        number(Field.ACKNOWLEDGED_WRITES),
+        number(Field.REFUSED),
+        number(Field.FAILED),
+        number(Field.NOT_KNOWN),
+        small(Field.IN_FLIGHT),
+        number(Field.P50_MICROS),
+        number(Field.P99_MICROS),
+        number(Field.MAX_MICROS));
   }
 
   private ReplicationProgress progress() {
-    ReplicationProgress progress =
-        new ReplicationProgress(
-            node("{\"node\":\""),
-            number(",\"nextIndex\":"),
-            number(",\"matchIndex\":"),
-            small(",\"failures\":"));
-    expect('}');
-    return progress;
+    return new ReplicationProgress(
+        node(Field.NODE),
+        number(Field.NEXT_INDEX),
+        number(Field.MATCH_INDEX),
+        small(Field.FAILURES));
   }
 
   private LinkSuspicion suspicion() {
-    LinkSuspicion suspicion =
-        new LinkSuspicion(
-            node("{\"by\":\""), node(",\"of\":\""), number(",\"silentMs\":"), decimal(",\"phi\":"));
-    expect('}');
-    return suspicion;
-  }
-
-  private MessageCounts sent() {
-    MessageCounts sent = MessageCounts.NONE;
-    if (starts('}')) {
-      return sent;
-    }
-    do {
-      MessageKind kind = constant("\"", MESSAGES);
-      refuseIf(sent.containsKey(kind));
-      sent = sent.with(kind, number(":"));
-    } while (starts(','));
-    expect('}');
-    return sent;
+    return new LinkSuspicion(
+        node(Field.BY), node(Field.OF), number(Field.SILENT_MS), decimal(Field.PHI));
   }
 
   private LinkTraffic link() {
-    NodeId from = node("{\"from\":\"");
-    NodeId to = node(",\"to\":\"");
-    expect(",\"sent\":{");
-    MessageCounts sent = sent();
-    long lost = number(",\"lost\":");
-    Long rtt = optionalNumber(",\"rttMicros\":");
-    Long most = optionalNumber(",\"rttMaxMicros\":");
-    expect('}');
-    return new LinkTraffic(from, to, sent, lost, rtt, most);
+    return new LinkTraffic(
+        node(Field.FROM),
+        node(Field.TO),
+        counts(Field.SENT),
+        number(Field.LOST),
+        optionalNumber(Field.RTT_MICROS),
+        optionalNumber(Field.RTT_MAX_MICROS));
+  }
+
+  private MessageCounts counts(Field field) {
+    expect(field);
+    expect('{');
+    MessageCounts counts = MessageCounts.NONE;
+    for (boolean isFirst = true; continuesBefore('}', isFirst); isFirst = false) {
+      MessageKind kind = constant(MESSAGES);
+      expect(':');
+      refuseIf(counts.containsKey(kind));
+      counts = counts.with(kind, number());
+    }
+    return counts;
   }
 }
