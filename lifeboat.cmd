@@ -40,24 +40,36 @@ if errorlevel 1 (
   call :build
   if errorlevel 1 exit /b 70
 )
-set "WINDOW="
+set "PURPOSE="
 set "CACHE="
 call :window %*
 if not errorlevel 1 (
-  set WINDOW="@%BUILT%\window.args"
+  set PURPOSE="@%BUILT%\window.args"
   if not exist "%BUILT%\start.tried" call :cache
 )
+call :replays %*
+if not errorlevel 1 set PURPOSE="@%BUILT%\replay.args"
 if exist "%BUILT%\start.aot" set CACHE="-XX:AOTCache=%BUILT%\start.aot" "-Xlog:aot*=off" "-Xlog:cds*=off"
-"%JAVA_HOME%\bin\java.exe" %CACHE% "@%BUILT%\lifeboat.args" %WINDOW% %LIFEBOAT_JAVA_OPTS% io.lifeboat.console.Launcher %*
+"%JAVA_HOME%\bin\java.exe" %CACHE% "@%BUILT%\lifeboat.args" %PURPOSE% %LIFEBOAT_JAVA_OPTS% io.lifeboat.console.Launcher %*
 exit /b
 
 :window
 rem Errorlevel 0 if the first argument is an option or a subcommand that opens windows.
 if "%~1"=="" exit /b 0
-for %%w in (open drill instruct smoke) do if /i "%~1"=="%%w" exit /b 0
+for %%w in (open drill instruct join smoke bench) do if /i "%~1"=="%%w" exit /b 0
+if /i "%~x1"==".lifeboat" exit /b 0
 for %%w in (-h --help -V --version) do if "%~1"=="%%w" exit /b 1
 set "FIRST=%~1"
 if "%FIRST:~0,1%"=="-" exit /b 0
+exit /b 1
+
+:replays
+rem Errorlevel 0 if the program only reads a recording. Those flags choose a collector, and Java refuses to start with two,
+rem so they are left out if the user has set flags.
+for %%v in (LIFEBOAT_JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do if defined %%v exit /b 1
+for %%w in (report score) do if /i "%~1"=="%%w" exit /b 0
+if /i "%~x1"==".lifeboat" exit /b 0
+if /i "%~1"=="open" if /i "%~x2"==".lifeboat" exit /b 0
 exit /b 1
 
 :cache

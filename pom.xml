@@ -55,14 +55,15 @@
     <jvm.flags.window>-XX:TieredStopAtLevel=1 -XX:MaxNewSize=32m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.window>
     <!--
       Instead of those, for a program that only reads a recording: a longer pause disturbs no cluster there. On two cores, the second
-      compiler tier costs more than it saves. What survives two collections belongs to a checkpoint, so it is not copied again.
+      compiler tier costs more than it saves. A single compiler thread would fall behind, while the others run slow code. Most of what
+      survives a collection belongs to a checkpoint, so it is not copied again.
     -->
-    <jvm.flags.replay>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xmn128m -XX:MaxTenuringThreshold=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.replay>
+    <jvm.flags.replay>-XX:TieredStopAtLevel=1 -XX:CICompilerCount=3 -XX:-UseDynamicNumberOfCompilerThreads -XX:+UseParallelGC -Xmn128m -XX:MaxTenuringThreshold=0 -XX:SurvivorRatio=100 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.replay>
     <!--
-      The packaged program has one set of flags for windows and for commands that reckon for long: what runs twenty times as
-      often as usual is compiled a second time.
+      The packaged program has one set of flags for all commands. One compiler tier is faster for windows and recordings, and makes
+      only the check of a very long history slower, by a fifth.
     -->
-    <jvm.flags.image>-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</jvm.flags.image>
+    <jvm.flags.image>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.image>
     <!-- What starts programs of the build: the toolchain's java, or Maven's own where that is new enough. -->
     <java.executable>java</java.executable>
     <app.main>io.lifeboat.console.Launcher</app.main>

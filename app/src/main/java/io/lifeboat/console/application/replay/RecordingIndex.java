@@ -13,6 +13,7 @@ import io.lifeboat.console.application.replay.Checkpoints.Checkpoint;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -278,6 +279,8 @@ public final class RecordingIndex implements AutoCloseable {
         new Reached(
             new Progress(far.lines, far.endMicros, offset, tape.size(), true, end, null),
             reached.fold);
+    long uptime = ManagementFactory.getRuntimeMXBean().getUptime();
+    log.info("Indexed {} lines, {} ms after the start of the program", far.lines, uptime);
   }
 
   private void stopped(Damage damage) {
