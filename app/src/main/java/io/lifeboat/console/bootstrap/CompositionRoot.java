@@ -62,7 +62,7 @@ public final class CompositionRoot {
   private final @Nullable RecordingWindows recordings;
   private final FxWatchdog watchdog = new FxWatchdog();
   private final AtomicBoolean closing = new AtomicBoolean();
-  private final AtomicBoolean saidUncaught = new AtomicBoolean();
+  private final UncaughtErrors uncaught = new UncaughtErrors(this::showUncaught);
   private volatile boolean refused;
   private Runnable quit = () -> {};
   private Runnable onStarted = () -> {};
@@ -253,19 +253,20 @@ public final class CompositionRoot {
 
   /** Logs an uncaught error. Only the first one is shown to the user. */
   public void uncaught(Thread thread, Throwable error) {
-    log.error("LB-001: uncaught in thread {}", thread.getName(), error);
-    if (saidUncaught.compareAndSet(false, true)) {
-      FxThread.run(
-          () -> {
-            if (!closing.get()) {
-              dialogs.error(
-                  Failure.CONSOLE.code(),
-                  i18n.text(UiMsg.ERROR_UNCAUGHT),
-                  String.valueOf(error),
-                  () -> {});
-            }
-          });
-    }
+    uncaught.uncaughtException(thread, error);
+  }
+
+  private void showUncaught(Throwable error) {
+    FxThread.run(
+        () -> {
+          if (!closing.get()) {
+            dialogs.error(
+                Failure.CONSOLE.code(),
+                i18n.text(UiMsg.ERROR_UNCAUGHT),
+                String.valueOf(error),
+                () -> {});
+          }
+        });
   }
 
   /**

@@ -5,6 +5,7 @@ import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.policy.ChosenFiles;
@@ -74,10 +75,19 @@ public final class RecordingApplication {
   private void open(Preferences preferences) {
     Platform.setImplicitExit(false);
     Fonts.load();
+    UncaughtErrors errors =
+        new UncaughtErrors(error -> FxThread.run(() -> show(preferences, error)));
+    Thread.setDefaultUncaughtExceptionHandler(errors);
+    Thread.currentThread().setUncaughtExceptionHandler(errors);
     RecordingWindows windows =
         new RecordingWindows(
             recordings, new ChosenFiles(), (path, e) -> refused(preferences, e), () -> leave(true));
     windows.open(file, preferences);
+  }
+
+  private static void show(Preferences preferences, Throwable error) {
+    String headline = new I18n(preferences.language()).text(UiMsg.ERROR_UNCAUGHT_REPLAY);
+    new StageDialogs().error(Failure.CONSOLE.code(), headline, String.valueOf(error), () -> {});
   }
 
   private void refused(Preferences preferences, IOException e) {

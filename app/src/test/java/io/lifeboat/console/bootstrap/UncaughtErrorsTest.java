@@ -1,0 +1,20 @@
+package io.lifeboat.console.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import org.junit.jupiter.api.Test;
+
+class UncaughtErrorsTest {
+  @Test
+  void aRejectedTaskIsAnErrorWhileTheProgramRunsAndOnlyTheFirstErrorIsShown() {
+    List<Throwable> shown = new ArrayList<>();
+    UncaughtErrors errors = new UncaughtErrors(shown::add);
+    Throwable first = new RejectedExecutionException("planted");
+    errors.uncaughtException(Thread.currentThread(), first);
+    errors.uncaughtException(Thread.currentThread(), new IllegalStateException("planted"));
+    assertThat(shown).containsExactly(first);
+  }
+}
