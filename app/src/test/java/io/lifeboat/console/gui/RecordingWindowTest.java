@@ -14,6 +14,7 @@ import io.lifeboat.console.bootstrap.RecordingWindows;
 import io.lifeboat.console.bootstrap.RecordingWindows.Opened;
 import java.nio.file.Path;
 import java.util.Locale;
+import javafx.geometry.Bounds;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
@@ -99,12 +100,7 @@ class RecordingWindowTest extends GuiTest {
   @Test
   void theSmallestWindowShowsItsTopAndItsBottom() throws Exception {
     Scene scene = opened.stage().getScene();
-    onFx(
-        () -> {
-          opened.stage().setWidth(1000);
-          opened.stage().setHeight(700);
-          return null;
-        });
+    resize(1000, 700);
     await("the small window", () -> scene.getRoot().getLayoutBounds().getHeight() <= 700);
 
     await(
@@ -113,6 +109,35 @@ class RecordingWindowTest extends GuiTest {
           scene.getRoot().layout();
           return scene.getRoot().getChildrenUnmodifiable().getFirst().getLayoutY() == 0;
         });
+    await("the whole chart", () -> inScene("trends").getMaxY() <= inScene("replay-bar").getMinY());
+  }
+
+  @Test
+  void aLowRingLeavesOutTheDigestsAndAHighOneShowsThem() throws Exception {
+    press(KeyCode.END);
+    await("the nodes", () -> isThere("digest-n1") && find("digest-n1").isVisible());
+    resize(1000, 700);
+    onFx(
+        () -> {
+          opened.look().textScaleProperty().set(1.3);
+          return null;
+        });
+    await("two lines", () -> !find("digest-n1").isVisible());
+    resize(1920, 1080);
+    await("three lines", () -> find("digest-n1").isVisible());
+  }
+
+  private void resize(double width, double height) throws Exception {
+    onFx(
+        () -> {
+          opened.stage().setWidth(width);
+          opened.stage().setHeight(height);
+          return null;
+        });
+  }
+
+  private Bounds inScene(String id) {
+    return find(id).localToScene(find(id).getLayoutBounds());
   }
 
   @Test

@@ -29,6 +29,9 @@ final class NodeCardView extends Region {
   private static final PseudoClass DIFFERS = PseudoClass.getPseudoClass("differs");
   private static final double GAP = 14;
 
+  /** In a ring that is lower than this many full labels, those of neighbours would touch. */
+  private static final double LEAST_RING_LABELS = 3.1;
+
   private final NodeId node;
   private final RoleMark mark = new RoleMark(56);
   private final Region ring = new Region();
@@ -39,6 +42,8 @@ final class NodeCardView extends Region {
   private final Tooltip tooltip = new Tooltip();
   private Runnable onFire = () -> {};
   private Side side = Side.RIGHT;
+  private boolean isBrief;
+  private boolean differs;
   private double placedWidth = -1;
   private double placedHeight = -1;
 
@@ -89,10 +94,24 @@ final class NodeCardView extends Region {
     pseudoClassStateChanged(ABNORMAL, card.abnormal());
     pseudoClassStateChanged(NOTABLE, card.mark().shape().isNotable());
     pseudoClassStateChanged(DIFFERS, card.verdict() == DigestMatch.DIFFERS);
+    differs = card.verdict() == DigestMatch.DIFFERS;
+    showDigest();
     String all = title.getText() + ", " + levels.getText() + ", " + digest.getText();
     setAccessibleText(all);
     tooltip.setText(title.getText() + "\n" + levels.getText() + "\n" + digest.getText());
     return words.prefWidth(-1) == placedWidth && words.prefHeight(-1) == placedHeight;
+  }
+
+  /** Leaves out the digest unless it differs, if a ring of this height has no room for it. */
+  void fitRing(double height) {
+    double allLines = title.prefHeight(-1) + levels.prefHeight(-1) + digest.prefHeight(-1);
+    isBrief = height < allLines * LEAST_RING_LABELS;
+    showDigest();
+  }
+
+  private void showDigest() {
+    digest.setVisible(!isBrief || differs);
+    digest.setManaged(digest.isVisible());
   }
 
   /** Sets what happens when a screen reader presses the node. */
@@ -128,7 +147,9 @@ final class NodeCardView extends Region {
     List<Bounds> parts = new ArrayList<>();
     parts.add(localToParent(mark.getBoundsInParent()));
     for (Node line : words.getChildren()) {
-      parts.add(localToParent(words.localToParent(line.getBoundsInParent())));
+      if (line.isVisible()) {
+        parts.add(localToParent(words.localToParent(line.getBoundsInParent())));
+      }
     }
     return parts;
   }

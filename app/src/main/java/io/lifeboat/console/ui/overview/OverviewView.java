@@ -384,6 +384,7 @@ public final class OverviewView extends Region {
     double wordsWidth = 0;
     double wordsHeight = 0;
     for (NodeCardView card : cards.values()) {
+      card.fitRing(room);
       wordsWidth = Math.max(wordsWidth, card.wordsWidth());
       wordsHeight = Math.max(wordsHeight, card.wordsHeight());
     }

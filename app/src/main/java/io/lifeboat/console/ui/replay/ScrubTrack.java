@@ -27,6 +27,7 @@ final class ScrubTrack extends Region {
   private static final double LINE_Y = 21;
   private static final double THUMB = 6;
   private static final double MARK = 4;
+  private static final double SAMPLE_DISTANCE = 3 * MARK;
   private static final long STEP_MICROS = 1_000_000;
 
   private final Look look;
@@ -150,8 +151,18 @@ final class ScrubTrack extends Region {
     g.clearRect(0, 0, marks.getWidth(), marks.getHeight());
     double[] last = new double[Landmark.Kind.values().length];
     Arrays.fill(last, -MARK);
+    // Hundreds of marks would merge into a band, so only a sample is drawn, with all notes.
+    boolean isCrowded = landmarks.size() * MARK > getWidth();
+    double lastSample = -SAMPLE_DISTANCE;
     for (Landmark mark : landmarks) {
       double place = x(mark.atMicros());
+      boolean isUsers = mark.kind() == Landmark.Kind.BOOKMARK || mark.kind() == Landmark.Kind.NOTE;
+      if (isCrowded && !isUsers) {
+        if (place - lastSample < SAMPLE_DISTANCE) {
+          continue;
+        }
+        lastSample = place;
+      }
       // Draw only one of several marks of a kind that would cover most of each other.
       if (place - last[mark.kind().ordinal()] >= MARK) {
         last[mark.kind().ordinal()] = place;

@@ -42,6 +42,9 @@ public final class TrendChart extends Region {
 
   private static final double LABEL_LINES = 2.8;
 
+  /** Enough for one band and the axis. */
+  private static final double LEAST_HEIGHT = 60;
+
   private final I18n i18n;
   private final Look look;
   private final Canvas canvas = new Canvas();
@@ -57,7 +60,7 @@ public final class TrendChart extends Region {
     setId("trends");
     getStyleClass().add("trends");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
-    setMinSize(240, 150);
+    setMinSize(240, LEAST_HEIGHT);
     getChildren().add(canvas);
     canvas.setOnMouseMoved(this::tellFaults);
     canvas.setOnMouseExited(e -> card.hide());
@@ -116,7 +119,7 @@ public final class TrendChart extends Region {
 
   private void paint() {
     ConsoleState now = state;
-    if (now == null || getWidth() < 100 || getHeight() < 60) {
+    if (now == null || getWidth() < 100 || getHeight() < LEAST_HEIGHT) {
       return;
     }
     paintedSequence = now.lastSequence();
