@@ -63,7 +63,7 @@
       The packaged program has one set of flags for all commands. One compiler tier is faster for windows and recordings, and makes
       only the check of a very long history slower, by a fifth.
     -->
-    <jvm.flags.image>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.image>
+    <jvm.flags.image>-XX:TieredStopAtLevel=1 ${jvm.flags.pages} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.image>
     <!-- What starts programs of the build: the toolchain's java, or Maven's own where that is new enough. -->
     <java.executable>java</java.executable>
     <app.main>io.lifeboat.console.Launcher</app.main>
