@@ -49,6 +49,7 @@ final class OpenGroups {
     Place[] before = buckets[bucket];
     Place[] after = open(before, now, key, 1);
     after[after.length - 1] = place;
+    // The first compiler tier makes clone a call into the virtual machine.
     Place[][] next = new Place[BUCKETS][];
     System.arraycopy(buckets, 0, next, 0, BUCKETS);
     next[bucket] = after;

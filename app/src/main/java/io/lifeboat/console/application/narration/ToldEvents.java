@@ -70,15 +70,7 @@ final class ToldEvents {
 
   /** The latest matching events from this position on, newest first, up to a limit. */
   List<Told> last(int most, long from, Predicate<Told> fits) {
-    List<Told> found = new ArrayList<>();
-    long first = Math.max(from, first());
-    for (long at = end() - 1; at >= first && found.size() < most; at--) {
-      Told each = get(at);
-      if (fits.test(each)) {
-        found.add(each);
-      }
-    }
-    return found;
+    return all.last(most, from, fits);
   }
 
   /** The latest matching events of this kind, newest first, up to a limit. */

@@ -134,7 +134,7 @@ final class ElectionsReducer {
   private static List<VoteRoundView> votesAfter(ElectionsView elections, long after) {
     Predicate<VoteRoundView> isLater =
         round -> round.term() > after && round.kind() == MessageKind.VOTE;
-    List<VoteRoundView> votes = elections.ended().last(ElectionsView.ROUNDS, isLater);
+    List<VoteRoundView> votes = elections.ended().last(ElectionsView.ROUNDS, 0, isLater);
     for (VoteRoundView round : elections.running()) {
       if (isLater.test(round)) {
         votes.addFirst(round);

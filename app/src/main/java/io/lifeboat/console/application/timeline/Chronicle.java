@@ -81,20 +81,19 @@ public final class Chronicle<E> extends AbstractList<E> implements RandomAccess 
     return new Chronicle<>(capacity, next, skipped, size, dropped);
   }
 
-  /** Up to this many of the last elements that fit, the latest first. */
+  /**
+   * Up to this many of the last elements that fit, the latest first.
+   *
+   * @param from the first position to search, counted with the dropped elements
+   */
   @SuppressWarnings("unchecked") // As in get.
-  public List<E> last(int most, Predicate<? super E> fits) {
+  public List<E> last(int most, long from, Predicate<? super E> fits) {
     List<E> found = new ArrayList<>();
-    for (int chunk = chunks.length - 1; chunk >= 0; chunk--) {
-      Object[] elements = chunks[chunk];
-      int first = chunk == 0 ? skipped : 0;
-      for (int i = elements.length - 1; i >= first; i--) {
-        if (found.size() >= most) {
-          return found;
-        }
-        if (fits.test((E) elements[i])) {
-          found.add((E) elements[i]);
-        }
+    int first = skipped + Math.clamp(from - dropped, 0, size);
+    for (int at = skipped + size - 1; at >= first && found.size() < most; at--) {
+      E element = (E) chunks[at / CHUNK][at % CHUNK];
+      if (fits.test(element)) {
+        found.add(element);
       }
     }
     return found;

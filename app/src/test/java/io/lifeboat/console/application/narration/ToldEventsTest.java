@@ -50,6 +50,18 @@ class ToldEventsTest {
         .isEmpty();
   }
 
+  @Test
+  void aSearchFromAPositionEndsThere() {
+    ToldEvents events = ToldEvents.NONE;
+    for (int i = 0; i < ToldEvents.CAPACITY + 100; i++) {
+      events = plus(events, RARE);
+    }
+    assertThat(events.last(9, events.end() - 2, _ -> true))
+        .extracting(Told::position)
+        .containsExactly(events.end() - 1, events.end() - 2);
+    assertThat(events.last(Integer.MAX_VALUE, 0, _ -> true)).hasSize(ToldEvents.CAPACITY);
+  }
+
   private static ToldEvents plus(ToldEvents events, Fact fact) {
     return events.plus(new FactRecord(events.end(), 0, "n1", null, fact), TITLE, Set.of());
   }
