@@ -216,7 +216,6 @@ public final class ConsoleApplication {
   private Open show(Session next, Stage stage, Preferences kept) {
     session = next;
     StageDialogs dialogs = new StageDialogs();
-    dialogs.setOwner(stage);
     Preferences preferences = forThisRun(kept);
     CompositionRoot console =
         new CompositionRoot(
@@ -227,6 +226,7 @@ public final class ConsoleApplication {
             new ChosenFiles(),
             runs,
             next.recordingSeen());
+    dialogs.setOwner(stage, console.i18n());
     Thread.setDefaultUncaughtExceptionHandler(console::uncaught);
     Thread.currentThread().setUncaughtExceptionHandler(console::uncaught);
     DrillDesk desk = Objects.requireNonNull(drills);

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import javafx.application.Platform;
-import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,27 +74,33 @@ public final class RecordingApplication {
   private void open(Preferences preferences) {
     Platform.setImplicitExit(false);
     Fonts.load();
-    UncaughtErrors errors =
-        new UncaughtErrors(error -> FxThread.run(() -> show(preferences, error)));
-    Thread.setDefaultUncaughtExceptionHandler(errors);
-    Thread.currentThread().setUncaughtExceptionHandler(errors);
     RecordingWindows windows =
         new RecordingWindows(
             recordings, new ChosenFiles(), (path, e) -> refused(preferences, e), () -> leave(true));
+    UncaughtErrors errors =
+        new UncaughtErrors(error -> FxThread.run(() -> show(error, windows, preferences)));
+    Thread.setDefaultUncaughtExceptionHandler(errors);
+    Thread.currentThread().setUncaughtExceptionHandler(errors);
     windows.open(file, preferences);
   }
 
-  private static void show(Preferences preferences, Throwable error) {
-    String headline = new I18n(preferences.language()).text(UiMsg.ERROR_UNCAUGHT_REPLAY);
-    new StageDialogs().error(Failure.CONSOLE.code(), headline, String.valueOf(error), () -> {});
+  /** The dialog takes the theme and language of the first window, if there is one yet. */
+  private static void show(Throwable error, RecordingWindows windows, Preferences preferences) {
+    RecordingWindows.Opened first = windows.opened().isEmpty() ? null : windows.opened().getFirst();
+    I18n i18n = first == null ? new I18n(preferences.language()) : first.i18n();
+    StageDialogs dialogs = new StageDialogs();
+    dialogs.setOwner(first == null ? null : first.stage(), i18n);
+    String headline = i18n.text(UiMsg.ERROR_UNCAUGHT_REPLAY);
+    dialogs.error(Failure.CONSOLE.code(), headline, String.valueOf(error), () -> {});
   }
 
   private void refused(Preferences preferences, IOException e) {
     StageDialogs dialogs = new StageDialogs();
-    dialogs.setOwner(new Stage());
+    I18n i18n = new I18n(preferences.language());
+    dialogs.setOwner(null, i18n);
     dialogs.error(
         Failure.OPEN_RECORDING.code(),
-        new I18n(preferences.language()).text(UiMsg.ERROR_OPEN_RECORDING),
+        i18n.text(UiMsg.ERROR_OPEN_RECORDING),
         String.valueOf(e.getMessage()),
         () -> leave(false));
   }

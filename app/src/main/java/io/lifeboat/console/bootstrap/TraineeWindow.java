@@ -43,7 +43,6 @@ final class TraineeWindow {
     this.preferences = preferences.withTourSeen(true);
     this.keeps = keeps;
     StageDialogs dialogs = new StageDialogs();
-    dialogs.setOwner(stage);
     console =
         new CompositionRoot(
             exercise.trainees(),
@@ -53,6 +52,7 @@ final class TraineeWindow {
             new ChosenFiles(),
             runs,
             RunRecording.NONE);
+    dialogs.setOwner(stage, console.i18n());
     console.window().setLed(drills);
     stage.getIcons().setAll(WindowIcons.load());
     stage.setOnCloseRequest(

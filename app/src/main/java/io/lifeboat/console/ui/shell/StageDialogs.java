@@ -1,7 +1,10 @@
 package io.lifeboat.console.ui.shell;
 
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.UiMsg;
 import javafx.scene.control.Alert;
 import javafx.scene.control.Alert.AlertType;
+import javafx.scene.control.ButtonBar.ButtonData;
 import javafx.scene.control.ButtonType;
 import javafx.scene.layout.Region;
 import javafx.stage.Window;
@@ -10,14 +13,22 @@ import org.jspecify.annotations.Nullable;
 /** Non-blocking JavaFX dialogs. */
 public final class StageDialogs implements Dialogs {
   private @Nullable Window owner;
+  private @Nullable I18n i18n;
 
-  public void setOwner(Window window) {
+  /** Dialogs take the theme of this window, if there is one, and speak its language. */
+  public void setOwner(@Nullable Window window, I18n words) {
     owner = window;
+    i18n = words;
   }
 
   @Override
   public void error(String code, String headline, String detail, Runnable afterwards) {
-    Alert alert = new Alert(AlertType.ERROR, detail, ButtonType.CLOSE);
+    // The standard button follows the system's language.
+    ButtonType close =
+        i18n == null
+            ? ButtonType.CLOSE
+            : new ButtonType(i18n.text(UiMsg.CLOSE), ButtonData.CANCEL_CLOSE);
+    Alert alert = new Alert(AlertType.ERROR, detail, close);
     alert.setTitle("Lifeboat");
     alert.setHeaderText(headline + " (" + code + ")");
     alert.getDialogPane().setMinHeight(Region.USE_PREF_SIZE);
