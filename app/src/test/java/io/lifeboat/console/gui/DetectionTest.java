@@ -101,7 +101,8 @@ class DetectionTest extends GuiTest {
     await("asked", () -> cluster.asked().contains(new CompareReplicas()));
     await("judged", () -> textOf("replicas-verdict").contains("n2 differs from that"));
     assertThat(((VBox) find("digest-groups")).getChildren()).hasSize(2);
-    assertThat(isThere("keys-of-n2")).isTrue();
+    // The keys are a separate, later fact.
+    await("its keys", () -> isThere("keys-of-n2"));
   }
 
   @Test
