@@ -26,8 +26,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs policies on a separate thread, so that a slow script delays nothing else. If a policy
  * returns no valid table, its last valid one is used for a while, and then the built-in rules.
- * Confined to one thread, except that {@link #load} completes on another and any thread may close
- * it.
+ * Policies are loaded on a third thread, so that the active one goes on deciding while Python
+ * starts. Confined to one thread, except that {@link #load} completes on another and any thread may
+ * close it.
  */
 final class PolicyHost implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyHost.class);
@@ -35,22 +36,27 @@ final class PolicyHost implements AutoCloseable {
   /** How long a table is valid without a new one. */
   static final long GOOD_FOR_MS = 2_000;
 
+  /**
+   * The most that the time between two ticks counts. A longer gap is a stall of the machine, in
+   * which the policy could not run either.
+   */
+  static final long MAX_TICK_MS = 200;
+
   private static final int WAITING = 16;
 
   private final Supplier<PolicyEngine> engines;
   private final LongSupplier millis;
-  private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.MILLISECONDS,
-          new LinkedBlockingQueue<>(WAITING),
-          Thread.ofPlatform().name("policy").daemon(true).factory());
+  private final ThreadPoolExecutor thread = singleThread("policy");
+  private final ThreadPoolExecutor loader = singleThread("policy-load");
 
   private volatile boolean closed;
   private volatile @Nullable Policy policy;
   private @Nullable CompletableFuture<Given> asking;
+  private long lastTickMillis;
+
+  /** The clock of the times below. It leaves out stalls. */
+  private long runningMillis;
+
   private long askedMillis;
   private @Nullable PolicyTable lastGood;
   private long goodMillis;
@@ -83,6 +89,17 @@ final class PolicyHost implements AutoCloseable {
   PolicyHost(Supplier<PolicyEngine> engines, LongSupplier millis) {
     this.engines = engines;
     this.millis = millis;
+    this.lastTickMillis = millis.getAsLong();
+  }
+
+  private static ThreadPoolExecutor singleThread(String name) {
+    return new ThreadPoolExecutor(
+        1,
+        1,
+        0,
+        TimeUnit.MILLISECONDS,
+        new LinkedBlockingQueue<>(WAITING),
+        Thread.ofPlatform().name(name).daemon(true).factory());
   }
 
   /**
@@ -92,7 +109,7 @@ final class PolicyHost implements AutoCloseable {
    */
   CompletableFuture<Policy> load(PolicySource source) {
     try {
-      return CompletableFuture.supplyAsync(() -> loaded(source), thread);
+      return CompletableFuture.supplyAsync(() -> loaded(source), loader);
     } catch (RejectedExecutionException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -132,7 +149,7 @@ final class PolicyHost implements AutoCloseable {
     fault = null;
     told = null;
     // The silence of the previous policy does not count against this one.
-    askedMillis = millis.getAsLong();
+    askedMillis = runningMillis;
     if (before != null) {
       dispose(before);
     }
@@ -161,7 +178,7 @@ final class PolicyHost implements AutoCloseable {
 
   /** The current table. Also requests the next one. Never waits. */
   Tick tick(Health health) {
-    long now = millis.getAsLong();
+    long now = advanceClock();
     collect(now);
     ask(health, now);
     PolicyTable good = lastGood;
@@ -169,6 +186,19 @@ final class PolicyHost implements AutoCloseable {
     PolicyTable table = fresh ? Objects.requireNonNull(good) : BuiltInPolicy.table(health);
     faultMillis = fault == null ? faultMillis : now;
     return new Tick(table, news(fresh, now));
+  }
+
+  private long advanceClock() {
+    long now = millis.getAsLong();
+    runningMillis += Math.min(now - lastTickMillis, MAX_TICK_MS);
+    lastTickMillis = now;
+    return runningMillis;
+  }
+
+  /** Whether the policy is still computing the table that a tick has requested. */
+  boolean isDeciding() {
+    CompletableFuture<Given> answer = asking;
+    return answer != null && !answer.isDone();
   }
 
   private void collect(long now) {
@@ -258,5 +288,6 @@ final class PolicyHost implements AutoCloseable {
       dispose(last);
     }
     thread.shutdown();
+    loader.shutdown();
   }
 }

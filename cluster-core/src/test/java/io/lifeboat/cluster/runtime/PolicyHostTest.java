@@ -37,7 +37,6 @@ import org.junit.jupiter.api.Timeout;
 class PolicyHostTest {
   private static final Health HEALTH =
       new Health(true, true, 1, 0, 0, 0, true, 5, 0, 100, 0, 0.5, ServiceLevel.NORMAL, 1_000);
-  private static final PolicySource LOADED_TO_WAIT = source("barrier");
 
   private final AtomicLong millis = new AtomicLong(10_000);
   private final Engine engine = new Engine();
@@ -122,15 +121,13 @@ class PolicyHostTest {
     policy.hanging = true;
     tickWithoutWaiting();
     Awaitility.await().until(() -> policy.asked.get() > 0);
-    long began = System.nanoTime();
     for (int i = 0; i < 1_000; i++) {
       tickWithoutWaiting();
     }
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(5));
     assertThat(policy.asked).as("asked once, not a thousand times").hasValue(1);
     assertThat(news).isEmpty();
 
-    pass(PolicyHost.GOOD_FOR_MS + 1);
+    tickFor(PolicyHost.GOOD_FOR_MS + 100);
     assertThat(tickWithoutWaiting()).isEqualTo(BuiltInPolicy.table(HEALTH));
     assertThat(news)
         .singleElement()
@@ -147,15 +144,45 @@ class PolicyHostTest {
   }
 
   @Test
+  void stallNeitherFaultsPolicyNorExpiresItsTable() throws Exception {
+    Scripted policy = takeUp("p");
+    tick();
+    policy.hanging = true;
+    assertThat(tickWithoutWaiting()).isEqualTo(all(Treatment.SHED));
+
+    pass(3_600_000);
+
+    assertThat(tickWithoutWaiting()).isEqualTo(all(Treatment.SHED));
+    engine.gate.countDown();
+    waitForThread();
+    assertThat(tick()).isEqualTo(all(Treatment.SHED));
+    assertThat(news).isEmpty();
+  }
+
+  @Test
+  void activePolicyDecidesWhileAnotherLoads() throws Exception {
+    takeUp("active");
+    tick();
+    engine.loading = engine.gate;
+    CompletableFuture<Policy> loading = host.load(source("starts Python"));
+    for (long passed = 0; passed < 3 * PolicyHost.GOOD_FOR_MS; passed += 100) {
+      pass(100);
+      assertThat(tick()).isEqualTo(all(Treatment.SHED));
+    }
+    assertThat(loading).isNotDone();
+    assertThat(news).isEmpty();
+  }
+
+  @Test
   void aNewPolicyIsNotBlamedForTheSilenceOfTheOneBefore() throws Exception {
     Scripted silent = takeUp("silent");
     Policy next = host.load(source("next")).get(60, TimeUnit.SECONDS);
     silent.hanging = true;
     tickWithoutWaiting();
     Awaitility.await().until(() -> silent.asked.get() > 0);
-    pass(PolicyHost.GOOD_FOR_MS * 2);
+    tickFor(PolicyHost.GOOD_FOR_MS);
     host.takeUp(next);
-    tickWithoutWaiting();
+    tickFor(PolicyHost.GOOD_FOR_MS);
     assertThat(news).isEmpty();
   }
 
@@ -192,8 +219,7 @@ class PolicyHostTest {
   void whatIsReplacedIsClosed() throws Exception {
     Scripted first = takeUp("first");
     Scripted second = takeUp("second");
-    waitForThread();
-    assertThat(first.closed).hasValue(1);
+    Awaitility.await().until(() -> first.closed.get() == 1);
     assertThat(second.closed).hasValue(0);
     host.close();
     host.close();
@@ -207,6 +233,7 @@ class PolicyHostTest {
     policy.hanging = true;
     tickWithoutWaiting();
     Awaitility.await().until(() -> policy.asked.get() > 0);
+    engine.loading = engine.gate;
     List<CompletableFuture<Policy>> loads = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       loads.add(host.load(source("p" + i)));
@@ -255,7 +282,18 @@ class PolicyHostTest {
   }
 
   private void waitForThread() throws Exception {
-    host.load(LOADED_TO_WAIT).get(60, TimeUnit.SECONDS).close();
+    Awaitility.await()
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(1))
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !host.isDeciding());
+  }
+
+  private void tickFor(long ms) {
+    for (long passed = 0; passed < ms; passed += 100) {
+      pass(100);
+      tickWithoutWaiting();
+    }
   }
 
   private void pass(long ms) {

@@ -20,12 +20,6 @@ import org.jspecify.annotations.Nullable;
  * on the window's. The last policies stay loaded, because loading takes longer than evaluating.
  */
 final class PolicyBench {
-  /**
-   * The time limit for code that runs for the first time, which is slower than an active policy is
-   * allowed to be.
-   */
-  private static final long MAX_TABLE_MILLIS = 2_000;
-
   private static final int MOST_LOADED = 4;
 
   /** A policy that always needs its whole limit is not evaluated with all measurements. */
@@ -93,7 +87,7 @@ final class PolicyBench {
 
   private PolicyResults verdicts(Draft draft, Health health) {
     try {
-      return PolicyResults.of(PolicyTable.of(policy(draft), health, MAX_TABLE_MILLIS));
+      return PolicyResults.of(PolicyTable.of(policy(draft), health));
     } catch (PolicyFaultException e) {
       PolicyFault.Kind kind = e.fault().kind();
       if (kind.isBudget() || kind == PolicyFault.Kind.ENGINE) {

@@ -37,10 +37,12 @@ import picocli.CommandLine.ParseResult;
 
 /** Checks a policy, shows what it would do, and measures the cost of a decision. */
 public final class PolicyCheckCommand {
-  private static final int WARM_UP = 3_000;
-  private static final int DECISIONS = 6_000;
+  private static final int DECISIONS = 9_000;
   private static final long MAX_MEASURE_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final long MAX_TABLE_MILLIS = 3_000;
+
+  /** The most that one decision counts towards that time, so that a stall does not use it up. */
+  private static final long MAX_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
   private static final double NANOS_PER_MICRO = 1_000;
   private static final double P99 = 0.99;
   private static final int MAX_NAME = 40;
@@ -112,8 +114,7 @@ public final class PolicyCheckCommand {
     if (faults.isEmpty()) {
       try (Policy policy = engines.load(source)) {
         for (SampleHealth sample : SHOWN) {
-          tables.put(
-              sample.name(), words(PolicyTable.of(policy, sample.health(), MAX_TABLE_MILLIS)));
+          tables.put(sample.name(), words(PolicyTable.of(policy, sample.health())));
         }
         cost = measure(policy);
       } catch (PolicyFaultException e) {
@@ -134,7 +135,7 @@ public final class PolicyCheckCommand {
     }
     try (Policy policy = engines.load(source)) {
       for (SampleHealth sample : SampleHealth.values()) {
-        PolicyTable.of(policy, sample.health(), MAX_TABLE_MILLIS);
+        PolicyTable.of(policy, sample.health());
       }
       return List.of();
     } catch (PolicyFaultException e) {
@@ -154,26 +155,26 @@ public final class PolicyCheckCommand {
     return words;
   }
 
-  /** Cycles through all request classes and samples for at most one second. */
+  /**
+   * Cycles through all request classes and samples for about a second. The first third warms up.
+   */
   private static Cost measure(Policy policy) throws PolicyFaultException {
     SampleHealth[] samples = SampleHealth.values();
     List<RequestClass> requests = RequestClass.values();
     long[] nanos = new long[DECISIONS];
-    int measured = 0;
-    long end = System.nanoTime() + MAX_MEASURE_NANOS;
-    for (int i = 0; measured < DECISIONS && System.nanoTime() - end < 0; i++) {
-      RequestClass request = requests.get(i % requests.size());
-      SampleHealth sample = samples[i / requests.size() % samples.length];
+    int made = 0;
+    for (long spent = 0; made < DECISIONS && spent < MAX_MEASURE_NANOS; made++) {
+      RequestClass request = requests.get(made % requests.size());
+      SampleHealth sample = samples[made / requests.size() % samples.length];
       long start = System.nanoTime();
       policy.decide(request, sample.health());
-      if (i >= WARM_UP) {
-        nanos[measured++] = System.nanoTime() - start;
-      }
+      nanos[made] = System.nanoTime() - start;
+      spent += Math.min(nanos[made], MAX_STEP_NANOS);
     }
-    long[] sorted = Arrays.copyOf(nanos, Math.max(1, measured));
+    long[] sorted = Arrays.copyOfRange(nanos, made / 3, made);
     Arrays.sort(sorted);
     return new Cost(
-        measured,
+        sorted.length,
         sorted[sorted.length / 2] / NANOS_PER_MICRO,
         sorted[(int) (P99 * (sorted.length - 1))] / NANOS_PER_MICRO);
   }

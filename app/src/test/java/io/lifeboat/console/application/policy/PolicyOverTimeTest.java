@@ -50,7 +50,7 @@ class PolicyOverTimeTest {
     ServiceLevel pass(int seconds, Health measured) throws PolicyFaultException {
       for (long end = nowMs + seconds * 1_000L; nowMs < end; nowMs += TICK_MS) {
         Health health = with(measured, level, nowMs - levelSinceMs);
-        PolicyTable steady = steadying.next(PolicyTable.of(policy, health, 10_000), nowMs * 1_000);
+        PolicyTable steady = steadying.next(PolicyTable.of(policy, health), nowMs * 1_000);
         DecisionTable table = Decisions.decide(steady, null, Map.of(), health);
         ServiceLevel next = ServiceLevels.of(table);
         if (next != level) {

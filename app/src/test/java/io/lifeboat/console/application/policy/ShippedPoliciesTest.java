@@ -33,7 +33,6 @@ class ShippedPoliciesTest {
   private static final long SEED = 20_261_123;
 
   private static final int VECTORS = 400;
-  private static final long PATIENCE_MILLIS = 10_000;
 
   private static final ScriptEngines ENGINES = new ScriptEngines();
 
@@ -92,8 +91,8 @@ class ShippedPoliciesTest {
     try (Policy lua = load(name, PolicyLanguage.LUA);
         Policy python = load(name, PolicyLanguage.PYTHON)) {
       for (Health health : vectors()) {
-        PolicyTable table = PolicyTable.of(lua, health, PATIENCE_MILLIS);
-        assertThat(PolicyTable.of(python, health, PATIENCE_MILLIS))
+        PolicyTable table = PolicyTable.of(lua, health);
+        assertThat(PolicyTable.of(python, health))
             .as("%s, seed %d, %s", name, SEED, health)
             .isEqualTo(table);
         seen.add(table);
@@ -109,9 +108,9 @@ class ShippedPoliciesTest {
         Policy available = load("availability-first", PolicyLanguage.LUA);
         Policy cost = load("cost-first", PolicyLanguage.LUA)) {
       for (Health health : vectors()) {
-        PolicyTable refusing = PolicyTable.of(conservative, health, PATIENCE_MILLIS);
-        PolicyTable answering = PolicyTable.of(available, health, PATIENCE_MILLIS);
-        PolicyTable saving = PolicyTable.of(cost, health, PATIENCE_MILLIS);
+        PolicyTable refusing = PolicyTable.of(conservative, health);
+        PolicyTable answering = PolicyTable.of(available, health);
+        PolicyTable saving = PolicyTable.of(cost, health);
         for (RequestClass request : RequestClass.values()) {
           assertThat(refusing.treatment(request)).isNotEqualTo(Treatment.STALE_READ);
           if (request.kind() == RequestKind.ADMIN) {

@@ -15,19 +15,10 @@ public interface Policy extends AutoCloseable {
   PolicySource source();
 
   /**
-   * Decides how requests of this class are handled. Returns shortly after the time limit at the
-   * latest, whatever the script does. If the script cannot be stopped, this takes up to a second,
-   * but only once for each policy.
+   * Decides how requests of this class are handled. Always returns: a script that exceeds a limit
+   * is stopped, and one that cannot be stopped is abandoned.
    */
   Treatment decide(RequestClass request, Health health) throws PolicyFaultException;
-
-  /**
-   * The processor time of all decisions so far, in nanoseconds. Only differences are meaningful.
-   * Negative where it is not known.
-   */
-  default long cpuNanos() {
-    return ProcessorTime.ofThisThread();
-  }
 
   /** Releases the resources of the policy. A closed policy makes no more decisions. */
   @Override

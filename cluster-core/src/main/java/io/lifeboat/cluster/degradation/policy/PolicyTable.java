@@ -1,7 +1,6 @@
 package io.lifeboat.cluster.degradation.policy;
 
 import io.lifeboat.cluster.model.Health;
-import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.Treatment;
 import java.util.ArrayList;
@@ -10,16 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * The results of a policy for every class of requests in one measurement. It has no side effects,
  * so it is also used for dry runs.
  */
 public record PolicyTable(Map<RequestClass, Treatment> treatments) {
-  /** The processor time limit for a whole table, regardless of the limit for a single decision. */
-  public static final long MAX_MILLIS = 100;
-
   public PolicyTable {
     if (!treatments.keySet().containsAll(RequestClass.values())) {
       throw new IllegalArgumentException("A table has a treatment for every class");
@@ -33,28 +28,9 @@ public record PolicyTable(Map<RequestClass, Treatment> treatments) {
 
   /** Evaluates all classes and stops at the first fault. */
   public static PolicyTable of(Policy policy, Health health) throws PolicyFaultException {
-    return of(policy, health, MAX_MILLIS);
-  }
-
-  /**
-   * Evaluates all classes with a different limit of processor time, for a language that needs to
-   * warm up.
-   */
-  public static PolicyTable of(Policy policy, Health health, long maxMillis)
-      throws PolicyFaultException {
-    SpentTime spent = SpentTime.of(TimeLimit.ofCpuMillis(maxMillis), policy);
     Map<RequestClass, Treatment> treatments = new LinkedHashMap<>();
     for (RequestClass request : RequestClass.values()) {
       treatments.put(request, policy.decide(request, health));
-      Optional<String> excess = spent.excess();
-      if (excess.isPresent()) {
-        throw new PolicyFaultException(
-            PolicyFault.of(
-                policy.source(),
-                0,
-                PolicyFault.Kind.TIME,
-                "all classes together took " + excess.get()));
-      }
     }
     return new PolicyTable(treatments);
   }

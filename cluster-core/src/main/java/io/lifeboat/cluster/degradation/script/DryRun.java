@@ -3,8 +3,6 @@ package io.lifeboat.cluster.degradation.script;
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.degradation.policy.SampleHealth;
-import io.lifeboat.cluster.degradation.policy.SpentTime;
-import io.lifeboat.cluster.degradation.policy.TimeLimit;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.RequestClass;
 import java.util.Comparator;
@@ -17,8 +15,11 @@ import java.util.Set;
 final class DryRun {
   private static final int MAX_FAULTS = 20;
 
-  /** How long to look for more faults after the first one. */
-  private static final TimeLimit MAX_MORE = TimeLimit.ofCpuMillis(50);
+  /**
+   * Ends the run of a script that stays just below the limit of each decision. One sample is taken
+   * for each decision, so more than 30 of them must be slow.
+   */
+  static final TimeLimit MAX_TIME = TimeLimit.of(3_000, 100);
 
   private DryRun() {}
 
@@ -26,9 +27,14 @@ final class DryRun {
    * The distinct faults, ordered by line. The search stops at the first fault that exceeded a
    * limit.
    */
-  static List<PolicyFault> faults(Policy policy, TimeLimit limit) {
-    SpentTime spent = SpentTime.of(limit, policy);
-    SpentTime more = SpentTime.of(MAX_MORE, policy);
+  static List<PolicyFault> faults(Policy policy) {
+    return faults(policy, SpentTime.of(Thread.currentThread(), MAX_TIME));
+  }
+
+  /**
+   * @param spent a measurement that has just started
+   */
+  static List<PolicyFault> faults(Policy policy, SpentTime spent) {
     Set<PolicyFault> faults = new LinkedHashSet<>();
     for (SampleHealth sample : SampleHealth.values()) {
       for (RequestClass request : RequestClass.values()) {
@@ -39,9 +45,6 @@ final class DryRun {
           if (isLast(e.fault().kind()) || faults.size() >= MAX_FAULTS) {
             return sorted(faults);
           }
-        }
-        if (!faults.isEmpty() && more.isOver()) {
-          return sorted(faults);
         }
         Optional<String> excess = spent.excess();
         if (excess.isPresent()) {

@@ -3,7 +3,6 @@ package io.lifeboat.cluster.degradation.script;
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
-import io.lifeboat.cluster.degradation.policy.TimeLimit;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import java.util.List;
@@ -11,13 +10,10 @@ import java.util.Optional;
 
 /** Policies in Lua, run by LuaJ (Lua 5.2), each in its own sandbox. */
 final class LuaEngine implements PolicyEngine {
-  /** The limit for all classes in all samples. A valid policy needs a few milliseconds. */
-  private static final TimeLimit MAX_DRY_RUN = new TimeLimit(1_000, 5_000);
-
   @Override
   public List<PolicyFault> check(PolicySource source) {
     try (Policy policy = load(source)) {
-      return DryRun.faults(policy, MAX_DRY_RUN);
+      return DryRun.faults(policy);
     } catch (PolicyFaultException e) {
       return List.of(e.fault());
     }

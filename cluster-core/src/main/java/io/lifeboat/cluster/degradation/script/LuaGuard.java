@@ -3,8 +3,6 @@ package io.lifeboat.cluster.degradation.script;
 import static io.lifeboat.cluster.model.PolicyFault.Kind.MEMORY;
 import static io.lifeboat.cluster.model.PolicyFault.Kind.TIME;
 
-import io.lifeboat.cluster.degradation.policy.SpentTime;
-import io.lifeboat.cluster.degradation.policy.TimeLimit;
 import io.lifeboat.cluster.model.PolicyFault;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +21,14 @@ import org.luaj.vm2.lib.DebugLib;
  */
 final class LuaGuard extends DebugLib {
   static final long MAX_INSTRUCTIONS = 200_000;
-  static final TimeLimit MAX_TIME = TimeLimit.ofCpuMillis(50);
   static final long MAX_BYTES = 16L << 20;
   static final int MAX_DEPTH = 200;
+
+  /**
+   * For instructions whose cost depends on their data, such as comparing long texts or searching a
+   * table whose keys collide. A script with ordinary instructions reaches their limit long before.
+   */
+  static final TimeLimit MAX_TIME = TimeLimit.of(500, 5);
 
   /** Keeps every instruction and every library call short. */
   static final int MAX_TEXT = 64 * 1024;
@@ -46,7 +49,7 @@ final class LuaGuard extends DebugLib {
   private int lastInstruction;
 
   LuaGuard() {
-    this(SpentTime.ofThisThread(MAX_TIME));
+    this(SpentTime.of(Thread.currentThread(), MAX_TIME));
   }
 
   /**

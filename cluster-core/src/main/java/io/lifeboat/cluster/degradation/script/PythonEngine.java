@@ -5,7 +5,6 @@ import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.degradation.policy.SampleHealth;
-import io.lifeboat.cluster.degradation.policy.TimeLimit;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import java.util.List;
@@ -16,12 +15,6 @@ import org.graalvm.polyglot.Value;
  * Policies in Python 3, run by GraalPy. A gate checks the source, and a watchdog limits the run.
  */
 final class PythonEngine implements PolicyEngine {
-  /**
-   * The limit for all classes in all samples, including the first run of code that is not compiled
-   * yet.
-   */
-  private static final TimeLimit MAX_DRY_RUN = new TimeLimit(3_000, 15_000);
-
   private final PythonRuntime runtime;
 
   PythonEngine(PythonRuntime runtime) {
@@ -43,7 +36,7 @@ final class PythonEngine implements PolicyEngine {
         return opened.faults();
       }
       try (PythonPolicy policy = new PythonPolicy(source, runtime, host, decide, false)) {
-        return DryRun.faults(policy, MAX_DRY_RUN);
+        return DryRun.faults(policy);
       }
     } catch (PolicyFaultException e) {
       return List.of(e.fault());
@@ -86,7 +79,7 @@ final class PythonEngine implements PolicyEngine {
   /** The first calls are slow, so they are made here, before the limit of a decision applies. */
   private static void warm(PythonPolicy policy) throws PolicyFaultException {
     for (SampleHealth sample : SampleHealth.values()) {
-      PolicyTable.of(policy, sample.health(), MAX_DRY_RUN.cpuMillis());
+      PolicyTable.of(policy, sample.health());
     }
     policy.isWarm();
   }

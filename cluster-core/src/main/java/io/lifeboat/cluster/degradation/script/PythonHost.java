@@ -2,10 +2,6 @@ package io.lifeboat.cluster.degradation.script;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
-import io.lifeboat.cluster.degradation.policy.ProcessorTime;
-import io.lifeboat.cluster.degradation.policy.RunningTime;
-import io.lifeboat.cluster.degradation.policy.SpentTime;
-import io.lifeboat.cluster.degradation.policy.TimeLimit;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
@@ -25,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongConsumer;
 import org.graalvm.polyglot.Context;
 import org.graalvm.polyglot.Engine;
 import org.graalvm.polyglot.HostAccess;
@@ -56,7 +51,7 @@ final class PythonHost implements AutoCloseable {
   /**
    * How much longer work may run before it counts as unstoppable. On a busy machine it stops late.
    */
-  private static final TimeLimit STOPPING = TimeLimit.ofCpuMillis(300);
+  private static final TimeLimit STOPPING = TimeLimit.of(500, INTERRUPT.toMillis());
 
   private final Engine engine;
   private final Runnable onAbandoned;
@@ -141,31 +136,11 @@ final class PythonHost implements AutoCloseable {
         });
   }
 
-  /**
-   * The text that a policy returns.
-   *
-   * @param cpuNanos receives the processor time of the call
-   */
-  String ask(
-      PolicySource source,
-      Value decide,
-      RequestClass request,
-      Health health,
-      Budget budget,
-      LongConsumer cpuNanos)
+  /** The text that a policy returns. */
+  String ask(PolicySource source, Value decide, RequestClass request, Health health, Budget budget)
       throws PolicyFaultException {
     Value asker = Objects.requireNonNull(ask);
-    return run(
-        source,
-        budget,
-        () -> {
-          long start = ProcessorTime.ofThisThread();
-          try {
-            return word(source, answer(asker, decide, request, health));
-          } finally {
-            cpuNanos.accept(ProcessorTime.ofThisThread() - start);
-          }
-        });
+    return run(source, budget, () -> word(source, answer(asker, decide, request, health)));
   }
 
   private static Value answer(Value asker, Value decide, RequestClass request, Health health) {
@@ -207,8 +182,8 @@ final class PythonHost implements AutoCloseable {
   }
 
   /**
-   * Runs a piece of work on the host's thread. Returns within the time limit, whatever the work
-   * does.
+   * Runs a piece of work on the host's thread. Returns when its budget is used up, whatever the
+   * work does.
    */
   synchronized <T> T run(PolicySource source, Budget budget, Callable<T> work)
       throws PolicyFaultException {
@@ -247,10 +222,9 @@ final class PythonHost implements AutoCloseable {
    * started.
    */
   private boolean interrupt(Future<?> result) {
-    Thread working = Objects.requireNonNull(worker);
-    SpentTime since = new SpentTime(STOPPING, () -> ProcessorTime.of(working), RunningTime::nanos);
+    SpentTime since = SpentTime.of(Objects.requireNonNull(worker), STOPPING);
     Exception last = null;
-    while (!since.isOver()) {
+    while (since.excess().isEmpty()) {
       try {
         Context running = context;
         if (running != null) {

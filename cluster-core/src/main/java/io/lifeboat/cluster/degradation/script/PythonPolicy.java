@@ -2,14 +2,12 @@ package io.lifeboat.cluster.degradation.script;
 
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
-import io.lifeboat.cluster.degradation.policy.ProcessorTime;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.Treatment;
 import java.util.List;
-import java.util.concurrent.atomic.LongAdder;
 import org.graalvm.polyglot.Value;
 
 /** A policy in Python that passed the gate, in its host. */
@@ -19,7 +17,6 @@ final class PythonPolicy implements Policy {
   private final PythonHost host;
   private final Value decide;
   private final boolean ownsHost;
-  private final LongAdder cpuNanos = new LongAdder();
   private volatile Budget budget = Budget.LOADING;
 
   /**
@@ -34,7 +31,7 @@ final class PythonPolicy implements Policy {
     this.ownsHost = ownsHost;
   }
 
-  /** Switches to the time limit for warmed-up code. */
+  /** Switches to the budget for warmed-up code. */
   void isWarm() {
     budget = Budget.DECISION;
   }
@@ -74,18 +71,12 @@ final class PythonPolicy implements Policy {
 
   private String ask(RequestClass request, Health health) throws PolicyFaultException {
     try {
-      return host.ask(source, decide, request, health, budget, cpuNanos::add);
+      return host.ask(source, decide, request, health, budget);
     } finally {
       if (host.isAbandoned()) {
         runtime.quarantine(source);
       }
     }
-  }
-
-  /** The processor time of the host's thread for this policy. */
-  @Override
-  public long cpuNanos() {
-    return ProcessorTime.ofThisThread() < 0 ? ProcessorTime.UNKNOWN : cpuNanos.sum();
   }
 
   @Override

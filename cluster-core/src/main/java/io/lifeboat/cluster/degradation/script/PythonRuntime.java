@@ -102,8 +102,7 @@ public final class PythonRuntime {
             opened.decide(),
             RequestClass.values().getFirst(),
             SampleHealth.HEALTHY.health(),
-            Budget.LOADING,
-            cpuNanos -> {});
+            Budget.LOADING);
       }
       return true;
     } catch (PolicyFaultException e) {

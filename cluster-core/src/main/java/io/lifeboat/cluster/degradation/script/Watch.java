@@ -1,6 +1,5 @@
 package io.lifeboat.cluster.degradation.script;
 
-import io.lifeboat.cluster.degradation.policy.SpentTime;
 import io.lifeboat.cluster.model.PolicyFault;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -28,12 +27,12 @@ final class Watch {
     begun =
         new Begun(
             Thread.currentThread(),
-            SpentTime.ofThisThread(budget.time()),
+            SpentTime.of(Thread.currentThread(), budget.time()),
             AllocatedBytes.ofThisThread());
     return work.call();
   }
 
-  /** Empty while no limit is exceeded. */
+  /** Takes a sample. Empty while no limit is exceeded. */
   Optional<Excess> excess() {
     Begun since = begun;
     if (since == null) {

@@ -14,7 +14,6 @@ import io.lifeboat.cluster.model.Treatment;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class PolicyTableTest {
@@ -74,35 +73,6 @@ class PolicyTableTest {
     assertThatThrownBy(() -> table(faulty))
         .isInstanceOfSatisfying(
             PolicyFaultException.class, e -> assertThat(e.fault()).isEqualTo(fault));
-  }
-
-  @Test
-  void takesNoLongerThanItsTime() {
-    Deciding slow =
-        (request, health) -> {
-          long start = System.nanoTime();
-          while (System.nanoTime() - start < 3_000_000) {
-            Thread.onSpinWait();
-          }
-          return Treatment.FULL;
-        };
-    assertThatThrownBy(() -> PolicyTable.of(slow, SampleHealth.HEALTHY.health(), 1))
-        .isInstanceOfSatisfying(
-            PolicyFaultException.class,
-            e -> assertThat(e.fault().kind()).isEqualTo(PolicyFault.Kind.TIME));
-  }
-
-  @Test
-  void aPauseIsNotTheTimeOfAPolicy() throws PolicyFaultException {
-    Deciding waiting =
-        (request, health) -> {
-          long end = System.nanoTime() + (request.equals(BATCH_SCAN) ? 200_000_000 : 0);
-          while (System.nanoTime() - end < 0) {
-            LockSupport.parkNanos(end - System.nanoTime());
-          }
-          return Treatment.FULL;
-        };
-    assertThat(table(waiting).treatment(BATCH_SCAN)).isEqualTo(Treatment.FULL);
   }
 
   @Test

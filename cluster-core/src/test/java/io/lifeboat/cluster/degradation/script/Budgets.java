@@ -1,7 +1,5 @@
 package io.lifeboat.cluster.degradation.script;
 
-import io.lifeboat.cluster.degradation.policy.TimeLimit;
-
 /**
  * Budgets with the one limit that a test is about: which of several comes first is up to chance.
  */
@@ -12,6 +10,12 @@ final class Budgets {
 
   /** Of processor time; a machine that has too much to do never reaches its patience. */
   static Budget onlyTime(long cpuMillis) {
-    return new Budget(new TimeLimit(cpuMillis, HOURS_MILLIS), Long.MAX_VALUE / 2);
+    return new Budget(
+        new TimeLimit(cpuMillis, HOURS_MILLIS, Budget.STEP_MILLIS), Long.MAX_VALUE / 2);
+  }
+
+  /** Of elapsed time, for work that waits. */
+  static Budget onlyElapsed(long millis) {
+    return new Budget(new TimeLimit(millis, millis, Budget.STEP_MILLIS), Long.MAX_VALUE / 2);
   }
 }

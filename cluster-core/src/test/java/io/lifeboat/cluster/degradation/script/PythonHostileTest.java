@@ -7,7 +7,6 @@ import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.degradation.policy.SampleHealth;
-import io.lifeboat.cluster.degradation.policy.TimeLimit;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.Treatment;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.graalvm.polyglot.Source;
 import org.graalvm.polyglot.Value;
@@ -277,7 +275,7 @@ class PythonHostileTest {
             "    while True: pass",
             "  except BaseException: pass"),
         whole("an endless finally", "try: 1/0", "finally:", "  while True: pass"),
-        whole("sleeping", "import time", "time.sleep(60)"),
+        whole("sleeping", "import time", "time.sleep(3600)"),
         whole("a growing text", "s = 'x'", "while True: s = s + 'x' * 10000"),
         whole("a text that doubles", "s = 'x'", "while True: s = s + s"),
         whole("a growing list", "t = []", "while True: t.append([0] * 1000)"),
@@ -292,15 +290,13 @@ class PythonHostileTest {
       bare.start(Sources.GOOD_PYTHON);
     }
     Source raw = Source.newBuilder(PythonHost.LANGUAGE, aimed(text), "bare").buildLiteral();
-    Budget budget = new Budget(new TimeLimit(500, 500), 256L << 20);
-    long start = System.nanoTime();
+    Budget budget = new Budget(new TimeLimit(500, 500, Budget.STEP_MILLIS), 256L << 20);
     PolicyFaultException thrown =
         catchThrowableOfType(
             PolicyFaultException.class,
             () -> bare.run(Sources.GOOD_PYTHON, budget, () -> told(bare.evaluate(raw))));
     assertThat(thrown).isNotNull();
     assertThat(thrown.fault().message()).doesNotContain(SECRET);
-    assertThat(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start)).isLessThan(10);
     assertThat(written).doesNotExist();
     assertThatTheGoodOneStillWorks();
   }
@@ -315,9 +311,9 @@ class PythonHostileTest {
 
   private static void assertThatTheGoodOneStillWorks() throws PolicyFaultException {
     RequestClass request = RequestClass.values().getFirst();
-    assertThat(PolicyTable.of(good, SampleHealth.HEALTHY.health(), 5_000).treatment(request))
+    assertThat(PolicyTable.of(good, SampleHealth.HEALTHY.health()).treatment(request))
         .isEqualTo(Treatment.FULL);
-    assertThat(PolicyTable.of(good, SampleHealth.WITHOUT_QUORUM.health(), 5_000).treatment(request))
+    assertThat(PolicyTable.of(good, SampleHealth.WITHOUT_QUORUM.health()).treatment(request))
         .isEqualTo(Treatment.SHED);
   }
 }

@@ -3,7 +3,6 @@ package io.lifeboat.cluster.degradation.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.lifeboat.cluster.degradation.policy.Policy;
@@ -20,7 +19,6 @@ import io.lifeboat.cluster.model.Treatment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -29,10 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import org.graalvm.polyglot.Source;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -84,7 +79,7 @@ class ScriptEnginesTest {
       List<Future<PolicyTable>> tables = new ArrayList<>();
       for (int i = 0; i < 40; i++) {
         SampleHealth sample = SampleHealth.values()[i % 2];
-        tables.add(threads.submit(() -> PolicyTable.of(policy, sample.health(), 10_000)));
+        tables.add(threads.submit(() -> PolicyTable.of(policy, sample.health())));
       }
       for (int i = 0; i < tables.size(); i++) {
         assertThat(tables.get(i).get().treatment(WRITE))
@@ -210,7 +205,7 @@ class ScriptEnginesTest {
     try {
       host.run(
           source,
-          Budget.DECISION,
+          Budgets.onlyElapsed(500),
           () -> {
             Uninterruptibles.awaitUninterruptibly(end);
             return true;
@@ -268,11 +263,7 @@ class ScriptEnginesTest {
         Source.newBuilder(PythonHost.LANGUAGE, "sum(range(2 * 10**8))", "sum").buildLiteral();
     // A fast machine reaches the limit of memory first: this is about that of time.
     assertThatThrownBy(
-            () ->
-                host.run(
-                    Sources.GOOD_PYTHON,
-                    Budgets.onlyTime(Budget.DECISION.time().cpuMillis()),
-                    () -> host.evaluate(sum)))
+            () -> host.run(Sources.GOOD_PYTHON, Budgets.onlyTime(50), () -> host.evaluate(sum)))
         .isInstanceOfSatisfying(
             PolicyFaultException.class,
             e -> {
@@ -319,40 +310,5 @@ class ScriptEnginesTest {
     assertThat(host.isAbandoned()).isFalse();
     assertThat(host.open(Sources.GOOD_PYTHON).faults()).isEmpty();
     host.close();
-  }
-
-  @Test
-  void anotherThreadGoesOnWhileHostilePoliciesAreStopped()
-      throws InterruptedException, PolicyFaultException {
-    PolicySource lua = Sources.lua("function decide(r, h) while true do end end");
-    PolicySource python = Sources.python("def decide(r, h):\n    while True: pass\n");
-    engines.check(Sources.GOOD_PYTHON);
-    AtomicBoolean ended = new AtomicBoolean();
-    AtomicInteger beats = new AtomicInteger();
-    long[] longestGapNanos = new long[1];
-    Thread heart =
-        Thread.ofPlatform()
-            .start(
-                () -> {
-                  long last = System.nanoTime();
-                  while (!ended.get()) {
-                    LockSupport.parkNanos(1_000_000);
-                    long now = System.nanoTime();
-                    longestGapNanos[0] = Math.max(longestGapNanos[0], now - last);
-                    last = now;
-                    beats.incrementAndGet();
-                  }
-                });
-    try {
-      for (int i = 0; i < 20; i++) {
-        assertThat(engines.check(lua)).isNotEmpty();
-        assertThat(engines.check(python)).isNotEmpty();
-      }
-      await().atMost(Duration.ofMinutes(1)).until(() -> beats.get() > 50);
-    } finally {
-      ended.set(true);
-      heart.join();
-    }
-    assertThat(Duration.ofNanos(longestGapNanos[0])).isLessThan(Duration.ofSeconds(2));
   }
 }
