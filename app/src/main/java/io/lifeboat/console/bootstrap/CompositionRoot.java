@@ -40,7 +40,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates and wires the console's components. The window appears before the cluster starts. The
- * cluster starts and stops off the JavaFX thread.
+ * cluster starts off the JavaFX thread. The cluster, its store and its recording belong to the
+ * caller, because they can outlive the window.
  */
 public final class CompositionRoot {
   private static final Logger log = LoggerFactory.getLogger(CompositionRoot.class);
@@ -70,13 +71,15 @@ public final class CompositionRoot {
   /**
    * Wires a console on this cluster; call on the JavaFX thread.
    *
+   * @param store the state of the cluster, from {@link #storeOf}
    * @param policies the file in which the versions of policies are kept
    * @param files asks for files
    * @param runs runs scenarios on separate clusters
-   * @param recording the run's recording, which is closed at the end
+   * @param recording the run's recording
    */
   public CompositionRoot(
       Cluster cluster,
+      ConsoleStore store,
       Dialogs dialogs,
       Preferences preferences,
       Path policies,
@@ -88,14 +91,13 @@ public final class CompositionRoot {
     this.cluster = cluster;
     this.dialogs = dialogs;
     Fonts.load();
-    boolean trainee = cluster instanceof TraineeCluster || cluster instanceof JoinedExercise;
-    store = trainee ? ConsoleStore.ofTrainee(cluster) : ConsoleStore.of(cluster);
+    this.store = store;
     i18n = new I18n(preferences.language());
     look = new Look(Choices.theme(preferences.theme()), preferences.textScale());
     display = new Display(store.latest());
     display.reduceMotionProperty().set(preferences.reduceMotion());
     commands =
-        trainee
+        isTrainees(cluster)
             ? CommandService.ofTrainee(cluster, store::latest)
             : new CommandService(cluster, store::latest);
     ConsolePolicies deciding = new ConsolePolicies(store::latest, commands);
@@ -116,6 +118,15 @@ public final class CompositionRoot {
     window.setRecentFacts(store.recentFacts());
     live = live();
     recordings = recordings(preferences, files);
+  }
+
+  /** Follows the state of a cluster that has not started yet. */
+  public static ConsoleStore storeOf(Cluster cluster) {
+    return isTrainees(cluster) ? ConsoleStore.ofTrainee(cluster) : ConsoleStore.of(cluster);
+  }
+
+  private static boolean isTrainees(Cluster cluster) {
+    return cluster instanceof TraineeCluster || cluster instanceof JoinedExercise;
   }
 
   /** The list of recordings, and their windows. */
@@ -193,9 +204,10 @@ public final class CompositionRoot {
   }
 
   /**
-   * Shows the window first, so that the user can watch the cluster start.
+   * Shows the window first, so that the user can watch the cluster start. The cluster may already
+   * be running.
    *
-   * @param quit ends the console; called when the cluster could not be started
+   * @param quit leaves this cluster; called when the cluster could not be started
    */
   public void open(Stage stage, Preferences preferences, Runnable quit) {
     this.quit = quit;
@@ -228,7 +240,7 @@ public final class CompositionRoot {
     refused = true;
     log.error("{}: the cluster did not start", failure.code(), cause);
     String detail = cause.getMessage();
-    // The console is useless without a cluster, so it quits when the dialog is closed.
+    // The console is useless without a cluster, so it leaves when the dialog is closed.
     dialogs.error(
         failure.code(),
         i18n.text(failure.headline()),
@@ -270,9 +282,9 @@ public final class CompositionRoot {
   }
 
   /**
-   * Stops drawing and shuts the cluster down without blocking the JavaFX thread.
+   * Closes the window's components and stops drawing, without blocking the JavaFX thread.
    *
-   * @param save keeps the user's choices; called off the JavaFX thread
+   * @param save keeps the user's choices, and may close the cluster; called off the JavaFX thread
    * @param whenDone called on the JavaFX thread
    */
   public void close(
@@ -315,12 +327,5 @@ public final class CompositionRoot {
     watchdog.close();
     desk.close();
     comparisons.close();
-    try {
-      cluster.close();
-    } catch (RuntimeException e) {
-      log.error("The cluster did not end in good order", e);
-    }
-    store.close();
-    recording.close();
   }
 }

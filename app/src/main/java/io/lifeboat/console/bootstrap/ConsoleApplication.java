@@ -29,6 +29,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.policy.ChosenFiles;
 import io.lifeboat.console.ui.shell.StageDialogs;
+import io.lifeboat.console.ui.shell.WindowSelection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -38,6 +39,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javafx.application.Platform;
 import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
@@ -156,7 +158,7 @@ public final class ConsoleApplication {
       ended.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      session.close();
+      sessions.closeAll(session);
     } catch (UnsupportedOperationException e) {
       log.error("LB-005: there is no display to open a window on: {}", e.getMessage());
       log.debug("LB-005", e);
@@ -182,7 +184,7 @@ public final class ConsoleApplication {
 
                 @Override
                 public void leave() {
-                  switchTo(sessions::ofTheUser);
+                  goBack();
                 }
               },
               new DrillFiles(data.resolve(OWN_DRILLS)),
@@ -220,6 +222,7 @@ public final class ConsoleApplication {
     CompositionRoot console =
         new CompositionRoot(
             next.seen(),
+            next.store(),
             dialogs,
             preferences,
             settings.beside(POLICIES),
@@ -233,16 +236,23 @@ public final class ConsoleApplication {
     TraineeWindow trainee = wire(next, console, desk, stage, preferences);
     Open shown = new Open(console, next, stage, trainee);
     open = shown;
-    boolean tour = next.isUsersOwn();
     offerOtherClusters(next, console);
     console.watchdog().start();
-    console.open(stage, tour ? preferences : preferences.withTourSeen(true), this::quit);
+    WindowSelection selection = next.selection();
+    boolean tour = next.isUsersOwn() && selection == null;
+    console.open(
+        stage,
+        tour ? preferences : preferences.withTourSeen(true),
+        sessions.hasSetAside() ? this::goBack : this::quit);
+    if (selection != null) {
+      console.window().select(selection);
+    }
     if (trainee != null) {
       trainee.show(stage);
       stage.toFront();
     }
     Text problem = next.recording().problem();
-    if (problem != null) {
+    if (problem != null && selection == null) {
       console.tell(Failure.RECORDING, console.i18n().text(problem));
     }
     return shown;
@@ -251,13 +261,12 @@ public final class ConsoleApplication {
   private void offerOtherClusters(Session next, CompositionRoot console) {
     Demo demo = next.demo();
     if (demo != null) {
-      console.setOnStarted(
-          () -> console.window().demonstrate(demo, () -> switchTo(sessions::ofTheUser)));
+      console.setOnStarted(() -> console.window().demonstrate(demo, this::goBack));
     } else if (next.isUsersOwn() && next.seen().config().access().role() == AccessRole.INSTRUCTOR) {
       console
           .window()
           .offerOtherClusters(
-              choice -> switchTo(() -> sessions.ofChoice(choice)),
+              choice -> replace(current -> sessions.replaceOwn(current, choice)),
               wanted -> switchTo(() -> sessions.ofDemo(wanted)));
     }
   }
@@ -308,7 +317,7 @@ public final class ConsoleApplication {
     joined.setOnHeld(held -> FxThread.later(() -> console.window().hold(held)));
     joined.debrief().thenAcceptAsync(desk::show, FxThread::later);
     // The instructor may have started another cluster.
-    joined.lost().thenRunAsync(() -> switchTo(sessions::ofTheUser), FxThread::later);
+    joined.lost().thenRunAsync(this::goBack, FxThread::later);
   }
 
   private InstructorDesk instructorDesk(
@@ -320,7 +329,7 @@ public final class ConsoleApplication {
                 trainee,
                 stage,
                 (condition, copy) -> backtrack(next, condition, copy),
-                () -> switchTo(sessions::ofTheUser)),
+                this::goBack),
             new InitialConditions(data.resolve(CONDITIONS)),
             led.data(),
             next.recording().file(),
@@ -365,24 +374,37 @@ public final class ConsoleApplication {
                 : sessions.led(drill.drill(), drill.seed(), copy, condition));
   }
 
+  /** Opens a drill, an exercise or a demonstration. */
+  private void switchTo(Supplier<Session> next) {
+    replace(current -> sessions.replace(current, next));
+  }
+
+  /** Returns to the user's own cluster. */
+  private void goBack() {
+    // The dialog of a failed drill may be closed after the user has already returned.
+    if (!session.isUsersOwn()) {
+      replace(sessions::back);
+    }
+  }
+
   /**
    * Replaces the current session with one created off this thread. Falls back to the user's own
    * cluster if that fails.
    */
-  private void switchTo(Supplier<Session> next) {
+  private void replace(UnaryOperator<Session> next) {
     AtomicReference<@Nullable Session> made = new AtomicReference<>();
     AtomicReference<@Nullable RuntimeException> failed = new AtomicReference<>();
     if (open != null) {
-      sessions.setAside(open.session());
+      open.session().setSelection(open.console().window().selection());
     }
     end(
-        () -> {
+        current -> {
           try {
-            made.set(next.get());
+            made.set(next.apply(current));
           } catch (RuntimeException e) {
             log.error("LB-003: what was to be opened could not be", e);
             failed.set(e);
-            made.set(sessions.ofTheUser());
+            made.set(sessions.back(current));
           }
         },
         was -> {
@@ -400,21 +422,20 @@ public final class ConsoleApplication {
   }
 
   private void closeOnSignal() {
-    session.close();
-    sessions.clear();
+    sessions.closeAll(session);
   }
 
   private void quit() {
-    end(sessions::clear, was -> leave(was.stage(), was.console().isRefused()));
+    end(sessions::closeAll, was -> leave(was.stage(), was.console().isRefused()));
   }
 
   /**
-   * Closes the current session.
+   * Takes the current session out of the window.
    *
-   * @param meanwhile runs off the JavaFX thread once the cluster has ended
+   * @param meanwhile closes that session or sets it aside, off the JavaFX thread
    * @param then runs afterwards on the JavaFX thread
    */
-  private void end(Runnable meanwhile, Consumer<Open> then) {
+  private void end(Consumer<Session> meanwhile, Consumer<Open> then) {
     Open was = open;
     if (was == null) {
       return;
@@ -428,16 +449,15 @@ public final class ConsoleApplication {
     }
   }
 
-  private void end(Open was, Runnable meanwhile, Consumer<Open> then) {
+  private void end(Open was, Consumer<Session> meanwhile, Consumer<Open> then) {
     was.console()
         .close(
             was.stage(),
             chosen,
             after -> {
-              was.session().close();
               // A demonstration ends in full screen, so keep the earlier window position.
               save(was.session().demo() == null ? after : after.withWindow(chosen.window()));
-              meanwhile.run();
+              meanwhile.accept(was.session());
             },
             () -> then.accept(was));
   }

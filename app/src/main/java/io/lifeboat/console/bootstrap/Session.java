@@ -3,7 +3,6 @@ package io.lifeboat.console.bootstrap;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.storage.DataDirectory;
 import io.lifeboat.console.application.demo.Demo;
 import io.lifeboat.console.application.drill.Drill;
@@ -14,17 +13,21 @@ import io.lifeboat.console.application.instructor.LedExercise;
 import io.lifeboat.console.application.join.ExerciseSocket;
 import io.lifeboat.console.application.join.JoinedExercise;
 import io.lifeboat.console.application.recording.Recordings;
+import io.lifeboat.console.application.reducer.ConsoleStore;
+import io.lifeboat.console.ui.shell.WindowSelection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The lifetime of one cluster, together with its recording and its drill or exercise, if any. */
+/**
+ * The lifetime of one cluster, together with its state, its recording and its drill or exercise, if
+ * any.
+ */
 final class Session implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Session.class);
 
@@ -32,7 +35,9 @@ final class Session implements AutoCloseable {
   private final RunRecording recording;
   private final @Nullable DrillSession drill;
   private final @Nullable Led led;
+  private final ConsoleStore store;
   private @Nullable Demo demo;
+  private @Nullable WindowSelection selection;
   private @Nullable ExerciseSocket socket;
 
   /**
@@ -58,6 +63,7 @@ final class Session implements AutoCloseable {
     this.recording = recording;
     this.drill = drill;
     this.led = led;
+    this.store = CompositionRoot.storeOf(seen());
   }
 
   /** Creates an unstarted cluster for free use. */
@@ -120,12 +126,18 @@ final class Session implements AutoCloseable {
     return drill == null && led == null && demo == null && !(cluster instanceof JoinedExercise);
   }
 
-  /** The configuration with which this cluster can be resumed later. Call before it is closed. */
-  Optional<ClusterConfig> setAside() {
-    WorkloadSettings load = cluster.report().workload();
-    return cluster
-        .leaveData()
-        .map(data -> cluster.config().withDataDirectory(data).withWorkload(load));
+  /** The state of the cluster as the user of the first window may see it. */
+  ConsoleStore store() {
+    return store;
+  }
+
+  /** What the user had selected when the session left the window; null before that. */
+  @Nullable WindowSelection selection() {
+    return selection;
+  }
+
+  void setSelection(WindowSelection selected) {
+    selection = selected;
   }
 
   /**
@@ -178,7 +190,12 @@ final class Session implements AutoCloseable {
     if (drill != null) {
       drill.close();
     }
-    cluster.close();
+    try {
+      cluster.close();
+    } catch (RuntimeException e) {
+      log.error("The cluster did not stop gracefully", e);
+    }
+    store.close();
     recording.close();
     if (led != null) {
       remove(Objects.requireNonNull(led).data());

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.storage.DataDirectory;
+import io.lifeboat.console.application.command.BackgroundLoad;
 import io.lifeboat.console.application.command.ClusterChoice;
 import io.lifeboat.console.application.demo.Demo;
 import io.lifeboat.console.application.drill.Drill;
@@ -13,18 +14,33 @@ import io.lifeboat.console.application.recording.Recordings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Creates the console's sessions without starting them. */
+/**
+ * Creates the console's sessions without starting them, and replaces one with another. The user's
+ * own session goes on running while another one is in the window, so it comes back at once and
+ * loses nothing. Replacing a session may take seconds.
+ */
 final class Sessions {
+  private static final Logger log = LoggerFactory.getLogger(Sessions.class);
+
   private final ConsoleApplication.Beginning beginning;
   private final @Nullable Recordings recordings;
 
-  /** Preserves the user's cluster while another session is in the window. */
-  private volatile @Nullable ClusterConfig setAside;
+  /** The user's own session while another one is in the window. */
+  private volatile @Nullable SetAside setAside;
+
+  /** Completes when the session that the user has last left is closed. */
+  private CompletableFuture<Void> closing = CompletableFuture.completedFuture(null);
 
   /** The settings of the user's own cluster. */
   private volatile ClusterConfig own;
+
+  private record SetAside(Session session, BackgroundLoad load) {}
 
   /**
    * @param recordings where runs are recorded, or null to record nothing
@@ -82,35 +98,68 @@ final class Sessions {
         .orElseThrow(() -> new IllegalArgumentException("no policy " + drill.beginning().policy()));
   }
 
-  /** The user's own cluster, as they left it. */
-  Session ofTheUser() {
-    ClusterConfig left = setAside;
-    ClusterConfig config = left == null ? own : left;
-    return Session.of(beginning.clusters().apply(config), recordings);
+  private Session ofTheUser() {
+    return Session.of(beginning.clusters().apply(own), recordings);
   }
 
-  /** Keeps the user's own cluster for later; call before its session is replaced. */
-  void setAside(Session session) {
-    if (session.isUsersOwn()) {
-      session.setAside().ifPresent(config -> setAside = config);
+  /** Replaces a session with a drill, an exercise or a demonstration. */
+  synchronized Session replace(Session current, Supplier<Session> next) {
+    closing.join();
+    if (current.isUsersOwn()) {
+      BackgroundLoad load = BackgroundLoad.limit(current.seen(), current.store().latest().faults());
+      setAside = new SetAside(current, load);
+    } else {
+      current.close();
     }
+    return next.get();
   }
 
-  /** Removes this run's temporary files. No cluster may have them open. */
-  void clear() {
-    ClusterConfig left = setAside;
-    Path data = left == null ? null : left.dataDirectory();
-    if (data != null && own.dataDirectory() == null) {
-      Session.remove(data);
-    }
-  }
-
-  /** Replaces the user's own cluster, which must be closed. */
-  Session ofChoice(ClusterChoice choice) {
-    clear();
-    setAside = null;
+  /** Replaces the user's own cluster with a new one. */
+  synchronized Session replaceOwn(Session current, ClusterChoice choice) {
+    current.close();
     own = choice.applyTo(own);
     return ofTheUser();
+  }
+
+  /** Returns to the user's own session, or creates one if none was set aside. */
+  synchronized Session back(Session current) {
+    closing.join();
+    SetAside aside = setAside;
+    if (aside == null) {
+      current.close();
+      return ofTheUser();
+    }
+    setAside = null;
+    if (!current.equals(aside.session())) {
+      // A cluster with frozen nodes takes seconds to close, and the user need not wait for that.
+      closing =
+          CompletableFuture.runAsync(
+                  current::close, task -> Thread.ofPlatform().name("session-close").start(task))
+              .exceptionally(Sessions::logged);
+    }
+    aside.load().restore();
+    return aside.session();
+  }
+
+  private static @Nullable Void logged(Throwable error) {
+    log.error("A session did not close gracefully", error);
+    return null;
+  }
+
+  /** Whether the user's own cluster is running without a window. */
+  boolean hasSetAside() {
+    return setAside != null;
+  }
+
+  /** Closes this session and all others. Safe to call twice. */
+  synchronized void closeAll(Session current) {
+    current.close();
+    SetAside aside = setAside;
+    setAside = null;
+    if (aside != null) {
+      aside.session().close();
+    }
+    closing.join();
   }
 
   Session ofDemo(Demo demo) {

@@ -1,5 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
+import io.lifeboat.cluster.Cluster;
 import io.lifeboat.console.application.comparison.ComparisonRunner;
 import io.lifeboat.console.application.drill.DrillDesk;
 import io.lifeboat.console.application.instructor.LedExercise;
@@ -43,9 +44,11 @@ final class TraineeWindow {
     this.preferences = preferences.withTourSeen(true);
     this.keeps = keeps;
     StageDialogs dialogs = new StageDialogs();
+    Cluster seen = exercise.trainees();
     console =
         new CompositionRoot(
-            exercise.trainees(),
+            seen,
+            CompositionRoot.storeOf(seen),
             dialogs,
             this.preferences,
             policies,
@@ -120,7 +123,10 @@ final class TraineeWindow {
     console.close(
         stage,
         preferences,
-        keeps,
+        after -> {
+          console.store().close();
+          keeps.accept(after);
+        },
         () -> {
           stage.hide();
           whenDone.run();

@@ -1,69 +1,142 @@
 package io.lifeboat.console.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand.HotKey;
+import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
 import io.lifeboat.cluster.command.OperatorCommand.ClientRead;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import io.lifeboat.console.application.command.ClusterChoice;
+import io.lifeboat.console.application.state.ConsoleState.Phase;
+import io.lifeboat.console.application.state.FaultView;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SessionsTest {
-  private static final WorkloadSettings NO_LOAD = WorkloadSettings.DEFAULT.withEnabled(false);
-  private final List<ClusterConfig> opened = new ArrayList<>();
+  private static final WorkloadSettings HEAVY =
+      WorkloadSettings.DEFAULT.withOperationsPerSecond(120);
 
-  private Cluster open(ClusterConfig config) {
-    opened.add(config);
-    return new EmbeddedCluster(config);
+  private final Sessions sessions =
+      new Sessions(
+          new ConsoleApplication.Beginning(
+              EmbeddedCluster::new,
+              ClusterConfig.defaults(7).withSize(1).withWorkload(HEAVY),
+              null,
+              0,
+              false),
+          null);
+  private final Session own = sessions.first();
+
+  @BeforeEach
+  void startOwn() throws Exception {
+    start(own);
   }
 
-  private static Outcome ask(Session session, io.lifeboat.cluster.command.OperatorCommand command) {
-    return session.seen().submit(command).outcome().toCompletableFuture().join();
+  @AfterEach
+  void close() {
+    sessions.closeAll(own);
   }
 
-  private static void start(Session session) throws Exception {
+  private static Session start(Session session) throws Exception {
     session.seen().start().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    await(() -> phase(session) == Phase.RUNNING);
+    return session;
   }
 
-  private static void write(Session session, String value) {
-    Awaitility.await()
-        .atMost(60, TimeUnit.SECONDS)
-        .until(() -> ask(session, new ClientWrite("mine", value)) instanceof Outcome.Ok);
+  private static void await(Callable<Boolean> condition) {
+    Awaitility.await().atMost(60, TimeUnit.SECONDS).until(condition);
+  }
+
+  private static Phase phase(Session session) {
+    return session.store().latest().phase();
+  }
+
+  private Outcome ask(Command command) {
+    return own.seen().submit(command).outcome().toCompletableFuture().join();
+  }
+
+  private List<FaultKind> faults() {
+    return own.store().latest().faults().stream().map(FaultView::kind).toList();
+  }
+
+  private Session exerciseAfter(Session current) throws Exception {
+    return start(sessions.replace(current, () -> sessions.led(null, 1)));
   }
 
   @Test
-  void theUsersClusterComesBackWithItsDataAfterSomethingElse() throws Exception {
-    ClusterConfig config = ClusterConfig.defaults(7).withSize(1).withWorkload(NO_LOAD);
-    Sessions sessions =
-        new Sessions(new ConsoleApplication.Beginning(this::open, config, null, 0, false), null);
-    try (Session first = sessions.first()) {
-      start(first);
-      write(first, "kept");
-      sessions.setAside(first);
+  void ownSessionOutlivesSeveralOthers() throws Exception {
+    await(() -> ask(new ClientWrite("mine", "kept")) instanceof Outcome.Ok);
+    Session first = exerciseAfter(own);
+    Session second = exerciseAfter(first);
+    assertThat(phase(first)).isEqualTo(Phase.STOPPED);
+
+    assertThat(sessions.back(second)).isSameAs(own);
+
+    await(() -> ask(new ClientRead("mine")).detail().startsWith("kept"));
+    await(() -> phase(second) == Phase.STOPPED);
+    assertThat(sessions.hasSetAside()).isFalse();
+  }
+
+  @Test
+  void heavyLoadIsLoweredWhileSetAside() throws Exception {
+    assertThat(ask(new LoadBurst(10, 0))).isInstanceOf(Outcome.Ok.class);
+    assertThat(ask(new HotKey(50, 0))).isInstanceOf(Outcome.Ok.class);
+    await(() -> faults().size() == 2);
+
+    Session exercise = exerciseAfter(own);
+
+    await(() -> own.seen().report().workload().equals(WorkloadSettings.DEFAULT));
+    await(() -> faults().equals(List.of(FaultKind.HOT_KEY)));
+    sessions.back(exercise);
+    await(() -> own.seen().report().workload().equals(HEAVY));
+  }
+
+  @Test
+  void ownSessionReturnsWhenTheOtherCannotBeCreated() {
+    assertThatThrownBy(
+            () ->
+                sessions.replace(
+                    own,
+                    () -> {
+                      throw new IllegalStateException("no directory");
+                    }))
+        .hasMessage("no directory");
+
+    assertThat(sessions.back(own)).isSameAs(own);
+
+    // Waits for anything that is still closing.
+    assertThat(sessions.back(sessions.replace(own, () -> sessions.led(null, 1)))).isSameAs(own);
+    await(() -> ask(new ClientWrite("mine", "kept")) instanceof Outcome.Ok);
+  }
+
+  @Test
+  void quittingDuringExerciseClosesBothSessions() throws Exception {
+    Session exercise = exerciseAfter(own);
+
+    sessions.closeAll(exercise);
+
+    assertThat(List.of(phase(own), phase(exercise))).containsOnly(Phase.STOPPED);
+  }
+
+  @Test
+  void newClusterClosesTheOldOne() {
+    try (Session next = sessions.replaceOwn(own, new ClusterChoice(Algorithm.PAXOS, 3, false))) {
+      assertThat(next.seen().config().algorithm()).isEqualTo(Algorithm.PAXOS);
+      assertThat(phase(own)).isEqualTo(Phase.STOPPED);
+      assertThat(sessions.hasSetAside()).isFalse();
     }
-    try (Session other = sessions.led(null, 1)) {
-      start(other);
-      sessions.setAside(other);
-    }
-    Path data;
-    try (Session again = sessions.ofTheUser()) {
-      start(again);
-      data = opened.getLast().dataDirectory();
-      Awaitility.await()
-          .atMost(60, TimeUnit.SECONDS)
-          .untilAsserted(
-              () -> assertThat(ask(again, new ClientRead("mine")).detail()).startsWith("kept"));
-    }
-    assertThat(data).isDirectory();
-    sessions.clear();
-    assertThat(data).doesNotExist();
   }
 }

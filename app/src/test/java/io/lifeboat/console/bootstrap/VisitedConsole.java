@@ -1,5 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
+import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.recording.Recordings;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.stage.Stage;
 
@@ -47,12 +49,19 @@ public final class VisitedConsole {
    * @param config of the cluster it begins with
    */
   public static VisitedConsole open(ClusterConfig config, Path folder) throws IOException {
+    return open(EmbeddedCluster::new, config, folder);
+  }
+
+  /** Opens it with a separate source of clusters. */
+  public static VisitedConsole open(
+      Function<ClusterConfig, Cluster> clusters, ClusterConfig config, Path folder)
+      throws IOException {
     PreferencesStore settings = new PreferencesStore(folder.resolve("preferences.json"));
     settings.save(Preferences.standard(Locale.ENGLISH).withTourSeen(true));
     return new VisitedConsole(
         folder,
         new ConsoleApplication(
-            new ConsoleApplication.Beginning(EmbeddedCluster::new, config, null, 0, false),
+            new ConsoleApplication.Beginning(clusters, config, null, 0, false),
             settings,
             (scenario, run, variant) -> {
               throw new IllegalStateException("nothing is compared here");

@@ -71,11 +71,13 @@ abstract class GuiTest {
   RunRecording recording = RunRecording.NONE;
 
   @TempDir Path folder;
+  private Cluster shownCluster;
   private CompositionRoot root;
   private Stage stage;
 
   /** Opens the real window on this cluster. */
   void open(Cluster cluster, int width, int height) throws Exception {
+    shownCluster = cluster;
     FxToolkit.registerPrimaryStage();
     Preferences preferences =
         Preferences.standard(Locale.ENGLISH)
@@ -89,6 +91,7 @@ abstract class GuiTest {
           root =
               new CompositionRoot(
                   cluster,
+                  CompositionRoot.storeOf(cluster),
                   (code, headline, detail, after) -> said.add(code + " " + headline),
                   preferences,
                   folder.resolve("policies.json"),
@@ -157,7 +160,11 @@ abstract class GuiTest {
             root.close(
                 stage,
                 Preferences.standard(Locale.ENGLISH),
-                kept -> {},
+                kept -> {
+                  shownCluster.close();
+                  root.store().close();
+                  recording.close();
+                },
                 () -> {
                   end(stage);
                   done.complete(null);

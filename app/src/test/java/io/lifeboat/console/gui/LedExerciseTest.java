@@ -230,10 +230,10 @@ class LedExerciseTest extends GuiTest {
     until("it has faults again", () -> isThere("tab-faults"));
     assertThat(trainee()).isNull();
 
-    // His own cluster, the exercise, the exercise from the copy, his own again.
+    // The user's own cluster throughout, the exercise, and the exercise from the copy.
     quit();
     List<Path> runs = recorded.recordings();
-    assertThat(runs).hasSize(4);
+    assertThat(runs).hasSize(3);
     assertThat(firstEntry(runs.get(1))).isEqualTo(1);
     assertThat(firstEntry(runs.get(2))).as("after the entries of the copy").isGreaterThan(50);
   }

@@ -317,6 +317,12 @@ public final class EventLogView extends BorderPane {
     return found.isPresent();
   }
 
+  /** The sequence number of the event whose explanation is open, or null. */
+  public @Nullable Long openSequence() {
+    ClusterEvent open = selectedEvent();
+    return open == null ? null : open.sequence();
+  }
+
   private void showAll() {
     filterField.clear();
     onlySelected.setSelected(false);

@@ -27,6 +27,7 @@ import io.lifeboat.console.ui.theme.LiveStyles;
 import io.lifeboat.console.ui.theme.Look;
 import io.lifeboat.console.ui.theme.Themes;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -357,6 +358,11 @@ public final class ConsoleWindow {
   /** Puts the window on the screen and starts drawing. */
   public void show(Stage on) {
     stage = on;
+    Scene before = stage.getScene();
+    if (before != null) {
+      // A new scene takes its preferred size, which long texts make larger than the window.
+      root.setPrefSize(before.getWidth(), before.getHeight());
+    }
     stage.setScene(scene);
     stage.setTitle(user.title());
     stage.setMinWidth(1000);
@@ -385,6 +391,35 @@ public final class ConsoleWindow {
   /** The user's layout of this window. */
   public WindowLayout layout() {
     return new WindowLayout(arrangement, panels.all(), panels.centre(), side.moreActionsShown());
+  }
+
+  /** What the user has selected. */
+  public WindowSelection selection() {
+    Map<String, String> chosen = panels.all().chosen();
+    // A user who comes back from a drill wants to see the cluster, not the list of drills.
+    chosen.replaceAll((group, id) -> DrillPlace.PANEL.equals(id) ? ConsolePanels.CLUSTER : id);
+    return new WindowSelection(
+        display.selected(),
+        panels.events().openSequence(),
+        chosen,
+        side.pane().chosen(),
+        display.faultDurationMsProperty().get(),
+        display.absoluteTimeProperty().get());
+  }
+
+  /** Selects what the user had selected in an earlier window on this cluster. */
+  public void select(WindowSelection selection) {
+    display.selectedProperty().set(selection.node());
+    display.faultDurationMsProperty().set(selection.faultDurationMs());
+    display.absoluteTimeProperty().set(selection.absoluteTime());
+    panels.all().choose(selection.panels());
+    side.pane().choose(selection.sideTab());
+    Long event = selection.event();
+    if (event != null) {
+      // The explanation is written before the first frame has chosen the algorithm's terms.
+      i18n.speakOf(display.shown().run().algorithm());
+      panels.events().open(event);
+    }
   }
 
   /** Covers the window with a message and blocks all keys and clicks, or uncovers it. */

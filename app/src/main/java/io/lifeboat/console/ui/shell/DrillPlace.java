@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Manages the Drills panel and, during a drill, the task tab and the debrief. */
 final class DrillPlace {
-  private static final String PANEL = "drills";
+  static final String PANEL = "drills";
   private static final String TAB = "tab-drill";
 
   private final DrillDesk desk;

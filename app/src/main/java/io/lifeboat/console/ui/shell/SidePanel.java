@@ -52,6 +52,11 @@ final class SidePanel extends TabPane {
     tab(id).ifPresent(getSelectionModel()::select);
   }
 
+  /** The id of the selected tab. */
+  String chosen() {
+    return getSelectionModel().getSelectedItem().getId();
+  }
+
   boolean isChosen(String id) {
     Tab chosen = getSelectionModel().getSelectedItem();
     return chosen != null && id.equals(chosen.getId());

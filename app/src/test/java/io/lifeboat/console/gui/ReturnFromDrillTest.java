@@ -1,0 +1,226 @@
+package io.lifeboat.console.gui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.history.HistoryReader;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.bootstrap.ConsoleApplication;
+import io.lifeboat.console.bootstrap.VisitedConsole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import javafx.scene.control.Button;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.ListView;
+import javafx.scene.control.TabPane;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Window;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.testfx.api.FxToolkit;
+
+/** The user's own cluster across a drill, in the whole console on real clusters, by clicks. */
+@Timeout(300)
+class ReturnFromDrillTest extends GuiTest {
+  private static final Logger log = LoggerFactory.getLogger(ReturnFromDrillTest.class);
+  private static final ClusterConfig FIVE = ClusterConfig.defaults(7);
+
+  private final List<Cluster> clusters = new CopyOnWriteArrayList<>();
+  private final Thread.UncaughtExceptionHandler before =
+      Thread.getDefaultUncaughtExceptionHandler();
+  private UnaryOperator<ClusterConfig> ofOthers = UnaryOperator.identity();
+  private VisitedConsole console;
+
+  private Cluster create(ClusterConfig config) {
+    clusters.add(new EmbeddedCluster(clusters.isEmpty() ? config : ofOthers.apply(config)));
+    return clusters.getLast();
+  }
+
+  private void openConsole(ClusterConfig config) throws Exception {
+    FxToolkit.registerPrimaryStage();
+    console = VisitedConsole.open(this::create, config, folder);
+    adopt(console.stage());
+    size(1440, 900);
+    clusters.getFirst().start().toCompletableFuture().get(2, TimeUnit.MINUTES);
+    await("a leader", this::hasLeader);
+  }
+
+  @AfterEach
+  void quit() throws Exception {
+    if (console != null) {
+      console.quit();
+    }
+    Thread.setDefaultUncaughtExceptionHandler(before);
+  }
+
+  private boolean hasLeader() {
+    return Stream.of("n1", "n2", "n3", "n4", "n5")
+        .anyMatch(node -> textOf("title-" + node).contains("Leader"));
+  }
+
+  private void act(String node, String action) {
+    click("node-" + node);
+    await("the faceplate of " + node, () -> textOf("face-name").equals(node));
+    click(action);
+  }
+
+  private void startDrill() {
+    click("show-drills");
+    click("drill-offer-the-leader-dies");
+    click("drill-start");
+  }
+
+  private ListView<?> events() {
+    return (ListView<?>) find("occurrence-list");
+  }
+
+  private String openEvent() {
+    return ((Labeled) find("occurrence-detail").lookup(".detail-title")).getText();
+  }
+
+  private void awaitOwnCluster() {
+    await("the user's cluster", () -> isThere("tab-faults") && isThere("title-n5") && hasLeader());
+  }
+
+  private void leaveDrillEarlyAndFindEverythingAgain(ClusterConfig config, String name)
+      throws Exception {
+    openConsole(config);
+    act("n4", "action-kill");
+    await("n4 is down", () -> textOf("title-n4").contains("Killed"));
+    act("n2", "action-isolate");
+    await("a leader of the rest", () -> hasLeader() && !textOf("title-n2").contains("Leader"));
+    await(
+        "the explanation of an event",
+        () -> {
+          ((TextField) find("occurrence-filter")).setText("killed");
+          events().getSelectionModel().selectFirst();
+          return isThere("detail-close");
+        });
+    String event = onFx(this::openEvent);
+    click("tab-faults");
+    shot("before-drill-" + name);
+
+    startDrill();
+    await("the drill has started", () -> isThere("drill-task-serve"));
+    click("node-n1");
+    shot("in-drill-" + name);
+    click("show-drills");
+    hover("drill-leave");
+    long left = System.nanoTime();
+    clickHere();
+    awaitOwnCluster();
+    log.warn(
+        "Back from the drill ({}) after {} ms",
+        name,
+        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - left));
+    shot("after-drill-" + name);
+
+    assertThat(clusters).as("the user's cluster and the drill's").hasSize(2);
+    assertThat(onFx(() -> stage().getScene().getWidth() <= stage().getWidth())).isTrue();
+    assertThat(clusters.getFirst().report().cutLinks()).isNotEmpty();
+    assertThat(onFx(() -> textOf("title-n4"))).contains("Killed");
+    assertThat(onFx(() -> textOf("face-name"))).isEqualTo("n2");
+    assertThat(onFx(this::openEvent)).isEqualTo(event);
+    assertThat(onFx(() -> ((TabPane) find("side")).getSelectionModel().getSelectedItem().getId()))
+        .isEqualTo("tab-faults");
+
+    click("heal-all");
+    await("n4 runs again", () -> !textOf("title-n4").contains("Killed"));
+    assertThat(console.quit()).isEqualTo(ConsoleApplication.ENDED);
+    assertThat(console.recordings()).hasSize(2);
+    assertThat(startsAndStops(console.recordings().getFirst()))
+        .containsExactly(Fact.ClusterStarting.class, Fact.ClusterStopped.class);
+  }
+
+  private static List<Class<?>> startsAndStops(Path recording) throws IOException {
+    List<Class<?>> found = new ArrayList<>();
+    try (HistoryReader reader = HistoryReader.open(recording)) {
+      for (FactRecord record = reader.next(); record != null; record = reader.next()) {
+        if (record.fact() instanceof Fact.ClusterStarting
+            || record.fact() instanceof Fact.ClusterStopped) {
+          found.add(record.fact().getClass());
+        }
+      }
+    }
+    return found;
+  }
+
+  @Test
+  void raftClusterReturnsWithFaultsEventsAndSelection() throws Exception {
+    leaveDrillEarlyAndFindEverythingAgain(FIVE, "raft");
+  }
+
+  @Test
+  @Tag("slow")
+  void paxosClusterReturnsWithFaultsEventsAndSelection() throws Exception {
+    leaveDrillEarlyAndFindEverythingAgain(FIVE.withAlgorithm(Algorithm.PAXOS), "paxos");
+  }
+
+  @Test
+  @Tag("slow")
+  void clusterOfProcessesReturnsWithFaultsEventsAndSelection() throws Exception {
+    leaveDrillEarlyAndFindEverythingAgain(FIVE.withHosting(Hosting.PROCESSES), "processes");
+  }
+
+  @Test
+  void clusterReturnsFromDemonstrationOfOtherAlgorithm() throws Exception {
+    openConsole(FIVE);
+    click("node-n3");
+    press(KeyCode.CONTROL, KeyCode.K);
+    type("any server may lead");
+    press(KeyCode.ENTER);
+    await("the demonstration", () -> clusters.size() == 2 && !isThere("heal-all"));
+
+    press(KeyCode.ESCAPE);
+
+    await("Raft", () -> isThere("heal-all") && textOf("run-facts").startsWith("Raft"));
+    await("the selected node", () -> textOf("face-name").equals("n3"));
+    assertThat(clusters).hasSize(2);
+  }
+
+  @Test
+  void clusterReturnsWhenDrillCannotStart() throws Exception {
+    Path noDirectory = Files.writeString(folder.resolve("file"), "");
+    ofOthers = config -> config.withDataDirectory(noDirectory);
+    openConsole(FIVE);
+    click("node-n3");
+
+    startDrill();
+    await("the error", () -> !dialogButtons().isEmpty());
+    onFx(
+        () -> {
+          dialogButtons().getLast().fire();
+          return null;
+        });
+
+    awaitOwnCluster();
+    await("the selected node", () -> textOf("face-name").equals("n3"));
+    assertThat(clusters).hasSize(2);
+  }
+
+  private List<Button> dialogButtons() {
+    return Window.getWindows().stream()
+        .filter(window -> !window.equals(stage()))
+        .flatMap(window -> window.getScene().getRoot().lookupAll(".button").stream())
+        .filter(node -> node instanceof Button button && button.isCancelButton())
+        .map(Button.class::cast)
+        .toList();
+  }
+}
