@@ -179,11 +179,6 @@
         <version>${resilience4j.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.github.resilience4j</groupId>
-        <artifactId>resilience4j-ratelimiter</artifactId>
-        <version>${resilience4j.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.luaj</groupId>
         <artifactId>luaj-jse</artifactId>
         <version>${luaj.version}</version>

@@ -1,5 +1,7 @@
 package io.lifeboat.console.gui;
 
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BreakerState;
@@ -11,6 +13,8 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.policy.ShippedPolicies;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.theme.Theme;
@@ -102,6 +106,37 @@ class DegradationShotsTest extends GuiTest {
     theme(Theme.DARK);
     language(Language.CHINESE);
     shot("degradation-zh-dark-1900x1060");
+  }
+
+  @Test
+  void burstOnARealCluster() throws Exception {
+    EmbeddedCluster real =
+        new EmbeddedCluster(
+            ClusterConfig.defaults(7)
+                .withTolerance(ToleranceLevel.MEDIUM)
+                .withPolicy(ShippedPolicies.find("conservative").orElseThrow()));
+    open(real, 1440, 900);
+    await("a leader that is ready", () -> state().service().leaderReady());
+    click("show-degradation");
+    real.submit(new NemesisCommand.SlowClient(5, 0, 0));
+    real.submit(new NemesisCommand.LoadBurst(5_000, 0));
+    await("shed batch", () -> textOf("treatment-write-batch").equals("shed"));
+    await("the note on unused capacity", () -> isShown(find("treatments-spare")));
+    await("five seconds of figures", this::isRefusingForFiveSeconds);
+    shot("degradation-burst-en-light-1440x900");
+    click("degradation-page-gateway");
+    shot("degradation-burst-gateway-en-light-1440x900");
+    click("degradation-page-switchboard");
+    language(Language.CHINESE);
+    shot("degradation-burst-zh-light-1440x900");
+  }
+
+  private boolean isRefusingForFiveSeconds() {
+    return state().degradation().gateway().recent().stream()
+            .filter(at -> at.figures().classes().stream().anyMatch(of -> of.refused() > 0))
+            .mapToLong(at -> at.figures().periodMs())
+            .sum()
+        >= 4_500;
   }
 
   @Test

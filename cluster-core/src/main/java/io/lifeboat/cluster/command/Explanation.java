@@ -329,6 +329,7 @@ public enum Explanation {
   BECAUSE_OF_QUORUM("without a quorum nothing can be committed"),
   QUEUED_TOO_LONG("it waited until its patience was over; nothing was sent"),
   BREAKER_OPEN("the circuit breaker is open; nothing was sent"),
+  /** Only in recordings of versions whose gateway had a rate limit. */
   RATE_LIMITED("too many requests in this second; nothing was sent"),
   NO_SOUND_REPLICA("no running replica that is known to be sound answers"),
   CONNECTION_REFUSED("the node refused the connection"),

@@ -3,8 +3,6 @@ package io.lifeboat.cluster.gateway;
 import io.github.resilience4j.bulkhead.Bulkhead;
 import io.github.resilience4j.bulkhead.BulkheadConfig;
 import io.github.resilience4j.core.IntervalFunction;
-import io.github.resilience4j.ratelimiter.RateLimiter;
-import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -23,9 +21,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Sends requests to the cluster while limits are enabled: rate limiter, priority queue, bulkhead,
- * circuit breaker, and retries within a budget. A write is retried only when it certainly had no
- * effect. Sessions repeat requests under the same number, so these are applied once. Thread-safe.
+ * Sends requests to the cluster while limits are enabled: priority queue, bulkhead, circuit
+ * breaker, and retries within a budget. A write is retried only when it certainly had no effect.
+ * Sessions repeat requests under the same number, so these are applied once. Thread-safe.
  */
 final class Dispatch {
   /**
@@ -37,7 +35,15 @@ final class Dispatch {
   /** One request for each session, so that the rest wait here, ordered by priority. */
   static final int IN_FLIGHT = 32;
 
-  private static final int PER_SECOND = 4_000;
+  /**
+   * Below this depth the cluster has spare capacity. It is above zero because requests and answers
+   * arrive in groups, and sessions would be idle in between.
+   */
+  static final int SHORT_QUEUE = 3 * IN_FLIGHT;
+
+  /** How long a request waits for spare capacity. */
+  static final long SPARE_WAIT_MS = 500;
+
   private static final long READ_ATTEMPT_MS = 1_500;
   private static final long FIRST_BACKOFF_MS = 50;
   private static final double BACKOFF_FACTOR = 2;
@@ -52,21 +58,13 @@ final class Dispatch {
   private final Breaker breaker;
   private final LongSupplier nanos;
   private final RetryBudget budget;
-  private final RequestQueue<Job> queue = new RequestQueue<>(QUEUE);
+  private final RequestQueue<Job> queue = new RequestQueue<>(QUEUE, Gateway.CRITICAL_RESERVE);
   private final Bulkhead bulkhead =
       Bulkhead.of(
           "cluster",
           BulkheadConfig.custom()
               .maxConcurrentCalls(IN_FLIGHT)
               .maxWaitDuration(Duration.ZERO)
-              .build());
-  private final RateLimiter limiter =
-      RateLimiter.of(
-          "admission",
-          RateLimiterConfig.custom()
-              .limitForPeriod(PER_SECOND / 10)
-              .limitRefreshPeriod(Duration.ofMillis(100))
-              .timeoutDuration(Duration.ZERO)
               .build());
   private final IntervalFunction backoff =
       IntervalFunction.ofExponentialRandomBackoff(FIRST_BACKOFF_MS, BACKOFF_FACTOR, JITTER);
@@ -116,10 +114,11 @@ final class Dispatch {
       RequestClass request,
       Operation operation,
       CompletableFuture<OperationResult> result,
+      long sendByNanos,
       long deadlineNanos,
       int attempt) {
     Job again() {
-      return new Job(request, operation, result, deadlineNanos, attempt + 1);
+      return new Job(request, operation, result, deadlineNanos, deadlineNanos, attempt + 1);
     }
 
     void fail(Reason reason) {
@@ -129,17 +128,38 @@ final class Dispatch {
 
   /** Sends a request. The future never completes exceptionally. */
   CompletableFuture<OperationResult> carry(RequestClass request, Operation operation) {
+    // A request that is sent just before its time limit occupies the cluster and still ends as not
+    // known. In a long queue that would happen to all of them.
+    return carry(request, operation, timeoutMs - timeoutMs / 5);
+  }
+
+  /**
+   * Sends a request if more important ones leave capacity for it. If not, it soon fails as {@link
+   * Reason#OVERLOADED}.
+   */
+  CompletableFuture<OperationResult> carryIfSpare(RequestClass request, Operation operation) {
+    return hasSpareCapacity()
+        ? carry(request, operation, SPARE_WAIT_MS)
+        : CompletableFuture.completedFuture(new OperationResult.Fail(Reason.OVERLOADED));
+  }
+
+  boolean hasSpareCapacity() {
+    synchronized (queue) {
+      return queue.size() < SHORT_QUEUE;
+    }
+  }
+
+  private CompletableFuture<OperationResult> carry(
+      RequestClass request, Operation operation, long longestWaitMs) {
     if (request.kind() == RequestKind.ADMIN) {
       return sessions.submit(operation, timeoutMs);
     }
-    if (limits && request.priority() != RequestPriority.CRITICAL && !limiter.acquirePermission()) {
-      return CompletableFuture.completedFuture(new OperationResult.Fail(Reason.RATE_LIMITED));
-    }
     budget.came();
     CompletableFuture<OperationResult> result = new CompletableFuture<>();
-    long deadline = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-    Job job = new Job(request, operation, result, deadline, 1);
-    begin(job);
+    long now = nanos.getAsLong();
+    long sendBy = now + TimeUnit.MILLISECONDS.toNanos(longestWaitMs);
+    long deadline = now + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    begin(new Job(request, operation, result, sendBy, deadline, 1));
     return result;
   }
 
@@ -186,7 +206,7 @@ final class Dispatch {
   private void enqueue(Job job) {
     Job without;
     synchronized (queue) {
-      without = closed ? job : queue.offer(job.request.priority(), job, job.deadlineNanos);
+      without = closed ? job : queue.offer(job.request.priority(), job, job.sendByNanos);
     }
     if (without != null) {
       without.fail(closed ? Reason.CLOSED : Reason.OVERLOADED);
@@ -205,9 +225,7 @@ final class Dispatch {
       }
       if (job == null) {
         bulkhead.releasePermission();
-      } else if (leftMs(job) <= 0) {
-        // A request that is sent too late would at best be useless, and its effect would not be
-        // known.
+      } else if (job.sendByNanos - nanos.getAsLong() <= 0) {
         bulkhead.releasePermission();
         job.fail(Reason.OVERLOADED);
       } else if (isForReplicas(job)) {
@@ -286,7 +304,7 @@ final class Dispatch {
     };
   }
 
-  /** Ends queued requests that reached their time limit. */
+  /** Ends queued requests that have waited too long. */
   void expire() {
     breaker.forgetWhenIdle();
     List<Job> over;

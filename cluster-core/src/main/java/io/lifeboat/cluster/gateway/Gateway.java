@@ -3,6 +3,7 @@ package io.lifeboat.cluster.gateway;
 import io.lifeboat.cluster.degradation.BuiltInPolicy;
 import io.lifeboat.cluster.degradation.Decision;
 import io.lifeboat.cluster.degradation.DecisionTable;
+import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.ClassFigures;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * forwards admitted requests, and reports the results as facts. Thread-safe.
  */
 public final class Gateway {
+  /** Additional places in each queue for critical requests: enough for a failover in a burst. */
+  public static final int CRITICAL_RESERVE = 1_024;
+
   private static final String OBSERVER = NodeId.CLIENT.value();
   private static final long HIGHEST_MICROS = 120_000_000L;
 
@@ -52,8 +56,10 @@ public final class Gateway {
   private final WaitingRequests holding;
   private final ClassCounts counts = new ClassCounts();
   private final RecentRequests recent = new RecentRequests();
-  private volatile DecisionTable table = DecisionTable.of(BuiltInPolicy.everything());
+  private volatile GatewayRules rules =
+      GatewayRules.strict(DecisionTable.of(BuiltInPolicy.everything()));
   private volatile boolean limited;
+  private volatile boolean prioritizes;
   private boolean quietReported;
   private long retriesTold;
 
@@ -158,19 +164,25 @@ public final class Gateway {
   }
 
   /** Changes how each class of requests is handled. Requests that were already sent continue. */
-  public void decide(DecisionTable next) {
-    table = next;
+  public void decide(GatewayRules next) {
+    rules = next;
     holding.release(next, this::serve);
   }
 
   /**
    * Enables or disables the limits between clients and cluster.
    *
-   * @param limits queue by priority, bulkhead, breaker and rate limit
+   * @param limits queue by priority, bulkhead and breaker
    */
   public void arm(boolean limits, boolean retries) {
     serving.limited.arm(limits, retries);
     limited = limits || retries;
+    prioritizes = limits;
+  }
+
+  /** Whether requests wait here in the order of their priority. */
+  public boolean prioritizes() {
+    return prioritizes;
   }
 
   /** Submits an operation as {@link #submit(RequestClass, Operation)}, with normal priority. */
@@ -190,7 +202,8 @@ public final class Gateway {
   /** Submits an operation of this class. The future never completes exceptionally. */
   public CompletableFuture<OperationResult> submit(RequestClass request, Operation operation) {
     long startMicros = facts.nowMicros();
-    Decision decision = table.decision(request);
+    GatewayRules now = rules;
+    Decision decision = now.atEntry(request);
     long servedTerm;
     synchronized (this) {
       servedTerm = acknowledgedTerm;
@@ -200,7 +213,7 @@ public final class Gateway {
         counts.ended(request, refusal, 0);
         return CompletableFuture.completedFuture(refusal);
       }
-      if (decision.treatment() == Treatment.QUEUED) {
+      if (now.table().treatment(request) == Treatment.QUEUED) {
         counts.queued(request);
       }
       inFlight++;
@@ -231,11 +244,15 @@ public final class Gateway {
   }
 
   private boolean isStaleNow(RequestClass request) {
-    return table.treatment(request) == Treatment.STALE_READ;
+    return rules.atEntry(request).treatment() == Treatment.STALE_READ;
   }
 
   /** Serves a request in full or by a replica. */
   private CompletableFuture<OperationResult> serve(RequestClass request, Operation operation) {
+    GatewayRules now = rules;
+    if (now.needsSpareCapacity(request)) {
+      return serveIfSpare(request, operation, now.table().decision(request));
+    }
     boolean stale = request.kind() == RequestKind.LOCAL_READ || isStaleNow(request);
     if (stale && !operation.isWrite()) {
       return serving.replicas.read(operation);
@@ -245,12 +262,37 @@ public final class Gateway {
         : serving.direct.submit(operation, timeoutMs);
   }
 
+  /** Serves a request in full if there is spare capacity, and otherwise as the policy decided. */
+  private CompletableFuture<OperationResult> serveIfSpare(
+      RequestClass request, Operation operation, Decision otherwise) {
+    if (request.kind() == RequestKind.LOCAL_READ) {
+      return serving.limited.hasSpareCapacity()
+          ? serving.replicas.read(operation)
+          : degrade(operation, otherwise);
+    }
+    return serving
+        .limited
+        .carryIfSpare(request, operation)
+        .thenCompose(
+            result ->
+                result instanceof OperationResult.Fail fail && isRefusal(fail)
+                    ? degrade(operation, otherwise)
+                    : CompletableFuture.completedFuture(result));
+  }
+
+  private CompletableFuture<OperationResult> degrade(Operation operation, Decision decision) {
+    OperationResult.Fail refusal = refusal(decision, operation);
+    return refusal == null
+        ? serving.replicas.read(operation)
+        : CompletableFuture.completedFuture(refusal);
+  }
+
   /**
    * Whether a request was refused deliberately, so that it says nothing about the cluster's health.
    */
   static boolean isRefusal(OperationResult.Fail fail) {
     return switch (fail.reason()) {
-      case READ_ONLY, SHED, QUEUED_TOO_LONG, BREAKER_OPEN, RATE_LIMITED, OVERLOADED -> true;
+      case READ_ONLY, SHED, QUEUED_TOO_LONG, BREAKER_OPEN, OVERLOADED -> true;
       case NO_SOUND_REPLICA, NO_LEADER, UNREACHABLE, DAMAGED, CLOSED -> false;
     };
   }
@@ -329,7 +371,7 @@ public final class Gateway {
   /** Ends requests that waited too long. Call it every few tens of milliseconds. */
   public void expire() {
     serving.limited.expire();
-    holding.release(table, this::serve);
+    holding.release(rules, this::serve);
   }
 
   /** Ends all queued requests. Call it when no more retries can come. */
@@ -344,8 +386,8 @@ public final class Gateway {
   }
 
   /**
-   * How many requests are queued by the limits. Requests that the policy queued are not included:
-   * they are not a sign of overload, and the policy must not react to them.
+   * How many requests wait for a session. Requests that wait until their class is served again are
+   * not included: they are not a sign of overload, and the policy must not react to them.
    */
   public int queueDepth() {
     int depth = 0;

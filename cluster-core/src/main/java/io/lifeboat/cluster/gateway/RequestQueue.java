@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A bounded priority queue: the most important requests first, and within a priority the oldest
  * first. When it is full, a more important request replaces the newest of the least important ones,
- * so overload affects batch requests first and critical ones last. Not thread-safe.
+ * so overload affects batch requests first and critical ones last. Critical requests may also use a
+ * reserve. Not thread-safe.
  *
  * @param <T> the type of a request
  */
@@ -24,14 +25,19 @@ public final class RequestQueue<T> {
   private final Map<RequestPriority, Deque<Waiting<T>>> waiting =
       new EnumMap<>(RequestPriority.class);
   private final int capacity;
+  private final int reserve;
   private int size;
 
-  /** A queue for at most {@code capacity} requests of all priorities together. */
-  public RequestQueue(int capacity) {
+  /**
+   * @param capacity how many requests of all priorities fit together
+   * @param reserve how many more requests fit while all of them are critical
+   */
+  public RequestQueue(int capacity, int reserve) {
     if (capacity < 1) {
       throw new IllegalArgumentException("capacity must be at least 1, not " + capacity);
     }
     this.capacity = capacity;
+    this.reserve = reserve;
     for (RequestPriority each : BY_IMPORTANCE) {
       waiting.put(each, new ArrayDeque<>());
     }
@@ -47,9 +53,10 @@ public final class RequestQueue<T> {
    */
   public @Nullable T offer(RequestPriority priority, T request, long deadlineNanos) {
     T without = null;
-    if (size == capacity) {
+    if (size >= capacity) {
       without = evictFor(priority);
-      if (without == null) {
+      boolean reserved = priority == RequestPriority.CRITICAL && size < capacity + reserve;
+      if (without == null && !reserved) {
         return request;
       }
     }

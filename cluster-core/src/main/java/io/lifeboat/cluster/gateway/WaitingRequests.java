@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.gateway;
 
 import io.lifeboat.cluster.degradation.Decision;
-import io.lifeboat.cluster.degradation.DecisionTable;
+import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
@@ -19,7 +19,7 @@ final class WaitingRequests {
   static final int CAPACITY = 256;
   static final long PATIENCE_MS = 3_000;
 
-  private final RequestQueue<Held> queue = new RequestQueue<>(CAPACITY);
+  private final RequestQueue<Held> queue = new RequestQueue<>(CAPACITY, Gateway.CRITICAL_RESERVE);
   private final long patienceNanos;
   private final LongSupplier nanos;
   private volatile boolean closed;
@@ -60,17 +60,17 @@ final class WaitingRequests {
    * @param serve sends a request whose class is served again
    */
   void release(
-      DecisionTable table,
+      GatewayRules rules,
       BiFunction<RequestClass, Operation, CompletableFuture<OperationResult>> serve) {
     List<Held> over;
     List<Held> next;
     synchronized (queue) {
       over = queue.expired(nanos.getAsLong());
-      next = queue.takeAll(held -> table.treatment(held.request) != Treatment.QUEUED);
+      next = queue.takeAll(held -> rules.atEntry(held.request).treatment() != Treatment.QUEUED);
     }
-    over.forEach(held -> held.fail(Reason.QUEUED_TOO_LONG, table.decision(held.request)));
+    over.forEach(held -> held.fail(Reason.QUEUED_TOO_LONG, rules.atEntry(held.request)));
     for (Held held : next) {
-      Decision decision = table.decision(held.request);
+      Decision decision = rules.atEntry(held.request);
       switch (decision.treatment()) {
         case FULL, STALE_READ ->
             serve

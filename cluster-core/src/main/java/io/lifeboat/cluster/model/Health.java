@@ -8,7 +8,7 @@ package io.lifeboat.cluster.model;
  * @param quorumMargin how many more voters may fail; negative without a quorum
  * @param commitLag entries that the leader has appended but not committed
  * @param applyLag committed entries that the slowest running replica has not applied
- * @param queueDepth requests in the gateway's queue
+ * @param queueDepth requests in the gateway's queue; during an overload, the most since it began
  * @param checksumOk false while a running replica is known to be damaged or to differ
  * @param p99Millis 99th percentile of the answers in the window; 0 without samples
  * @param errorRate share of requests in the window that failed or got no answer, 0 to 1

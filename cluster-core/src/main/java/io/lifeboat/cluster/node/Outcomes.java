@@ -54,7 +54,7 @@ public final class Outcomes {
     return switch (reason) {
       case NO_LEADER -> FailReason.NO_LEADER;
       case READ_ONLY -> FailReason.READ_ONLY;
-      case SHED, QUEUED_TOO_LONG, BREAKER_OPEN, RATE_LIMITED -> FailReason.SHED;
+      case SHED, QUEUED_TOO_LONG, BREAKER_OPEN -> FailReason.SHED;
       case OVERLOADED -> FailReason.ENGINE;
       case UNREACHABLE, NO_SOUND_REPLICA -> FailReason.WRONG_STATE;
       case DAMAGED -> FailReason.UNSAFE;
@@ -76,7 +76,6 @@ public final class Outcomes {
               : Explanation.REQUESTS_REFUSED_BECAUSE.with(because);
       case QUEUED_TOO_LONG -> Explanation.QUEUED_TOO_LONG.with();
       case BREAKER_OPEN -> Explanation.BREAKER_OPEN.with();
-      case RATE_LIMITED -> Explanation.RATE_LIMITED.with();
       case NO_SOUND_REPLICA -> Explanation.NO_SOUND_REPLICA.with();
       case OVERLOADED -> Explanation.TOO_MANY_OPERATIONS.with();
       case UNREACHABLE -> Explanation.CONNECTION_REFUSED.with();

@@ -50,8 +50,6 @@ public sealed interface OperationResult {
     QUEUED_TOO_LONG,
     /** Most recent requests failed, so the circuit breaker is open until probes succeed. */
     BREAKER_OPEN,
-    /** The gateway's limit of requests for this second was reached. */
-    RATE_LIMITED,
     /** No running replica that is known to be sound could answer a stale read. */
     NO_SOUND_REPLICA,
     /** Too many operations were waiting, or all sessions were busy until its deadline. */

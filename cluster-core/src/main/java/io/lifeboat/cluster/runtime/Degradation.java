@@ -9,6 +9,7 @@ import io.lifeboat.cluster.degradation.ActivePolicy;
 import io.lifeboat.cluster.degradation.ChosenLevel;
 import io.lifeboat.cluster.degradation.DecisionTable;
 import io.lifeboat.cluster.degradation.Decisions;
+import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.degradation.Hysteresis;
 import io.lifeboat.cluster.degradation.OperatorOverride;
 import io.lifeboat.cluster.degradation.Setting;
@@ -130,7 +131,7 @@ final class Degradation implements AutoCloseable {
     ChosenLevel chosen = settings.level.inForce(now);
     ServiceLevel level = chosen == null ? null : chosen.level();
     DecisionTable byPolicy;
-    DecisionTable table;
+    GatewayRules rules;
     if (degrades) {
       PolicyHost.Tick given = host.tick(health);
       tell(given.news());
@@ -138,27 +139,31 @@ final class Degradation implements AutoCloseable {
         ticksWithLeader += health.leaderKnown() ? 1 : 0;
         steadying = new Hysteresis(CALM_MS);
       }
-      PolicyTable steady = steadying.next(given.table(), context.facts.nowMicros());
+      PolicyTable steady = steadying.next(given.answer().table(), context.facts.nowMicros());
       byPolicy = Decisions.decide(steady, null, Map.of(), health);
-      table = Decisions.decide(steady, level, positions, health);
+      rules =
+          GatewayRules.of(
+              Decisions.decide(steady, level, positions, health),
+              Decisions.decide(given.answer().withoutLoad(), level, positions, health),
+              health);
       if (context.facts.nowMicros() - reportedMicros >= HEALTH_MICROS) {
         reportedMicros = context.facts.nowMicros();
         context.observed(new Fact.HealthMeasured(health), null);
       }
     } else {
       byPolicy = Decisions.byHand(null, Map.of());
-      table = Decisions.byHand(level, positions);
+      rules = GatewayRules.strict(Decisions.byHand(level, positions));
     }
-    gateway.decide(table);
+    gateway.decide(rules);
     if (isUp()) {
-      news.tell(byPolicy, table, health, now);
+      news.tell(byPolicy, rules.table(), health, now);
     }
   }
 
   /** Whether startup is over. A missing quorum is not reported while the cluster first starts. */
   private boolean isUp() {
     return !degrades
-        || ticksWithLeader > 0
+        || ticksWithLeader >= SETTLING
         || news.isAskedFor()
         || context.facts.nowMicros() > UP_AFTER_MICROS;
   }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.degradation.QueuePeak;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.Link;
@@ -28,6 +29,7 @@ final class HealthGauge {
   private final ClusterContext context;
   private final Gateway gateway;
   private final Predicate<NodeId> isDamaged;
+  private final QueuePeak queue = new QueuePeak();
   private double diskFree = 1;
   private long diskLookedMicros = -DISK_EVERY_MICROS;
   private Gateway.Recent recent = new Gateway.Recent(0, 0, 0);
@@ -66,7 +68,7 @@ final class HealthGauge {
         margin,
         leader == null ? 0 : commitLag(leader),
         applyLag(running),
-        gateway.queueDepth(),
+        queue.next(gateway.queueDepth(), leaderKnown, now),
         running.stream().noneMatch(this::isUnsound),
         recent.p99Millis(),
         recent.errorRate(),

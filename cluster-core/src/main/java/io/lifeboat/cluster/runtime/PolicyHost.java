@@ -1,10 +1,9 @@
 package io.lifeboat.cluster.runtime;
 
-import io.lifeboat.cluster.degradation.BuiltInPolicy;
+import io.lifeboat.cluster.degradation.PolicyAnswer;
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
-import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
@@ -58,21 +57,21 @@ final class PolicyHost implements AutoCloseable {
   private long runningMillis;
 
   private long askedMillis;
-  private @Nullable PolicyTable lastGood;
+  private @Nullable PolicyAnswer lastGood;
   private long goodMillis;
   private @Nullable PolicyFault fault;
   private long faultMillis;
   private @Nullable PolicyConsequence told;
 
   /** A table, or the reason why there is none. */
-  private record Given(Policy by, @Nullable PolicyTable table, @Nullable PolicyFault fault) {}
+  private record Given(Policy by, @Nullable PolicyAnswer table, @Nullable PolicyFault fault) {}
 
   /**
    * The result of a tick.
    *
    * @param news a change of the policy's state since the previous tick; null when there is none
    */
-  record Tick(PolicyTable table, @Nullable News news) {}
+  record Tick(PolicyAnswer answer, @Nullable News news) {}
 
   /**
    * A change of the policy's state.
@@ -181,9 +180,9 @@ final class PolicyHost implements AutoCloseable {
     long now = advanceClock();
     collect(now);
     ask(health, now);
-    PolicyTable good = lastGood;
+    PolicyAnswer good = lastGood;
     boolean fresh = good != null && now - goodMillis <= GOOD_FOR_MS;
-    PolicyTable table = fresh ? Objects.requireNonNull(good) : BuiltInPolicy.table(health);
+    PolicyAnswer table = fresh ? Objects.requireNonNull(good) : PolicyAnswer.builtIn(health);
     faultMillis = fault == null ? faultMillis : now;
     return new Tick(table, news(fresh, now));
   }
@@ -243,7 +242,7 @@ final class PolicyHost implements AutoCloseable {
 
   private static Given given(Policy by, Health health) {
     try {
-      return new Given(by, PolicyTable.of(by, health), null);
+      return new Given(by, PolicyAnswer.of(by, health), null);
     } catch (PolicyFaultException e) {
       return new Given(by, null, e.fault());
     }

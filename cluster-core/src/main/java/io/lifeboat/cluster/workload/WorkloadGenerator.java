@@ -31,6 +31,11 @@ public final class WorkloadGenerator {
   private static final long COARSE_TICK_MS = 20;
   private static final int COARSE_UP_TO_RATE = 100;
 
+  /**
+   * For a burst on a load without priorities, so that there is something to shed and to protect.
+   */
+  private static final RequestMix BURST_PRIORITIES = new RequestMix(10, 40, 0, 0);
+
   /** The hot key, while there is one. It is always the same. */
   private static final int HOT_KEY = 0;
 
@@ -197,14 +202,19 @@ public final class WorkloadGenerator {
     issued = Math.max(issued, due - rate() / (rate() <= COARSE_UP_TO_RATE ? 2 : 4) - 1);
     while (issued < due) {
       issued++;
-      if (inFlight.get() < IN_FLIGHT_LIMIT) {
-        issue();
-      }
+      issue();
     }
   }
 
   private void issue() {
-    if (strain.extraPerSecond() > 0 && random.nextInt(rate()) < strain.extraPerSecond()) {
+    boolean extra = strain.extraPerSecond() > 0 && random.nextInt(rate()) < strain.extraPerSecond();
+    RequestMix mix = settings.classes();
+    boolean allNormal = mix.criticalPercent() + mix.batchPercent() == 0;
+    RequestPriority priority = priority(extra && allNormal ? BURST_PRIORITIES : mix);
+    if (inFlight.get() >= openLimit(priority)) {
+      return;
+    }
+    if (extra) {
       extraIssued++;
     }
     boolean hot = random.nextInt(100) < strain.hotPercent();
@@ -213,8 +223,6 @@ public final class WorkloadGenerator {
     }
     String key = keyPrefix + (hot ? HOT_KEY : random.nextInt(settings.keys()));
     boolean write = random.nextInt(100) < settings.writePercent();
-    RequestMix mix = settings.classes();
-    RequestPriority priority = priority(mix);
     inFlight.incrementAndGet();
     if (write) {
       String value = value();
@@ -238,6 +246,12 @@ public final class WorkloadGenerator {
                 inFlight.decrementAndGet();
               });
     }
+  }
+
+  /** The client must not skip a critical operation for which the gateway has a place. */
+  private int openLimit(RequestPriority priority) {
+    boolean reserved = priority == RequestPriority.CRITICAL && gateway.prioritizes();
+    return IN_FLIGHT_LIMIT + (reserved ? Gateway.CRITICAL_RESERVE : 0);
   }
 
   private CompletableFuture<OperationResult> submit(RequestClass request, Operation operation) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class DispatchTest {
   private static final long TIMEOUT_MS = 5_000;
+  private static final long LONGEST_WAIT_MS = 4_000;
 
   private final AskedSessions sessions = new AskedSessions();
   private final HandTimer timer = new HandTimer();
@@ -123,7 +124,7 @@ class DispatchTest {
     dispatch.arm(true, false);
     fillSessions();
     CompletableFuture<OperationResult> waiting = write(NORMAL, "n");
-    sessions.passMs(TIMEOUT_MS - 1);
+    sessions.passMs(LONGEST_WAIT_MS - 1);
     dispatch.expire();
     assertThat(waiting).isNotDone();
     sessions.passMs(1);
@@ -137,7 +138,7 @@ class DispatchTest {
     dispatch.arm(true, false);
     fillSessions();
     CompletableFuture<OperationResult> late = write(NORMAL, "late");
-    sessions.passMs(TIMEOUT_MS + 10);
+    sessions.passMs(LONGEST_WAIT_MS);
     sessions.sent.clear();
     sessions.answerAll(OK);
     assertThat(sessions.sent).as("nobody would know what became of it").isEmpty();
@@ -182,20 +183,26 @@ class DispatchTest {
     assertThat(sessions.sent).last().isEqualTo(new Operation.Mark(7));
   }
 
-  // The rate
+  // Spare capacity
 
   @Test
-  void theRateLimitRefusesAllButTheCritical() {
+  void spareCapacityEndsWithAShortQueueOrAShortWait() {
     dispatch.arm(true, false);
-    sessions.answerAtOnce(operation -> OK);
-    boolean refused = false;
-    for (int i = 0; i < 1_000_000 && !refused; i++) {
-      refused = write(NORMAL, "n").join().equals(fail(Reason.RATE_LIMITED));
+    fillSessions();
+    for (int i = 1; i < Dispatch.SHORT_QUEUE; i++) {
+      write(NORMAL, "n" + i);
     }
-    assertThat(refused).isTrue();
-    for (int i = 0; i < 5_000; i++) {
-      assertThat(write(CRITICAL, "c")).isCompletedWithValue(OK);
-    }
+    RequestClass batch = new RequestClass(RequestKind.WRITE, BATCH);
+    CompletableFuture<OperationResult> admitted =
+        dispatch.carryIfSpare(batch, new Operation.Put("first", "v"));
+    assertThat(dispatch.carryIfSpare(batch, new Operation.Put("second", "v")))
+        .isCompletedWithValue(fail(Reason.OVERLOADED));
+    assertThat(admitted).isNotDone();
+
+    sessions.passMs(Dispatch.SPARE_WAIT_MS);
+    dispatch.expire();
+    assertThat(admitted).isCompletedWithValue(fail(Reason.OVERLOADED));
+    assertThat(dispatch.waiting(NORMAL)).isEqualTo(Dispatch.SHORT_QUEUE - 1);
   }
 
   // Retries

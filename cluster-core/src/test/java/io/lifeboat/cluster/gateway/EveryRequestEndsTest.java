@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.degradation.Decision;
 import io.lifeboat.cluster.degradation.DecisionTable;
+import io.lifeboat.cluster.degradation.GatewayRules;
+import io.lifeboat.cluster.degradation.policy.SampleHealth;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.ClassFigures;
@@ -80,7 +82,7 @@ class EveryRequestEndsTest {
 
     /** Until nothing is under way any more. */
     void settle(OperationResult answer) throws Exception {
-      gateway.decide(table(request -> Treatment.FULL));
+      gateway.decide(GatewayRules.strict(table(request -> Treatment.FULL)));
       for (int round = 0; round < 50; round++) {
         sessions.answerAll(answer);
         replicas.answerAll(new OperationResult.Stale(null, AskedSessions.N1));
@@ -145,9 +147,13 @@ class EveryRequestEndsTest {
 
   private static void step(Run run, Random random) throws Exception {
     switch (random.nextInt(12)) {
-      case 0 ->
-          run.gateway.decide(
-              table(request -> Treatment.values()[random.nextInt(Treatment.values().length)]));
+      case 0 -> {
+        DecisionTable table =
+            table(request -> Treatment.values()[random.nextInt(Treatment.values().length)]);
+        DecisionTable withoutLoad =
+            table(request -> random.nextBoolean() ? Treatment.FULL : table.treatment(request));
+        run.gateway.decide(GatewayRules.of(table, withoutLoad, SampleHealth.OVERLOADED.health()));
+      }
       case 1 -> run.gateway.arm(random.nextBoolean(), random.nextBoolean());
       case 2 -> run.sessions.passMs(random.nextInt(2_500));
       case 3 -> run.gateway.expire();
@@ -302,7 +308,7 @@ class EveryRequestEndsTest {
   void aWriteIsNeverStale() {
     Run run = new Run();
     try {
-      run.gateway.decide(table(request -> Treatment.STALE_READ));
+      run.gateway.decide(GatewayRules.strict(table(request -> Treatment.STALE_READ)));
       run.submit(new RequestClass(RequestKind.WRITE, RequestPriority.CRITICAL));
       assertThat(run.asked.getFirst())
           .isCompletedWithValue(new OperationResult.Fail(Reason.READ_ONLY, TreatmentCause.POLICY));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.degradation.Decisions;
+import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.DegradeSwitch;
@@ -61,7 +62,8 @@ class GatewayTest {
     gateway.tally();
     gateway.report();
     gateway.decide(
-        Decisions.byHand(null, Map.of(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON)));
+        GatewayRules.strict(
+            Decisions.byHand(null, Map.of(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON))));
     write();
     read();
     answer(new OperationResult.Fail(OperationResult.Reason.NO_LEADER));

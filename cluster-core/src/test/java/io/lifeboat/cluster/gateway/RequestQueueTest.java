@@ -19,7 +19,7 @@ class RequestQueueTest {
 
   @Test
   void theMoreImportantComesFirstAndThenTheEarlier() {
-    RequestQueue<String> queue = new RequestQueue<>(10);
+    RequestQueue<String> queue = new RequestQueue<>(10, 0);
     queue.offer(BATCH, "b1", NEVER);
     queue.offer(NORMAL, "n1", NEVER);
     queue.offer(CRITICAL, "c1", NEVER);
@@ -29,6 +29,17 @@ class RequestQueueTest {
     assertThat(queue.poll()).isNull();
   }
 
+  @Test
+  void onlyCriticalRequestsUseTheReserve() {
+    RequestQueue<String> queue = new RequestQueue<>(1, 1);
+    queue.offer(NORMAL, "n1", NEVER);
+    assertThat(queue.offer(NORMAL, "n2", NEVER)).isEqualTo("n2");
+    assertThat(queue.offer(CRITICAL, "c1", NEVER)).isEqualTo("n1");
+    assertThat(queue.offer(CRITICAL, "c2", NEVER)).isNull();
+    assertThat(queue.offer(CRITICAL, "c3", NEVER)).isEqualTo("c3");
+    assertThat(queue.offer(NORMAL, "n3", NEVER)).isEqualTo("n3");
+  }
+
   private static String take(RequestQueue<String> queue) {
     String next = queue.poll();
     return next == null ? "nobody" : next;
@@ -36,7 +47,7 @@ class RequestQueueTest {
 
   @Test
   void whoMattersMoreTakesThePlaceOfTheNewestThatMattersLeast() {
-    RequestQueue<String> queue = new RequestQueue<>(3);
+    RequestQueue<String> queue = new RequestQueue<>(3, 0);
     queue.offer(BATCH, "b1", NEVER);
     queue.offer(BATCH, "b2", NEVER);
     queue.offer(NORMAL, "n1", NEVER);
@@ -51,7 +62,7 @@ class RequestQueueTest {
 
   @Test
   void whoWaitedTooLongIsTakenOut() {
-    RequestQueue<String> queue = new RequestQueue<>(3);
+    RequestQueue<String> queue = new RequestQueue<>(3, 0);
     queue.offer(NORMAL, "late", 10);
     queue.offer(CRITICAL, "patient", 20);
     assertThat(queue.expired(9)).isEmpty();
@@ -65,7 +76,7 @@ class RequestQueueTest {
   @Property(tries = 300)
   void nobodyIsLostNobodyIsDoubledAndTheBoundHolds(
       @ForAll @IntRange(min = 1, max = 8) int capacity, @ForAll List<RequestPriority> arrivals) {
-    RequestQueue<Numbered> queue = new RequestQueue<>(capacity);
+    RequestQueue<Numbered> queue = new RequestQueue<>(capacity, 0);
     List<Numbered> came = new ArrayList<>();
     List<Numbered> without = new ArrayList<>();
     for (RequestPriority priority : arrivals) {

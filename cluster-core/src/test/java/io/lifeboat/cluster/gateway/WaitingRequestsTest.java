@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.degradation.Decision;
 import io.lifeboat.cluster.degradation.DecisionTable;
+import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -112,6 +113,7 @@ class WaitingRequestsTest {
         .forEach(
             each -> table.put(each, new Decision(treatment.apply(each), TreatmentCause.LEVEL)));
     holding.release(
-        new DecisionTable(table), (request, operation) -> sessions.submit(operation, 1_000));
+        GatewayRules.strict(new DecisionTable(table)),
+        (request, operation) -> sessions.submit(operation, 1_000));
   }
 }

@@ -271,7 +271,7 @@ class PolicyHostTest {
     if (tick.news() != null) {
       news.add(tick.news());
     }
-    return tick.table();
+    return tick.answer().table();
   }
 
   /** What was asked for in it has been answered afterwards. */

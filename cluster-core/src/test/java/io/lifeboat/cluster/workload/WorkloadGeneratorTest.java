@@ -4,12 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.degradation.Decisions;
+import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.model.ClassFigures;
+import io.lifeboat.cluster.model.RequestMix;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -20,25 +31,32 @@ class WorkloadGeneratorTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+  private final List<ClassFigures> figures = new CopyOnWriteArrayList<>();
   private final FactSink nowhere =
       new FactSink() {
         @Override
-        public void offer(String observer, @Nullable CommandId cause, Fact fact) {}
+        public void offer(String observer, @Nullable CommandId cause, Fact fact) {
+          if (fact instanceof Fact.GatewayFigures period) {
+            figures.addAll(period.classes());
+          }
+        }
 
         @Override
         public long nowMicros() {
           return System.nanoTime() / 1_000;
         }
       };
+  private final Gateway gateway =
+      new Gateway(
+          (operation, limitMs) -> new CompletableFuture<>(),
+          read -> new CompletableFuture<>(),
+          nowhere,
+          timer,
+          5_000,
+          250);
   private final WorkloadGenerator load =
       new WorkloadGenerator(
-          new Gateway(
-              (operation, limitMs) -> new CompletableFuture<>(),
-              read -> new CompletableFuture<>(),
-              nowhere,
-              timer,
-              5_000,
-              250),
+          gateway,
           new WriteLedger(),
           new OperationRecorder(nowhere::nowMicros, "k", true),
           timer,
@@ -90,6 +108,36 @@ class WorkloadGeneratorTest {
     load.inBatches(false);
 
     assertThat(timer.getTaskCount()).isZero();
+  }
+
+  @Test
+  void burstOnALoadWithoutPrioritiesHasAllOfThem() {
+    Set<RequestPriority> seen = EnumSet.noneOf(RequestPriority.class);
+    gateway.arm(false, true);
+    gateway.decide(GatewayRules.strict(Decisions.byHand(ServiceLevel.MAINTENANCE, Map.of())));
+
+    load.bear(new WorkloadGenerator.Strain(5_000, 0));
+
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              gateway.report();
+              figures.forEach(each -> seen.add(each.priority()));
+              return seen.size() == RequestPriority.values().length;
+            });
+  }
+
+  @Test
+  void criticalOperationsUseTheGatewaysReserve() {
+    gateway.arm(true, false);
+
+    load.apply(
+        WorkloadSettings.DEFAULT
+            .withOperationsPerSecond(5_000)
+            .withMix(new RequestMix(100, 0, 0, 0)));
+
+    await().atMost(PATIENCE).until(load::inFlight, count -> count > Gateway.CRITICAL_RESERVE);
   }
 
   private int inFlightAfterABatch() {

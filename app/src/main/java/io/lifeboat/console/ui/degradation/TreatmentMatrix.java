@@ -31,6 +31,7 @@ final class TreatmentMatrix extends VBox {
   private final I18n i18n;
   private final GridPane grid = new GridPane();
   private final Label unknown = new Label();
+  private final Label spare = new Label();
   private List<ClassTreatment> shown = List.of();
 
   TreatmentMatrix(I18n i18n) {
@@ -58,7 +59,13 @@ final class TreatmentMatrix extends VBox {
     unknown.textProperty().bind(i18n.bind(DegradationPanelMsg.MATRIX_UNKNOWN));
     unknown.getStyleClass().add("empty-words");
     unknown.setWrapText(true);
-    getChildren().addAll(heading, unknown, grid);
+    spare.setId("treatments-spare");
+    spare.textProperty().bind(i18n.bind(DegradationPanelMsg.MATRIX_SPARE));
+    spare.getStyleClass().add("empty-words");
+    spare.setWrapText(true);
+    spare.setMinHeight(USE_PREF_SIZE);
+    spare.managedProperty().bind(spare.visibleProperty());
+    getChildren().addAll(heading, unknown, grid, spare);
     render();
   }
 
@@ -79,6 +86,7 @@ final class TreatmentMatrix extends VBox {
     unknown.setManaged(!known);
     grid.setVisible(known);
     grid.setManaged(known);
+    spare.setVisible(shown.stream().anyMatch(TreatmentMatrix::isDegradedByPolicy));
     grid.getChildren().clear();
     for (RequestPriority priority : RequestPriority.values()) {
       Label head = new Label(i18n.text(DegradationWords.of(priority)));
@@ -93,6 +101,10 @@ final class TreatmentMatrix extends VBox {
     for (ClassTreatment cell : shown) {
       grid.add(cell(cell), 1 + cell.priority().ordinal(), 1 + cell.kind().ordinal());
     }
+  }
+
+  private static boolean isDegradedByPolicy(ClassTreatment cell) {
+    return cell.cause() == TreatmentCause.POLICY && cell.treatment() != Treatment.FULL;
   }
 
   private Region cell(ClassTreatment of) {

@@ -50,6 +50,7 @@ public enum DegradationPanelMsg implements MessageKey {
   FORM_NO_QUORUM,
   MATRIX,
   MATRIX_UNKNOWN,
+  MATRIX_SPARE,
   CELL,
   SWITCHES,
   BREAKER,

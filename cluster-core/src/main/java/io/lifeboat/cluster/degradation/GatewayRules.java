@@ -1,0 +1,58 @@
+package io.lifeboat.cluster.degradation;
+
+import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.Treatment;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What the gateway applies to requests.
+ *
+ * @param yielding the classes that are degraded only because of the load. They still get the
+ *     capacity that more important requests leave unused
+ */
+public record GatewayRules(DecisionTable table, Set<RequestClass> yielding) {
+  public GatewayRules {
+    yielding = Set.copyOf(yielding);
+  }
+
+  /** Rules that apply to every request, whatever capacity is unused. */
+  public static GatewayRules strict(DecisionTable table) {
+    return new GatewayRules(table, Set.of());
+  }
+
+  /**
+   * Rules in which the classes yield that are degraded only because of the load.
+   *
+   * @param withoutLoad the table that the same policy, level and switches give without load
+   */
+  public static GatewayRules of(DecisionTable table, DecisionTable withoutLoad, Health health) {
+    return new GatewayRules(
+        table,
+        RequestClass.values().stream()
+            .filter(request -> withoutLoad.treatment(request) == Treatment.FULL)
+            .filter(request -> canYield(table.treatment(request), health))
+            .collect(Collectors.toSet()));
+  }
+
+  private static boolean canYield(Treatment treatment, Health health) {
+    return switch (treatment) {
+      case QUEUED -> true;
+      // Without an overload, the policy wants to keep capacity unused, for example to save cost.
+      case STALE_READ, SHED -> health.queueDepth() > 0;
+      case FULL, READ_ONLY -> false;
+    };
+  }
+
+  /** The decision for an arriving request. A class that yields is admitted first. */
+  public Decision atEntry(RequestClass request) {
+    Decision decision = table.decision(request);
+    return yielding.contains(request) ? new Decision(Treatment.FULL, decision.cause()) : decision;
+  }
+
+  /** Whether the class is shed or read from replicas, except when there is spare capacity. */
+  public boolean needsSpareCapacity(RequestClass request) {
+    return yielding.contains(request) && table.treatment(request) != Treatment.QUEUED;
+  }
+}
