@@ -7,22 +7,26 @@ import java.util.List;
 
 /**
  * Checks State Machine Safety (Raft Figure 3): no two servers apply different entries for the same
- * index. The digests of replicas at equal indices are compared, whenever they were reported, and
- * the committed entries in the journals. The last {@value #INDICES} indices are kept; replicas that
- * are further apart are not compared. Immutable.
+ * index. The digests of replicas at equal indices are compared, whenever they were reported, the
+ * committed entries in the journals, and the terms of the entries that each node has applied. The
+ * last {@value #INDICES} indices are kept; replicas that are further apart are not compared.
+ * Immutable.
  */
 final class StateMachineSafety {
   static final int INDICES = 8_192;
 
   private final IndexBook<Told> digests;
   private final Blocks blocks;
+  private final AppliedTerms terms;
   private final SafetyFinding finding;
 
   private record Told(NodeId node, String digest, long sequence) {}
 
-  private StateMachineSafety(IndexBook<Told> digests, Blocks blocks, SafetyFinding finding) {
+  private StateMachineSafety(
+      IndexBook<Told> digests, Blocks blocks, AppliedTerms terms, SafetyFinding finding) {
     this.digests = digests;
     this.blocks = blocks;
+    this.terms = terms;
     this.finding = finding;
   }
 
@@ -30,6 +34,7 @@ final class StateMachineSafety {
     return new StateMachineSafety(
         IndexBook.ofCapacity(INDICES),
         Blocks.none(),
+        AppliedTerms.none(),
         SafetyFinding.none(SafetyProperty.STATE_MACHINE_SAFETY));
   }
 
@@ -37,17 +42,29 @@ final class StateMachineSafety {
     return switch (record.fact()) {
       case Fact.ReplicaDigest f -> digest(f, record);
       case Fact.LogBlock f -> block(f, record);
+      case Fact.NodeStarted f -> with(terms.restarted(f.node()));
+      case Fact.NodeLevels f -> with(terms.applied(f.node(), f.appliedIndex()));
+      case Fact.LogShape f -> shape(f, record);
       case Fact.FactsDropped f ->
-          new StateMachineSafety(digests, blocks, finding.withMissing(f.count()));
+          new StateMachineSafety(digests, blocks, terms, finding.withMissing(f.count()));
       default -> this;
     };
+  }
+
+  private StateMachineSafety with(AppliedTerms next) {
+    return new StateMachineSafety(digests, blocks, next, finding);
+  }
+
+  private StateMachineSafety shape(Fact.LogShape shape, FactRecord record) {
+    Contradiction conflict = terms.conflict(shape, record.sequence());
+    return conflict == null ? with(terms.plus(shape, record.sequence())) : broken(record, conflict);
   }
 
   private StateMachineSafety digest(Fact.ReplicaDigest f, FactRecord record) {
     Told first = digests.get(f.index());
     if (first == null) {
       Told told = new Told(f.node(), f.digest(), record.sequence());
-      return new StateMachineSafety(digests.with(f.index(), told), blocks, finding);
+      return new StateMachineSafety(digests.with(f.index(), told), blocks, terms, finding);
     }
     if (!first.digest.equals(f.digest())) {
       return broken(
@@ -62,19 +79,19 @@ final class StateMachineSafety {
     }
     return first.node.equals(f.node())
         ? this
-        : new StateMachineSafety(digests, blocks, finding.confirmed(f.index(), f.index()));
+        : new StateMachineSafety(digests, blocks, terms, finding.confirmed(f.index(), f.index()));
   }
 
   private StateMachineSafety block(Fact.LogBlock block, FactRecord record) {
     Blocks.Told first = blocks.first(block);
     if (first == null) {
-      return new StateMachineSafety(digests, blocks.plus(block, record.sequence()), finding);
+      return new StateMachineSafety(digests, blocks.plus(block, record.sequence()), terms, finding);
     }
     if (first.block().digest().equals(block.digest())) {
       return first.block().node().equals(block.node())
           ? this
           : new StateMachineSafety(
-              digests, blocks, finding.confirmed(block.toIndex(), block.toIndex()));
+              digests, blocks, terms, finding.confirmed(block.toIndex(), block.toIndex()));
     }
     return broken(
         record,
@@ -87,7 +104,8 @@ final class StateMachineSafety {
   }
 
   private StateMachineSafety broken(FactRecord record, Contradiction what) {
-    return new StateMachineSafety(digests, blocks, finding.contradicted(what, record.atMicros()));
+    return new StateMachineSafety(
+        digests, blocks, terms, finding.contradicted(what, record.atMicros()));
   }
 
   SafetyFinding finding() {
