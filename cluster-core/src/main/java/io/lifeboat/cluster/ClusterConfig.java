@@ -52,7 +52,7 @@ public record ClusterConfig(
   public static final int DEFAULT_SIZE = 5;
   public static final int DEFAULT_ELECTION_TIMEOUT_MS = 500;
   public static final int DEFAULT_HEARTBEAT_MS = 100;
-  public static final int DEFAULT_SEGMENT_KB = 32 * 1024;
+  public static final int DEFAULT_SEGMENT_KB = 256;
 
   public ClusterConfig {
     strategies = Set.copyOf(strategies);

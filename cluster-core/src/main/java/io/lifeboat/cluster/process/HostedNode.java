@@ -13,6 +13,7 @@ import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.paxos.PaxosLife;
+import io.lifeboat.cluster.raft.Compaction;
 import io.lifeboat.cluster.raft.LeaderListener;
 import io.lifeboat.cluster.raft.LocalLife;
 import io.lifeboat.cluster.raft.RaftLife;
@@ -141,7 +142,8 @@ final class HostedNode implements LeaderListener {
       }
       case NodeRequest.RemoveMember(NodeId member) -> raft().removeMember(member);
       case NodeRequest.ReadLog(long from, int count) -> raft().readLog(from, count);
-      case NodeRequest.Compact _ -> raft().compact();
+      case NodeRequest.CompactionNeed _ -> raft().compactionNeed();
+      case NodeRequest.Compact(Compaction.Extent extent) -> raft().compact(extent);
       case NodeRequest.Says _ -> raft().says();
       case NodeRequest.CopyState(NodeId donor) -> ((PaxosLife) life).copyStateOf(donor);
     };

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.process;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.raft.Compaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,9 @@ sealed interface NodeRequest {
 
   record ReadLog(long from, int count) implements NodeRequest {}
 
-  record Compact() implements NodeRequest {}
+  record CompactionNeed() implements NodeRequest {}
+
+  record Compact(Compaction.Extent extent) implements NodeRequest {}
 
   record Says() implements NodeRequest {}
 

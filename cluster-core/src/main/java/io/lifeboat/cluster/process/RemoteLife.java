@@ -10,7 +10,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.node.ProcessLife;
 import io.lifeboat.cluster.paxos.PaxosLife;
-import io.lifeboat.cluster.raft.AtomixNode;
+import io.lifeboat.cluster.raft.Compaction;
 import io.lifeboat.cluster.raft.RaftLife;
 import io.lifeboat.cluster.security.Credentials;
 import io.lifeboat.cluster.storage.AcknowledgedState;
@@ -198,8 +198,13 @@ abstract sealed class RemoteLife implements ProcessLife {
     }
 
     @Override
-    public CompletableFuture<AtomixNode.Compaction> compact() {
-      return line.ask(new NodeRequest.Compact(), AtomixNode.Compaction.class, LONG_SECONDS);
+    public CompletableFuture<Compaction.Need> compactionNeed() {
+      return line.ask(new NodeRequest.CompactionNeed(), Compaction.Need.class);
+    }
+
+    @Override
+    public CompletableFuture<Compaction> compact(Compaction.Extent extent) {
+      return line.ask(new NodeRequest.Compact(extent), Compaction.class, LONG_SECONDS);
     }
 
     @Override

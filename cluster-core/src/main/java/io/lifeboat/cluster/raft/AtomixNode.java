@@ -4,20 +4,15 @@ import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.impl.DefaultRaftServer;
-import io.atomix.protocols.raft.impl.RaftContext;
-import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.partition.impl.RaftServerCommunicator;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.AppendResponse;
+import io.atomix.protocols.raft.protocol.InstallRequest;
+import io.atomix.protocols.raft.protocol.InstallResponse;
 import io.atomix.protocols.raft.protocol.QueryResponse;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.protocols.raft.protocol.TransferRequest;
 import io.atomix.protocols.raft.protocol.TransferResponse;
-import io.atomix.protocols.raft.storage.RaftStorage;
-import io.atomix.protocols.raft.storage.snapshot.Snapshot;
-import io.atomix.storage.StorageLevel;
-import io.atomix.utils.concurrent.ThreadContextFactory;
-import io.atomix.utils.concurrent.ThreadModel;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -33,7 +28,6 @@ import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.storage.AcknowledgedState;
 import io.lifeboat.cluster.storage.RecordChecksums;
 import io.lifeboat.cluster.storage.Sealing;
-import io.lifeboat.cluster.store.KeyValueType;
 import io.lifeboat.cluster.store.ReplicaProbe;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -78,7 +72,7 @@ public final class AtomixNode implements RaftLife, LocalLife {
   private final VoteGuard guard;
   private final PreVoteOrder preVotes;
   private final AcknowledgedState mark;
-  private final RaftContext context;
+  private final GuardedContext context;
   private final RaftThread thread;
   private final RaftServer server;
   private final ReplicaProbe probe = new ReplicaProbe();
@@ -92,7 +86,9 @@ public final class AtomixNode implements RaftLife, LocalLife {
   private final Leadership leadership;
   private final Membership membership;
   private final JournalFiles journal;
-  private final CleanAppend appends;
+  private final AppendGuard appends;
+  private final SnapshotReceiver receiver;
+  private final Compactor compactor;
   private final AtomicBoolean looking = new AtomicBoolean();
   private volatile @Nullable CountDownLatch frozen;
   private volatile boolean ended;
@@ -151,7 +147,7 @@ public final class AtomixNode implements RaftLife, LocalLife {
     this.mark = AcknowledgedState.open(self, directory);
     RecordChecksums.prepare(self, directory);
     this.endpoint = EndpointServices.of(self, network, tcp);
-    RaftContext opened = null;
+    GuardedContext opened = null;
     try {
       RaftServerCommunicator communicator =
           new RaftServerCommunicator(
@@ -171,21 +167,8 @@ public final class AtomixNode implements RaftLife, LocalLife {
               preVotes,
               gate,
               new RepeatedHeartbeats(config.heartbeatMs(), System::currentTimeMillis));
-      ThreadContextFactory threads =
-          ThreadModel.SHARED_THREAD_POOL.factory("raft-" + self + "-%d", 2, LOG);
-      opened =
-          new RaftContext(
-              self.value(),
-              ClusterNetwork.memberId(self),
-              endpoint.membership(),
-              protocol,
-              storage(self, config, directory),
-              new KeyValueType(probe),
-              threads,
-              true);
+      opened = new GuardedContext(self, config, directory, endpoint.membership(), protocol, probe);
       this.context = opened;
-      context.setElectionTimeout(Duration.ofMillis(config.electionTimeoutMs()));
-      context.setHeartbeatInterval(Duration.ofMillis(config.heartbeatMs()));
       keepUpWithPromises();
       markTerm();
       mark.mayHaveChanged(context.getLogWriter().getLastIndex() + 1);
@@ -202,13 +185,12 @@ public final class AtomixNode implements RaftLife, LocalLife {
               Duration.ofMillis(config.electionTimeoutMs() / 2));
       this.journal = new JournalFiles(directory);
       LogWatch log = new LogWatch(self, context.getLog(), journal, this.facts);
-      this.appends =
-          new CleanAppend(
-              context,
-              log,
-              new CleanTruncation(context.getLog(), directory, longestEntry(config)),
-              mark);
       this.watch = new NodeWatch(self, context, log, leader, this.facts);
+      CleanTruncation truncation =
+          new CleanTruncation(context.getLog(), directory, GuardedContext.longestEntry(config));
+      this.appends = new AppendGuard(context, log, truncation, mark, watch::beforeRemoval);
+      this.receiver = new SnapshotReceiver(context);
+      this.compactor = new Compactor(context, thread, watch::beforeRemoval);
       this.leadership = new Leadership(self, context);
       this.membership = new Membership(self, context, gate);
       context.addRoleChangeListener(this::roleChanged);
@@ -241,27 +223,6 @@ public final class AtomixNode implements RaftLife, LocalLife {
     Duration limit = Duration.ofMillis(config.electionTimeoutMs());
     Duration patience = Duration.ofMillis(Math.max(5, config.heartbeatMs() / 4));
     return new ReadGate(replica, new LeadershipConfirmation(self, replica, patience, limit), limit);
-  }
-
-  private static RaftStorage storage(NodeId self, ClusterConfig config, Path directory) {
-    return RaftStorage.builder()
-        .withPrefix(self.value())
-        .withDirectory(directory.toFile())
-        .withStorageLevel(StorageLevel.MAPPED)
-        .withNamespace(RaftNamespaces.RAFT_STORAGE)
-        .withMaxSegmentSize(config.segmentKb() * 1024)
-        .withMaxEntrySize(longestEntry(config))
-        .withFlushOnCommit(config.flushOnCommit())
-        .withRetainStaleSnapshots()
-        .build();
-  }
-
-  /**
-   * The maximum entry size in bytes. The engine's cost of opening or leaving a segment grows with
-   * it: leaving one blocks the Raft thread for 0.4 s at 1,024 KiB, and for 0.03 s at 64 KiB.
-   */
-  private static int longestEntry(ClusterConfig config) {
-    return Math.min(64, config.segmentKb() / 2) * 1024;
   }
 
   /**
@@ -514,34 +475,18 @@ public final class AtomixNode implements RaftLife, LocalLife {
         .thenApplyAsync(last -> journal.entries(begin, limit, last));
   }
 
-  /** The result of a compaction, as the engine reported it afterwards. */
-  public record Compaction(boolean tried, long firstIndex, long snapshotIndex) {}
+  @Override
+  public CompletableFuture<Compaction.Need> compactionNeed() {
+    return thread.ask(READ_LIMIT, () -> CompletableFuture.completedFuture(compactor.need()));
+  }
 
   /**
-   * Takes a snapshot and deletes the segments that it covers. The engine waits ten seconds,
-   * sometimes twenty, before it uses its snapshot. Nothing is done when no whole segment could be
-   * deleted.
+   * Takes a snapshot and deletes segments that it covers. Nothing is done when no whole segment
+   * could be deleted.
    */
   @Override
-  public CompletableFuture<Compaction> compact() {
-    return thread.ask(
-        COMPACTION_LIMIT,
-        () -> {
-          if (!context.getLog().isCompactable(context.getLastApplied())) {
-            return CompletableFuture.completedFuture(new Compaction(false, 0, 0));
-          }
-          return context
-              .compact()
-              .thenApplyAsync(
-                  done -> {
-                    Snapshot snapshot = context.getSnapshotStore().getCurrentSnapshot();
-                    return new Compaction(
-                        true,
-                        context.getLogReader().getFirstIndex(),
-                        snapshot == null ? 0 : snapshot.index());
-                  },
-                  context.getThreadContext());
-        });
+  public CompletableFuture<Compaction> compact(Compaction.Extent extent) {
+    return thread.ask(COMPACTION_LIMIT, () -> compactor.compact(extent));
   }
 
   /** Blocks the Raft thread: the node keeps its memory but does not respond. */
@@ -666,10 +611,29 @@ public final class AtomixNode implements RaftLife, LocalLife {
     }
 
     @Override
-    public void beforeAppend(AppendRequest request) {
-      if (!request.entries().isEmpty()) {
-        thread.run(() -> appends.before(request));
+    public CompletableFuture<AppendResponse> append(AppendRequest request) {
+      return thread.answer(() -> appends.append(request)).whenComplete(this::logFailure);
+    }
+
+    @Override
+    public CompletableFuture<InstallResponse> install(InstallRequest part) {
+      return thread.answer(() -> receiver.receive(part)).whenComplete(this::logFailure);
+    }
+
+    private void logFailure(@Nullable Object response, @Nullable Throwable error) {
+      if (error != null && !ended) {
+        LOG.error("{} could not handle a request of its leader", self, error);
       }
+    }
+
+    @Override
+    public @Nullable InstallRequest toSend(InstallRequest part) {
+      return context.getSnapshotStore().toSend(part);
+    }
+
+    @Override
+    public boolean hasSnapshotAheadOf(long lastIndex, long lastTerm) {
+      return context.getSnapshotStore().isAheadOf(lastIndex, lastTerm);
     }
 
     @Override

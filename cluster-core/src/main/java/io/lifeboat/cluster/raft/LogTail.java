@@ -37,7 +37,7 @@ final class LogTail {
   private boolean lookedBehindTheEnd;
 
   /**
-   * Opens a reader, which scans the last segment.
+   * Opens a reader.
    *
    * @param from where to start, if this entry exists; earlier entries count as read
    */

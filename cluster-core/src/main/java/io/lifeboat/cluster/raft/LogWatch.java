@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Reports the content of a node's log: the terms of all entries, and a digest of every 64 committed
  * entries. It is opened on a thread that may wait, and then confined to the node's Raft thread. The
  * cost of a check depends on the number of new entries, up to a limit. After an error it starts
- * again, which requires a scan of the last segment.
+ * again.
  */
 final class LogWatch {
   private static final Logger LOG = LoggerFactory.getLogger(LogWatch.class);
@@ -49,6 +49,7 @@ final class LogWatch {
   private final LogBlocks blocks;
   private final Listener listener = new Listener();
   private long snapshotIndex;
+  private long committedTerm;
   private boolean changed = true;
 
   /**
@@ -118,8 +119,9 @@ final class LogWatch {
     if (!follow(ENTRIES_A_LOOK)) {
       return;
     }
-    if (snapshot != snapshotIndex) {
+    if (snapshot != snapshotIndex || runs.termAt(commitIndex) > committedTerm) {
       snapshotIndex = snapshot;
+      committedTerm = Math.max(committedTerm, runs.termAt(commitIndex));
       changed = true;
     }
     if (changed) {
@@ -129,6 +131,12 @@ final class LogWatch {
           new Fact.LogShape(node, runs.firstIndex(), runs.lastIndex(), snapshotIndex, runs.runs()));
     }
     blocks.completed(commitIndex, BLOCKS_A_LOOK).forEach(block -> facts.offer(node.value(), block));
+  }
+
+  /** Makes the next check report the terms of all entries, even if they are known already. */
+  void reportAgain() {
+    catchUp();
+    changed = true;
   }
 
   private boolean follow(int limit) {

@@ -50,6 +50,12 @@ final class NodeWatch {
     log.sample(context.getCommitIndex(), snapshot == null ? 0 : snapshot.index());
   }
 
+  /** Reports which entries were applied, while they are still in the log. */
+  void beforeRemoval() {
+    log.reportAgain();
+    sample();
+  }
+
   void lookAtConfiguration() {
     configuration.sample(context.getCluster().getConfiguration());
     if (!voter.isDone() && configuration.isVoterAt(context.getCommitIndex())) {

@@ -45,6 +45,7 @@ import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.MessageCounters;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -56,9 +57,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Observes the messages between one server and the others. Every request is counted, and each poll,
  * vote, install, configure and transfer is reported as a fact, with its response. It changes
- * messages only through the {@link VoteGuard}, the {@link PreVoteOrder}, the {@link ChangeGate} and
- * the {@link ReadGate}, and it delays the promotion of a learner until it has caught up. Faults act
- * at a lower level, on bytes.
+ * messages only through the {@link VoteGuard}, the {@link PreVoteOrder}, the {@link ChangeGate},
+ * the {@link ReadGate}, the {@link AppendGuard} and the {@link Snapshots}, and it delays the
+ * promotion of a learner until it has caught up. Faults act at a lower level, on bytes.
  */
 final class ObservedRaftProtocol implements RaftServerProtocol {
   private final NodeId self;
@@ -102,8 +103,17 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
     /** Called on a network thread after each response to an append request. */
     void appendAnswered(NodeId by);
 
-    /** Called on a network thread before the engine handles an append request. */
-    void beforeAppend(AppendRequest request);
+    /** Called on a network thread to handle an append request, in place of the engine's handler. */
+    CompletableFuture<AppendResponse> append(AppendRequest request);
+
+    /** Called on a network thread to handle a part of a snapshot, in place of the engine. */
+    CompletableFuture<InstallResponse> install(InstallRequest part);
+
+    /** Called on the Raft thread before a part of a snapshot is sent; null when it is damaged. */
+    @Nullable InstallRequest toSend(InstallRequest part);
+
+    /** Whether a candidate with this last entry lacks entries of the node's snapshot. */
+    boolean hasSnapshotAheadOf(long lastIndex, long lastTerm);
 
     /** Called on the Raft thread before entries are sent. */
     void sendsAppend(AppendRequest request);
@@ -310,7 +320,11 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   }
 
   @Override
-  public CompletableFuture<InstallResponse> install(MemberId to, InstallRequest request) {
+  public CompletableFuture<InstallResponse> install(MemberId to, InstallRequest part) {
+    InstallRequest request = watch.toSend(part);
+    if (request == null) {
+      return CompletableFuture.failedFuture(new IOException("the snapshot is damaged"));
+    }
     return observed(
         to,
         MessageKind.INSTALL,
@@ -526,7 +540,7 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
             observeLeaderMessage(
                 request.leader(),
                 request.term(),
-                noted(handler.apply(request)),
+                noted(watch.install(request)),
                 ObservedRaftProtocol::isOk));
   }
 
@@ -551,6 +565,14 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   public void registerPollHandler(Function<PollRequest, CompletableFuture<PollResponse>> handler) {
     delegate.registerPollHandler(
         request -> {
+          if (watch.hasSnapshotAheadOf(request.lastLogIndex(), request.lastLogTerm())) {
+            return CompletableFuture.completedFuture(
+                PollResponse.builder()
+                    .withStatus(RaftResponse.Status.OK)
+                    .withTerm(watch.term())
+                    .withAccepted(false)
+                    .build());
+          }
           preVotes.otherAsks(request);
           return noted(handler.apply(request));
         });
@@ -566,6 +588,14 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
     delegate.registerVoteHandler(
         guard.guarding(
             request -> {
+              if (watch.hasSnapshotAheadOf(request.lastLogIndex(), request.lastLogTerm())) {
+                return CompletableFuture.completedFuture(
+                    VoteResponse.builder()
+                        .withStatus(RaftResponse.Status.OK)
+                        .withTerm(watch.term())
+                        .withVoted(false)
+                        .build());
+              }
               preVotes.otherStands(new NodeId(request.candidate().id()));
               return noted(handler.apply(request));
             }));
@@ -581,13 +611,12 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
       Function<AppendRequest, CompletableFuture<AppendResponse>> handler) {
     delegate.registerAppendHandler(
         request -> {
-          watch.beforeAppend(request);
           CompletableFuture<AppendResponse> answer =
               observeLeaderMessage(
                   request.leader(),
                   request.term(),
-                  handler
-                      .apply(request)
+                  watch
+                      .append(request)
                       .thenApply(
                           response -> {
                             watch.answersAppend(request, response);

@@ -17,7 +17,9 @@ public interface RaftLife extends NodeLife {
 
   CompletableFuture<List<LogEntry>> readLog(long from, int count);
 
-  CompletableFuture<AtomixNode.Compaction> compact();
+  CompletableFuture<Compaction.Need> compactionNeed();
+
+  CompletableFuture<Compaction> compact(Compaction.Extent extent);
 
   CompletableFuture<AcknowledgedState.Said> says();
 }

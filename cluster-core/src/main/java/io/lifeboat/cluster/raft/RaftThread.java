@@ -46,6 +46,11 @@ final class RaftThread {
    * @return fails if the task fails, or with a timeout, in which case the result is not known
    */
   <T> CompletableFuture<T> ask(Duration limit, Supplier<CompletableFuture<T>> task) {
+    return answer(task).orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Runs a task without a time limit, for a sender that has its own. */
+  <T> CompletableFuture<T> answer(Supplier<CompletableFuture<T>> task) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     context.execute(
         () -> {
@@ -68,7 +73,7 @@ final class RaftThread {
             answer.completeExceptionally(e);
           }
         });
-    return answer.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
+    return answer;
   }
 
   /** Runs a short task. */

@@ -64,10 +64,14 @@ final class ReplicationWatch {
   }
 
   private void closeForgottenReaders(List<RaftMemberContext> members) {
-    // A removed member may still receive an answer, so its reader stays open.
-    readers
-        .keySet()
-        .retainAll(members.stream().map(member -> member.getMember().memberId()).toList());
+    List<MemberId> present = members.stream().map(member -> member.getMember().memberId()).toList();
+    readers.forEach(
+        (member, reader) -> {
+          if (!present.contains(member)) {
+            reader.close();
+          }
+        });
+    readers.keySet().retainAll(present);
     for (RaftMemberContext member : members) {
       RaftLogReader now = member.getLogReader();
       if (now != null) {

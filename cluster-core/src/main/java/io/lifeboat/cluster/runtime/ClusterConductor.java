@@ -108,6 +108,7 @@ final class ClusterConductor implements AutoCloseable {
           }
           threads.every(CARE_MS, parts.scans::startIfDue);
           threads.every(CARE_MS, parts.repairs::startNext);
+          threads.every(CARE_MS, parts.compaction::tick);
           threads.every(CARE_MS, parts.memory::tick);
           threads.every(DIGESTS_MS, parts.sampler::sampleSuspicions);
           threads.every(COMPARISON_MS, parts.comparison::tick);

@@ -83,6 +83,7 @@ final class ClusterParts {
   final BackgroundScan scans;
   final ReplicaComparison comparison;
   final Repairs repairs;
+  final AutoCompaction compaction;
   final MemoryDamage memory;
   final Backups backups;
   final Degradation degradation;
@@ -166,6 +167,7 @@ final class ClusterParts {
     this.repairs =
         new Repairs(context, membership, processes, scans, findings, switchesOn::contains);
     this.disks = DiskWatch.of(context, processes, repairs);
+    this.compaction = new AutoCompaction(context, scans, this::isKnownDamaged);
     scans.onDamage(repairs::damageFound);
     this.memory = new MemoryDamage(context, processes, copies, repairs);
     DigestBarrier digestBarrier = new DigestBarrier(context, sessions::submit, threads.copies);

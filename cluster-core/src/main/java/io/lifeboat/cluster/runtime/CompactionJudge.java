@@ -11,12 +11,12 @@ import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.raft.AtomixNode;
+import io.lifeboat.cluster.raft.Compaction;
 import io.lifeboat.cluster.storage.DataDirectory;
 import io.lifeboat.cluster.storage.LogPrefix;
 import java.io.IOException;
 
-/** Verifies a compaction, because the engine sometimes loses compacted entries. */
+/** Verifies and reports a compaction that an operator asked for. */
 final class CompactionJudge {
   private final ClusterConfig config;
   private final DataDirectory data;
@@ -38,7 +38,7 @@ final class CompactionJudge {
    * Reads the node's files again. The compaction is ok only if a complete snapshot covers the
    * removed entries.
    */
-  Outcome judge(CommandId id, NodeId node, AtomixNode.Compaction compaction) {
+  Outcome judge(CommandId id, NodeId node, Compaction compaction) {
     if (!compaction.tried()) {
       return new Outcome.Fail(
           FailReason.NOTHING_TO_DO, Explanation.LOG_IN_ONE_SEGMENT.with(node, config.segmentKb()));

@@ -10,7 +10,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.raft.AtomixNode;
+import io.lifeboat.cluster.raft.Compaction;
 import io.lifeboat.cluster.raft.RaftLife;
 import io.lifeboat.cluster.scan.BackgroundScan;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +58,7 @@ final class LogCommands {
     slot.busyWith = Explanation.COMPACTING;
     long generation = slot.generation;
     CompletableFuture<Outcome> result = new CompletableFuture<>();
-    life.compact()
+    life.compact(Compaction.Extent.ALL)
         .orTimeout(COMPACT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
         .whenComplete(
             (compaction, error) ->
@@ -78,7 +78,7 @@ final class LogCommands {
     return result;
   }
 
-  private Outcome judged(CommandId id, NodeSlot slot, AtomixNode.Compaction compaction) {
+  private Outcome judged(CommandId id, NodeSlot slot, Compaction compaction) {
     scrubbing.soon(slot.node); // the checksum of the new snapshot is not stored yet
     return judge.judge(id, slot.node, compaction);
   }

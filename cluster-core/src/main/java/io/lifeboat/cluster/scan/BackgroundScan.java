@@ -25,6 +25,7 @@ import io.lifeboat.cluster.storage.RecordBytes;
 import io.lifeboat.cluster.storage.ScanOptions;
 import io.lifeboat.cluster.storage.ScanProgress;
 import io.lifeboat.cluster.storage.Sealing;
+import io.lifeboat.cluster.storage.StableScan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -226,6 +227,11 @@ public final class BackgroundScan implements AutoCloseable {
    */
   private ScanResult running(NodeId node, RaftLife life, ScanOccasion occasion) throws IOException {
     Path directory = context.data.of(node);
+    return StableScan.of(directory, () -> runningOnce(node, directory, life, occasion));
+  }
+
+  private ScanResult runningOnce(NodeId node, Path directory, RaftLife life, ScanOccasion occasion)
+      throws IOException {
     long committed = life.lastReport().commitIndex();
     ScanProgress told = scans.progress(node, occasion);
     ScanProgress progress = occasion == ScanOccasion.BACKGROUND ? paced(told) : told;
@@ -304,11 +310,25 @@ public final class BackgroundScan implements AutoCloseable {
     }
   }
 
+  /** Scans a running node now, unless background scans are off or cannot reach its files. */
+  public CompletableFuture<?> scanUnlessOff(NodeSlot slot) {
+    if (!scansInBackground() || slot.raft() == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    scannedMicros.put(slot.node, context.facts.nowMicros());
+    return scan(slot, ScanOccasion.BACKGROUND, null);
+  }
+
+  private boolean scansInBackground() {
+    return isOn.test(SwitchName.SCRUBBING)
+        && context.config.hosting().placement() != Placement.HOSTS;
+  }
+
   /** Starts the next scan when it is due. Called regularly on the conductor's thread. */
   public void startIfDue() {
     long now = context.facts.nowMicros();
     boolean due = now - lastMicros >= EVERY_MICROS || !urgent.isEmpty();
-    if (busy || !due || !isOn.test(SwitchName.SCRUBBING)) {
+    if (busy || !due || !scansInBackground()) {
       return;
     }
     NodeId first = urgent.poll();
@@ -317,9 +337,7 @@ public final class BackgroundScan implements AutoCloseable {
             ? context.find(first).filter(slot -> slot.status == NodeStatus.RUNNING)
             : context.running().stream()
                 .min(Comparator.comparingLong(slot -> scannedMicros.getOrDefault(slot.node, 0L)));
-    if (next.isEmpty()
-        || next.get().raft() == null
-        || context.config.hosting().placement() == Placement.HOSTS) {
+    if (next.isEmpty() || next.get().raft() == null) {
       return;
     }
     NodeSlot slot = next.get();

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.raft.AtomixNode;
+import io.lifeboat.cluster.storage.LastSegment;
 import io.lifeboat.cluster.storage.NodeScan;
 import io.lifeboat.cluster.storage.ScanOptions;
 import io.lifeboat.cluster.storage.Sealing;
@@ -56,8 +57,10 @@ public final class StartCheck {
         throw new DamagedFilesException(ScanFindings.reason(scan));
       }
     }
+    LastSegment.deleteIfUnwritten(directory);
     try {
       Sealing.opened(directory);
+      LastSegment.shrink(directory, context.config.segmentKb());
     } catch (SealsDamagedException e) {
       // This only happens without the scan. The next scan will report it.
       LOG.warn("The seals of {} are damaged", node, e);

@@ -74,7 +74,7 @@ public final class JournalScanner {
     } else if (seals != null && !seals.segments().isEmpty()) {
       missingSegments(seals);
     }
-    if (hasJournal || findings.total() > 0) {
+    if (hasJournal || findings.total() > 0 || !files.snapshots().isEmpty()) {
       this.side = new SideFiles(files, seals, findings, options.running());
       side.check(lastTerm, sound > 0);
       long covered = side.snapshotIndex();

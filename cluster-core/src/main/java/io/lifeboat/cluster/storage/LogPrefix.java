@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -61,6 +62,8 @@ public record LogPrefix(long firstIndex, long snapshotIndex) {
       while (header.hasRemaining() && channel.read(header) >= 0) {
         // Reads until the header is complete or the file ends.
       }
+    } catch (NoSuchFileException compactedMeanwhile) {
+      header.clear();
     }
     return header.flip();
   }

@@ -1,7 +1,10 @@
 package io.lifeboat.cluster.storage;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,13 +12,21 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of one node, by their names. Names of segments and snapshots contain numbers.
  *
  * @param node the node in the names; "" when there are no files
+ * @param unwritten a segment that the engine had only created when it was killed or its disk was
+ *     full; it is not among the segments
  */
-record NodeFiles(Path directory, String node, List<Numbered> segments, List<Numbered> snapshots) {
+record NodeFiles(
+    Path directory,
+    String node,
+    List<Numbered> segments,
+    List<Numbered> snapshots,
+    @Nullable Path unwritten) {
   private static final Pattern SEGMENT = Pattern.compile("(n[1-9])-([0-9]{1,18})\\.log");
   private static final Pattern SNAPSHOT = Pattern.compile("(n[1-9])-([0-9]{1,18})\\.snapshot");
   private static final Pattern OTHER = Pattern.compile("(n[1-9])\\.(meta|conf|vote)");
@@ -57,7 +68,25 @@ record NodeFiles(Path directory, String node, List<Numbered> segments, List<Numb
     }
     segments.sort(Comparator.comparingLong(Numbered::number));
     snapshots.sort(Comparator.comparingLong(Numbered::number));
-    return new NodeFiles(directory, node, segments, snapshots);
+    boolean hasUnwritten = !segments.isEmpty() && isUnwritten(node, segments.getLast().file());
+    Path unwritten = hasUnwritten ? segments.removeLast().file() : null;
+    return new NodeFiles(directory, node, segments, snapshots, unwritten);
+  }
+
+  /** Only the node's mark can show whether a file of zeros once had acknowledged entries. */
+  private static boolean isUnwritten(String node, Path segment) throws IOException {
+    if (!Files.exists(segment.resolveSibling(node + ".mark"))) {
+      return false;
+    }
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(segment))) {
+      int next = in.read();
+      while (next == 0) {
+        next = in.read();
+      }
+      return next < 0;
+    } catch (NoSuchFileException removedMeanwhile) {
+      return true;
+    }
   }
 
   /** The engine's file with the term and the vote. */

@@ -22,21 +22,43 @@ import org.jspecify.annotations.Nullable;
  * If a disk writes a record to the wrong place, the record's own checksum is correct but differs
  * from the stored one. Written some milliseconds after the engine, on another thread. A zero means
  * that the checksum is not known. Confined to the thread that opened it.
+ *
+ * <p>The first four bytes hold the index that the file starts after, in units of {@value #UNIT}
+ * records. It is raised when the log was compacted.
  */
 public final class RecordChecksums implements AutoCloseable {
   private static final int MOST_AT_ONCE = 16_384;
+  private static final int UNIT = 16_384;
   private static final Pattern NUMBERED = Pattern.compile("(n[1-9]-)([0-9]{1,18})\\.log");
 
   private final Path directory;
-  private final FileChannel channel;
+  private final Path file;
+  private FileChannel channel;
+  private long base;
   private @Nullable SegmentFile segment;
   private @Nullable Path follower;
   private long segmentEnds;
-  private long next = 1;
+  private long next;
 
-  private RecordChecksums(Path directory, FileChannel channel) {
+  private RecordChecksums(Path directory, Path file) throws IOException {
     this.directory = directory;
-    this.channel = channel;
+    this.file = file;
+    this.channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    this.base = base(channel);
+    this.next = base + Math.max(1, channel.size() / Integer.BYTES);
+  }
+
+  private static long base(FileChannel channel) throws IOException {
+    ByteBuffer units = read(channel, 0, Integer.BYTES);
+    return units.remaining() < Integer.BYTES ? 0 : Integer.toUnsignedLong(units.getInt()) * UNIT;
+  }
+
+  private static ByteBuffer read(FileChannel channel, long position, int bytes) throws IOException {
+    ByteBuffer buffer = ByteBuffer.allocate(bytes);
+    while (buffer.hasRemaining() && channel.read(buffer, position + buffer.position()) >= 0) {
+      // Reads until the buffer is full or the file ends.
+    }
+    return buffer.flip();
   }
 
   private static Path file(NodeId node, Path directory) {
@@ -58,11 +80,7 @@ public final class RecordChecksums implements AutoCloseable {
    * @throws NoSuchFileException when the node was stopped and its files were deleted
    */
   public static RecordChecksums open(NodeId node, Path directory) throws IOException {
-    RecordChecksums marks =
-        new RecordChecksums(
-            directory, FileChannel.open(file(node, directory), StandardOpenOption.WRITE));
-    marks.next = Math.max(1, marks.channel.size() / Integer.BYTES);
-    return marks;
+    return new RecordChecksums(directory, file(node, directory));
   }
 
   /**
@@ -73,7 +91,7 @@ public final class RecordChecksums implements AutoCloseable {
    */
   public void note(long changedFrom, long upTo) throws IOException {
     if (changedFrom < next) {
-      next = changedFrom;
+      next = Math.max(changedFrom, base + 1);
       letGo();
     }
     if (next > upTo) {
@@ -96,7 +114,7 @@ public final class RecordChecksums implements AutoCloseable {
       }
       int noted = sums.position() / Integer.BYTES;
       sums.flip();
-      long place = next * Integer.BYTES;
+      long place = (next - base) * Integer.BYTES;
       while (sums.hasRemaining()) {
         place += channel.write(sums, place);
       }
@@ -116,6 +134,9 @@ public final class RecordChecksums implements AutoCloseable {
     }
     letGo();
     List<SegmentFile.Name> names = SegmentFile.list(directory);
+    if (!names.isEmpty()) {
+      forgetBefore(Math.min(next, names.getFirst().firstIndex()));
+    }
     for (int i = names.size() - 1; i >= 0; i--) {
       if (names.get(i).firstIndex() <= index) {
         boolean last = i + 1 == names.size();
@@ -129,6 +150,24 @@ public final class RecordChecksums implements AutoCloseable {
       next = Math.max(next, names.getFirst().firstIndex());
     }
     return null;
+  }
+
+  private void forgetBefore(long index) throws IOException {
+    long raised = (index - 1) / UNIT * UNIT;
+    if (raised <= base) {
+      return;
+    }
+    long from = (raised + 1 - base) * Integer.BYTES;
+    ByteBuffer kept = read(channel, from, Math.toIntExact(Math.max(0, channel.size() - from)));
+    ByteBuffer content = ByteBuffer.allocate(Integer.BYTES + kept.remaining());
+    content.putInt(Math.toIntExact(raised / UNIT)).put(kept);
+    channel.close();
+    try {
+      DurableFile.replace(file, content.array());
+    } finally {
+      channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+      base = base(channel);
+    }
   }
 
   /** The file that the engine creates when this one is full. */
@@ -191,14 +230,10 @@ public final class RecordChecksums implements AutoCloseable {
       FileChannel channel, SegmentFile.Name name, long last, List<Finding> found)
       throws IOException {
     try (SegmentFile segment = SegmentFile.open(name)) {
-      for (long from = name.firstIndex(); from <= last; from += MOST_AT_ONCE) {
+      long base = base(channel);
+      for (long from = Math.max(name.firstIndex(), base + 1); from <= last; from += MOST_AT_ONCE) {
         int count = (int) Math.min(MOST_AT_ONCE, last - from + 1);
-        ByteBuffer sums = ByteBuffer.allocate(count * Integer.BYTES);
-        while (sums.hasRemaining()
-            && channel.read(sums, from * Integer.BYTES + sums.position()) >= 0) {
-          // Reads until the buffer is full or the file ends.
-        }
-        sums.flip();
+        ByteBuffer sums = read(channel, (from - base) * Integer.BYTES, count * Integer.BYTES);
         for (long index = from; sums.remaining() >= Integer.BYTES; index++) {
           int noted = sums.getInt();
           Integer stored = segment.checksum(index);

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * opens them, they are marked as <em>running</em>. The checksums of a running node can be
  * refreshed.
  *
- * <p>A new snapshot is unprotected until the next refresh. On a running node, newer records are
- * unprotected too, as are the files with the term, the vote and the configuration, which the engine
- * rewrites. The term and the vote are compared with what the node reports.
+ * <p>On a running node, newer records are unprotected until the next refresh, as are the files with
+ * the term, the vote and the configuration, which the engine rewrites. The term and the vote are
+ * compared with what the node reports.
  */
 public final class Sealing {
   private Sealing() {}
@@ -88,6 +88,17 @@ public final class Sealing {
     List<Seals.Whole> snapshots =
         seals.files().stream().filter(file -> file.file().endsWith(".snapshot")).toList();
     new Seals(false, seals.committed(), committed, snapshots).write(directory);
+  }
+
+  /** Removes the checksums of a segment that is about to be rewritten. */
+  static void forgetSegment(Path directory, Path segment) throws IOException {
+    Optional<Seals> read = Seals.read(directory);
+    if (read.isPresent()) {
+      Seals seals = read.get();
+      List<Seals.Segment> others =
+          seals.segments().stream().filter(each -> !segment.endsWith(each.file())).toList();
+      new Seals(false, seals.committed(), others, seals.files()).write(directory);
+    }
   }
 
   private static Outcome seal(Path directory, Known known, boolean stopped, ScanOptions options)

@@ -108,6 +108,14 @@ public final class SegmentFile implements AutoCloseable {
     }
   }
 
+  /** The size of the header and all entries. */
+  static int usedBytes(Name name) throws IOException {
+    try (SegmentFile segment = open(name)) {
+      segment.hopTo(Integer.MAX_VALUE);
+      return segment.positions[segment.found - 1];
+    }
+  }
+
   /**
    * Writes zeros. Call this only while the engine's log is blocked, and only where it has no
    * entries.

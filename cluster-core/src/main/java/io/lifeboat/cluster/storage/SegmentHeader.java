@@ -21,6 +21,9 @@ record SegmentHeader(
   /** Version, id, first index and size. */
   static final int USED_BYTES = 24;
 
+  /** The position of the size. */
+  static final int SIZE_AT = 20;
+
   private static final int VERSION = 1;
   private static final int KIB = 1024;
 

@@ -80,6 +80,13 @@ final class SideFiles {
             header.words(),
             "complete");
       }
+    } else if (!SnapshotImage.read(named.file()).isIntact()) {
+      findings.add(
+          FilePart.SNAPSHOT,
+          FindingKind.BAD_SNAPSHOT,
+          named.name(),
+          "not as it was written",
+          "a sound checksum");
     } else {
       snapshotIndex = Math.max(snapshotIndex, header.index());
     }
@@ -191,7 +198,7 @@ final class SideFiles {
   record SnapshotHeader(
       long index, int version, boolean complete, boolean restIsZero, int length, long fileBytes) {
     static final int BYTES = 64;
-    private static final int VERSION = 1;
+    static final int VERSION = 1;
 
     /** The position of the flag for a complete snapshot. */
     private static final int COMPLETE_AT = Long.BYTES + Long.BYTES + Integer.BYTES;

@@ -41,8 +41,8 @@ final class KeyValueService implements PrimitiveService {
   }
 
   /**
-   * Writes a snapshot. It fails if memory is damaged, to keep the damage out of the snapshot; the
-   * engine then keeps the log.
+   * Writes a snapshot. It fails if memory is damaged, to keep the damage out of the snapshot. The
+   * log then stays.
    */
   @Override
   public void backup(BackupOutput output) {

@@ -25,6 +25,7 @@ final class JournalModel implements AutoCloseable {
   private static final int LONGEST_ENTRY = 1024;
 
   private final Path directory;
+  private final int segmentBytes;
   private RaftLog log;
   private long first = 1;
   private final List<RaftLogEntry> entries = new ArrayList<>();
@@ -32,6 +33,11 @@ final class JournalModel implements AutoCloseable {
   private long written;
 
   JournalModel(Path directory) {
+    this(directory, 16 * 1024);
+  }
+
+  JournalModel(Path directory, int segmentBytes) {
+    this.segmentBytes = segmentBytes;
     this.directory = directory;
     this.log = open();
   }
@@ -42,7 +48,7 @@ final class JournalModel implements AutoCloseable {
         .withDirectory(directory.toFile())
         .withStorageLevel(StorageLevel.MAPPED)
         .withNamespace(RaftNamespaces.RAFT_STORAGE)
-        .withMaxSegmentSize(16 * 1024)
+        .withMaxSegmentSize(segmentBytes)
         .withMaxEntrySize(LONGEST_ENTRY)
         .build()
         .openLog();

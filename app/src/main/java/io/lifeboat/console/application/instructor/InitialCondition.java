@@ -46,6 +46,9 @@ public record InitialCondition(
   /** The only version so far. */
   public static final int VERSION = 1;
 
+  /** The default of earlier versions. With it, restarts would get slower for hours. */
+  private static final int FORMER_SEGMENT_KB = 32 * 1024;
+
   public InitialCondition {
     Objects.requireNonNull(id, "id");
     Objects.requireNonNull(name, "name");
@@ -69,7 +72,8 @@ public record InitialCondition(
         .withSize(size)
         .withTimeouts(electionTimeoutMs, heartbeatMs)
         .withFlushOnCommit(flushOnCommit)
-        .withSegmentKb(segmentKb)
+        .withSegmentKb(
+            segmentKb == FORMER_SEGMENT_KB ? ClusterConfig.DEFAULT_SEGMENT_KB : segmentKb)
         .withTolerance(tolerance)
         .withAlgorithm(DataDirectory.algorithmOf(files.keySet()))
         .withWorkload(workload);
