@@ -12,10 +12,12 @@ import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.Places;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.settings.ThemeChoice;
+import io.lifeboat.console.bootstrap.AgeBenchmark;
+import io.lifeboat.console.bootstrap.BenchVisit;
 import io.lifeboat.console.bootstrap.ConsoleApplication;
-import io.lifeboat.console.bootstrap.CostVisit;
 import io.lifeboat.console.bootstrap.GalleryApplication;
 import io.lifeboat.console.bootstrap.GraphicsCard;
+import io.lifeboat.console.bootstrap.IdleBenchmark;
 import io.lifeboat.console.bootstrap.LogFiles;
 import io.lifeboat.console.bootstrap.RecordingApplication;
 import io.lifeboat.console.bootstrap.SmokeVisit;
@@ -81,15 +83,12 @@ public final class Launcher {
     ConsoleOptions.Bench bench = options.bench();
     if (bench != null) {
       LogFiles.keepIn(Places.ofThisUser().logs());
-      return CostVisit.apart(
-          bench.each(),
-          bench.result(),
-          folder ->
-              console(
-                  options,
-                  comparison,
-                  folder.resolve(CostVisit.PREFERENCES),
-                  new Recordings(folder.resolve("recordings"))));
+      return BenchVisit.apart(
+          switch (bench) {
+            case ConsoleOptions.Bench.Idle idle -> new IdleBenchmark(idle.each(), idle.result());
+            case ConsoleOptions.Bench.Age age -> new AgeBenchmark(age.plan(), age.measured());
+          },
+          (preferences, recordings) -> console(options, comparison, preferences, recordings));
     }
     if (smoke == null) {
       LogFiles.keepIn(Places.ofThisUser().logs());

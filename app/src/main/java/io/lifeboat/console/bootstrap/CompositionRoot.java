@@ -193,6 +193,10 @@ public final class CompositionRoot {
     return store;
   }
 
+  Cluster cluster() {
+    return cluster;
+  }
+
   /** The service that sends all commands to the cluster. */
   CommandService commands() {
     return commands;

@@ -51,6 +51,7 @@ public final class BenchCommands {
     CommandSpec command = grammar.command("bench", BenchMsg.ABOUT, terminal::usage);
     grammar.common(command);
     command.addSubcommand("console", console());
+    command.addSubcommand("age", new AgeCommand(grammar, terminal, messages, opener).spec());
     return command;
   }
 
@@ -86,7 +87,8 @@ public final class BenchCommands {
         new ConsoleOptions(
                 ClusterConfig.defaults(Grammar.anySeed()), Grammar.language(parsed), null)
             .withBench(
-                new ConsoleOptions.Bench(Duration.ofSeconds(seconds), cost -> print(cost, json)));
+                new ConsoleOptions.Bench.Idle(
+                    Duration.ofSeconds(seconds), cost -> print(cost, json)));
     return opener.applyAsInt(options);
   }
 

@@ -1,6 +1,8 @@
 package io.lifeboat.console.cli.common;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.console.application.bench.AgeStep;
+import io.lifeboat.console.application.bench.Ageing;
 import io.lifeboat.console.application.bench.ConsoleCost;
 import io.lifeboat.console.application.drill.Drill;
 import io.lifeboat.console.application.join.JoinedExercise;
@@ -51,13 +53,18 @@ public record ConsoleOptions(
    */
   public record Smoke(Consumer<SmokeProgress> told, Duration limit) {}
 
-  /**
-   * The options of a benchmark.
-   *
-   * @param each how long each panel is measured
-   * @param result receives the figures, on any thread
-   */
-  public record Bench(Duration each, Consumer<ConsoleCost> result) {}
+  /** A benchmark that runs in the console. Its figures arrive on any thread. */
+  public sealed interface Bench {
+    /**
+     * Measures the idle console.
+     *
+     * @param each how long each panel is measured
+     */
+    record Idle(Duration each, Consumer<ConsoleCost> result) implements Bench {}
+
+    /** Ages the console. */
+    record Age(Ageing.Plan plan, Consumer<AgeStep> measured) implements Bench {}
+  }
 
   /** A copy that runs the benchmark. */
   public ConsoleOptions withBench(Bench asked) {

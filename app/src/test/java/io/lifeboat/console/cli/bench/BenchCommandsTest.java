@@ -3,6 +3,8 @@ package io.lifeboat.console.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.console.application.bench.AgeStep;
+import io.lifeboat.console.application.bench.Ageing;
 import io.lifeboat.console.application.bench.ConsoleCost;
 import io.lifeboat.console.application.bench.CpuGroup;
 import io.lifeboat.console.cli.LifeboatCommand;
@@ -13,6 +15,7 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -34,13 +37,26 @@ class BenchCommandsTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
 
+  private int stepsMeasured = Ageing.STEPS + 1;
+
+  private static AgeStep step(long writes) {
+    return new AgeStep(writes, 604.4, 21, 1, 310, 1_200, 90 << 20, 6 << 20, 70, null, 1 << 19);
+  }
+
   private int execute(String... arguments) {
     ToIntFunction<ConsoleOptions> opener =
         options -> {
-          ConsoleOptions.Bench bench = options.bench();
-          assertThat(bench).isNotNull();
-          assertThat(bench.each()).isEqualTo(Duration.ofSeconds(2));
-          bench.result().accept(COST);
+          switch (Objects.requireNonNull(options.bench())) {
+            case ConsoleOptions.Bench.Idle idle -> {
+              assertThat(idle.each()).isEqualTo(Duration.ofSeconds(2));
+              idle.result().accept(COST);
+            }
+            case ConsoleOptions.Bench.Age age -> {
+              for (int step = 0; step < stepsMeasured; step++) {
+                age.measured().accept(step(age.plan().writes() * step / Ageing.STEPS));
+              }
+            }
+          }
           return 0;
         };
     return new LifeboatCommand(
@@ -66,6 +82,27 @@ class BenchCommandsTest {
             "First frame after 1.9 s; processor time of the 30 s after it: 12.3 s.",
             "Without any fault: 1 elections after the first one, 3 alarms.",
             "Load of the machine at the end: 0.4.");
+  }
+
+  @Test
+  void agePrintsAlignedRowForEachStep() {
+    assertThat(execute("bench", "age", "--lang", "en")).isZero();
+
+    List<String> lines = out.toString().lines().toList();
+    assertThat(lines).hasSize(12).allMatch(line -> line.length() == lines.getFirst().length());
+    assertThat(lines.getLast().trim().replaceAll(" {2,}", " | "))
+        .isEqualTo("1,000,000 | 604 | 21 | 1 | 310 | 1,200 | 90.0 | 6.0 | 70 | not known | 0.5");
+  }
+
+  @Test
+  void ageThatEndsEarlyKeepsItsStepsAndIsNotKnown() {
+    stepsMeasured = 2;
+
+    assertThat(execute("bench", "age", "--lang", "en", "--json", "--writes", "5000")).isEqualTo(3);
+
+    assertThat(JsonMapper.shared().readTree(out.toString()).get(1).get("writes").asInt())
+        .isEqualTo(500);
+    assertThat(err.toString()).contains("The benchmark is incomplete");
   }
 
   @Test

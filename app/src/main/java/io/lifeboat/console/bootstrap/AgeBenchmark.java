@@ -1,0 +1,56 @@
+package io.lifeboat.console.bootstrap;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.console.application.bench.AgeStep;
+import io.lifeboat.console.application.bench.Ageing;
+import io.lifeboat.console.application.bench.Pause;
+import io.lifeboat.console.application.state.ConsoleState;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import javafx.stage.Stage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Ages the cluster of a console while its window is open. */
+public final class AgeBenchmark implements BenchVisit.Benchmark {
+  private static final Logger log = LoggerFactory.getLogger(AgeBenchmark.class);
+  private static final Duration POLL = Duration.ofMillis(100);
+
+  private final Ageing.Plan plan;
+  private final Consumer<AgeStep> measured;
+  private volatile @Nullable Path data;
+
+  /** Creates the benchmark. Each step is passed on from another thread, as soon as it is done. */
+  public AgeBenchmark(Ageing.Plan plan, Consumer<AgeStep> measured) {
+    this.plan = plan;
+    this.measured = measured;
+  }
+
+  @Override
+  public void run(CompositionRoot console, Stage stage, Path recordings, Pause pause)
+      throws InterruptedException {
+    while (console.store().latest().phase() != ConsoleState.Phase.RUNNING) {
+      pause.pass(POLL);
+    }
+    Cluster cluster = console.cluster();
+    Path files = cluster.leaveData().orElseThrow();
+    data = files;
+    try {
+      new Ageing(cluster, () -> console.store().latest().failovers(), files, recordings, pause)
+          .run(plan, measured);
+    } catch (TimeoutException e) {
+      log.warn("The benchmark ends early", e);
+    }
+  }
+
+  @Override
+  public void cleanUp() {
+    Path files = data;
+    if (files != null) {
+      Session.remove(files);
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package io.lifeboat.console.bootstrap;
+
+import io.lifeboat.console.application.bench.ConsoleCost;
+import io.lifeboat.console.application.bench.Pause;
+import io.lifeboat.console.application.bench.ProcessReading;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.ui.fx.FxThread;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import javafx.stage.Stage;
+
+/**
+ * Measures an idle console's resource use: with the cluster in view, with each other panel, and
+ * minimised.
+ */
+public final class IdleBenchmark implements BenchVisit.Benchmark {
+  private static final Duration FIRST = Duration.ofSeconds(30);
+
+  /** The time allowed after a panel change for loading classes and computing styles. */
+  private static final Duration SETTLING = Duration.ofMillis(1_500);
+
+  /** The cluster panel is measured this many times longer than the others. */
+  private static final int MAIN_TIMES = 3;
+
+  private final Duration each;
+  private final Consumer<ConsoleCost> result;
+  private final AtomicLong pulses = new AtomicLong();
+
+  /**
+   * Creates the benchmark.
+   *
+   * @param each how long each panel is measured
+   * @param result receives the figures on another thread, before the window closes
+   */
+  public IdleBenchmark(Duration each, Consumer<ConsoleCost> result) {
+    this.each = each;
+    this.result = result;
+  }
+
+  @Override
+  public void run(CompositionRoot console, Stage stage, Path recordings, Pause pause)
+      throws InterruptedException {
+    FxThread.later(
+        () -> console.window().scene().addPostLayoutPulseListener(pulses::incrementAndGet));
+    result.accept(measure(console, stage, pause));
+  }
+
+  private ConsoleCost measure(CompositionRoot console, Stage stage, Pause pause)
+      throws InterruptedException {
+    long windowMs =
+        System.currentTimeMillis() - ManagementFactory.getRuntimeMXBean().getStartTime();
+    ProcessReading start = ProcessReading.now();
+    pause.pass(FIRST);
+    double first = ProcessReading.now().coreSecondsSince(start);
+    List<ConsoleCost.Row> rows = new ArrayList<>();
+    Map<String, String> panels = console.window().layout().mainPanels();
+    for (Map.Entry<String, String> panel : panels.entrySet()) {
+      boolean main = rows.isEmpty();
+      if (!main) {
+        FxThread.later(
+            () -> console.window().layout().choosePanels(Map.of("centre", panel.getKey())));
+        pause.pass(SETTLING);
+      }
+      rows.add(
+          row(
+              panel.getKey(),
+              panel.getValue(),
+              main ? each.multipliedBy(MAIN_TIMES) : each,
+              pause));
+    }
+    FxThread.later(() -> stage.setIconified(true));
+    pause.pass(SETTLING);
+    rows.add(row(ConsoleCost.MINIMISED, "", each, pause));
+    ConsoleState end = console.store().latest();
+    return new ConsoleCost(
+        windowMs,
+        first,
+        rows,
+        end.alarms().recent(),
+        Math.max(0, end.service().term() - 1),
+        ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+  }
+
+  private ConsoleCost.Row row(String id, String name, Duration time, Pause pause)
+      throws InterruptedException {
+    ProcessReading before = ProcessReading.now();
+    long pulsesBefore = pulses.get();
+    pause.pass(time);
+    ProcessReading after = ProcessReading.now();
+    double seconds = (after.atNanos() - before.atNanos()) / 1e9;
+    return new ConsoleCost.Row(
+        id,
+        name,
+        after.coresSince(before),
+        after.sharesSince(before),
+        (pulses.get() - pulsesBefore) / seconds,
+        ProcessReading.residentMib());
+  }
+}
