@@ -52,13 +52,10 @@ final class OperationJudge implements AutoCloseable {
 
   /** Reports the operations that have ended since the last call. Call it about once a second. */
   void report() {
-    report(recorder.next());
+    recorder.next().forEach(this::report);
   }
 
-  private void report(Fact.@Nullable OperationHistory history) {
-    if (history == null) {
-      return;
-    }
+  private void report(Fact.OperationHistory history) {
     facts.offer(OBSERVER, history);
     boolean hasRoom = waiting.incrementAndGet() <= WAITING;
     run(
@@ -115,10 +112,7 @@ final class OperationJudge implements AutoCloseable {
   /** Reports the remaining operations without checking them, so that a recording is complete. */
   @Override
   public void close() {
-    Fact.OperationHistory rest = recorder.last();
-    if (rest != null) {
-      facts.offer(OBSERVER, rest);
-    }
+    recorder.last().forEach(rest -> facts.offer(OBSERVER, rest));
     thread.shutdownNow();
   }
 }

@@ -27,14 +27,21 @@ import org.jspecify.annotations.Nullable;
  * and one end, however often it was sent.
  *
  * <p>A key is followed from its first operation on, or never. If there are more than {@value
- * #PER_SECOND} operations a second for a long time, <em>the busiest keys are no longer
- * followed</em>. Their history is complete up to that moment, with open operations as not known, so
- * it can still be checked. No history has a gap.
+ * #PER_SECOND} operations a second for a long time, or {@value #PER_SECOND_OF_A_KEY} on one key,
+ * <em>the busiest keys are no longer followed</em>. Their history is complete up to that moment,
+ * with open operations as not known, so it can still be checked. No history has a gap.
  *
  * <p>Thread-safe.
  */
 public final class OperationRecorder {
-  static final int PER_SECOND = 500;
+  static final int PER_SECOND = 2_500;
+
+  /** A busier key always has open operations, and those cannot be judged while the run goes on. */
+  static final int PER_SECOND_OF_A_KEY = 500;
+
+  /** How many operations one fact holds, so that its line in a recording stays readable. */
+  static final int IN_A_FACT = 5_000;
+
   static final int IN_A_BURST = 10_000;
   static final int KEYS = 10_000;
 
@@ -49,8 +56,7 @@ public final class OperationRecorder {
   private List<ClientOperation> ended = new ArrayList<>();
   private boolean othersStartAbsent;
   private boolean takesNewKeys = true;
-  private double allowance = IN_A_BURST;
-  private long allowanceMicros;
+  private final Allowance allowance = new Allowance(PER_SECOND);
   private long notFollowed;
   private long number;
 
@@ -73,6 +79,31 @@ public final class OperationRecorder {
   private static final class FollowedKey {
     /** The number of recent operations, to find the busiest keys. */
     long lately;
+
+    final Allowance allowance = new Allowance(PER_SECOND_OF_A_KEY);
+  }
+
+  /** A token bucket for operations. */
+  private static final class Allowance {
+    private final int perSecond;
+    private double left = IN_A_BURST;
+    private long atMicros;
+
+    Allowance(int perSecond) {
+      this.perSecond = perSecond;
+    }
+
+    /** Spends one token. If there is none, returns false and grants those of one second. */
+    boolean spend(long now) {
+      double earned = (now - atMicros) / MICROS_PER_SECOND * perSecond;
+      left = Math.min(IN_A_BURST, left + earned) - 1;
+      atMicros = now;
+      if (left >= 0) {
+        return true;
+      }
+      left = perSecond;
+      return false;
+    }
   }
 
   /** Names the clients of one kind. Each has at most one operation at a time. */
@@ -171,8 +202,14 @@ public final class OperationRecorder {
     FollowedKey key = followed.get(call.operation.key());
     if (key != null) {
       key.lately++;
+      if (!key.allowance.spend(now)) {
+        takesNewKeys = false;
+        leave(Set.of(call.operation.key()));
+      }
     }
-    spend(now);
+    if (!allowance.spend(now)) {
+      followFewer();
+    }
   }
 
   /**
@@ -240,16 +277,6 @@ public final class OperationRecorder {
 
   // Keys that are not followed
 
-  private void spend(long now) {
-    double earned = (now - allowanceMicros) / MICROS_PER_SECOND * PER_SECOND;
-    allowance = Math.min(IN_A_BURST, allowance + earned) - 1;
-    allowanceMicros = now;
-    if (allowance < 0) {
-      followFewer();
-      allowance = PER_SECOND;
-    }
-  }
-
   /** Keeps the quietest keys, which together have half of the operations. */
   private void followFewer() {
     takesNewKeys = false;
@@ -304,21 +331,30 @@ public final class OperationRecorder {
 
   // The facts
 
-  /** The operations that ended since the last call; null when there are none. */
-  public synchronized Fact.@Nullable OperationHistory next() {
+  /** The operations that ended since the last call; empty when there is nothing to report. */
+  public synchronized List<Fact.OperationHistory> next() {
     long complete = underWay.isEmpty() ? nowMicros.getAsLong() : underWay.getFirst().calledMicros;
     if (ended.isEmpty() && notFollowed == 0 && settled) {
-      return null;
+      return List.of();
     }
     settled = underWay.isEmpty();
-    Fact.OperationHistory fact = new Fact.OperationHistory(++number, ended, complete, notFollowed);
+    List<Fact.OperationHistory> facts = new ArrayList<>();
+    List<ClientOperation> rest = ended;
+    while (rest.size() > IN_A_FACT) {
+      List<ClientOperation> part = rest.subList(0, IN_A_FACT);
+      rest = rest.subList(IN_A_FACT, rest.size());
+      long until =
+          rest.stream().mapToLong(ClientOperation::calledMicros).reduce(complete, Math::min);
+      facts.add(new Fact.OperationHistory(++number, part, until, 0));
+    }
+    facts.add(new Fact.OperationHistory(++number, rest, complete, notFollowed));
     ended = new ArrayList<>();
     notFollowed = 0;
-    return fact;
+    return facts;
   }
 
   /** The remaining operations at the end of the run. Open ones end as not known. */
-  public synchronized Fact.@Nullable OperationHistory last() {
+  public synchronized List<Fact.OperationHistory> last() {
     takesNewKeys = false;
     leave(Set.copyOf(followed.keySet()));
     return next();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * because a replica that applies a wrong value still has the correct revision.
  */
 public final class WriteLedger {
-  private static final int WRITES_KEPT = 64;
+  private static final int UNANSWERED_KEPT = 64;
 
   private final Map<String, Account> accounts = new TreeMap<>();
   private long linearizable;
@@ -46,8 +46,8 @@ public final class WriteLedger {
     long acknowledgedTwice;
     final BitSet revisions = new BitSet();
 
-    /** The last acknowledged writes, by revision. */
-    final Map<Long, Acknowledged> writes = new Latest<>();
+    /** The write with the highest revision. Reading a lower revision already proves a loss. */
+    @Nullable Acknowledged highest;
 
     /** The values of the last writes without an answer, which may have taken effect. */
     final Map<String, Boolean> perhaps = new Latest<>();
@@ -63,13 +63,19 @@ public final class WriteLedger {
         acknowledgedTwice++;
       }
       revisions.set(revision);
-      writes.put(entry.revision(), new Acknowledged(entry.version(), value));
-      highestRevision = Math.max(highestRevision, entry.revision());
+      if (entry.revision() >= highestRevision) {
+        highest = new Acknowledged(entry.version(), value);
+        highestRevision = entry.revision();
+      }
+    }
+
+    private @Nullable Acknowledged writeOf(Versioned entry) {
+      return entry.revision() == highestRevision ? highest : null;
     }
 
     /** Whether the current write replaced an acknowledged one with the same revision. */
     boolean wasReplaced(@Nullable Versioned entry) {
-      Acknowledged write = entry == null ? null : writes.get(entry.revision());
+      Acknowledged write = entry == null ? null : writeOf(entry);
       return write != null && entry != null && write.version != entry.version();
     }
 
@@ -79,13 +85,13 @@ public final class WriteLedger {
         return null;
       }
       String found = ShortValue.of(entry.value());
-      Acknowledged write = writes.get(entry.revision());
+      Acknowledged write = writeOf(entry);
       if (write != null) {
         return write.value.equals(found)
             ? null
             : "\"" + write.value + "\" was acknowledged, \"" + found + "\" was read";
       }
-      boolean allKnown = notKnown <= WRITES_KEPT && entry.revision() > highestRevision;
+      boolean allKnown = notKnown <= UNANSWERED_KEPT && entry.revision() > highestRevision;
       return allKnown && !perhaps.containsKey(found)
           ? "\"" + found + "\" was read, which was never written"
           : null;
@@ -100,7 +106,7 @@ public final class WriteLedger {
 
     @Override
     protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-      return size() > WRITES_KEPT;
+      return size() > UNANSWERED_KEPT;
     }
   }
 

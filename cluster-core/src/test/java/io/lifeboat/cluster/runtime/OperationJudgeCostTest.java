@@ -51,7 +51,7 @@ class OperationJudgeCostTest {
         operation(recorder, load);
       }
       now = second * TICK_MICROS;
-      report(recorder.next(), monitor);
+      recorder.next().forEach(fact -> report(fact, monitor));
     }
     double share = (cpuNanos() - startedNanos) / (MINUTES * 60 * 1e9);
 
@@ -87,12 +87,10 @@ class OperationJudgeCostTest {
     return new OperationResult.Ok(entry, NodeId.of(1), 1);
   }
 
-  private void report(Fact.@Nullable OperationHistory history, LinearizabilityMonitor monitor) {
-    if (history != null) {
-      bytes += line(history);
-      monitor.add(history.operations(), history.completeUntilMicros());
-      bytes += line(JudgedOperations.asFact(monitor.result(), 0, false, now));
-    }
+  private void report(Fact.OperationHistory history, LinearizabilityMonitor monitor) {
+    bytes += line(history);
+    monitor.add(history.operations(), history.completeUntilMicros());
+    bytes += line(JudgedOperations.asFact(monitor.result(), 0, false, now));
   }
 
   private static int line(Fact fact) {

@@ -38,8 +38,11 @@ class OperationRecorderTest {
   }
 
   private List<ClientOperation> reported() {
-    Fact.OperationHistory fact = recorder.next();
-    return fact == null ? List.of() : fact.operations();
+    return operations(recorder.next());
+  }
+
+  private static List<ClientOperation> operations(List<Fact.OperationHistory> facts) {
+    return facts.stream().flatMap(fact -> fact.operations().stream()).toList();
   }
 
   @Test
@@ -74,7 +77,7 @@ class OperationRecorderTest {
                 4L,
                 3L,
                 N1));
-    assertThat(recorder.next()).isNull();
+    assertThat(recorder.next()).isEmpty();
   }
 
   @Test
@@ -127,12 +130,11 @@ class OperationRecorderTest {
     Call slow = put("run/2", "b");
     get("run/1").ended(ok("a"));
     assertThat(recorder.next())
-        .isNotNull()
+        .singleElement()
         .extracting(Fact.OperationHistory::completeUntilMicros)
         .isEqualTo(3L);
     slow.ended(ok("b"));
-    Fact.OperationHistory rest = recorder.next();
-    assertThat(rest).isNotNull();
+    Fact.OperationHistory rest = recorder.next().getFirst();
     assertThat(rest.number()).isEqualTo(2);
     assertThat(rest.completeUntilMicros()).isGreaterThan(6);
   }
@@ -142,8 +144,7 @@ class OperationRecorderTest {
     OperationRecorder kept = new OperationRecorder(() -> ++now, "run/", false);
     kept.called("operator", new Operation.Get("greeting")).ended(ok("hello"));
     kept.called("client", new Operation.Get("run/1")).ended(ok(null));
-    Fact.OperationHistory fact = kept.next();
-    assertThat(fact).isNotNull();
+    Fact.OperationHistory fact = kept.next().getFirst();
     assertThat(fact.operations()).extracting(ClientOperation::key).containsExactly("run/1");
     assertThat(fact.notFollowed()).isEqualTo(1);
   }
@@ -155,7 +156,7 @@ class OperationRecorderTest {
     }
     Call underWay = put("run/hot", "last");
     int calls = 0;
-    for (; calls < OperationRecorder.IN_A_BURST; calls++) {
+    for (; calls < OperationRecorder.IN_A_BURST + 100; calls++) {
       put("run/hot", "b" + calls).ended(ok("b" + calls));
     }
     underWay.ended(ok("last"));
@@ -163,15 +164,15 @@ class OperationRecorderTest {
     get("run/1").ended(ok("a"));
     get("run/new").ended(ok(null));
 
-    Fact.OperationHistory fact = recorder.next();
-    assertThat(fact).isNotNull();
-    List<ClientOperation> hot = new ArrayList<>(fact.operations());
+    List<Fact.OperationHistory> facts = recorder.next();
+    List<ClientOperation> all = operations(facts);
+    List<ClientOperation> hot = new ArrayList<>(all);
     hot.removeIf(operation -> !operation.key().equals("run/hot"));
     assertThat(hot.getLast())
         .extracting(ClientOperation::argument, ClientOperation::ending)
         .containsExactly("last", OperationEnding.NOT_KNOWN);
-    assertThat(fact.operations().getLast().key()).isEqualTo("run/1");
-    assertThat(fact.operations().size() + fact.notFollowed()).isEqualTo(100 + calls + 5);
+    assertThat(all.getLast().key()).isEqualTo("run/1");
+    assertThat(all.size() + facts.getLast().notFollowed()).isEqualTo(100 + calls + 5);
   }
 
   @Test
@@ -194,10 +195,49 @@ class OperationRecorderTest {
   void atTheEndWhatIsUnderWayIsNotKnown() {
     put("run/1", "a");
     get("run/1");
-    Fact.OperationHistory rest = recorder.last();
-    assertThat(rest).isNotNull();
+    Fact.OperationHistory rest = recorder.last().getFirst();
     assertThat(rest.operations())
         .extracting(ClientOperation::ending)
         .containsExactly(OperationEnding.NOT_KNOWN);
+  }
+
+  @Test
+  void followsAllKeysAtTwoThousandOperationsASecond() {
+    assertThat(notFollowed(2_000, 100)).isZero();
+  }
+
+  @Test
+  void leavesKeysAtFiveThousandOperationsASecond() {
+    assertThat(notFollowed(5_000, 100)).isPositive();
+  }
+
+  @Test
+  void leavesOneKeyThatGetsTwoThousandOperationsASecond() {
+    assertThat(notFollowed(2_000, 1)).isPositive();
+  }
+
+  @Test
+  void lateReportIsSplitAndNoPartClaimsLaterOperations() {
+    Call slow = put("run/slow", "a");
+    for (int i = 0; i < OperationRecorder.IN_A_FACT; i++) {
+      put("run/" + i % 100, "v" + i).ended(ok("v" + i));
+    }
+    slow.ended(ok("a"));
+
+    List<Fact.OperationHistory> facts = recorder.next();
+    assertThat(facts)
+        .extracting(Fact.OperationHistory::number, fact -> fact.operations().size())
+        .containsExactly(tuple(1L, OperationRecorder.IN_A_FACT), tuple(2L, 1));
+    assertThat(facts.getFirst().completeUntilMicros()).isEqualTo(1);
+    assertThat(facts.getLast().completeUntilMicros()).isEqualTo(now);
+  }
+
+  /** How many operations of one minute are not followed. */
+  private long notFollowed(int perSecond, int keys) {
+    for (int i = 0; i < 60 * perSecond; i++) {
+      now = i * 1_000_000L / perSecond;
+      put("run/" + i % keys, "v").ended(ok("v"));
+    }
+    return recorder.next().getLast().notFollowed();
   }
 }

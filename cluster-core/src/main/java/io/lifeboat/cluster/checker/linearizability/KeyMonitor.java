@@ -18,7 +18,6 @@ final class KeyMonitor {
 
   private final String key;
   private final JudgingLimits limits;
-  private final int mostRecent;
 
   /** The possible values before the first operation in {@link #recent}. */
   private StartingValue recentStart;
@@ -29,10 +28,9 @@ final class KeyMonitor {
   private @Nullable HistoryConflict conflict;
   private @Nullable ReachedLimit limit;
 
-  KeyMonitor(String key, JudgingLimits limits, StartingValue start, int mostRecent) {
+  KeyMonitor(String key, JudgingLimits limits, StartingValue start) {
     this.key = key;
     this.limits = limits;
-    this.mostRecent = mostRecent;
     this.recentStart = start;
     this.judge = new KeyJudge(start);
   }
@@ -43,15 +41,19 @@ final class KeyMonitor {
     }
   }
 
-  /** Judges up to the last moment at which no answered operation was open. */
-  void judge(long completeUntilMicros) {
+  /**
+   * Judges up to the last moment at which no answered operation was open.
+   *
+   * @param mostRecent how many judged operations to keep at least; at most twice as many are kept
+   */
+  void judge(long completeUntilMicros, int mostRecent) {
     List<ClientOperation> history = KeyHistory.of(waiting);
     int closed = closed(history, completeUntilMicros);
     if (closed > 0) {
       List<ClientOperation> segment = List.copyOf(history.subList(0, closed));
       waiting.clear();
       waiting.addAll(history.subList(closed, history.size()));
-      judge(segment);
+      judge(segment, mostRecent);
     }
     if (waiting.size() > MOST_WAITING || judge.remembered() > MOST_REMEMBERED) {
       giveUp(Bound.OPERATIONS);
@@ -80,7 +82,7 @@ final class KeyMonitor {
     return latestEnd < completeUntilMicros ? history.size() : closed;
   }
 
-  private void judge(List<ClientOperation> segment) {
+  private void judge(List<ClientOperation> segment, int mostRecent) {
     SearchBudget budget =
         new SearchBudget(
             limits.configurations(), System.nanoTime() + limits.time().toNanos(), System::nanoTime);
@@ -118,6 +120,11 @@ final class KeyMonitor {
     waiting.clear();
     recent.clear();
     judge = new KeyJudge(StartingValue.NOT_KNOWN);
+  }
+
+  /** How many operations are kept in memory. */
+  int retained() {
+    return waiting.size() + recent.size();
   }
 
   /** Whether any operations are waiting to be judged. */

@@ -20,7 +20,12 @@ public final class LinearizabilityMonitor {
   public static final JudgingLimits LIVE = new JudgingLimits(50_000, Duration.ofMillis(200));
 
   private static final int MOST_KEYS = 20_000;
-  private static final int RECENT_OF_A_KEY = 100;
+
+  /** The keys share this many recent operations, so that many keys need no more memory than few. */
+  static final int RECENT_OF_ALL_KEYS = 20_000;
+
+  private static final int FEWEST_RECENT = 4;
+  private static final int MOST_RECENT = 100;
 
   private final JudgingLimits limits;
   private final StartingValue start;
@@ -49,7 +54,7 @@ public final class LinearizabilityMonitor {
     for (ClientOperation operation : ended) {
       KeyMonitor key = keys.get(operation.key());
       if (key == null && keys.size() < MOST_KEYS) {
-        key = new KeyMonitor(operation.key(), limits, start, RECENT_OF_A_KEY);
+        key = new KeyMonitor(operation.key(), limits, start);
         keys.put(operation.key(), key);
       }
       if (key == null) {
@@ -60,14 +65,21 @@ public final class LinearizabilityMonitor {
         operations++;
       }
     }
+    int recent =
+        Math.clamp(RECENT_OF_ALL_KEYS / Math.max(1, keys.size()), FEWEST_RECENT, MOST_RECENT);
     for (KeyMonitor key : Set.copyOf(changed)) {
-      key.judge(completeUntilMicros);
+      key.judge(completeUntilMicros, recent);
       conflict = conflict == null ? key.conflict() : conflict;
       limit = limit == null ? key.limit() : limit;
       if (!key.waits()) {
         changed.remove(key);
       }
     }
+  }
+
+  /** How many operations are kept in memory. */
+  int retained() {
+    return keys.values().stream().mapToInt(KeyMonitor::retained).sum();
   }
 
   /** The result so far. A broken history stays broken. */

@@ -119,4 +119,40 @@ class LinearizabilityMonitorTest {
     monitor.add(List.of(), 10);
     assertThat(monitor.result().verdict()).isEqualTo(Verdict.NOT_KNOWN);
   }
+
+  @Test
+  void manyKeysShareTheMemoryAndAStaleReadIsStillFound() {
+    LinearizabilityMonitor monitor = monitor();
+    int keys = 2_000;
+    long at = 0;
+    for (int round = 1; round <= 60; round++) {
+      List<ClientOperation> writes = new ArrayList<>();
+      for (int key = 0; key < keys; key++) {
+        writes.add(ofKey("k" + key, write("a", "v" + round, at + 1, at + 2)));
+        at += 3;
+      }
+      monitor.add(writes, at);
+      assertThat(monitor.retained())
+          .isLessThanOrEqualTo(2 * LinearizabilityMonitor.RECENT_OF_ALL_KEYS);
+    }
+    assertThat(monitor.result().verdict()).isEqualTo(Verdict.HOLDS);
+
+    monitor.add(List.of(ofKey("k7", read("b", "v59", at + 1, at + 2))), END);
+    assertThat(monitor.result().verdict()).isEqualTo(Verdict.BROKEN);
+  }
+
+  private static ClientOperation ofKey(String key, ClientOperation one) {
+    return new ClientOperation(
+        one.client(),
+        key,
+        one.action(),
+        one.argument(),
+        null,
+        one.result(),
+        one.ending(),
+        one.calledMicros(),
+        one.endedMicros(),
+        null,
+        null);
+  }
 }
