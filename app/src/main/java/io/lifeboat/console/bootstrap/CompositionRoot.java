@@ -16,6 +16,7 @@ import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.fx.FxWatchdog;
@@ -118,6 +119,13 @@ public final class CompositionRoot {
     window.setRecentFacts(store.recentFacts());
     live = live();
     recordings = recordings(preferences, files);
+    recording.watch(store::show, reason -> FxThread.later(() -> recordingFailed(reason)));
+  }
+
+  private void recordingFailed(Text reason) {
+    if (!closing.get()) {
+      tell(Failure.RECORDING_STOPPED, i18n.text(reason));
+    }
   }
 
   /** Follows the state of a cluster that has not started yet. */

@@ -1,12 +1,14 @@
 package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.console.application.files.FileReason;
 import io.lifeboat.console.application.recording.Recorder;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +64,18 @@ public final class RunRecording implements AutoCloseable {
   /** Why the run is not recorded although it should be, or null. */
   @Nullable Text problem() {
     return problem;
+  }
+
+  /** Reports, on any thread, when space is short or the file can no longer be written. */
+  void watch(Consumer<HistoryNote> shortage, Consumer<Text> failure) {
+    if (recorder != null) {
+      recorder.watch(
+          shortage,
+          e -> {
+            log.error("{}: the recording has stopped", Failure.RECORDING_STOPPED.code());
+            failure.accept(FileReason.of(e));
+          });
+    }
   }
 
   /** Call when the cluster has ended. Safe to call twice. */

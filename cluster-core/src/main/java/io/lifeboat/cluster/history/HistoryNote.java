@@ -15,8 +15,14 @@ public record HistoryNote(Kind note, long count) {
     @JsonProperty("facts-missing")
     FACTS_MISSING,
     /**
-     * Most of the space is used: from here on only events are kept, not levels. {@code count} bytes
-     * were written so far.
+     * Space is short: the clients' operations are left out from here on. {@code count} bytes were
+     * written so far.
+     */
+    @JsonProperty("operations-left-out")
+    OPERATIONS_LEFT_OUT,
+    /**
+     * Most of the space is used: from here on only events are kept, not levels or operations.
+     * {@code count} bytes were written so far.
      */
     @JsonProperty("levels-left-out")
     LEVELS_LEFT_OUT,
@@ -25,6 +31,11 @@ public record HistoryNote(Kind note, long count) {
     FULL,
     /** The last line of a properly closed history, which contains {@code count} facts. */
     @JsonProperty("closed")
-    CLOSED
+    CLOSED;
+
+    /** Whether facts after this note were left out because space was short. */
+    public boolean isLackOfSpace() {
+      return this == OPERATIONS_LEFT_OUT || this == LEVELS_LEFT_OUT || this == FULL;
+    }
   }
 }

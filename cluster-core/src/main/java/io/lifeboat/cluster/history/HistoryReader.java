@@ -2,8 +2,6 @@ package io.lifeboat.cluster.history;
 
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -12,6 +10,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +22,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryReader implements AutoCloseable {
   private static final String FACT = "{\"sequence\":";
+  private static final int BUFFER_BYTES = 64 * 1024;
 
   private final String name;
   private final InputStream in;
+
+  /** The bytes that were read from the file. Those from {@link #from} to {@link #to} are unused. */
+  private byte[] buffer = new byte[BUFFER_BYTES];
+
+  private int from;
+  private int to;
   private final HistoryHeader header;
   private final List<HistoryNote> notes = new ArrayList<>();
   private long line;
@@ -44,7 +50,7 @@ public final class HistoryReader implements AutoCloseable {
    * @throws HistoryDamagedException when it is not a history of a known version
    */
   public static HistoryReader open(Path file) throws IOException {
-    InputStream in = new BufferedInputStream(Channels.newInputStream(HistoryText.open(file)));
+    InputStream in = Channels.newInputStream(HistoryText.open(file));
     try {
       return new HistoryReader(String.valueOf(file.getFileName()), in);
     } catch (IOException e) {
@@ -91,7 +97,12 @@ public final class HistoryReader implements AutoCloseable {
 
   /** The next fact, or null at the end. */
   public @Nullable FactRecord next() throws IOException {
-    for (String text = readLine(); text != null; text = readLine()) {
+    for (byte[] bytes = readLine(); bytes != null; bytes = readLine()) {
+      FactRecord frequent = WrittenFacts.read(bytes, 0, bytes.length);
+      if (frequent != null && end != History.End.CLOSED) {
+        return inOrder(frequent);
+      }
+      String text = decode(bytes);
       if (text.isBlank()) {
         continue;
       }
@@ -99,7 +110,7 @@ public final class HistoryReader implements AutoCloseable {
         throw damaged(1, "something follows the closing line");
       }
       if (text.startsWith(FACT) || !HistoryText.isNote(text)) {
-        return fact(text);
+        return inOrder(parse(text, FactRecord.class));
       }
       HistoryNote note = parse(text, HistoryNote.class);
       notes.add(note);
@@ -126,7 +137,8 @@ public final class HistoryReader implements AutoCloseable {
   }
 
   private HistoryHeader readHeader() throws IOException {
-    String first = readLine();
+    byte[] bytes = readLine();
+    String first = bytes == null ? null : decode(bytes);
     String text = first == null || !first.startsWith("\uFEFF") ? first : first.substring(1);
     if (text == null) {
       line = 1;
@@ -147,8 +159,7 @@ public final class HistoryReader implements AutoCloseable {
     return read;
   }
 
-  private FactRecord fact(String text) throws HistoryDamagedException {
-    FactRecord fact = parse(text, FactRecord.class);
+  private FactRecord inOrder(FactRecord fact) throws HistoryDamagedException {
     if (fact.sequence() <= lastSequence) {
       throw damaged(1, "fact " + fact.sequence() + " follows fact " + lastSequence);
     }
@@ -167,23 +178,38 @@ public final class HistoryReader implements AutoCloseable {
   }
 
   /** The next complete line without its line break; null at the end or at an incomplete line. */
-  private @Nullable String readLine() throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
+  private byte @Nullable [] readLine() throws IOException {
     line++;
-    for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0) {
-        if (HistoryText.isClosing(bytes.toString(StandardCharsets.UTF_8))) {
-          break;
-        }
-        end = bytes.size() > 0 && end == History.End.OPEN ? History.End.TORN : end;
-        return null;
+    int length = 0;
+    do {
+      while (from + length < to && buffer[from + length] != '\n') {
+        length++;
       }
-      if (bytes.size() == FactJson.MAX_LINE_CHARS) {
-        throw damaged(bytes.size(), "the line is longer than any fact can be");
+      if (length > FactJson.MAX_LINE_CHARS) {
+        throw damaged(FactJson.MAX_LINE_CHARS, "the line is longer than any fact can be");
       }
-      bytes.write(next);
+    } while (from + length == to && fill());
+    byte[] bytes = Arrays.copyOfRange(buffer, from, from + length);
+    boolean hasBreak = from + length < to;
+    from = Math.min(to, from + length + 1);
+    if (hasBreak || HistoryText.isClosing(new String(bytes, StandardCharsets.UTF_8))) {
+      return bytes;
     }
-    return decode(bytes.toByteArray());
+    end = length > 0 && end == History.End.OPEN ? History.End.TORN : end;
+    return null;
+  }
+
+  /** Reads more bytes after the unused ones; false at the end of the file. */
+  private boolean fill() throws IOException {
+    System.arraycopy(buffer, from, buffer, 0, to - from);
+    to -= from;
+    from = 0;
+    if (to == buffer.length) {
+      buffer = Arrays.copyOf(buffer, 2 * buffer.length);
+    }
+    int got = in.read(buffer, to, buffer.length - to);
+    to += Math.max(0, got);
+    return got >= 0;
   }
 
   private String decode(byte[] bytes) throws HistoryDamagedException {

@@ -1,12 +1,12 @@
 package io.lifeboat.cluster.history;
 
-import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -17,6 +17,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,12 +27,14 @@ import org.slf4j.LoggerFactory;
  * Keeps facts as lines of JSON in a file, on a separate thread. Data handed to the operating system
  * survives a crash of this process up to the last full line.
  *
- * <p>If the queue is full, the newest facts are dropped and the gap is noted in the file. At three
- * quarters of {@code maxBytes}, levels and client operations are omitted. At {@code maxBytes},
- * writing stops. The file notes both events. It keeps the oldest facts because a replay needs them.
+ * <p>Events are lost last. If the disk is too slow, levels and client operations are dropped from
+ * the queue first, and the gap is noted in the file. If space is short, they are left out, see
+ * {@link HistorySpace}. At {@code maxBytes}, writing stops, because a replay needs the oldest
+ * facts.
  */
 public final class HistoryWriter implements FactListener, AutoCloseable {
-  public static final long DEFAULT_MAX_BYTES = 256L * 1024 * 1024;
+  /** 2 GiB: five nodes at the default load are recorded whole for more than 15 hours. */
+  public static final long DEFAULT_MAX_BYTES = 2L * 1024 * 1024 * 1024;
 
   private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
   private static final int QUEUE_CAPACITY = 16_384;
@@ -45,13 +48,9 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
 
   private static final long CLOSE_LIMIT_MS = 10_000;
 
-  /** Space that is reserved for the last notes. */
-  private static final int RESERVED_BYTES = 512;
-
   private static final byte[] NOTHING = {};
 
   private final Path file;
-  private final long maxBytes;
   private final int queueCapacity;
   private final BlockingQueue<FactRecord> queue;
   private final AtomicLong dropped = new AtomicLong();
@@ -62,12 +61,14 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   private volatile boolean urgent;
   private volatile boolean closing;
   private volatile @Nullable IOException failure;
+  private Consumer<IOException> failureListener = e -> {};
+  private volatile Consumer<HistoryNote> shortageListener = note -> {};
 
   // Used only by the writer's thread after its start.
+  private final HistorySpace space;
   private long bytes;
   private long written;
   private long lastSequence;
-  private boolean levelsLeftOut;
   private boolean full;
 
   private HistoryWriter(
@@ -81,7 +82,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
     this.file = file;
     this.out = out;
     this.cleaned = cleaned;
-    this.maxBytes = maxBytes;
+    this.space = new HistorySpace(maxBytes, this::freeBytes);
     this.queueCapacity = queueCapacity;
     this.queue = new ArrayBlockingQueue<>(queueCapacity);
     write(line(FactJson.write(new HistoryHeader(HistoryHeader.VERSION, clock.instant()))));
@@ -138,10 +139,12 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
       return;
     }
     lastOffered = record.sequence();
-    if (!queue.offer(record)) {
+    boolean isEvent = !HistorySpace.mayBeLeftOut(record.fact());
+    boolean hasRoom = isEvent || queue.size() < queueCapacity / 4 * 3;
+    if (!hasRoom || !queue.offer(record)) {
       dropped.incrementAndGet();
     }
-    if (isFilling() || (!urgent && !mayBeLeftOut(record.fact()))) {
+    if (isFilling() || (!urgent && isEvent)) {
       urgent = true;
       LockSupport.unpark(thread);
     }
@@ -161,6 +164,22 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
     return Optional.ofNullable(failure);
   }
 
+  /** Sets the listener for a failure. It is called on any thread, at once if writing has failed. */
+  public synchronized void onFailure(Consumer<IOException> listener) {
+    failureListener = listener;
+    failure().ifPresent(listener);
+  }
+
+  private synchronized void fail(IOException cause) {
+    failure = cause;
+    failureListener.accept(cause);
+  }
+
+  /** Sets the listener for the notes about lack of space. It is called on the writer's thread. */
+  public void onShortage(Consumer<HistoryNote> listener) {
+    shortageListener = listener;
+  }
+
   /** Writes the queued facts, closes the file and ends the thread. Idempotent. */
   @Override
   public void close() {
@@ -172,7 +191,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
       Thread.currentThread().interrupt();
     }
     if (thread.isAlive()) {
-      failure = new IOException("the disk did not take the rest within the time limit");
+      fail(new IOException("the disk did not take the rest within the time limit"));
     }
   }
 
@@ -190,12 +209,12 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
       }
       writeEnd();
     } catch (IOException e) {
-      failure = e;
+      fail(e);
       LOG.error(
           "history {} ends early: it could not be written: {}", file.getFileName(), e.getMessage());
       LOG.debug("Where it failed", e);
     } catch (InterruptedException e) {
-      failure = new IOException("the writer was interrupted", e);
+      fail(new IOException("the writer was interrupted", e));
       Thread.currentThread().interrupt();
     }
   }
@@ -232,29 +251,39 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
     text.writeTo(out);
   }
 
-  /**
-   * Whether a fact is omitted when space runs low. Client operations take the most space; the
-   * results of their check are kept.
-   */
-  private static boolean mayBeLeftOut(Fact fact) {
-    return fact instanceof Fact.Level || fact instanceof Fact.OperationHistory;
-  }
-
   private void append(ByteArrayOutputStream text, FactRecord record, long missing) {
-    boolean leftOut = levelsLeftOut && mayBeLeftOut(record.fact());
+    boolean leftOut = space.leavesOut(record.fact());
     byte[] note = missing > 0 ? note(HistoryNote.Kind.FACTS_MISSING, missing) : NOTHING;
     byte[] line = leftOut ? NOTHING : line(cleaned.apply(FactJson.toLine(record)));
-    if (bytes + note.length + line.length > maxBytes - RESERVED_BYTES) {
+    if (!space.allows(bytes + note.length + line.length)) {
       full = true;
-      append(text, note(HistoryNote.Kind.FULL, bytes));
+      announce(text, HistoryNote.Kind.FULL);
       return;
     }
     append(text, note);
     append(text, line);
     written += leftOut ? 0 : 1;
-    if (!levelsLeftOut && bytes > maxBytes / 4 * 3) {
-      levelsLeftOut = true;
-      append(text, note(HistoryNote.Kind.LEVELS_LEFT_OUT, bytes));
+    HistoryNote.Kind shortage = space.grewTo(bytes);
+    if (shortage != null) {
+      announce(text, shortage);
+    }
+  }
+
+  private void announce(ByteArrayOutputStream text, HistoryNote.Kind shortage) {
+    HistoryNote note = new HistoryNote(shortage, bytes);
+    append(text, line(FactJson.write(note)));
+    LOG.warn("history {} is short of space: {}", file.getFileName(), note);
+    shortageListener.accept(note);
+  }
+
+  private long freeBytes() {
+    try {
+      FileStore disk = Files.getFileStore(file);
+      // Pipes and some network drives report no size.
+      return disk.getTotalSpace() == 0 ? Long.MAX_VALUE : disk.getUsableSpace();
+    } catch (IOException e) {
+      LOG.debug("The free space is not known", e);
+      return Long.MAX_VALUE;
     }
   }
 

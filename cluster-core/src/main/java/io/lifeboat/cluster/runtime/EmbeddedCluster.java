@@ -41,6 +41,9 @@ public final class EmbeddedCluster implements AuditedCluster {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedCluster.class);
   private static final long CLOSE_LIMIT_MS = 30_000;
 
+  /** Less than a recording may take, because the directory keeps the histories of ten runs. */
+  private static final long HISTORY_BYTES = 256L * 1024 * 1024;
+
   private final ClusterConfig config;
   private final FactPump facts;
   private final CommandAudit audit;
@@ -148,10 +151,13 @@ public final class EmbeddedCluster implements AuditedCluster {
         : running.submit(id, command);
   }
 
-  /** Writes every fact of this run to a separate file next to the nodes' files. */
+  /** Writes the facts of this run next to the nodes' files, if these outlast the program. */
   private void keepHistory(DataDirectory data) {
+    if (data.isTemporary()) {
+      return;
+    }
     try {
-      HistoryWriter writer = HistoryWriter.open(data.newHistory(), HistoryWriter.DEFAULT_MAX_BYTES);
+      HistoryWriter writer = HistoryWriter.open(data.newHistory(), HISTORY_BYTES);
       history = writer;
       facts.subscribe(writer);
     } catch (IOException e) {

@@ -158,6 +158,11 @@ public final class DataDirectory implements AutoCloseable {
         : Algorithm.RAFT;
   }
 
+  /** Whether the directory is removed when the program ends. */
+  public boolean isTemporary() {
+    return temporary || TemporaryClaims.exists(root);
+  }
+
   public Path root() {
     return root;
   }

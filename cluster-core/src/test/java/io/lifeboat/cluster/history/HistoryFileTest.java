@@ -16,6 +16,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,21 +152,38 @@ class HistoryFileTest {
   }
 
   @Test
-  void leavesOutLevelsFirstAndStopsAtTheBound() throws IOException {
+  void leavesOutOperationsThenLevelsAndEventsOnlyAtTheBound() throws IOException {
     long maxBytes = 20_000;
     List<FactRecord> facts = new ArrayList<>();
     for (int i = 1; i <= 200; i++) {
-      facts.add(level(2 * i - 1));
-      facts.add(killed(2 * i));
+      facts.add(
+          new FactRecord(
+              3L * i - 2, i, "client", null, new Fact.OperationHistory(i, List.of(), i, 0)));
+      facts.add(level(3 * i - 1));
+      facts.add(killed(3 * i));
     }
-    write(facts, maxBytes, 1_000);
+    List<HistoryNote> announced = new CopyOnWriteArrayList<>();
+    try (HistoryWriter writer = HistoryWriter.open(file, maxBytes, 1_000, NOON)) {
+      writer.onShortage(announced::add);
+      facts.forEach(writer::onFact);
+    }
     History history = HistoryReader.read(file);
 
     assertThat(Files.size(file)).isBetween(maxBytes * 3 / 4, maxBytes);
     assertThat(history.notes())
         .extracting(HistoryNote::note)
         .containsExactly(
-            HistoryNote.Kind.LEVELS_LEFT_OUT, HistoryNote.Kind.FULL, HistoryNote.Kind.CLOSED);
+            HistoryNote.Kind.OPERATIONS_LEFT_OUT,
+            HistoryNote.Kind.LEVELS_LEFT_OUT,
+            HistoryNote.Kind.FULL,
+            HistoryNote.Kind.CLOSED);
+    assertThat(announced).isEqualTo(history.notes().subList(0, 3));
+    assertThat(count(history, Fact.OperationHistory.class))
+        .isLessThan(count(history, Fact.Level.class) - 5);
+    assertThat(count(history, Fact.Level.class))
+        .isLessThan(count(history, Fact.NodeKilled.class) - 5);
+    assertThat(count(history, Fact.NodeKilled.class))
+        .isEqualTo(history.facts().getLast().sequence() / 3);
     assertThat(history.facts().getLast().fact()).isInstanceOf(Fact.NodeKilled.class);
     assertThat(history.isComplete()).isFalse();
   }
@@ -244,6 +263,67 @@ class HistoryFileTest {
   @Test
   void aFileThatCannotBeWrittenIsSaidAtOnce() {
     assertThatThrownBy(() -> HistoryWriter.open(directory, 1_000)).isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void stalledDiskLosesLevelsButNoEvent() throws IOException {
+    CompletableFuture<Void> stalled = new CompletableFuture<>();
+    CompletableFuture<Void> resumed = new CompletableFuture<>();
+    int last = 20_000;
+    try (HistoryWriter writer =
+        HistoryWriter.open(
+            file,
+            HistoryWriter.DEFAULT_MAX_BYTES,
+            line -> {
+              stalled.complete(null);
+              resumed.join();
+              return line;
+            })) {
+      writer.onFact(killed(1));
+      stalled.join();
+      for (int i = 2; i < last; i++) {
+        writer.onFact(level(i));
+      }
+      writer.onFact(killed(last));
+      resumed.complete(null);
+      assertThat(writer.dropped()).isPositive();
+    }
+
+    assertThat(HistoryReader.read(file).facts().getLast()).isEqualTo(killed(last));
+  }
+
+  @Test
+  void failureReachesAListenerThatComesLater() throws IOException {
+    HistoryWriter writer =
+        HistoryWriter.open(
+            file,
+            HistoryWriter.DEFAULT_MAX_BYTES,
+            line -> {
+              Thread.currentThread().interrupt();
+              return line;
+            });
+    writer.onFact(killed(1));
+    writer.close();
+    List<IOException> failures = new ArrayList<>();
+
+    writer.onFailure(failures::add);
+
+    assertThat(failures).containsExactly(writer.failure().orElseThrow());
+  }
+
+  @Test
+  void readsLinesLongerThanTheBufferButNoEndlessOne() throws IOException {
+    String padded = FactJson.toLine(killed(1)) + " ".repeat(200_000);
+    Files.writeString(file, "{\"lifeboatHistory\":1}\n" + padded + "\n" + " ".repeat(5_000_000));
+
+    History history = HistoryReader.readUpToDamage(file);
+
+    assertThat(history.facts()).containsExactly(killed(1));
+    assertThat(history.damage().orElseThrow().message()).contains("longer than any fact");
+  }
+
+  private static long count(History history, Class<? extends Fact> kind) {
+    return history.facts().stream().filter(record -> kind.isInstance(record.fact())).count();
   }
 
   private void write(List<FactRecord> facts, long maxBytes, int queue) throws IOException {

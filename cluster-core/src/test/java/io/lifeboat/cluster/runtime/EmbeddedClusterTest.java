@@ -214,6 +214,7 @@ class EmbeddedClusterTest {
       watch.awaitLeaderAfter(0);
       root = cluster.dataRoot().orElseThrow();
       assertThat(root.resolve("n1")).isDirectory();
+      assertThat(root.resolve("history")).doesNotExist();
       ask(cluster, new NemesisCommand.FreezeNode(NodeId.of(1), 0));
       assertThat(outcome(cluster, new NemesisCommand.KillNode(NodeId.of(7), 0)))
           .isInstanceOfSatisfying(

@@ -15,6 +15,7 @@ import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class RecordedOperations {
   private final List<ClientOperation> operations = new ArrayList<>();
   private final Map<String, Started> active = new LinkedHashMap<>();
   private final List<FaultBand> faults = new ArrayList<>();
+  private final Map<String, String> names = new HashMap<>();
   private long facts;
   private long completeUntil = Long.MIN_VALUE;
   private boolean isMissing;
@@ -38,6 +40,7 @@ final class RecordedOperations {
       for (FactRecord fact = reader.next(); fact != null; fact = reader.next()) {
         recorded.take(fact);
       }
+      recorded.isMissing |= reader.notes().stream().anyMatch(note -> note.note().isLackOfSpace());
     } catch (HistoryDamagedException e) {
       HistoryMistakeException mistake =
           new HistoryMistakeException(
@@ -59,7 +62,7 @@ final class RecordedOperations {
     if (record.fact() instanceof Fact.OperationHistory history) {
       isMissing |= history.number() != ++facts;
       if (!isMissing) {
-        operations.addAll(history.operations());
+        history.operations().forEach(one -> operations.add(compact(one)));
         completeUntil = history.completeUntilMicros();
       }
     } else if (record.fact() instanceof Fact.FaultChanged fault) {
@@ -73,6 +76,22 @@ final class RecordedOperations {
         }
       }
     }
+  }
+
+  /** Shares the names of clients and keys, because a day has more than a million operations. */
+  private ClientOperation compact(ClientOperation one) {
+    return new ClientOperation(
+        names.computeIfAbsent(one.client(), name -> name),
+        names.computeIfAbsent(one.key(), name -> name),
+        one.action(),
+        one.argument(),
+        one.expected(),
+        one.result(),
+        one.ending(),
+        one.calledMicros(),
+        one.endedMicros(),
+        one.revision(),
+        one.answeredBy());
   }
 
   /**

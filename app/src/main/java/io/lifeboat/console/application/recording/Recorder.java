@@ -1,10 +1,11 @@
 package io.lifeboat.console.application.recording;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryWriter;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,9 +38,15 @@ public final class Recorder implements AutoCloseable {
   /** How far the file can lag behind the run, provided the disk is fast enough. */
   public static final long BEHIND_MS = 1_000;
 
-  /** Why writing failed, or null. */
-  public Optional<IOException> failure() {
-    return writer.failure();
+  /**
+   * Reports, on any thread, when the recording is no longer whole. Replaces earlier listeners.
+   *
+   * @param shortage receives the notes about lack of space
+   * @param failure receives the reason why the file cannot be written
+   */
+  public void watch(Consumer<HistoryNote> shortage, Consumer<IOException> failure) {
+    writer.onShortage(shortage);
+    writer.onFailure(failure);
   }
 
   /** Writes the remaining facts and the closing line. Call this when the cluster has ended. */

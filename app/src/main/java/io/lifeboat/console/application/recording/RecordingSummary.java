@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param faults the number of injected faults
  * @param firstFault the first fault, as part of a sentence; null when there was none
  * @param bookmarks the number of bookmarks in the recording and next to it
+ * @param shortOfSpace whether facts were left out for lack of space
  * @param damage the problem and its position; null unless the file is damaged or is not a recording
  * @param fresh whether the file changed recently, so that the run may still be in progress
  */
@@ -38,6 +39,7 @@ public record RecordingSummary(
     @Nullable Text firstFault,
     long bookmarks,
     History.End end,
+    boolean shortOfSpace,
     @Nullable Damage damage,
     boolean fresh) {
 
@@ -68,7 +70,8 @@ public record RecordingSummary(
   /** How the recording ends, in words. */
   public Text state() {
     return switch (end) {
-      case CLOSED -> Text.of(RecordingMsg.STATE_CLOSED);
+      case CLOSED ->
+          Text.of(shortOfSpace ? RecordingMsg.STATE_SHORT_OF_SPACE : RecordingMsg.STATE_CLOSED);
       case OPEN, TORN -> Text.of(mayGoOn() ? RecordingMsg.STATE_GOES_ON : RecordingMsg.STATE_TORN);
       case DAMAGED ->
           damage == null

@@ -18,23 +18,22 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder with the recordings of all runs. It uses at most {@value #MOST_BYTES} bytes. Before a
- * new recording, the oldest ones are deleted until there is enough space, except those with a
- * bookmark or a title, those of running consoles, and unreadable ones. Deleted recordings are
- * listed. Thread-safe.
+ * The folder with the recordings of all runs. It keeps the newest {@value #MOST_BYTES} bytes. When
+ * a run starts, older recordings are deleted, except those with a bookmark or a title, those of
+ * running consoles, and unreadable ones. Deleted recordings are listed. Thread-safe.
  */
 public final class Recordings {
   /** The file extension of recordings. */
   public static final String SUFFIX = ".lifeboat";
 
-  /** The maximum total size: 2 GiB. */
-  public static final long MOST_BYTES = 2L * 1024 * 1024 * 1024;
+  /** 4 GiB: twice the limit of one recording, so the next runs never push out a long one. */
+  public static final long MOST_BYTES = 2 * HistoryWriter.DEFAULT_MAX_BYTES;
 
   private static final Logger log = LoggerFactory.getLogger(Recordings.class);
   private static final String DELETED = "deleted.log";
@@ -46,15 +45,23 @@ public final class Recordings {
   private final long mostBytes;
   private final long mostBytesEach;
   private final InstantSource clock;
+  private final Executor background;
   private final Map<Path, Known> known = new HashMap<>();
 
   private record Known(long bytes, long modifiedMs, RecordingSummary summary) {}
 
   public Recordings(Path folder) {
-    this(folder, MOST_BYTES, HistoryWriter.DEFAULT_MAX_BYTES, InstantSource.system());
+    this(
+        folder,
+        MOST_BYTES,
+        HistoryWriter.DEFAULT_MAX_BYTES,
+        InstantSource.system(),
+        work -> Thread.ofPlatform().daemon().name("recordings-cleanup").start(work));
   }
 
-  Recordings(Path folder, long mostBytes, long mostBytesEach, InstantSource clock) {
+  Recordings(
+      Path folder, long mostBytes, long mostBytesEach, InstantSource clock, Executor background) {
+    this.background = background;
     this.folder = folder;
     this.mostBytes = mostBytes;
     this.mostBytesEach = mostBytesEach;
@@ -65,70 +72,76 @@ public final class Recordings {
     return folder;
   }
 
-  /** Records this cluster in a new file, after freeing space. */
+  /**
+   * Records this cluster in a new file. Old recordings are deleted in the background, because each
+   * must be searched for bookmarks first, which takes seconds for a long one.
+   */
   public Recorder begin(Cluster cluster) throws IOException {
     Files.createDirectories(folder);
-    makeRoom();
-    return Recorder.of(cluster, newFile(cluster.config().seed()), mostBytesEach);
+    List<Path> earlier = files();
+    Recorder recorder = Recorder.of(cluster, newFile(cluster.config().seed()), mostBytesEach);
+    background.execute(() -> deleteOld(earlier));
+    return recorder;
   }
 
-  private synchronized Path newFile(long seed) throws IOException {
+  private Path newFile(long seed) throws IOException {
     String name = NAME.format(clock.instant()) + "_" + seed;
-    Path file = folder.resolve(name + SUFFIX);
-    for (int i = 2; Files.exists(file); i++) {
-      file = folder.resolve(name + "-" + i + SUFFIX);
-    }
-    return Files.createFile(file);
-  }
-
-  private void makeRoom() throws IOException {
-    List<Path> oldestFirst = new ArrayList<>(files());
-    oldestFirst.sort(Comparator.comparing(file -> String.valueOf(file.getFileName())));
-    long used = 0;
-    for (Path file : oldestFirst) {
-      used += Files.size(file);
-    }
-    for (Path file : oldestFirst) {
-      if (used + mostBytesEach <= mostBytes) {
-        return;
+    for (int i = 1; ; i++) {
+      try {
+        return Files.createFile(folder.resolve(name + (i == 1 ? "" : "-" + i) + SUFFIX));
+      } catch (FileAlreadyExistsException e) {
+        log.debug("Another run started in the same second", e);
       }
-      RecordingSummary old = expendable(file);
-      if (old != null) {
-        delete(file);
-        used -= old.bytes();
-        log.info(
-            "Recording {} was deleted: all recordings together may take {} bytes",
-            old.name(),
-            mostBytes);
-        remember(old);
-      }
-    }
-    if (used + mostBytesEach > mostBytes) {
-      log.warn(
-          "The recordings take {} bytes, and no other may be deleted: they have bookmarks or a"
-              + " title, cannot be read, or go on",
-          used);
     }
   }
 
   /**
-   * The summary of a recording that is safe to delete, or null. An unreadable file may be valuable.
+   * Deletes each recording that exceeds the limit together with all newer ones. Old recordings that
+   * must be kept therefore never cause a newer one to be deleted.
    */
-  private @Nullable RecordingSummary expendable(Path file) {
+  private synchronized void deleteOld(List<Path> earlier) {
+    List<Path> newestFirst = new ArrayList<>(earlier);
+    newestFirst.sort(
+        Comparator.comparing((Path file) -> String.valueOf(file.getFileName())).reversed());
+    List<Path> beyond = new ArrayList<>();
+    long used = 0;
+    for (Path file : newestFirst) {
+      used += file.toFile().length();
+      if (used > mostBytes) {
+        beyond.add(file);
+      }
+    }
+    beyond.reversed().forEach(this::deleteIfExpendable);
+  }
+
+  private void deleteIfExpendable(Path file) {
     try {
-      RecordingSummary old = summary(file);
-      boolean isMarked = old.bookmarks() > 0 || !old.title().isEmpty();
-      boolean isRead = old.end() != History.End.DAMAGED && SideNotes.canBeRead(file);
-      return isMarked || !isRead || old.mayGoOn() ? null : old;
+      if (!isMarked(SideNotes.of(file)) && isExpendable(summary(file))) {
+        long bytes = Files.size(file);
+        delete(file);
+        log.info(
+            "Recording {} was deleted: the newest {} bytes are kept",
+            file.getFileName(),
+            mostBytes);
+        remember(file, bytes);
+      }
     } catch (IOException e) {
-      log.warn("{} cannot be read and is kept: {}", file.getFileName(), e.toString());
-      return null;
+      // An unreadable file may be valuable.
+      log.warn("{} cannot be read or deleted, and is kept: {}", file.getFileName(), e.toString());
     }
   }
 
-  private void remember(RecordingSummary old) throws IOException {
+  private static boolean isMarked(SideNotes notes) {
+    return notes.bookmarks() > 0 || !notes.title().isEmpty();
+  }
+
+  private static boolean isExpendable(RecordingSummary old) {
+    return old.bookmarks() == 0 && old.end() != History.End.DAMAGED && !old.mayGoOn();
+  }
+
+  private void remember(Path file, long bytes) throws IOException {
     List<String> lines = new ArrayList<>(deleted());
-    lines.add(clock.instant() + " " + old.name() + " " + old.bytes());
+    lines.add(clock.instant() + " " + file.getFileName() + " " + bytes);
     int from = Math.max(0, lines.size() - DELETED_KEPT);
     Files.write(
         folder.resolve(DELETED),

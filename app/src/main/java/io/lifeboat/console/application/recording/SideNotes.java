@@ -105,7 +105,7 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
   }
 
   /** Whether there are no notes, or all of them can be read. */
-  static boolean canBeRead(Path recording) {
+  private static boolean canBeRead(Path recording) {
     try {
       return of(recording) != null;
     } catch (IOException e) {

@@ -45,6 +45,7 @@ final class SummaryReader {
   private long faults;
   private @Nullable Text firstFault;
   private long bookmarks;
+  private boolean shortOfSpace;
   private History.End end = History.End.OPEN;
 
   private SummaryReader() {}
@@ -78,6 +79,7 @@ final class SummaryReader {
         skim.firstFault,
         skim.bookmarks + notes.bookmarks(),
         skim.end,
+        skim.shortOfSpace,
         damage,
         written.plus(STILL_FRESH).isAfter(clock.instant()));
   }
@@ -104,8 +106,10 @@ final class SummaryReader {
         elected += read.fact().fact() instanceof Fact.LeaderElected ? 1 : 0;
         count(read.fact().fact());
       }
-      case HistoryLine.OfNote said ->
-          end = said.note().note() == HistoryNote.Kind.CLOSED ? History.End.CLOSED : end;
+      case HistoryLine.OfNote said -> {
+        end = said.note().note() == HistoryNote.Kind.CLOSED ? History.End.CLOSED : end;
+        shortOfSpace |= said.note().note().isLackOfSpace();
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.reducer;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.console.application.alarm.AlarmAction;
 import io.lifeboat.console.application.narration.NarrationContext;
 import io.lifeboat.console.application.narration.Narrator;
@@ -129,6 +130,23 @@ public final class ConsoleReducer {
     return memory.alarms().nextDueMicros();
   }
 
+  /** The state after a note of the recording. The event log shows what is missing from here on. */
+  public ConsoleReducer next(HistoryNote note) {
+    return switch (note.note()) {
+      case FACTS_MISSING -> missing(note.count());
+      case OPERATIONS_LEFT_OUT -> shortOfSpace(FactsMsg.RECORDING_WITHOUT_OPERATIONS);
+      case LEVELS_LEFT_OUT -> shortOfSpace(FactsMsg.RECORDING_WITHOUT_LEVELS);
+      case FULL -> shortOfSpace(FactsMsg.RECORDING_FULL);
+      case CLOSED -> this;
+    };
+  }
+
+  private ConsoleReducer shortOfSpace(FactsMsg title) {
+    ReducerStep step = new ReducerStep(this);
+    step.occurred(loss(Text.of(title), FactsMsg.RECORDING_SHORT_WHY));
+    return step.result();
+  }
+
   /** The state after a gap of this many unprocessed facts. The state shows the gap. */
   public ConsoleReducer missing(long count) {
     ReducerStep step = new ReducerStep(this);
@@ -140,16 +158,19 @@ public final class ConsoleReducer {
             FactRecord.CONDUCTOR,
             null,
             new Fact.FactsDropped(count)));
-    step.occurred(
-        new ClusterEvent(
-            state.lastSequence(),
-            state.nowMicros(),
-            ClusterEvent.Category.STATE,
-            ClusterEvent.Weight.ABNORMAL,
-            Text.of(FactsMsg.FACTS_DROPPED, count),
-            Text.of(FactsMsg.FACTS_DROPPED_WHY),
-            Set.of(),
-            null));
+    step.occurred(loss(Text.of(FactsMsg.FACTS_DROPPED, count), FactsMsg.FACTS_DROPPED_WHY));
     return step.result();
+  }
+
+  private ClusterEvent loss(Text title, FactsMsg why) {
+    return new ClusterEvent(
+        state.lastSequence(),
+        state.nowMicros(),
+        ClusterEvent.Category.STATE,
+        ClusterEvent.Weight.ABNORMAL,
+        title,
+        Text.of(why),
+        Set.of(),
+        null);
   }
 }

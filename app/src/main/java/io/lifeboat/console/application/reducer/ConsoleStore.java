@@ -2,10 +2,13 @@ package io.lifeboat.console.application.reducer;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.console.application.alarm.AlarmAction;
 import io.lifeboat.console.application.state.ConsoleState;
+import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +40,7 @@ public final class ConsoleStore implements AutoCloseable {
 
   private final FactInbox inbox;
   private final BlockingQueue<AlarmAction> actions = new ArrayBlockingQueue<>(ACTIONS_BOUND);
+  private final Queue<HistoryNote> notes = new ConcurrentLinkedQueue<>();
   private final FactClock clock;
   private final AutoCloseable subscription;
   private final Consumer<ConsoleState> listener;
@@ -113,6 +117,12 @@ public final class ConsoleStore implements AutoCloseable {
     return taken;
   }
 
+  /** Shows a note of the run's recording in the event log. Thread-safe. */
+  public void show(HistoryNote note) {
+    notes.add(note);
+    inbox.wake();
+  }
+
   @SuppressWarnings("ReferenceEquality") // An unchanged state is the same object.
   private void run() {
     ConsoleReducer fold = first;
@@ -126,6 +136,9 @@ public final class ConsoleStore implements AutoCloseable {
         if (batch.dropped() > 0) {
           log.warn("The console fell behind: {} facts are missing", batch.dropped());
           fold = fold.missing(batch.dropped());
+        }
+        for (HistoryNote note = notes.poll(); note != null; note = notes.poll()) {
+          fold = fold.next(note);
         }
         fold = withActionsAndTime(fold);
         if (fold.state() != latest) {

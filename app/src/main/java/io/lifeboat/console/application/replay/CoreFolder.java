@@ -61,8 +61,7 @@ public final class CoreFolder {
     if (!(line instanceof HistoryLine.OfFact read)) {
       HistoryNote note = ((HistoryLine.OfNote) line).note();
       ConsoleReducer before = state();
-      boolean isGap = note.note() == HistoryNote.Kind.FACTS_MISSING;
-      return skipped(line, before, isGap ? before.missing(note.count()) : before);
+      return skipped(line, before, before.next(note));
     }
     FactRecord record = read.fact();
     ConsoleReducer before = ReducerStep.isMeasurement(record.fact()) ? last : state();

@@ -13,15 +13,21 @@ import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.timeline.Chronicle;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /** Finds the landmarks and events of a recording, line by line. */
 final class Landmarks {
-  /** A limit far above what a user would browse. Later landmarks are left out. */
-  private static final int MOST = 20_000;
+  /**
+   * Later landmarks are left out. Each kind has this limit, so that hours of elections hide no
+   * fault.
+   */
+  static final int MOST_OF_A_KIND = 20_000;
 
   private final LongColumn occurrences = new LongColumn();
   private final List<Landmark> found = new ArrayList<>();
+  private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
   private int elected;
   private volatile long firstReady = -1;
   private long told;
@@ -96,7 +102,7 @@ final class Landmarks {
   }
 
   private synchronized void add(Landmark landmark) {
-    if (found.size() < MOST) {
+    if (counts.merge(landmark.kind(), 1, Integer::sum) <= MOST_OF_A_KIND) {
       found.add(landmark);
     }
   }

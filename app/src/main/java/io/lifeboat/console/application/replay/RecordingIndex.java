@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The index of a recording: the position and time of each line, some states, and the landmarks. It
- * is built in the background, and can be used meanwhile. A recording that is still being written is
- * followed. Thread-safe.
+ * The index of a recording: the position and time of each block of lines, some states, and the
+ * landmarks. It is built in the background, and can be used meanwhile. A recording that is still
+ * being written is followed. Thread-safe.
  */
 public final class RecordingIndex implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RecordingIndex.class);
@@ -54,11 +54,17 @@ public final class RecordingIndex implements AutoCloseable {
   /** How many lines are available at least while the index is paused. */
   static final int START_LINES = 4_000;
 
+  /** How many lines share an entry, so that the index of a day takes little memory. */
+  static final int BLOCK = 256;
+
   private final CountDownLatch resumed = new CountDownLatch(1);
   private final HistoryTape tape;
   private final boolean follows;
+
+  // The position and the time of the first line of each block
   private final LongColumn offsets = new LongColumn();
   private final LongColumn times = new LongColumn();
+
   private final Checkpoints checkpoints;
   private final Landmarks landmarks = new Landmarks();
   private final Thread thread = new Thread(this::build, "replay-index");
@@ -69,6 +75,8 @@ public final class RecordingIndex implements AutoCloseable {
   private final CoreFolder core = new CoreFolder();
 
   // Used by the index thread
+  private int count;
+  private boolean shortOfSpace;
   private long lastSequence;
   private long lastMicros;
   private boolean closed;
@@ -82,6 +90,7 @@ public final class RecordingIndex implements AutoCloseable {
    * @param bytes the length of the file
    * @param complete whether the index is complete
    * @param end how the recording ends; final once complete
+   * @param shortOfSpace whether facts were left out for lack of space
    * @param damage why reading stopped, or null
    */
   public record Progress(
@@ -91,6 +100,7 @@ public final class RecordingIndex implements AutoCloseable {
       long bytes,
       boolean complete,
       History.End end,
+      boolean shortOfSpace,
       @Nullable Damage damage) {
 
     /** The position of the damage that stopped reading; null if there is none. */
@@ -100,8 +110,11 @@ public final class RecordingIndex implements AutoCloseable {
           : Text.of(ReplayMsg.STATUS_DAMAGED, damage.line(), damage.column());
     }
 
-    /** Whether the recording was closed properly. */
+    /** Whether the recording is whole. */
     public Text endWords() {
+      if (shortOfSpace) {
+        return Text.of(ReplayMsg.STATUS_SHORT_OF_SPACE);
+      }
       return Text.of(end == History.End.CLOSED ? ReplayMsg.STATUS_WHOLE : ReplayMsg.STATUS_TORN);
     }
   }
@@ -128,7 +141,8 @@ public final class RecordingIndex implements AutoCloseable {
     this.tape = tape;
     this.follows = follows;
     this.checkpoints = new Checkpoints(tape.size() / USUAL_LINE_BYTES);
-    Progress none = new Progress(0, 0, tape.begin(), tape.size(), false, History.End.OPEN, null);
+    Progress none =
+        new Progress(0, 0, tape.begin(), tape.size(), false, History.End.OPEN, false, null);
     this.reached = new Reached(none, ConsoleReducer.blank());
     thread.setDaemon(true);
   }
@@ -195,9 +209,14 @@ public final class RecordingIndex implements AutoCloseable {
     return landmarks.occurrences();
   }
 
-  /** How many lines had been written at this time. */
-  int linesUpTo(long micros) {
-    return times.countUpTo(micros, progress().lines());
+  /** The last block that starts at or before this time, or -1. */
+  int blockAt(long micros) {
+    return times.countUpTo(micros, Math.ceilDiv(progress().lines(), BLOCK)) - 1;
+  }
+
+  /** How many entries the index has. */
+  int blockCount() {
+    return offsets.size();
   }
 
   Checkpoint checkpointBefore(int lines) {
@@ -212,19 +231,27 @@ public final class RecordingIndex implements AutoCloseable {
     return checkpoints.size();
   }
 
-  /** Reads these lines again. */
-  List<HistoryLine> lines(int from, int to) throws IOException {
-    if (from >= to) {
-      return List.of();
-    }
-    long begin = offsets.get(from);
-    long end = to < offsets.size() ? offsets.get(to) : progress().bytesRead();
+  /** Reads the available lines of a block again. */
+  List<HistoryLine> lines(int block) throws IOException {
+    Progress far = progress();
+    int first = block * BLOCK;
+    int wanted = Math.min(BLOCK, far.lines - first);
+    long begin = offsets.get(block);
+    long end = block + 1 < offsets.size() ? offsets.get(block + 1) : far.bytesRead;
     byte[] bytes = tape.read(begin, Math.toIntExact(end - begin));
-    List<HistoryLine> lines = new ArrayList<>(to - from);
-    for (int line = from; line < to; line++) {
-      int at = (int) (offsets.get(line) - begin);
-      int stop = HistoryTape.indexOfBreak(bytes, at);
-      lines.add(tape.parse(bytes, at, stop < 0 ? bytes.length : stop, line + 2L));
+    List<HistoryLine> lines = new ArrayList<>(wanted);
+    int at = 0;
+    while (lines.size() < wanted) {
+      long number = first + lines.size() + 2L;
+      if (at >= bytes.length) {
+        throw tape.damaged(number, 1, "the file has changed since it was opened");
+      }
+      int lineBreak = HistoryTape.indexOfBreak(bytes, at);
+      int stop = lineBreak < 0 ? bytes.length : lineBreak;
+      if (!HistoryTape.isBlank(bytes, at, stop)) {
+        lines.add(tape.parse(bytes, at, stop, number));
+      }
+      at = stop + 1;
     }
     return lines;
   }
@@ -277,7 +304,8 @@ public final class RecordingIndex implements AutoCloseable {
     Progress far = progress();
     reached =
         new Reached(
-            new Progress(far.lines, far.endMicros, offset, tape.size(), true, end, null),
+            new Progress(
+                far.lines, far.endMicros, offset, tape.size(), true, end, shortOfSpace, null),
             reached.fold);
     long uptime = ManagementFactory.getRuntimeMXBean().getUptime();
     log.info("Indexed {} lines, {} ms after the start of the program", far.lines, uptime);
@@ -294,6 +322,7 @@ public final class RecordingIndex implements AutoCloseable {
                 far.bytes,
                 true,
                 History.End.DAMAGED,
+                shortOfSpace,
                 damage),
             reached.fold);
   }
@@ -307,7 +336,7 @@ public final class RecordingIndex implements AutoCloseable {
     boolean more = true;
     while (!closing) {
       while (more && ahead.size() < AHEAD) {
-        byte[] bytes = tape.lines(read, PIECE, offsets.size() + 2L);
+        byte[] bytes = tape.lines(read, PIECE, count + 2L);
         more = bytes.length > 0;
         if (more) {
           long offset = read;
@@ -329,7 +358,7 @@ public final class RecordingIndex implements AutoCloseable {
       }
       FoldedPiece piece = next.folding.get();
       fold(piece);
-      if (offsets.size() >= START_LINES) {
+      if (count >= START_LINES) {
         resumed.await();
       }
       folded = piece.piece.offset + piece.piece.bytes.length;
@@ -367,7 +396,6 @@ public final class RecordingIndex implements AutoCloseable {
   private void fold(FoldedPiece folded) throws IOException {
     Piece piece = folded.piece;
     AlarmsAndEvents fold = new AlarmsAndEvents(reached.fold);
-    int count = offsets.size();
     for (int i = 0; i < piece.lines.size(); i++) {
       HistoryLine line = piece.lines.get(i);
       check(line, count + 2L);
@@ -375,9 +403,11 @@ public final class RecordingIndex implements AutoCloseable {
         lastMicros = Math.max(lastMicros, read.fact().atMicros());
       }
       ReplayReducer.add(fold, folded.lines.get(i));
+      if (count % BLOCK == 0) {
+        offsets.add(piece.offset + piece.starts.get(i));
+        times.add(lastMicros);
+      }
       count++;
-      offsets.add(piece.offset + piece.starts.get(i));
-      times.add(lastMicros);
       landmarks.passed(line, fold.events(), lastMicros);
       if (count % CoreFolder.STATE_DISTANCE == 0 && checkpoints.isDue(count)) {
         checkpoints.add(fold.result());
@@ -387,7 +417,8 @@ public final class RecordingIndex implements AutoCloseable {
     long size = Math.max(upTo, tape.size());
     reached =
         new Reached(
-            new Progress(count, lastMicros, upTo, size, false, History.End.OPEN, null),
+            new Progress(
+                count, lastMicros, upTo, size, false, History.End.OPEN, shortOfSpace, null),
             fold.result());
     HistoryDamagedException damage = piece.damage;
     if (damage != null) {
@@ -407,7 +438,10 @@ public final class RecordingIndex implements AutoCloseable {
         }
         lastSequence = read.fact().sequence();
       }
-      case HistoryLine.OfNote read -> closed = read.note().note() == HistoryNote.Kind.CLOSED;
+      case HistoryLine.OfNote read -> {
+        closed = read.note().note() == HistoryNote.Kind.CLOSED;
+        shortOfSpace |= read.note().note().isLackOfSpace();
+      }
     }
   }
 

@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
  * or else from the nearest stored state. Use it on one thread only.
  */
 final class ReplayCursor {
-  /** How many lines are read at a time. */
-  private static final int BLOCK = 512;
-
   private final RecordingIndex index;
   private int at;
   private ConsoleReducer fold = ConsoleReducer.blank();
@@ -37,7 +34,26 @@ final class ReplayCursor {
 
   /** The state at this time, including all earlier facts and alarms that are due. */
   ConsoleReducer goTo(long micros) throws IOException {
-    return ReplayReducer.until(goToLine(index.linesUpTo(micros)), micros);
+    return ReplayReducer.until(goToLine(linesUpTo(micros)), micros);
+  }
+
+  /** How many lines had been written at this time. */
+  int linesUpTo(long micros) throws IOException {
+    RecordingIndex.Progress far = index.progress();
+    if (micros >= far.endMicros()) {
+      return far.lines();
+    }
+    int first = index.blockAt(micros) * RecordingIndex.BLOCK;
+    if (first < 0) {
+      return 0;
+    }
+    // The search ends at a later fact, and the last available lines contain one.
+    int lines = first;
+    while (lines < first + RecordingIndex.BLOCK
+        && !(line(lines) instanceof HistoryLine.OfFact read && read.fact().atMicros() > micros)) {
+      lines++;
+    }
+    return lines;
   }
 
   /** The state after this many lines. */
@@ -63,8 +79,8 @@ final class ReplayCursor {
   private HistoryLine line(int number) throws IOException {
     Block known = block;
     if (known == null || !known.holds(number)) {
-      int to = Math.min(index.progress().lines(), number + BLOCK);
-      known = new Block(number, index.lines(number, to));
+      int wanted = number / RecordingIndex.BLOCK;
+      known = new Block(wanted * RecordingIndex.BLOCK, index.lines(wanted));
       block = known;
     }
     return known.line(number);

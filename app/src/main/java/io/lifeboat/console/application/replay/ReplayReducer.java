@@ -2,7 +2,6 @@ package io.lifeboat.console.application.replay;
 
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryLine;
-import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.console.application.reducer.AlarmsAndEvents;
 import io.lifeboat.console.application.reducer.ConsoleReducer;
 import io.lifeboat.console.application.replay.CoreFolder.Folded;
@@ -31,10 +30,7 @@ public final class ReplayReducer {
           yield waited.missing(1);
         }
       }
-      case HistoryLine.OfNote read ->
-          read.note().note() == HistoryNote.Kind.FACTS_MISSING
-              ? before.missing(read.note().count())
-              : before;
+      case HistoryLine.OfNote read -> before.next(read.note());
     };
   }
 

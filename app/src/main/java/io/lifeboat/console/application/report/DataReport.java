@@ -60,7 +60,7 @@ public final class DataReport {
     tree.put("summary", words.summary(report));
     tree.put("service", report.service());
     tree.put("availability", number(report.service().availability()));
-    tree.put("failovers", report.last().failovers().stream().map(DataReport::failover).toList());
+    tree.put("failovers", report.failovers().stream().map(DataReport::failover).toList());
     tree.put("alarms", report.alarms().stream().map(this::alarm).toList());
     tree.put("repairs", report.repairs().stream().map(DataReport::repair).toList());
     tree.put("commands", report.deeds().stream().map(this::deed).toList());
@@ -198,7 +198,7 @@ public final class DataReport {
       String nodes = String.join(" ", one.nodes().stream().map(Object::toString).sorted().toList());
       line(lines, one.atMicros(), word(one.category()), nodes, null, words.format(one.title()));
     }
-    for (Failover one : report.last().failovers()) {
+    for (Failover one : report.failovers()) {
       line(
           lines,
           one.startedAtMicros(),

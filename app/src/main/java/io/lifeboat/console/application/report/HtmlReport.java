@@ -94,7 +94,7 @@ public final class HtmlReport {
         .append("</p>\n");
     facts(report);
     timeline(report);
-    failovers(report.last().failovers());
+    failovers(report.failovers());
     service(report);
     alarms(report.alarms());
     repairs(report.repairs());

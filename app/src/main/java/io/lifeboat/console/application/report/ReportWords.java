@@ -83,7 +83,8 @@ final class ReportWords {
   List<String> summary(RunReport report) {
     List<String> said = new ArrayList<>();
     long faults =
-        (long) report.last().timeline().endedFaults().size()
+        report.last().timeline().endedFaults().dropped()
+            + report.last().timeline().endedFaults().size()
             + report.last().timeline().activeFaults().size();
     said.add(
         get(
@@ -91,7 +92,7 @@ final class ReportWords {
             report.last().nodes().size(),
             moment(report.lengthMicros()),
             faults));
-    List<Failover> failovers = report.last().failovers();
+    List<Failover> failovers = report.failovers();
     if (failovers.isEmpty()) {
       said.add(get(ReportMsg.SUMMARY_LEADERS_NONE));
     } else {
@@ -112,6 +113,9 @@ final class ReportWords {
             ? get(ReportMsg.SUMMARY_ALARMS_NONE)
             : get(ReportMsg.SUMMARY_ALARMS, report.alarms().size(), answered));
     said.add(get(safety(report.last().safety())));
+    if (report.shortOfSpace()) {
+      said.add(get(ReportMsg.SUMMARY_SHORT_OF_SPACE));
+    }
     return said;
   }
 
@@ -170,7 +174,8 @@ final class ReportWords {
     }
     return get(
         switch (report.end()) {
-          case CLOSED -> ReportMsg.STATE_WHOLE;
+          case CLOSED ->
+              report.shortOfSpace() ? ReportMsg.STATE_SHORT_OF_SPACE : ReportMsg.STATE_WHOLE;
           case OPEN, TORN, DAMAGED -> ReportMsg.STATE_TORN;
         });
   }

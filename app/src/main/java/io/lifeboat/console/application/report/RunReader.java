@@ -9,6 +9,7 @@ import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.history.ParsedAhead;
+import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.alarm.AlarmKey;
 import io.lifeboat.console.application.alarm.AlarmTransition;
@@ -49,10 +50,7 @@ import org.slf4j.LoggerFactory;
 /** Reads a recording once, up to its end or its first damage, and creates a report. */
 public final class RunReader {
   /** The maximum number of events in a report. */
-  public static final int MOST = 20_000;
-
-  /** An event may still change for some seconds. Older ones are final. */
-  private static final int MAY_GROW = 128;
+  public static final int MOST = 50_000;
 
   private static final Logger log = LoggerFactory.getLogger(RunReader.class);
 
@@ -71,8 +69,9 @@ public final class RunReader {
   private long lastSequence;
   private long lastMicros;
   private History.End end = History.End.OPEN;
-  private final List<ClusterEvent> occurrences = new ArrayList<>();
-  private long told;
+  private boolean shortOfSpace;
+  private final ReportEvents occurrences = new ReportEvents(MOST);
+  private final List<Failover> failovers = new ArrayList<>();
   private @Nullable Chronicle<ClusterEvent> seen;
   private @Nullable AlarmTransition lastTransition;
   private final List<RaisedAlarm> alarms = new ArrayList<>();
@@ -134,6 +133,7 @@ public final class RunReader {
       }
       case HistoryLine.OfNote(HistoryNote note) -> {
         missing += note.note() == HistoryNote.Kind.FACTS_MISSING ? note.count() : 0;
+        shortOfSpace |= note.note().isLackOfSpace();
         end = note.note() == HistoryNote.Kind.CLOSED ? History.End.CLOSED : end;
       }
     }
@@ -166,6 +166,10 @@ public final class RunReader {
         ReplayReducer.add(fold, folded);
         collectEvents(fold.events());
         alarms(fold.alarms().history());
+        if (folded instanceof CoreFolder.Folded.Change change
+            && change.record().fact() instanceof Fact.LeaderReady) {
+          collectFailovers(change.after().state().failovers());
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -213,23 +217,23 @@ public final class RunReader {
 
   @SuppressWarnings("ReferenceEquality") // Returns the same object when there are no events.
   private void collectEvents(Chronicle<ClusterEvent> all) {
-    if (all == seen) {
-      return;
+    if (all != seen) {
+      seen = all;
+      occurrences.update(all);
     }
-    seen = all;
-    long now = all.dropped() + all.size();
-    for (int i = Math.max(0, all.size() - MAY_GROW); i < all.size(); i++) {
-      long place = all.dropped() + i;
-      if (place >= MOST) {
-        break;
+  }
+
+  /** The state has only the latest failovers, and its last one may still change or be withdrawn. */
+  private void collectFailovers(List<Failover> latest) {
+    if (!latest.isEmpty()) {
+      int first = latest.getFirst().number();
+      while (!failovers.isEmpty() && failovers.getLast().number() >= first) {
+        failovers.removeLast();
       }
-      if (place < occurrences.size()) {
-        occurrences.set((int) place, all.get(i));
-      } else {
-        occurrences.add(all.get(i));
-      }
+      failovers.addAll(latest);
+    } else {
+      failovers.clear();
     }
-    told = now;
   }
 
   @SuppressWarnings(
@@ -285,6 +289,7 @@ public final class RunReader {
       @Nullable Damage damage) {
     fold.until(lastMicros);
     ConsoleState last = fold.result().state();
+    collectFailovers(last.failovers());
     return new RunReport(
         String.valueOf(file.getFileName()),
         notes.title(),
@@ -293,10 +298,12 @@ public final class RunReader {
         missing,
         lastMicros,
         end,
+        shortOfSpace,
         damage,
         last,
-        occurrences,
-        Math.max(0, told - occurrences.size()),
+        failovers,
+        occurrences.events(),
+        occurrences.leftOut(),
         alarms,
         List.copyOf(deeds.values()),
         repairs,

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
+import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
@@ -26,10 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param facts the number of facts
  * @param missing the number of facts that are known to be missing
  * @param lengthMicros the time of the last fact
+ * @param shortOfSpace whether facts were left out for lack of space
  * @param damage why reading stopped, or null
  * @param last the state at the end
+ * @param failovers all failovers, oldest first
  * @param occurrences the events, oldest first, up to {@link RunReader#MOST}
- * @param occurrencesLeftOut the number of further events
+ * @param occurrencesLeftOut the number of events that are missing in the middle of these
  * @param notes notes that were saved next to the recording
  * @param notesProblem why these notes cannot be read, or null
  */
@@ -41,8 +44,10 @@ public record RunReport(
     long missing,
     long lengthMicros,
     History.End end,
+    boolean shortOfSpace,
     @Nullable Damage damage,
     ConsoleState last,
+    List<Failover> failovers,
     List<ClusterEvent> occurrences,
     long occurrencesLeftOut,
     List<RaisedAlarm> alarms,
@@ -53,6 +58,7 @@ public record RunReport(
     @Nullable Text notesProblem) {
 
   public RunReport {
+    failovers = List.copyOf(failovers);
     occurrences = List.copyOf(occurrences);
     alarms = List.copyOf(alarms);
     deeds = List.copyOf(deeds);

@@ -44,6 +44,7 @@ public enum RecordingMsg implements MessageKey {
   COLUMN_STATE,
   MEGABYTES,
   STATE_CLOSED,
+  STATE_SHORT_OF_SPACE,
   STATE_GOES_ON,
   STATE_TORN,
   STATE_DAMAGED,

@@ -46,6 +46,7 @@ public enum ReplayMsg implements MessageKey {
   STATUS_READING,
   STATUS_LIVE,
   STATUS_WHOLE,
+  STATUS_SHORT_OF_SPACE,
   STATUS_TORN,
   STATUS_DAMAGED,
   NOT_RECORDED,

@@ -16,6 +16,7 @@ public enum UiMsg implements MessageKey {
   ERROR_CLUSTER_START,
   ERROR_SETTINGS,
   ERROR_RECORDING,
+  ERROR_RECORDING_STOPPED,
   ERROR_OPEN_RECORDING,
 
   // Status bar

@@ -108,12 +108,10 @@ class RecordingsTest {
     recordings.entitle(titled, "The night shift");
     Path oldest = old("2026-01-03_00-00-00_1", plain);
     Path later = old("2026-01-04_00-00-00_1", plain);
-    long used = 0;
-    for (Path file : List.of(marked, titled, oldest, later)) {
-      used += Files.size(file);
-    }
+    long used = Files.size(oldest) + Files.size(later);
     Recordings small =
-        new Recordings(folder, used + 9_999, 10_000, InstantSource.fixed(NOON.plusSeconds(99_999)));
+        new Recordings(
+            folder, used - 1, 10_000, InstantSource.fixed(NOON.plusSeconds(99_999)), Runnable::run);
 
     small.begin(new FakeCluster()).close();
 
@@ -125,6 +123,22 @@ class RecordingsTest {
         .singleElement()
         .asString()
         .contains(oldest.getFileName().toString());
+  }
+
+  @Test
+  void longRecordingSurvivesTheNextStartsEvenIfOlderOnesFillTheFolder() throws IOException {
+    Path marked = old("2026-01-01_00-00-00_1", run().records());
+    Path day = old("2026-01-02_00-00-00_1", Facts.healthy(3).records());
+    Recordings small =
+        new Recordings(
+            folder, Files.size(day) + 500, 10_000, InstantSource.fixed(NOON), Runnable::run);
+
+    small.begin(new FakeCluster()).close();
+    small.begin(new FakeCluster()).close();
+
+    assertThat(Files.size(marked)).isGreaterThan(500);
+    assertThat(day).exists();
+    assertThat(small.deleted()).isEmpty();
   }
 
   @Test
@@ -140,7 +154,8 @@ class RecordingsTest {
     Files.setLastModifiedTime(damaged, FileTime.from(NOON));
     Path expendable = old("2026-01-03_00-00-00_1", plain);
     Recordings small =
-        new Recordings(folder, 1, 1_000, InstantSource.fixed(NOON.plusSeconds(99_999)));
+        new Recordings(
+            folder, 1, 1_000, InstantSource.fixed(NOON.plusSeconds(99_999)), Runnable::run);
 
     small.begin(new FakeCluster()).close();
 
@@ -179,7 +194,7 @@ class RecordingsTest {
     Path going = record(run().pause(1).records().subList(0, 9));
     List<String> lines = Files.readAllLines(going);
     Files.writeString(going, String.join("\n", lines.subList(0, 8)) + "\n");
-    Recordings small = new Recordings(folder, 1, 1_000, InstantSource.system());
+    Recordings small = new Recordings(folder, 1, 1_000, InstantSource.system(), Runnable::run);
 
     small.begin(new FakeCluster()).close();
 

@@ -4,6 +4,7 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +14,22 @@ import java.util.regex.Pattern;
 
 /**
  * Makes a long recording from a short real one: its facts again and again, each time later, in
- * later terms and at higher indices, as one run.
+ * later terms, at higher indices and with other values, as one run.
  */
 final class LongRecording {
   private static final Pattern NUMBER = Pattern.compile("\"([A-Za-z]+)\":(-?\\d+)");
   private static final Pattern ID = Pattern.compile("\"(id|cause)\":\"([a-z])(\\d+)\"");
   private static final Set<String> MICROS =
-      Set.of("atMicros", "heardAtMicros", "sinceMicros", "firstStartedMicros", "lastStartedMicros");
+      Set.of(
+          "atMicros",
+          "heardAtMicros",
+          "sinceMicros",
+          "firstStartedMicros",
+          "lastStartedMicros",
+          "calledMicros",
+          "endedMicros",
+          "completeUntilMicros",
+          "untilMicros");
   private static final Set<String> INDICES =
       Set.of(
           "index",
@@ -31,6 +41,13 @@ final class LongRecording {
           "lastIndex",
           "matchIndex",
           "nextIndex");
+  private static final Pattern VALUE = Pattern.compile("\"(?:argument|result)\":\"");
+
+  /** Keys are absent only in the first round. */
+  private static final Pattern READ_OF_ABSENT =
+      Pattern.compile(
+          "\\{\"client\":\"[^\"]*\",\"key\":\"[^\"]*\",\"action\":\"READ\",\"ending\"[^}]*},?");
+
   private static final Set<String> ONCE =
       Set.of("cluster-starting", "cluster-stopped", "node-starting", "node-started");
   private static final Pattern KIND = Pattern.compile("\"fact\":\\{\"kind\":\"([a-z-]+)\"");
@@ -38,6 +55,15 @@ final class LongRecording {
   private LongRecording() {}
 
   static Path make(Path real, Path file, int facts) throws IOException {
+    return make(real, file, facts, Long.MAX_VALUE);
+  }
+
+  /** Repeats the whole run until the recording has at least this length. */
+  static Path make(Path real, Path file, Duration length) throws IOException {
+    return make(real, file, Integer.MAX_VALUE, length.toMillis() * 1_000);
+  }
+
+  private static Path make(Path real, Path file, int facts, long micros) throws IOException {
     List<String> lines = Files.readAllLines(real);
     List<String> once = new ArrayList<>();
     List<String> again = new ArrayList<>();
@@ -55,7 +81,7 @@ final class LongRecording {
     long sequence = 0;
     try (BufferedWriter out = Files.newBufferedWriter(file)) {
       out.write(lines.getFirst() + "\n");
-      for (int round = 0; sequence < facts; round++) {
+      for (int round = 0; sequence < facts && round * most.get("micros") < micros; round++) {
         for (String line : round == 0 ? once : again) {
           if (sequence == facts) {
             break;
@@ -65,7 +91,7 @@ final class LongRecording {
           out.write('\n');
         }
       }
-      out.write("{\"note\":\"closed\",\"count\":" + facts + "}\n");
+      out.write("{\"note\":\"closed\",\"count\":" + sequence + "}\n");
     }
     return file;
   }
@@ -74,6 +100,7 @@ final class LongRecording {
     long micros = 0;
     long index = 0;
     long term = 0;
+    long number = 0;
     for (String line : lines) {
       Matcher numbers = NUMBER.matcher(line);
       while (numbers.find()) {
@@ -82,13 +109,22 @@ final class LongRecording {
         micros = MICROS.contains(name) ? Math.max(micros, value) : micros;
         index = INDICES.contains(name) ? Math.max(index, value) : index;
         term = name.equals("term") ? Math.max(term, value) : term;
+        number = name.equals("number") ? Math.max(number, value) : number;
       }
     }
-    return Map.of("micros", micros, "index", index, "term", term);
+    return Map.of("micros", micros, "index", index, "term", term, "number", number);
+  }
+
+  private static String withOtherValues(String line, int round) {
+    if (!line.contains("\"operation-history\"")) {
+      return line;
+    }
+    String present = READ_OF_ABSENT.matcher(line).replaceAll("").replace("},]", "}]");
+    return VALUE.matcher(present).replaceAll("$0" + round + "-");
   }
 
   private static String shifted(String line, long sequence, int round, Map<String, Long> most) {
-    Matcher numbers = NUMBER.matcher(line);
+    Matcher numbers = NUMBER.matcher(round == 0 ? line : withOtherValues(line, round));
     StringBuilder out = new StringBuilder();
     while (numbers.find()) {
       String name = numbers.group(1);
@@ -101,6 +137,8 @@ final class LongRecording {
         value += round * most.get("index");
       } else if (name.equals("term") && value > 0) {
         value += round * most.get("term");
+      } else if (name.equals("number")) {
+        value += round * most.get("number");
       }
       numbers.appendReplacement(out, "\"" + name + "\":" + value);
     }

@@ -57,6 +57,25 @@ class RecordingIndexTest {
   }
 
   @Test
+  void findsTheLinesOfEveryMomentWithOneEntryForABlock() throws IOException {
+    List<FactRecord> facts = RecordedRuns.killed(300);
+    Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
+    Files.writeString(file, Files.readString(file).replace("\n", "\n\n"));
+    try (RecordingIndex index = opened(file)) {
+      assertThat(index.blockCount())
+          .isEqualTo(Math.ceilDiv(facts.size() + 1, RecordingIndex.BLOCK))
+          .isGreaterThan(2);
+      ReplayCursor cursor = new ReplayCursor(index);
+      for (FactRecord fact : facts.subList(0, facts.size() - 1)) {
+        for (long micros : List.of(fact.atMicros() - 1, fact.atMicros())) {
+          long written = facts.stream().filter(each -> each.atMicros() <= micros).count();
+          assertThat(cursor.linesUpTo(micros)).as("at %s", micros).isEqualTo(written);
+        }
+      }
+    }
+  }
+
+  @Test
   void aPausedIndexHasTheStartAndReadsTheRestWhenResumed() throws IOException {
     List<FactRecord> facts = RecordedRuns.killed(RecordingIndex.START_LINES / 2);
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);

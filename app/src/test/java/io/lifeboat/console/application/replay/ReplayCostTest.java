@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LogbookCommand;
@@ -14,11 +15,15 @@ import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.Scenario;
+import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.console.application.drill.Drill;
 import io.lifeboat.console.application.drill.RecordedScore;
 import io.lifeboat.console.application.drill.ShippedDrills;
+import io.lifeboat.console.application.linearizability.HistoryFile;
+import io.lifeboat.console.application.linearizability.JudgedHistory;
 import io.lifeboat.console.application.report.RunReader;
+import io.lifeboat.console.application.report.RunReport;
 import io.lifeboat.console.application.scenario.ShippedScenarios;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -35,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How long it takes to open a recording of a million facts, and to go to a moment of it. */
+/** How long it takes to open a long recording, and to go to a moment of it. */
 @Tag("bench")
 class ReplayCostTest {
   private static final Logger log = LoggerFactory.getLogger(ReplayCostTest.class);
@@ -44,11 +49,45 @@ class ReplayCostTest {
   private static final Pattern OPERATIONS =
       Pattern.compile("\"kind\":\"(operation-history|operations-judged)\"");
 
+  private static final String DAY =
+      """
+      {"name": "day", "durationMs": 90000, "checks": [{"name": "linearizable"}],
+       "steps": [{"atMs": 45000, "do": "kill", "target": "leader", "durationMs": 3000}]}
+      """;
+
   @TempDir Path folder;
 
   @Test
   void aMillionFacts() throws Exception {
     Path file = LongRecording.make(real(), folder.resolve("long.lifeboat"), FACTS);
+    assertThat(openAndSeek(file)).isEqualTo(FACTS);
+  }
+
+  /** Eight hours at the default load, with a killed leader every minute and a half. */
+  @Test
+  void aDay() throws Exception {
+    Path file =
+        Path.of(System.getProperty("replay.day", folder.resolve("day.lifeboat").toString()));
+    LongRecording.make(real(ScenarioParser.parse("day", DAY)), file, Duration.ofHours(8));
+    long facts = openAndSeek(file);
+    measure(
+        "report",
+        () -> {
+          RunReport report = RunReader.read(file);
+          assertThat(report.facts()).isEqualTo(facts);
+          assertThat(report.occurrencesLeftOut()).isZero();
+          assertThat(report.failovers().getLast().startedAtMicros())
+              .isGreaterThan(report.lengthMicros() - 90_000_000);
+        });
+    measure(
+        "check-history",
+        () ->
+            assertThat(JudgedHistory.of("day", HistoryFile.read(file)).result().verdict())
+                .isEqualTo(Verdict.HOLDS));
+  }
+
+  /** Returns the number of facts. */
+  private static long openAndSeek(Path file) throws Exception {
     long before = used();
     long began = System.nanoTime();
     try (RecordingIndex index = RecordingIndex.open(file, false)) {
@@ -64,17 +103,23 @@ class ReplayCostTest {
           .until(() -> index.progress().complete());
       long whole = System.nanoTime() - began;
       assertThat(index.progress().damage()).isNull();
-      assertThat(index.progress().lines()).isEqualTo(FACTS + 1);
+      long facts = index.progress().lines() - 1L;
+      Landmark fault =
+          index.landmarks().stream()
+              .filter(mark -> mark.kind() == Landmark.Kind.FAULT)
+              .toList()
+              .getLast();
+      assertThat(new ReplayCursor(index).goTo(fault.atMicros()).state().faults()).isNotEmpty();
       long memory = used() - before;
       double[] seeks = seeks(index);
       log.warn(
           "{} facts, {} MB: first picture {} ms, whole index {} ms ({} facts/s), {} checkpoints"
               + " every {}, {} MB of memory; seek p50 {} ms, p99 {} ms, longest {} ms",
-          FACTS,
+          facts,
           Files.size(file) >> 20,
           first / 1_000_000,
           whole / 1_000_000,
-          FACTS * 1_000_000_000L / whole,
+          facts * 1_000_000_000L / whole,
           index.checkpointCount(),
           index.checkpointDistance(),
           memory >> 20,
@@ -82,6 +127,7 @@ class ReplayCostTest {
           seeks[SEEKS * 99 / 100],
           seeks[SEEKS - 1]);
       player.close();
+      return facts;
     }
   }
 
@@ -104,9 +150,8 @@ class ReplayCostTest {
     long began = System.nanoTime();
     work.run();
     log.warn(
-        "{} of {} facts: {} ms, {} ms of processor time",
+        "{}: {} ms, {} ms of processor time",
         what,
-        FACTS,
         (System.nanoTime() - began) / 1_000_000,
         (machine.getProcessCpuTime() - cpu) / 1_000_000);
   }
@@ -149,12 +194,15 @@ class ReplayCostTest {
   }
 
   private Path real() throws Exception {
+    return real(ShippedScenarios.shipped("flapping-leader"));
+  }
+
+  private Path real(Scenario scenario) throws Exception {
     String given = System.getProperty("replay.real");
     if (given != null) {
       return Path.of(given);
     }
     Path file = folder.resolve("real.lifeboat");
-    Scenario scenario = ShippedScenarios.shipped("flapping-leader");
     try (HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES)) {
       new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT).run(scenario, 42, writer);
     }
