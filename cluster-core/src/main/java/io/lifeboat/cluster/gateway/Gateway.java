@@ -264,11 +264,11 @@ public final class Gateway {
 
   /** Serves a request in full if there is spare capacity, and otherwise as the policy decided. */
   private CompletableFuture<OperationResult> serveIfSpare(
-      RequestClass request, Operation operation, Decision otherwise) {
+      RequestClass request, Operation operation, Decision decision) {
     if (request.kind() == RequestKind.LOCAL_READ) {
       return serving.limited.hasSpareCapacity()
           ? serving.replicas.read(operation)
-          : degrade(operation, otherwise);
+          : degrade(operation, decision);
     }
     return serving
         .limited
@@ -276,7 +276,7 @@ public final class Gateway {
         .thenCompose(
             result ->
                 result instanceof OperationResult.Fail fail && isRefusal(fail)
-                    ? degrade(operation, otherwise)
+                    ? degrade(operation, decision)
                     : CompletableFuture.completedFuture(result));
   }
 

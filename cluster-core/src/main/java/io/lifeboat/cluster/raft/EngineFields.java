@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.raft;
 
 import io.atomix.protocols.raft.impl.RaftServiceManager;
+import io.atomix.protocols.raft.session.RaftSession;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.storage.journal.JournalReader;
@@ -9,13 +10,14 @@ import io.atomix.storage.journal.SegmentedJournalReader;
 import java.lang.reflect.Field;
 
 /**
- * The three private fields of Atomix 3.1.12 that Lifeboat needs. Without them, the cost of an
- * election and of adding a node grows with the log (decision 24).
+ * The private fields of Atomix 3.1.12 that Lifeboat needs. Without them, the cost of an election,
+ * of a restart and of adding a node grows with the log (decision 24).
  */
 final class EngineFields {
   private static final Field JOURNAL = field(RaftLog.class, "journal");
   private static final Field SEGMENT_READER = field(SegmentedJournalReader.class, "currentReader");
   private static final Field LAST_ENQUEUED = field(RaftServiceManager.class, "lastEnqueued");
+  private static final Field LAST_APPLIED = field(RaftSession.class, "lastApplied");
 
   private EngineFields() {}
 
@@ -34,10 +36,19 @@ final class EngineFields {
    * entries, although they are not in the log. Call this on the Raft thread.
    */
   static void skipApplyingUpTo(RaftServiceManager applier, long index) {
+    raise(LAST_ENQUEUED, applier, index);
+  }
+
+  /** Moves a new session to this index. No query can be waiting for an earlier one yet. */
+  static void skipCountingUpTo(RaftSession session, long index) {
+    raise(LAST_APPLIED, session, index);
+  }
+
+  private static void raise(Field field, Object owner, long least) {
     try {
-      LAST_ENQUEUED.setLong(applier, Math.max(index, LAST_ENQUEUED.getLong(applier)));
+      field.setLong(owner, Math.max(least, field.getLong(owner)));
     } catch (IllegalAccessException e) {
-      throw new LinkageError(LAST_ENQUEUED + " is not accessible", e);
+      throw new LinkageError(field + " is not accessible", e);
     }
   }
 

@@ -31,6 +31,7 @@ final class GuardedContext extends RaftContext {
 
   private final Snapshots snapshots;
   private final RaftLogReader reader;
+  private final SessionRegistry registry = new SessionRegistry();
 
   /** Created on first use, because the engine's constructor asks for it. */
   private @Nullable IndexedLog log;
@@ -104,6 +105,11 @@ final class GuardedContext extends RaftContext {
   @Override
   public Snapshots getSnapshotStore() {
     return snapshots;
+  }
+
+  @Override
+  public SessionRegistry getSessions() {
+    return registry;
   }
 
   @Override

@@ -86,7 +86,7 @@ final class SideFiles {
           FindingKind.BAD_SNAPSHOT,
           named.name(),
           "not as it was written",
-          "a sound checksum");
+          "a valid checksum");
     } else {
       snapshotIndex = Math.max(snapshotIndex, header.index());
     }
@@ -98,7 +98,7 @@ final class SideFiles {
     String own = files.promise().getFileName().toString();
     if (kept.promiseIsDamaged()) {
       findings.add(
-          FilePart.VOTE, FindingKind.BAD_VOTE, own, "not as it was written", "a sound checksum");
+          FilePart.VOTE, FindingKind.BAD_VOTE, own, "not as it was written", "a valid checksum");
     }
     String changed = changed(files.meta());
     if (changed != null) {
