@@ -14,7 +14,11 @@ public final class Released {
 
   /** Unpacks the files of the first released version. */
   public static Path unpack(Path into) throws IOException {
-    try (InputStream packed = Released.class.getResourceAsStream("/released/861ac11.zip");
+    return unpack("861ac11", into);
+  }
+
+  public static Path unpack(String version, Path into) throws IOException {
+    try (InputStream packed = Released.class.getResourceAsStream("/released/" + version + ".zip");
         ZipInputStream zip = new ZipInputStream(Objects.requireNonNull(packed))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path file = into.resolve(entry.getName());
