@@ -54,7 +54,7 @@ public final class PaxosHost implements PaxosLife, LocalLife {
   private static final int BATCH = 256;
   private static final int TICKS_PER_HEARTBEAT = 4;
   private static final int KEPT_DECREES = 10_000;
-  private static final long COMPACT_AT = 16L * 1024 * 1024;
+  private static final long COMPACT_AT = 2L * 1024 * 1024;
 
   private final NodeId self;
   private final FactSink facts;

@@ -8,11 +8,13 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.paxos.Ballot;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -154,8 +156,13 @@ public final class Ageing {
     return new Kill(
         servedMs,
         servedMs - Objects.requireNonNullElse(failover.detectedMs(), 0.0),
-        failover.term() - leader.term(),
+        round(failover.term()) - round(leader.term()),
         (System.nanoTime() - began) / NANOS_PER_MS);
+  }
+
+  /** The term of a Paxos node is its ballot, which grows by about ten with each election. */
+  private long round(long term) {
+    return cluster.config().algorithm() == Algorithm.PAXOS ? new Ballot(term).round() : term;
   }
 
   private double restartAll() throws InterruptedException, TimeoutException {
