@@ -150,6 +150,10 @@ public enum Explanation {
   WOULD_LOSE_QUORUM("without {0} only {1#} of {2#} would run: the quorum would be lost"),
   TOO_FEW_WOULD_ANSWER("only {0#} of the {1#} voters there would be answer"),
   CONFIGURATION_NOT_COMMITTED("the configuration without {0} is not committed"),
+  REMOVAL_ROLLED_BACK("the removal of {0} was not committed, and was rolled back"),
+  REMOVAL_NOT_SETTLED(
+      "no leader has committed the removal of {0} yet; the next one will complete it or roll it"
+          + " back"),
   NOT_VOTING_YET("{0} does not vote after {1#} ms; it goes on trying"),
   ENDED_BEFORE_VOTING(
       "{0} was ended before it voted; it may be a member already: start it, or remove it"),

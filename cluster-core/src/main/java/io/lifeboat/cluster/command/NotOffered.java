@@ -64,10 +64,13 @@ public final class NotOffered {
           Explanation.PAXOS_NO_JOURNAL;
       case OperatorCommand.CompactLog _ -> Explanation.PAXOS_NO_COMPACTION;
       case NemesisCommand.SplitVote _ -> Explanation.PAXOS_NO_TERMS;
-      case SwitchCommand.SetSwitch set when set.name() == SwitchName.VOTE_GUARD ->
-          Explanation.PAXOS_NO_TERMS;
-      case SwitchCommand.SetSwitch set when set.name() == SwitchName.SCAN_BEFORE_START ->
-          Explanation.PAXOS_NO_JOURNAL;
+      case SwitchCommand.SetSwitch set ->
+          switch (set.name()) {
+            case VOTE_GUARD -> Explanation.PAXOS_NO_TERMS;
+            case CONFIGURATION_GUARD, CANDIDATE_GUARD -> Explanation.PAXOS_FIXED_MEMBERS;
+            case SCAN_BEFORE_START, RECORD_GUARD -> Explanation.PAXOS_NO_JOURNAL;
+            case SCRUBBING, AUTO_REPAIR, SCHEDULED_BACKUP -> null;
+          };
       default -> null;
     };
   }

@@ -330,6 +330,13 @@ public sealed interface Fact {
   @JsonTypeName("vote-refused")
   record VoteRefused(NodeId node, NodeId candidate, long term, NodeId grantedTo) implements Fact {}
 
+  /**
+   * The record guard of a leader found the record at this index damaged. The leader sends no more
+   * entries and steps down.
+   */
+  @JsonTypeName("record-withheld")
+  record RecordWithheld(NodeId node, long index) implements Fact {}
+
   // Paxos
 
   /** The end of a Paxos node's log. */

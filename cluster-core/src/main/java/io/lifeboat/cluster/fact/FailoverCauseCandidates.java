@@ -66,6 +66,8 @@ record FailoverCauseCandidates(List<Suspect> list) {
           f.freeBytes() < f.neededBytes()
               ? cleared(diskOf(f.node()))
               : begun(diskOf(f.node()), FailoverCause.RESTART, f.node(), false);
+      case Fact.RecordWithheld f ->
+          begun("log of " + f.node(), FailoverCause.DAMAGE, f.node(), true);
       case Fact.NodeStarting f -> cleared(diskOf(f.node()));
       default -> this;
     };

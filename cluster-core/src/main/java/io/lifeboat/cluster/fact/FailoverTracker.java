@@ -177,6 +177,7 @@ public final class FailoverTracker {
           Fact.BallotOvertaken _,
           Fact.MessageActedOn _,
           Fact.VoteRefused _,
+          Fact.RecordWithheld _,
           Fact.DiskSpace _,
           Fact.LogEntries _,
           Fact.DamageFound _,

@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class MembershipChanges {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipChanges.class);
   private static final long ADD_LIMIT_MS = 30_000;
+  private static final long REMOVE_LIMIT_MS = 15_000;
   private static final long LEADER_LIMIT_MS = 5_000;
   private static final long LOOK_MS = 50;
 
@@ -43,6 +44,7 @@ public final class MembershipChanges {
   private final FaultLifecycle faults;
   private final NodeProcesses processes;
   private final BiConsumer<NodeId, CommandId> endpointAdded;
+  private final UnsettledRemovals unsettled;
   private @Nullable String underWay;
 
   /**
@@ -57,6 +59,7 @@ public final class MembershipChanges {
     this.context = context;
     this.faults = faults;
     this.processes = processes;
+    this.unsettled = new UnsettledRemovals(context);
   }
 
   private CompletableFuture<Outcome> busy() {
@@ -157,9 +160,6 @@ public final class MembershipChanges {
           if (refused) {
             processes.end(context.slot(node), NodeStatus.REMOVED);
           }
-          if (error == null) {
-            context.slot(node).learning = false;
-          }
           note();
         });
     if (error == null) {
@@ -182,13 +182,22 @@ public final class MembershipChanges {
   // Removing
 
   public CompletableFuture<Outcome> remove(CommandId id, NodeId node) {
+    return remove(id, node, () -> {});
+  }
+
+  /**
+   * Removes a node.
+   *
+   * @param whenLate runs if the outcome was not known, and the node is removed afterwards
+   */
+  public CompletableFuture<Outcome> remove(CommandId id, NodeId node, Runnable whenLate) {
     if (underWay != null) {
       return busy();
     }
     CompletableFuture<Outcome> refused = refuseToRemove(node);
     return refused != null
         ? refused
-        : during(Explanation.REMOVING.with(node), leave(id, context.slot(node)));
+        : during(Explanation.REMOVING.with(node), leave(id, context.slot(node), whenLate));
   }
 
   private @Nullable CompletableFuture<Outcome> refuseToRemove(NodeId node) {
@@ -233,7 +242,8 @@ public final class MembershipChanges {
   }
 
   /** Removes a node. If it is the leader, it first hands over, and the new leader removes it. */
-  private CompletableFuture<Outcome> leave(CommandId id, NodeSlot slot) {
+  private CompletableFuture<Outcome> leave(CommandId id, NodeSlot slot, Runnable whenLate) {
+    unsettled.forget(slot.node);
     NodeLife life = slot.life;
     CompletableFuture<?> handedOver =
         life == null ? CompletableFuture.completedFuture(null) : processes.handOver(slot, life);
@@ -241,7 +251,18 @@ public final class MembershipChanges {
     handedOver.whenComplete(
         (over, handOverError) ->
             context.run(() -> takeOutOnceLed(id, slot, LEADER_LIMIT_MS, result)));
-    return result;
+    Outcome notKnown = new Outcome.Info(Explanation.REMOVAL_NOT_SETTLED.with(slot.node));
+    CompletableFuture<Outcome> inTime =
+        result.copy().completeOnTimeout(notKnown, REMOVE_LIMIT_MS, TimeUnit.MILLISECONDS);
+    var _ =
+        result.thenAcceptBoth(
+            inTime,
+            (end, told) -> {
+              if (end instanceof Outcome.Ok && told.equals(notKnown)) {
+                context.run(whenLate);
+              }
+            });
+    return inTime;
   }
 
   /**
@@ -286,10 +307,29 @@ public final class MembershipChanges {
                         // The previous change may not be committed yet. This one had no effect.
                         context.later(
                             LOOK_MS, () -> takeOutOnceLed(id, slot, leftMs - LOOK_MS, result));
-                      } else {
+                      } else if (Outcomes.isRefused(error)) {
                         result.complete(Outcomes.ofError(error));
+                      } else {
+                        settle(id, slot, result);
                       }
                     }));
+  }
+
+  /** Completes a removal that got no answer, as soon as a leader knows its fate. */
+  private void settle(CommandId id, NodeSlot slot, CompletableFuture<Outcome> result) {
+    var _ =
+        unsettled
+            .isStillMember(slot.node)
+            .thenAccept(
+                member -> {
+                  if (member) {
+                    result.complete(
+                        new Outcome.Fail(
+                            FailReason.ENGINE, Explanation.REMOVAL_ROLLED_BACK.with(slot.node)));
+                  } else {
+                    putAwayUnlessItJoins(id, slot, LEADER_LIMIT_MS, result);
+                  }
+                });
   }
 
   /**

@@ -121,7 +121,11 @@ public final class NodeProcesses implements ProcessControl {
     return launch(
         slot,
         cause,
-        life -> joining.accept(Objects.requireNonNull(slot.raft()).joinAsLearner(contacts, cause)));
+        life -> {
+          CompletableFuture<Void> votes =
+              Objects.requireNonNull(slot.raft()).joinAsLearner(contacts, cause);
+          joining.accept(votes.thenRun(() -> context.run(() -> slot.learning = false)));
+        });
   }
 
   private CompletableFuture<Void> launch(

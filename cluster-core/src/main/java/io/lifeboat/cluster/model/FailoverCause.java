@@ -39,6 +39,9 @@ public enum FailoverCause {
   /** It was made to step down, alone or as one of several leaders. */
   @JsonProperty("flap")
   FLAP,
+  /** It found a damaged record that it had to send. */
+  @JsonProperty("damage")
+  DAMAGE,
   /** No command and no fault explains it. */
   @JsonProperty("unknown")
   UNKNOWN

@@ -17,5 +17,20 @@ public enum SwitchName {
   /** Damaged replicas are repaired automatically: one at a time, and never below the quorum. */
   AUTO_REPAIR,
   /** Backups are written regularly. */
-  SCHEDULED_BACKUP
+  SCHEDULED_BACKUP,
+  /**
+   * A node uses the newest configuration in its log, and returns to the one before when that entry
+   * is removed. The engine alone keeps a configuration that was never committed.
+   */
+  CONFIGURATION_GUARD,
+  /**
+   * A node votes for a candidate whatever its own configuration says. The engine alone refuses a
+   * member that it has not heard of, so that a majority can run without a leader.
+   */
+  CANDIDATE_GUARD,
+  /**
+   * A leader verifies each record before it sends it. The engine alone passes on a record that was
+   * written to the wrong place.
+   */
+  RECORD_GUARD
 }

@@ -25,17 +25,14 @@ public enum ToleranceLevel {
 
   /** The switches that it turns on. It turns all others off. */
   public Set<SwitchName> switches() {
-    return switch (this) {
-      case NONE -> Set.of();
-      case LOW, MEDIUM ->
-          EnumSet.of(SwitchName.VOTE_GUARD, SwitchName.SCAN_BEFORE_START, SwitchName.SCRUBBING);
-      case HIGH ->
-          EnumSet.of(
-              SwitchName.VOTE_GUARD,
-              SwitchName.SCAN_BEFORE_START,
-              SwitchName.SCRUBBING,
-              SwitchName.SCHEDULED_BACKUP);
-    };
+    if (this == NONE) {
+      return Set.of();
+    }
+    Set<SwitchName> on = EnumSet.complementOf(EnumSet.of(SwitchName.AUTO_REPAIR));
+    if (this != HIGH) {
+      on.remove(SwitchName.SCHEDULED_BACKUP);
+    }
+    return on;
   }
 
   /** The strategies that it enables. */

@@ -39,7 +39,7 @@ public final class Engines {
       Predicate<SwitchName> isOn,
       StartCheck check) {
     return context.config.algorithm() == Algorithm.RAFT
-        ? new RaftNodes(context, leaders, () -> isOn.test(SwitchName.VOTE_GUARD), check)
+        ? new RaftNodes(context, leaders, isOn, check)
         : new PaxosNodes(context, leaders);
   }
 }

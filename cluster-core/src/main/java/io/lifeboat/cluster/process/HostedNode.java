@@ -2,6 +2,7 @@ package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.NetworkMap;
@@ -26,6 +27,7 @@ import io.lifeboat.cluster.store.ChangedEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +49,7 @@ final class HostedNode implements LeaderListener {
   private final LocalLife life;
   private final ReplicaReports replica;
   private final OwnProcess process = new OwnProcess();
-  private volatile boolean guardsVotes = true;
+  private volatile Set<SwitchName> switchesOn = Set.of(SwitchName.values());
   private volatile boolean isProtected;
 
   HostedNode(ToNode.Open open, ConsoleLine console) throws IOException {
@@ -67,7 +69,7 @@ final class HostedNode implements LeaderListener {
         Engines.nodes(
             context,
             this,
-            guard -> guardsVotes,
+            name -> switchesOn.contains(name),
             new StartCheck(
                 context,
                 new ScanFindings(context, new DamagedReplicas()),
@@ -95,7 +97,7 @@ final class HostedNode implements LeaderListener {
       case ToNode.Clock(long origin) -> console.setOrigin(origin);
       case ToNode.Network(NetworkMap map) -> network.follow(self, map, faults);
       case ToNode.Protect(Credentials credentials) -> protect(credentials);
-      case ToNode.GuardVotes(boolean on) -> guardsVotes = on;
+      case ToNode.Switches(Set<SwitchName> on) -> switchesOn = on;
       case ToNode.Join join -> {
         life.join(join.members(), join.cause());
         startReports();
@@ -141,6 +143,7 @@ final class HostedNode implements LeaderListener {
         yield raft().joinAsLearner(join.contacts(), join.cause());
       }
       case NodeRequest.RemoveMember(NodeId member) -> raft().removeMember(member);
+      case NodeRequest.HasMember(NodeId node) -> raft().hasMember(node);
       case NodeRequest.ReadLog(long from, int count) -> raft().readLog(from, count);
       case NodeRequest.CompactionNeed _ -> raft().compactionNeed();
       case NodeRequest.Compact(Compaction.Extent extent) -> raft().compact(extent);

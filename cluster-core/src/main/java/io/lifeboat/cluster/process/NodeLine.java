@@ -159,6 +159,7 @@ final class NodeLine {
       case Fact.LeaderElected f -> leaders.elected(f.node(), f.term());
       case Fact.LeaderReady f -> leaders.ready(f.node(), f.term());
       case Fact.SteppedDown f -> leaders.lost(f.node(), f.term());
+      case Fact.RecordWithheld f -> leaders.withheldRecord(f.node());
       case Fact.RoleChanged f -> {
         NodeReport last = report;
         report =

@@ -28,6 +28,8 @@ sealed interface NodeRequest {
 
   record RemoveMember(NodeId member) implements NodeRequest {}
 
+  record HasMember(NodeId node) implements NodeRequest {}
+
   record ReadLog(long from, int count) implements NodeRequest {}
 
   record CompactionNeed() implements NodeRequest {}

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +28,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,8 +172,8 @@ public final class ProcessNodes implements NodeFactory {
   }
 
   private synchronized void inform() {
-    List<ToNode> now =
-        List.of(new ToNode.GuardVotes(isOn.test(SwitchName.VOTE_GUARD)), new ToNode.Network(map()));
+    Set<SwitchName> on = Stream.of(SwitchName.values()).filter(isOn).collect(Collectors.toSet());
+    List<ToNode> now = List.of(new ToNode.Switches(on), new ToNode.Network(map()));
     if (!now.equals(sent)) {
       sent = now;
       lines.keySet().forEach(line -> now.forEach(line::send));

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeSlot;
@@ -14,17 +15,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Creates Raft nodes, after a check of their files.
  *
- * @param voteGuardOn read for each vote, on any thread
+ * @param isOn read for each message, on any thread
  */
 record RaftNodes(
-    ClusterContext context, LeaderListener leaders, BooleanSupplier voteGuardOn, StartCheck check)
+    ClusterContext context, LeaderListener leaders, Predicate<SwitchName> isOn, StartCheck check)
     implements NodeFactory {
   @Override
   public NodeLife open(NodeSlot slot, @Nullable CommandId cause, Consumer<String> whenDead)
@@ -38,7 +39,7 @@ record RaftNodes(
         context.data.of(slot.node),
         context.facts,
         leaders,
-        voteGuardOn);
+        isOn);
   }
 
   @Override

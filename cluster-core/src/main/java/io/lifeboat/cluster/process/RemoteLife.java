@@ -193,6 +193,11 @@ abstract sealed class RemoteLife implements ProcessLife {
     }
 
     @Override
+    public CompletableFuture<Boolean> hasMember(NodeId node) {
+      return line.ask(new NodeRequest.HasMember(node), Boolean.class);
+    }
+
+    @Override
     public CompletableFuture<List<LogEntry>> readLog(long from, int count) {
       return line.ask(new NodeRequest.ReadLog(from, count), LogEntry[].class).thenApply(List::of);
     }

@@ -3,11 +3,13 @@ package io.lifeboat.cluster.process;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.Binding;
 import io.lifeboat.cluster.network.NetworkMap;
 import io.lifeboat.cluster.security.Credentials;
 import io.lifeboat.cluster.store.ChangedEntry;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The messages from the console to a node's process. */
@@ -33,7 +35,7 @@ sealed interface ToNode {
 
   record Protect(@Nullable Credentials credentials) implements ToNode {}
 
-  record GuardVotes(boolean on) implements ToNode {}
+  record Switches(Set<SwitchName> on) implements ToNode {}
 
   record Join(List<NodeId> members, @Nullable CommandId cause) implements ToNode {}
 

@@ -54,6 +54,12 @@ final class AppendGuard {
   }
 
   CompletableFuture<AppendResponse> append(AppendRequest request) {
+    CompletableFuture<AppendResponse> answer = handle(request);
+    context.configurations().followWithRole();
+    return answer;
+  }
+
+  private CompletableFuture<AppendResponse> handle(AppendRequest request) {
     if (request.term() < context.getTerm() || context.getRole() == RaftServer.Role.INACTIVE) {
       return context.getRaftRole().onAppend(request);
     }
@@ -93,7 +99,7 @@ final class AppendGuard {
         request.commitIndex());
   }
 
-  /** Refuses entries that would leave a gap in the log, but accepts the leader. */
+  /** Refuses entries that do not fit the log, but accepts the leader. */
   private CompletableFuture<AppendResponse> refuse(AppendRequest request) {
     return toEngine(heartbeat(request.term(), request.leader(), request.commitIndex()))
         .thenApply(
@@ -117,7 +123,11 @@ final class AppendGuard {
   private CompletableFuture<AppendResponse> toEngine(AppendRequest request) {
     long last = log.writer().getLastIndex();
     if (request.prevLogIndex() < last && !request.entries().isEmpty()) {
-      truncateAfter(lastKept(request, last));
+      long kept = lastKept(request, last);
+      if (kept < last && kept < context.getCommitIndex()) {
+        return refuse(request); // two majorities have committed different entries
+      }
+      truncateAfter(kept);
     }
     return context.getRaftRole().onAppend(request);
   }

@@ -9,10 +9,15 @@ import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.AppendResponse;
 import io.atomix.protocols.raft.protocol.InstallRequest;
 import io.atomix.protocols.raft.protocol.InstallResponse;
+import io.atomix.protocols.raft.protocol.PollRequest;
+import io.atomix.protocols.raft.protocol.PollResponse;
 import io.atomix.protocols.raft.protocol.QueryResponse;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.protocols.raft.protocol.TransferRequest;
 import io.atomix.protocols.raft.protocol.TransferResponse;
+import io.atomix.protocols.raft.protocol.VoteRequest;
+import io.atomix.protocols.raft.protocol.VoteResponse;
+import io.atomix.protocols.raft.storage.system.Configuration;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -22,6 +27,7 @@ import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.EndpointServices;
 import io.lifeboat.cluster.network.TcpEndpoints;
@@ -38,8 +44,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +93,8 @@ public final class AtomixNode implements RaftLife, LocalLife {
   private final Membership membership;
   private final JournalFiles journal;
   private final AppendGuard appends;
+  private final CandidateGuard candidates;
+  private final RecordGuard records;
   private final SnapshotReceiver receiver;
   private final Compactor compactor;
   private final AtomicBoolean looking = new AtomicBoolean();
@@ -99,7 +107,7 @@ public final class AtomixNode implements RaftLife, LocalLife {
    * wait.
    *
    * @param directory the directory of the node; its log was checked before
-   * @param voteGuardOn read for each vote: whether a second vote in a term is rejected
+   * @param isOn which guards are on; read for each message
    * @throws IOException when the node's last vote is no longer known
    */
   public AtomixNode(
@@ -110,18 +118,9 @@ public final class AtomixNode implements RaftLife, LocalLife {
       Path directory,
       FactSink facts,
       LeaderListener leaders,
-      BooleanSupplier voteGuardOn)
+      Predicate<SwitchName> isOn)
       throws IOException {
-    this(
-        self,
-        config,
-        network,
-        tcp,
-        directory,
-        facts,
-        leaders,
-        voteGuardOn,
-        UnaryOperator.identity());
+    this(self, config, network, tcp, directory, facts, leaders, isOn, UnaryOperator.identity());
   }
 
   /**
@@ -136,12 +135,13 @@ public final class AtomixNode implements RaftLife, LocalLife {
       Path directory,
       FactSink facts,
       LeaderListener leaders,
-      BooleanSupplier voteGuardOn,
+      Predicate<SwitchName> isOn,
       UnaryOperator<RaftServerProtocol> seam)
       throws IOException {
     this.self = self;
     this.facts = new FactsWhile(() -> !ended, facts);
-    this.guard = VoteGuard.open(self, directory, voteGuardOn, this.facts);
+    this.guard =
+        VoteGuard.open(self, directory, () -> isOn.test(SwitchName.VOTE_GUARD), this.facts);
     this.preVotes =
         new PreVoteOrder(self, System::nanoTime, Duration.ofMillis(config.electionTimeoutMs() / 2));
     this.mark = AcknowledgedState.open(self, directory);
@@ -167,7 +167,8 @@ public final class AtomixNode implements RaftLife, LocalLife {
               preVotes,
               gate,
               new RepeatedHeartbeats(config.heartbeatMs(), System::currentTimeMillis));
-      opened = new GuardedContext(self, config, directory, endpoint.membership(), protocol, probe);
+      opened =
+          new GuardedContext(self, config, directory, endpoint.membership(), protocol, probe, isOn);
       this.context = opened;
       keepUpWithPromises();
       markTerm();
@@ -189,6 +190,15 @@ public final class AtomixNode implements RaftLife, LocalLife {
       CleanTruncation truncation =
           new CleanTruncation(context.getLog(), directory, GuardedContext.longestEntry(config));
       this.appends = new AppendGuard(context, log, truncation, mark, watch::beforeRemoval);
+      this.candidates = new CandidateGuard(context, () -> isOn.test(SwitchName.CANDIDATE_GUARD));
+      this.records =
+          new RecordGuard(
+              self, context, thread, this.facts, leaders, () -> isOn.test(SwitchName.RECORD_GUARD));
+      context.getLog().onDamage(records::foundDamaged);
+      // A leader adopts a configuration one task after it appends it.
+      context
+          .configurations()
+          .onChange(() -> thread.run(() -> thread.run(watch::lookAtConfiguration)));
       this.receiver = new SnapshotReceiver(context);
       this.compactor = new Compactor(context, thread, watch::beforeRemoval);
       this.leadership = new Leadership(self, context);
@@ -279,6 +289,7 @@ public final class AtomixNode implements RaftLife, LocalLife {
    */
   @Override
   public void join(Collection<NodeId> voters, @Nullable CommandId cause) {
+    thread.run(context.configurations()::start);
     takePart(server.bootstrap(voters.stream().map(ClusterNetwork::memberId).toList()), cause);
   }
 
@@ -294,6 +305,7 @@ public final class AtomixNode implements RaftLife, LocalLife {
   @Override
   public CompletableFuture<Void> joinAsLearner(
       Collection<NodeId> contacts, @Nullable CommandId cause) {
+    thread.run(context.configurations()::start);
     takePart(server.join(contacts.stream().map(ClusterNetwork::memberId).toList()), cause);
     return watch.voter().copy();
   }
@@ -456,6 +468,12 @@ public final class AtomixNode implements RaftLife, LocalLife {
     return thread.ask(
         CHANGE_LIMIT,
         () -> membership.remove(member).whenComplete((done, error) -> watch.lookAtConfiguration()));
+  }
+
+  /** Whether a node is in the configuration. Fails unless this node leads and no change is open. */
+  @Override
+  public CompletableFuture<Boolean> hasMember(NodeId node) {
+    return thread.ask(ACT_LIMIT, () -> CompletableFuture.completedFuture(membership.has(node)));
   }
 
   /**
@@ -629,6 +647,37 @@ public final class AtomixNode implements RaftLife, LocalLife {
     @Override
     public @Nullable InstallRequest toSend(InstallRequest part) {
       return context.getSnapshotStore().toSend(part);
+    }
+
+    @Override
+    public CompletableFuture<PollResponse> poll(PollRequest request) {
+      return thread.answer(() -> candidates.poll(request));
+    }
+
+    @Override
+    public CompletableFuture<VoteResponse> vote(VoteRequest request) {
+      return thread.answer(() -> candidates.vote(request));
+    }
+
+    @Override
+    public ConfigurationGuard configurations() {
+      return context.configurations();
+    }
+
+    @Override
+    public CompletableFuture<Void> received(Configuration committed) {
+      return thread.act(CHANGE_LIMIT, () -> context.configurations().received(committed));
+    }
+
+    @Override
+    public long configurationTerm() {
+      Configuration used = context.getCluster().getConfiguration();
+      return used == null ? 0 : used.term();
+    }
+
+    @Override
+    public boolean mayLead() {
+      return records.mayLead();
     }
 
     @Override

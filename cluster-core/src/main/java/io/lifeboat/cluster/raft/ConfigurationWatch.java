@@ -29,13 +29,20 @@ final class ConfigurationWatch {
    * @param configuration returns null before there is one
    */
   void sample(@Nullable Configuration configuration) {
-    if (configuration == null || (told != null && told.index() == configuration.index())) {
+    if (configuration == null || isTold(configuration)) {
       return;
     }
     told =
         new Fact.ConfigurationChanged(
             self, configuration.index(), configuration.term(), members(configuration.members()));
     facts.offer(self.value(), told);
+  }
+
+  /** After a rollback, another configuration can have the same index. */
+  private boolean isTold(Configuration configuration) {
+    return told != null
+        && told.index() == configuration.index()
+        && told.term() == configuration.term();
   }
 
   /** Whether this node votes in its configuration, and the configuration is committed. */

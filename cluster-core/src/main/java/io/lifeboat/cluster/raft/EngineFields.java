@@ -1,9 +1,11 @@
 package io.lifeboat.cluster.raft;
 
+import io.atomix.protocols.raft.cluster.impl.RaftClusterContext;
 import io.atomix.protocols.raft.impl.RaftServiceManager;
 import io.atomix.protocols.raft.session.RaftSession;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
+import io.atomix.protocols.raft.storage.system.Configuration;
 import io.atomix.storage.journal.JournalReader;
 import io.atomix.storage.journal.SegmentedJournal;
 import io.atomix.storage.journal.SegmentedJournalReader;
@@ -11,13 +13,15 @@ import java.lang.reflect.Field;
 
 /**
  * The private fields of Atomix 3.1.12 that Lifeboat needs. Without them, the cost of an election,
- * of a restart and of adding a node grows with the log (decision 24).
+ * of a restart and of adding a node grows with the log (decision 24), and a configuration cannot be
+ * rolled back (decision 25).
  */
 final class EngineFields {
   private static final Field JOURNAL = field(RaftLog.class, "journal");
   private static final Field SEGMENT_READER = field(SegmentedJournalReader.class, "currentReader");
   private static final Field LAST_ENQUEUED = field(RaftServiceManager.class, "lastEnqueued");
   private static final Field LAST_APPLIED = field(RaftSession.class, "lastApplied");
+  private static final Field CONFIGURATION = field(RaftClusterContext.class, "configuration");
 
   private EngineFields() {}
 
@@ -44,9 +48,19 @@ final class EngineFields {
     raise(LAST_APPLIED, session, index);
   }
 
+  /** Makes the engine accept any configuration next. It ignores one with a lower index. */
+  static void forgetConfigurationIndex(RaftClusterContext cluster) {
+    Configuration used = cluster.getConfiguration();
+    write(CONFIGURATION, cluster, new Configuration(-1, used.term(), used.time(), used.members()));
+  }
+
   private static void raise(Field field, Object owner, long least) {
+    write(field, owner, Math.max(least, (Long) read(field, owner)));
+  }
+
+  private static void write(Field field, Object owner, Object value) {
     try {
-      field.setLong(owner, Math.max(least, field.getLong(owner)));
+      field.set(owner, value);
     } catch (IllegalAccessException e) {
       throw new LinkageError(field + " is not accessible", e);
     }

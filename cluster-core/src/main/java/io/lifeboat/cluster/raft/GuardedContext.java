@@ -7,10 +7,12 @@ import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
 import io.atomix.protocols.raft.storage.log.RaftLogWriter;
+import io.atomix.protocols.raft.storage.system.MetaStore;
 import io.atomix.storage.StorageLevel;
 import io.atomix.utils.concurrent.ThreadModel;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.storage.SnapshotFiles;
 import io.lifeboat.cluster.store.KeyValueType;
@@ -18,19 +20,26 @@ import io.lifeboat.cluster.store.ReplicaProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The engine of one node. Its roles reach the log and the snapshots through this context, and get
- * the {@link IndexedLog} and the {@link Snapshots} in place of the engine's own.
+ * The engine of one node. Its roles reach the log, the snapshots and the stored configuration
+ * through this context, and get Lifeboat's in place of the engine's own.
  */
 final class GuardedContext extends RaftContext {
   private static final Logger LOG = LoggerFactory.getLogger(GuardedContext.class);
 
   private final Snapshots snapshots;
   private final RaftLogReader reader;
+  private final ConfigurationGuard configurations;
+  private final Predicate<SwitchName> isOn;
+
+  /** Null while the engine's constructor runs. */
+  private final @Nullable GuardedMetaStore metaStore;
+
   private final SessionRegistry registry = new SessionRegistry();
 
   /** Created on first use, because the engine's constructor asks for it. */
@@ -42,7 +51,8 @@ final class GuardedContext extends RaftContext {
       Path directory,
       ClusterMembershipService membership,
       RaftServerProtocol protocol,
-      ReplicaProbe probe)
+      ReplicaProbe probe,
+      Predicate<SwitchName> isOn)
       throws IOException {
     RaftStorage storage = storage(self, config, directory);
     Snapshots stored = new Snapshots(storage, new SnapshotFiles(self, directory));
@@ -59,6 +69,12 @@ final class GuardedContext extends RaftContext {
     snapshots.areAppliedOn(getServiceManager().executor());
     super.getLogReader().close();
     this.reader = getLog().openReader(1);
+    this.isOn = isOn;
+    MetaStore disk = super.getMetaStore();
+    this.configurations =
+        new ConfigurationGuard(this, disk, () -> isOn.test(SwitchName.CONFIGURATION_GUARD));
+    this.metaStore = new GuardedMetaStore(storage, disk, configurations);
+    getLog().readAndFollow(configurations);
     setElectionTimeout(Duration.ofMillis(config.electionTimeoutMs()));
     setHeartbeatInterval(Duration.ofMillis(config.heartbeatMs()));
   }
@@ -105,6 +121,30 @@ final class GuardedContext extends RaftContext {
   @Override
   public Snapshots getSnapshotStore() {
     return snapshots;
+  }
+
+  @Override
+  public MetaStore getMetaStore() {
+    return metaStore == null ? super.getMetaStore() : metaStore;
+  }
+
+  ConfigurationGuard configurations() {
+    return configurations;
+  }
+
+  @Override
+  public long setCommitIndex(long index) {
+    configurations.commitsUpTo(index);
+    return super.setCommitIndex(index);
+  }
+
+  /**
+   * The engine asks this for one purpose: a follower stands for no election until it has applied
+   * what was committed when it started. It may never learn more, and be the only one that can win.
+   */
+  @Override
+  public long getFirstCommitIndex() {
+    return isOn.test(SwitchName.CANDIDATE_GUARD) ? 0 : super.getFirstCommitIndex();
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.atomix.storage.journal.JournalSegment;
 import io.atomix.storage.journal.SegmentedJournal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ final class IndexedLog extends RaftLog {
   private final SegmentedJournal<RaftLogEntry> journal;
   private final RaftLogWriter writer;
   private final List<SeekingReader> readers = new ArrayList<>();
+  private final RecordMarks marks = new RecordMarks();
+  private final List<LogListener> listeners = new ArrayList<>(List.of(marks));
+  private LongConsumer damageListener = index -> {};
 
   /**
    * One file of the log.
@@ -32,7 +36,43 @@ final class IndexedLog extends RaftLog {
     SegmentedJournal<RaftLogEntry> shared = EngineFields.journal(opened);
     super(shared, flushOnCommit);
     this.journal = shared;
-    this.writer = new LastEntryWriter();
+    this.writer = new Writer();
+  }
+
+  /** Reads the whole log once, and tells this listener of its entries and of all later changes. */
+  void readAndFollow(LogListener listener) {
+    listeners.add(listener);
+    try (RaftLogReader reader = openReader(1)) {
+      while (reader.hasNext()) {
+        tellAppended(reader.next());
+      }
+    }
+  }
+
+  /** Sets the listener for the index of each record that a reader finds damaged. */
+  void onDamage(LongConsumer listener) {
+    damageListener = listener;
+  }
+
+  void verify(Indexed<RaftLogEntry> read) {
+    if (marks.contradicts(read)) {
+      damageListener.accept(read.index());
+    }
+  }
+
+  /** A reader finds no record at this index. */
+  void verifyEnd(long index) {
+    if (index <= writer.getLastIndex()) {
+      damageListener.accept(index);
+    }
+  }
+
+  private void tellAppended(Indexed<RaftLogEntry> entry) {
+    listeners.forEach(listener -> listener.appended(entry));
+  }
+
+  private void tellRemoved() {
+    listeners.forEach(listener -> listener.keeps(firstIndex(), writer.getLastIndex()));
   }
 
   @Override
@@ -95,6 +135,7 @@ final class IndexedLog extends RaftLog {
     long first = journal.getCompactableIndex(index);
     readers.forEach(reader -> reader.leaveSegmentsBefore(first));
     journal.compact(index);
+    tellRemoved();
   }
 
   /** Deletes all segments. The log must end before this index, and then starts at it. */
@@ -103,15 +144,34 @@ final class IndexedLog extends RaftLog {
     writer.reset(index);
   }
 
-  /**
-   * Finds the last entry even if the last segment is empty, as after a crash while it was started.
-   * The engine would take the log for empty, and vote for any candidate.
-   */
-  private final class LastEntryWriter extends RaftLogWriter {
-    LastEntryWriter() {
+  private final class Writer extends RaftLogWriter {
+    Writer() {
       super(journal.writer(), IndexedLog.this);
     }
 
+    @Override
+    public <T extends RaftLogEntry> Indexed<T> append(T entry) {
+      Indexed<T> appended = super.append(entry);
+      tellAppended(new Indexed<>(appended.index(), entry, appended.size()));
+      return appended;
+    }
+
+    @Override
+    public void truncate(long index) {
+      super.truncate(index);
+      tellRemoved();
+    }
+
+    @Override
+    public void reset(long index) {
+      super.reset(index);
+      tellRemoved();
+    }
+
+    /**
+     * Finds the last entry even if the last segment is empty, as after a crash while it was
+     * started. The engine would take the log for empty, and vote for any candidate.
+     */
     @Override
     public @Nullable Indexed<RaftLogEntry> getLastEntry() {
       Indexed<RaftLogEntry> last = super.getLastEntry();

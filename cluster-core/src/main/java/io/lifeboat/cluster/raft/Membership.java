@@ -3,11 +3,9 @@ package io.lifeboat.cluster.raft;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.cluster.impl.DefaultRaftMember;
-import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.LeaveRequest;
 import io.atomix.protocols.raft.protocol.LeaveResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
-import io.atomix.protocols.raft.storage.system.Configuration;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
@@ -19,10 +17,10 @@ import java.util.concurrent.CompletionException;
 /** Configuration changes made by the leader, on its Raft thread. */
 final class Membership {
   private final NodeId self;
-  private final RaftContext context;
+  private final GuardedContext context;
   private final ChangeGate gate;
 
-  Membership(NodeId self, RaftContext context, ChangeGate gate) {
+  Membership(NodeId self, GuardedContext context, ChangeGate gate) {
     this.self = self;
     this.context = context;
     this.gate = gate;
@@ -46,7 +44,7 @@ final class Membership {
         new DefaultRaftMember(ClusterNetwork.memberId(node), RaftMember.Type.ACTIVE, Instant.now());
     Collection<RaftMember> members = context.getCluster().getMembers();
     if (!members.remove(member)) {
-      throw isCommitted()
+      throw isSettled()
           ? new NoMemberException(node)
           : new RefusedByNodeException(Explanation.CONFIGURATION_NOT_COMMITTED.with(node));
     }
@@ -58,15 +56,24 @@ final class Membership {
         .thenAccept(Membership::check);
   }
 
-  private boolean isCommitted() {
-    Configuration configuration = context.getCluster().getConfiguration();
-    return configuration != null && configuration.index() <= context.getCommitIndex();
+  /** Whether a node is a member. Only a leader without an open change can tell. */
+  boolean has(NodeId node) {
+    if (context.getRole() != RaftServer.Role.LEADER || !isSettled()) {
+      throw new RefusedByNodeException(Explanation.CHANGE_NOT_COMMITTED.with());
+    }
+    return context.getCluster().getMembers().stream()
+        .anyMatch(member -> member.memberId().id().equals(node.value()));
+  }
+
+  /** After an entry of its own term, no change of an earlier leader can still be committed. */
+  private boolean isSettled() {
+    return context.configurations().isCommitted()
+        && context.getLog().termAt(context.getCommitIndex()) == context.getTerm();
   }
 
   /**
    * Refuses a change that cannot be committed, which is worse than no change. The leader applies it
-   * at once, and the engine never reverts it, even when a later leader's log contains another entry
-   * in its place.
+   * at once, and could then commit nothing.
    */
   private void checkMajority(Collection<RaftMember> remaining, NodeId without) {
     long voters =

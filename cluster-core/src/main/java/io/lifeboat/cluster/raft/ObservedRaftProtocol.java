@@ -10,6 +10,7 @@ import io.atomix.protocols.raft.protocol.CloseSessionRequest;
 import io.atomix.protocols.raft.protocol.CloseSessionResponse;
 import io.atomix.protocols.raft.protocol.CommandRequest;
 import io.atomix.protocols.raft.protocol.CommandResponse;
+import io.atomix.protocols.raft.protocol.ConfigurationResponse;
 import io.atomix.protocols.raft.protocol.ConfigureRequest;
 import io.atomix.protocols.raft.protocol.ConfigureResponse;
 import io.atomix.protocols.raft.protocol.HeartbeatRequest;
@@ -40,6 +41,7 @@ import io.atomix.protocols.raft.protocol.TransferRequest;
 import io.atomix.protocols.raft.protocol.TransferResponse;
 import io.atomix.protocols.raft.protocol.VoteRequest;
 import io.atomix.protocols.raft.protocol.VoteResponse;
+import io.atomix.protocols.raft.storage.system.Configuration;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.MessageKind;
@@ -57,9 +59,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Observes the messages between one server and the others. Every request is counted, and each poll,
  * vote, install, configure and transfer is reported as a fact, with its response. It changes
- * messages only through the {@link VoteGuard}, the {@link PreVoteOrder}, the {@link ChangeGate},
- * the {@link ReadGate}, the {@link AppendGuard} and the {@link Snapshots}, and it delays the
- * promotion of a learner until it has caught up. Faults act at a lower level, on bytes.
+ * messages only through the guards and gates of this package, and it delays the promotion of a
+ * learner until it has caught up. Faults act at a lower level, on bytes.
  */
 final class ObservedRaftProtocol implements RaftServerProtocol {
   private final NodeId self;
@@ -111,6 +112,24 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
 
     /** Called on the Raft thread before a part of a snapshot is sent; null when it is damaged. */
     @Nullable InstallRequest toSend(InstallRequest part);
+
+    /** Called on a network thread to handle a request for a pre-vote, in place of the engine. */
+    CompletableFuture<PollResponse> poll(PollRequest request);
+
+    /** Called on a network thread to handle a request for a vote, in place of the engine. */
+    CompletableFuture<VoteResponse> vote(VoteRequest request);
+
+    /** The guard of the node's configuration. Use it on the Raft thread. */
+    ConfigurationGuard configurations();
+
+    /** Called on a network thread with a committed configuration; completes when it is stored. */
+    CompletableFuture<Void> received(Configuration committed);
+
+    /** The term of the configuration that the node uses. */
+    long configurationTerm();
+
+    /** Whether the node may send entries and ask for votes. */
+    boolean mayLead();
 
     /** Whether a candidate with this last entry lacks entries of the node's snapshot. */
     boolean hasSnapshotAheadOf(long lastIndex, long lastTerm);
@@ -236,7 +255,7 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   @Override
   public CompletableFuture<JoinResponse> join(MemberId to, JoinRequest request) {
     count(to, MessageKind.MEMBERSHIP);
-    return delegate.join(to, request);
+    return delegate.join(to, request).thenCompose(this::adopted);
   }
 
   @Override
@@ -250,14 +269,45 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
       MemberId to, ReconfigureRequest request) {
     if (isOwnPromotion(request) && !watch.isCaughtUp()) {
       // The engine would ask to become a voter before it has the log. It retries a little later.
-      return CompletableFuture.completedFuture(
-          ReconfigureResponse.builder()
-              .withStatus(RaftResponse.Status.ERROR)
-              .withError(RaftError.Type.UNAVAILABLE)
-              .build());
+      return tryAgain();
     }
     count(to, MessageKind.MEMBERSHIP);
-    return delegate.reconfigure(to, request);
+    return delegate
+        .reconfigure(to, request)
+        .thenCompose(
+            answer ->
+                // After this error the engine would never ask again.
+                answer.error() != null
+                        && answer.error().type() == RaftError.Type.CONFIGURATION_ERROR
+                    ? tryAgain()
+                    : adopted(answer));
+  }
+
+  private static CompletableFuture<ReconfigureResponse> tryAgain() {
+    return CompletableFuture.completedFuture(
+        ReconfigureResponse.builder()
+            .withStatus(RaftResponse.Status.ERROR)
+            .withError(RaftError.Type.UNAVAILABLE)
+            .build());
+  }
+
+  /** A leader agrees to a change only after it is committed. */
+  private <T extends ConfigurationResponse> CompletableFuture<T> adopted(T answer) {
+    if (!isOk(answer)) {
+      return CompletableFuture.completedFuture(answer);
+    }
+    return watch
+        .received(
+            new Configuration(answer.index(), answer.term(), answer.timestamp(), answer.members()))
+        .thenApply(stored -> answer);
+  }
+
+  /**
+   * The engine promotes a learner only if both name the same term for their configuration. After a
+   * change of leader they may differ for ever.
+   */
+  private ReconfigureRequest ofOwnConfiguration(ReconfigureRequest request) {
+    return new ReconfigureRequest(request.member(), 0, watch.configurationTerm());
   }
 
   private boolean isOwnPromotion(ReconfigureRequest request) {
@@ -273,7 +323,7 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
 
   @Override
   public CompletableFuture<PollResponse> poll(MemberId to, PollRequest request) {
-    if (preVotes.givesWay(request)) {
+    if (!watch.mayLead() || preVotes.givesWay(request)) {
       return CompletableFuture.completedFuture(notCounted(request));
     }
     return observed(
@@ -298,6 +348,9 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   @Override
   public CompletableFuture<VoteResponse> vote(MemberId to, VoteRequest request) {
     watch.asksForVotes();
+    if (!watch.mayLead()) {
+      return noVote();
+    }
     return guard.standing(
         request,
         () ->
@@ -309,13 +362,22 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
                 VoteResponse::voted));
   }
 
+  private CompletableFuture<VoteResponse> noVote() {
+    return CompletableFuture.completedFuture(
+        VoteResponse.builder()
+            .withStatus(RaftResponse.Status.OK)
+            .withTerm(watch.term())
+            .withVoted(false)
+            .build());
+  }
+
   @Override
   public CompletableFuture<ConfigureResponse> configure(MemberId to, ConfigureRequest request) {
     return observed(
         to,
         MessageKind.CONFIGURE,
         request.term(),
-        delegate.configure(to, request),
+        delegate.configure(to, watch.configurations().toSend(request)),
         ObservedRaftProtocol::isOk);
   }
 
@@ -325,12 +387,19 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
     if (request == null) {
       return CompletableFuture.failedFuture(new IOException("the snapshot is damaged"));
     }
-    return observed(
-        to,
-        MessageKind.INSTALL,
-        request.term(),
-        delegate.install(to, request),
-        ObservedRaftProtocol::isOk);
+    // A snapshot has no configuration, and replaces the entries that have one.
+    ConfigureRequest first =
+        part.chunkOffset() == 0 ? watch.configurations().committedRequest(part.term()) : null;
+    CompletableFuture<?> configured =
+        first == null ? CompletableFuture.completedFuture(null) : configure(to, first);
+    return configured.thenCompose(
+        answered ->
+            observed(
+                to,
+                MessageKind.INSTALL,
+                request.term(),
+                delegate.install(to, request),
+                ObservedRaftProtocol::isOk));
   }
 
   @Override
@@ -345,6 +414,9 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
 
   @Override
   public CompletableFuture<AppendResponse> append(MemberId to, AppendRequest request) {
+    if (!watch.mayLead()) {
+      return CompletableFuture.failedFuture(new IOException("the log is damaged"));
+    }
     AppendResponse known = repeated.answer(to, request);
     if (known != null) {
       return CompletableFuture.completedFuture(known);
@@ -504,7 +576,14 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
                 observeLeaderMessage(
                     request.leader(),
                     request.term(),
-                    handler.apply(request),
+                    watch
+                        .received(
+                            new Configuration(
+                                request.index(),
+                                request.term(),
+                                request.timestamp(),
+                                request.members()))
+                        .thenCompose(stored -> handler.apply(request)),
                     ObservedRaftProtocol::isOk)));
   }
 
@@ -520,7 +599,7 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
         request ->
             changing(
                 gate.pass(
-                    () -> handler.apply(request),
+                    () -> handler.apply(ofOwnConfiguration(request)),
                     () ->
                         ReconfigureResponse.builder()
                             .withStatus(RaftResponse.Status.ERROR)
@@ -574,7 +653,7 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
                     .build());
           }
           preVotes.otherAsks(request);
-          return noted(handler.apply(request));
+          return noted(watch.poll(request));
         });
   }
 
@@ -589,15 +668,10 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
         guard.guarding(
             request -> {
               if (watch.hasSnapshotAheadOf(request.lastLogIndex(), request.lastLogTerm())) {
-                return CompletableFuture.completedFuture(
-                    VoteResponse.builder()
-                        .withStatus(RaftResponse.Status.OK)
-                        .withTerm(watch.term())
-                        .withVoted(false)
-                        .build());
+                return noVote();
               }
               preVotes.otherStands(new NodeId(request.candidate().id()));
-              return noted(handler.apply(request));
+              return noted(watch.vote(request));
             }));
   }
 

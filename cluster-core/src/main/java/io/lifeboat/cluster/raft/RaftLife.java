@@ -15,6 +15,8 @@ public interface RaftLife extends NodeLife {
 
   CompletableFuture<Void> removeMember(NodeId member);
 
+  CompletableFuture<Boolean> hasMember(NodeId node);
+
   CompletableFuture<List<LogEntry>> readLog(long from, int count);
 
   CompletableFuture<Compaction.Need> compactionNeed();

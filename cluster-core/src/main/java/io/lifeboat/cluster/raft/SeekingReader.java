@@ -91,7 +91,9 @@ final class SeekingReader extends RaftLogReader {
 
   @Override
   public @Nullable Indexed<RaftLogEntry> getCurrentEntry() {
-    return closed ? null : reader().getCurrentEntry();
+    Indexed<RaftLogEntry> current = closed ? null : reader().getCurrentEntry();
+    // The engine leaves a placeholder when it seeks to a record that it cannot read.
+    return current == null || current.entry() == null ? null : current;
   }
 
   @Override
@@ -100,14 +102,29 @@ final class SeekingReader extends RaftLogReader {
       return false;
     }
     SegmentedJournalReader<RaftLogEntry> open = reader();
-    boolean hasNext = open.hasNext();
+    boolean hasNext;
+    try {
+      hasNext = open.hasNext();
+    } catch (IllegalArgumentException lengthPastTheFile) {
+      hasNext = false;
+    }
     closeLeftSegment(open);
+    if (!hasNext) {
+      log.verifyEnd(open.getNextIndex());
+    }
     return hasNext;
   }
 
   @Override
   public Indexed<RaftLogEntry> next() {
-    return reader().next();
+    Indexed<RaftLogEntry> entry;
+    try {
+      entry = reader().next();
+    } catch (IllegalArgumentException whileLookingAhead) {
+      entry = reader().getCurrentEntry();
+    }
+    log.verify(entry);
+    return entry;
   }
 
   @Override

@@ -55,7 +55,7 @@ public final class Repairs {
   private final Predicate<SwitchName> isOn;
   private final Map<NodeId, Long> suspects = new ConcurrentHashMap<>();
   private final Map<NodeId, Pause> pauses = new HashMap<>();
-  private final Set<NodeId> damagedByFullDisk = new HashSet<>();
+  private final Set<NodeId> evenWithoutSwitch = new HashSet<>();
   private @Nullable NodeId underWay;
   private int automatic;
   private boolean repairing;
@@ -149,7 +149,7 @@ public final class Repairs {
         context.config.algorithm() == Algorithm.PAXOS
             ? new PaxosRebuild(context, processes, this::isKnownDamaged).rebuild(id, slot)
             : membership
-                .remove(id, slot.node)
+                .remove(id, slot.node, () -> joinAnew(id, slot, JOINS))
                 .thenCompose(
                     removed ->
                         removed instanceof Outcome.Ok
@@ -326,7 +326,30 @@ public final class Repairs {
    * and resolved, so the node is repaired even if automatic repairs are off.
    */
   void damagedByFullDisk(NodeId node) {
-    damagedByFullDisk.add(node);
+    evenWithoutSwitch.add(node);
+  }
+
+  /**
+   * Reports that a leader could not send a record. It cannot lead again before a repair, so it is
+   * repaired even if automatic repairs are off. If no scan finds the damage, it is rebuilt.
+   */
+  public void withheldRecord(NodeId node) {
+    NodeSlot slot = context.slot(node);
+    long generation = slot.generation;
+    CompletableFuture<?> scanned =
+        context.config.hosting().placement() == Placement.HOSTS
+            ? CompletableFuture.completedFuture(null)
+            : scrubbing.scan(slot, ScanOccasion.ON_DEMAND, null);
+    scanned.whenComplete(
+        (result, error) ->
+            context.run(
+                () -> {
+                  if (slot.generation == generation && !isKnownDamaged(node)) {
+                    suspect(node, context.facts.nowMicros());
+                  }
+                  evenWithoutSwitch.add(node);
+                  startNext();
+                }));
   }
 
   /** Whether a node is being repaired, so that a member may be missing for now. */
@@ -338,15 +361,15 @@ public final class Repairs {
   public void startNext() {
     boolean mayBegin = underWay == null && !repairing && context.leader().isPresent();
     boolean all = isOn.test(SwitchName.AUTO_REPAIR);
-    damagedByFullDisk.removeIf(node -> context.find(node).filter(this::isToBeRepaired).isEmpty());
-    if (!mayBegin || (!all && damagedByFullDisk.isEmpty())) {
+    evenWithoutSwitch.removeIf(node -> context.find(node).filter(this::isToBeRepaired).isEmpty());
+    if (!mayBegin || (!all && evenWithoutSwitch.isEmpty())) {
       return;
     }
     long now = context.facts.nowMicros();
     for (NodeSlot slot : context.slots()) {
       Pause pause = pauses.get(slot.node);
       boolean waits = pause != null && now < pause.untilMicros;
-      boolean asked = all || damagedByFullDisk.contains(slot.node);
+      boolean asked = all || evenWithoutSwitch.contains(slot.node);
       if (asked && !waits && slot.busyWith == null && isToBeRepaired(slot) && leavesQuorum(slot)) {
         automatic++;
         repair(new CommandId("repair-" + automatic), slot);

@@ -169,6 +169,7 @@ final class ClusterParts {
     this.disks = DiskWatch.of(context, processes, repairs);
     this.compaction = new AutoCompaction(context, scans, this::isKnownDamaged);
     scans.onDamage(repairs::damageFound);
+    leaders.onWithheld(repairs::withheldRecord);
     this.memory = new MemoryDamage(context, processes, copies, repairs);
     DigestBarrier digestBarrier = new DigestBarrier(context, sessions::submit, threads.copies);
     this.comparison = new ReplicaComparison(context, digestBarrier, copies, switchesOn::contains);

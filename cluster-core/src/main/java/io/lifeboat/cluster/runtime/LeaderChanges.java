@@ -10,6 +10,7 @@ import io.lifeboat.cluster.workload.WorkloadGenerator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
  * Passes on changes of leadership. The load starts when the first leader is ready and the other
@@ -25,6 +26,7 @@ final class LeaderChanges implements LeaderListener {
   private final WorkloadGenerator workload;
   private final IdleMode idleMode;
   private final AtomicBoolean loadStarted = new AtomicBoolean();
+  private volatile Consumer<NodeId> onWithheld = node -> {};
 
   LeaderChanges(
       ClusterContext context,
@@ -65,6 +67,16 @@ final class LeaderChanges implements LeaderListener {
     context.run(idleMode::wake);
     sessions.lost(node, term);
     gateway.tally();
+  }
+
+  /** Sets the listener for leaders with a damaged record, which runs on the conductor's thread. */
+  void onWithheld(Consumer<NodeId> listener) {
+    onWithheld = listener;
+  }
+
+  @Override
+  public void withheldRecord(NodeId node) {
+    context.run(() -> onWithheld.accept(node));
   }
 
   private void startLoad() {

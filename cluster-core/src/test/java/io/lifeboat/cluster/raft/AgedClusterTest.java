@@ -1,13 +1,14 @@
 package io.lifeboat.cluster.raft;
 
+import static io.lifeboat.cluster.raft.Patience.awaitValue;
+import static io.lifeboat.cluster.raft.Patience.eventually;
+import static io.lifeboat.cluster.raft.Patience.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.SafetyChecker;
-import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.FileDamage;
@@ -24,12 +25,10 @@ import io.lifeboat.cluster.storage.SegmentFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -159,23 +158,6 @@ class AgedClusterTest {
         () ->
             cluster.report().nodes().stream()
                 .allMatch(node -> node.appliedIndex() == leader(cluster).lastLogIndex()));
-  }
-
-  private static void awaitValue(EmbeddedCluster cluster, NodeId node, String key, String value) {
-    until(
-        () -> outcome(cluster, new OperatorCommand.LocalRead(node, key)).detail().contains(value));
-  }
-
-  private static Outcome outcome(EmbeddedCluster cluster, Command command) {
-    return cluster.submit(command).outcome().toCompletableFuture().join();
-  }
-
-  private static void eventually(EmbeddedCluster cluster, Command command) {
-    until(() -> outcome(cluster, command) instanceof Outcome.Ok);
-  }
-
-  private static void until(Callable<Boolean> condition) {
-    Awaitility.await().atMost(Duration.ofMinutes(5)).pollDelay(Duration.ZERO).until(condition);
   }
 
   private static long bytes(Path directory) throws IOException {

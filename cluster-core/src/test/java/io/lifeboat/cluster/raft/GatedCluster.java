@@ -7,6 +7,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class GatedCluster implements AutoCloseable {
             data.resolve(node.value()),
             facts,
             new NobodyListens(),
-            voteGuardOn,
+            name -> name != SwitchName.VOTE_GUARD || voteGuardOn.getAsBoolean(),
             log -> gate.before(node, log));
     lives.put(node, life);
     network.accept(node);

@@ -66,7 +66,7 @@ final class GrowingCluster implements AutoCloseable {
   private AtomixNode open(NodeId node) throws IOException {
     Path directory = data.resolve(node.value());
     AtomixNode life =
-        new AtomixNode(node, config, network, tcp, directory, facts, sessions, () -> true);
+        new AtomixNode(node, config, network, tcp, directory, facts, sessions, _ -> true);
     lives.put(node, life);
     network.accept(node);
     return life;

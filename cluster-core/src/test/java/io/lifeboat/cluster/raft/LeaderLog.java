@@ -1,10 +1,15 @@
 package io.lifeboat.cluster.raft;
 
+import io.atomix.cluster.MemberId;
 import io.atomix.primitive.operation.PrimitiveOperation;
 import io.atomix.primitive.service.ServiceConfig;
 import io.atomix.protocols.raft.ReadConsistency;
+import io.atomix.protocols.raft.cluster.RaftMember;
+import io.atomix.protocols.raft.cluster.impl.DefaultRaftMember;
 import io.atomix.protocols.raft.protocol.AppendRequest;
+import io.atomix.protocols.raft.protocol.ConfigureRequest;
 import io.atomix.protocols.raft.storage.log.entry.CommandEntry;
+import io.atomix.protocols.raft.storage.log.entry.ConfigurationEntry;
 import io.atomix.protocols.raft.storage.log.entry.InitializeEntry;
 import io.atomix.protocols.raft.storage.log.entry.OpenSessionEntry;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
@@ -13,8 +18,10 @@ import io.lifeboat.cluster.store.KeyValueCodec;
 import io.lifeboat.cluster.store.KeyValueOperations;
 import io.lifeboat.cluster.store.KeyValueType;
 import io.lifeboat.cluster.store.ReplicaProbe;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The log of a scripted leader, n1. It starts with two entries of term 1 that open a session. */
 final class LeaderLog {
@@ -72,6 +79,34 @@ final class LeaderLog {
       put("k" + (last() + 1), value(last() + 1));
     }
     return this;
+  }
+
+  LeaderLog voters(String... nodes) {
+    return members(Stream.of(nodes).map(node -> member(node, RaftMember.Type.ACTIVE)));
+  }
+
+  /** A configuration in which n1 and n3 vote, and the {@link LoneFollower} has this type. */
+  LeaderLog withSelfAs(RaftMember.Type type) {
+    return members(
+        Stream.of(
+            member("n1", RaftMember.Type.ACTIVE),
+            member("n2", type),
+            member("n3", RaftMember.Type.ACTIVE)));
+  }
+
+  private LeaderLog members(Stream<RaftMember> members) {
+    entries.add(new ConfigurationEntry(term, TIME, new ArrayList<>(members.toList())));
+    return this;
+  }
+
+  private static RaftMember member(String node, RaftMember.Type type) {
+    return new DefaultRaftMember(MemberId.from(node), type, Instant.ofEpochMilli(TIME));
+  }
+
+  /** The request that sends the configuration at this index beside the log. */
+  ConfigureRequest configuration(int index) {
+    return new ConfigureRequest(
+        term, "n1", index, TIME, ((ConfigurationEntry) entries.get(index - 1)).members());
   }
 
   long last() {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.AppendResponse;
+import io.atomix.protocols.raft.protocol.ConfigureRequest;
+import io.atomix.protocols.raft.protocol.ConfigureResponse;
 import io.atomix.protocols.raft.protocol.InstallRequest;
 import io.atomix.protocols.raft.protocol.InstallResponse;
 import io.atomix.protocols.raft.protocol.PollRequest;
@@ -16,9 +18,11 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.storage.LogPrefix;
@@ -47,8 +51,9 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
   private final EngineHandlers handlers = new EngineHandlers();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final TcpEndpoints tcp;
+  private volatile List<Member> members = List.of();
 
-  LoneFollower(Path directory) throws IOException {
+  LoneFollower(Path directory, SwitchName... off) throws IOException {
     this.directory = directory;
     tcp = TcpEndpoints.open(CONFIG.nodes());
     ClusterNetwork network =
@@ -62,7 +67,7 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
             directory,
             this,
             this,
-            () -> true,
+            name -> !List.of(off).contains(name),
             _ -> handlers.protocol());
     node.join(CONFIG.nodes(), null);
     Awaitility.await().pollDelay(Duration.ZERO).until(() -> report().role() == Role.FOLLOWER);
@@ -120,9 +125,25 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
         handlers
             .send(new PollRequest(term, "n3", lastIndex, lastTerm), PollResponse.class)
             .accepted();
-    VoteRequest vote = new VoteRequest(term + 1, "n3", lastIndex, lastTerm);
-    assertThat(handlers.send(vote, VoteResponse.class).voted()).isEqualTo(polled);
+    assertThat(grantsVote("n3", term + 1, lastIndex, lastTerm)).isEqualTo(polled);
     return polled;
+  }
+
+  boolean grantsVote(String candidate, long term, long lastIndex, long lastTerm) {
+    return handlers
+        .send(new VoteRequest(term, candidate, lastIndex, lastTerm), VoteResponse.class)
+        .voted();
+  }
+
+  void configure(ConfigureRequest request) {
+    assertThat(handlers.send(request, ConfigureResponse.class).status())
+        .isEqualTo(RaftResponse.Status.OK);
+  }
+
+  /** The members of the configuration that the node uses. */
+  List<String> members() {
+    report();
+    return members.stream().map(member -> member.node().value()).toList();
   }
 
   Compaction compact() {
@@ -161,7 +182,11 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
   }
 
   @Override
-  public void offer(String observer, @Nullable CommandId cause, Fact fact) {}
+  public void offer(String observer, @Nullable CommandId cause, Fact fact) {
+    if (fact instanceof Fact.ConfigurationChanged changed) {
+      members = changed.members();
+    }
+  }
 
   @Override
   public long nowMicros() {

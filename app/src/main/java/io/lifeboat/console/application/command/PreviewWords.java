@@ -15,7 +15,7 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.narration.HazardWords;
 import io.lifeboat.console.application.narration.LinkWording;
 import io.lifeboat.console.application.narration.LogbookEvents;
-import io.lifeboat.console.application.narration.RecoveryWords;
+import io.lifeboat.console.application.narration.SwitchWords;
 import io.lifeboat.console.application.narration.Wording;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
@@ -66,14 +66,7 @@ final class PreviewWords {
     return switch (command) {
       case OperatorCommand c -> operates(c, nodes, state);
       case NemesisCommand c -> breaksOrMends(c, nodes, state);
-      case SwitchCommand.SetSwitch c ->
-          Text.of(
-              switch (c.name()) {
-                case VOTE_GUARD ->
-                    c.on() ? CommandMsg.PREVIEW_VOTE_GUARD_ON : CommandMsg.PREVIEW_VOTE_GUARD_OFF;
-                case SCAN_BEFORE_START, SCRUBBING, AUTO_REPAIR, SCHEDULED_BACKUP ->
-                    RecoveryWords.why(c.name(), c.on());
-              });
+      case SwitchCommand.SetSwitch c -> Text.of(SwitchWords.why(c.name(), c.on()));
       case SwitchCommand c -> DegradationPreview.of(c, state);
       case LogbookCommand c -> LogbookEvents.asked(c);
     };

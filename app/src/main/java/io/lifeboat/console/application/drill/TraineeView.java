@@ -163,6 +163,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
           Fact.ScrubProgress _,
           Fact.NodeScrubbed _,
           Fact.DamageFound _,
+          Fact.RecordWithheld _,
           Fact.NodeQuarantined _,
           Fact.JournalRecords _,
           Fact.ReplicasAgree _,

@@ -120,6 +120,7 @@ public record Headline(
       case TRANSFER -> HeadlineMsg.LOST_TRANSFER;
       case STEP_DOWN, FLAP -> HeadlineMsg.LOST_STEP_DOWN;
       case FORCED_ELECTION, SPLIT_VOTE -> HeadlineMsg.LOST_ELECTION;
+      case DAMAGE -> HeadlineMsg.LOST_DAMAGE;
       case UNKNOWN -> HeadlineMsg.LOST_UNKNOWN;
     };
   }

@@ -207,13 +207,9 @@ public record CommandText(Text name, Text request) {
   private static CommandText of(SwitchCommand command) {
     return switch (command) {
       case SwitchCommand.SetSwitch(SwitchName name, boolean on) ->
-          name == SwitchName.VOTE_GUARD
-              ? on
-                  ? of(CommandMsg.ACTION_GUARD_ON, CommandMsg.DO_VOTE_GUARD_ON)
-                  : of(CommandMsg.ACTION_GUARD_OFF, CommandMsg.DO_VOTE_GUARD_OFF)
-              : on
-                  ? of(CommandMsg.ACTION_SWITCH_ON, CommandMsg.DO_SWITCH_ON, Wording.of(name))
-                  : of(CommandMsg.ACTION_SWITCH_OFF, CommandMsg.DO_SWITCH_OFF, Wording.of(name));
+          on
+              ? of(CommandMsg.ACTION_SWITCH_ON, CommandMsg.DO_SWITCH_ON, Wording.of(name))
+              : of(CommandMsg.ACTION_SWITCH_OFF, CommandMsg.DO_SWITCH_OFF, Wording.of(name));
       case SwitchCommand.ForceSwitch c -> {
         Text name = DegradationWords.of(c.name());
         CommandText text =

@@ -46,6 +46,15 @@ final class DetectionEvents {
         .because(context.grounds().asked());
   }
 
+  static EventText withheld(Fact.RecordWithheld f) {
+    return EventText.of(
+        Category.DETECTION,
+        Weight.ABNORMAL,
+        Text.of(DetectionMsg.RECORD_WITHHELD, f.node(), f.index()),
+        Text.of(DetectionMsg.RECORD_WITHHELD_WHY),
+        Set.of(f.node()));
+  }
+
   static EventText quarantined(NarrationContext context, Fact.NodeQuarantined f) {
     return EventText.of(
             Category.DETECTION,

@@ -23,6 +23,7 @@ public final class FailoverWords {
       case FORCED_ELECTION -> FactsMsg.LOST_BY_FORCED_ELECTION;
       case SPLIT_VOTE -> FactsMsg.LOST_BY_SPLIT_VOTE;
       case FLAP -> FactsMsg.LOST_BY_FLAP;
+      case DAMAGE -> FactsMsg.LOST_BY_DAMAGE;
       case UNKNOWN -> FactsMsg.LOST_BY_UNKNOWN;
     };
   }

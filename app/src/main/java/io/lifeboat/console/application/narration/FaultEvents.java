@@ -13,7 +13,6 @@ import io.lifeboat.console.application.state.ClusterEvent.Weight;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
-import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -250,23 +249,22 @@ final class FaultEvents {
   }
 
   static EventText switched(NarrationContext context, SwitchName name, boolean on) {
-    MessageKey why =
-        switch (name) {
-          case VOTE_GUARD ->
-              on ? FactsMsg.SWITCH_VOTE_GUARD_ON_WHY : FactsMsg.SWITCH_VOTE_GUARD_OFF_WHY;
-          case SCAN_BEFORE_START, SCRUBBING, AUTO_REPAIR, SCHEDULED_BACKUP ->
-              RecoveryWords.why(name, on);
-        };
     boolean asUsual =
         switch (name) {
-          case VOTE_GUARD, SCAN_BEFORE_START, SCRUBBING -> on;
+          case VOTE_GUARD,
+              CONFIGURATION_GUARD,
+              CANDIDATE_GUARD,
+              RECORD_GUARD,
+              SCAN_BEFORE_START,
+              SCRUBBING ->
+              on;
           case AUTO_REPAIR, SCHEDULED_BACKUP -> true;
         };
     return EventText.of(
             Category.COMMAND,
             asUsual ? Weight.NORMAL : Weight.ABNORMAL,
             Text.of(on ? FactsMsg.SWITCH_ON : FactsMsg.SWITCH_OFF, Wording.of(name)),
-            Text.of(why),
+            Text.of(SwitchWords.why(name, on)),
             Set.of())
         .because(context.grounds().asked());
   }

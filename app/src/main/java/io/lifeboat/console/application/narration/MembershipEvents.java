@@ -24,6 +24,15 @@ final class MembershipEvents {
 
   /** Each node applies a configuration separately, but several nodes are reported on one line. */
   static EventText configured(NarrationContext context, Fact.ConfigurationChanged f) {
+    MemberConfiguration own = context.before().members().reported().get(f.node());
+    if (own != null && own.index() > f.index()) {
+      return EventText.of(
+          Category.STATE,
+          Weight.NOTICE,
+          Text.of(FactsMsg.MEMBERS_ROLLED_BACK, f.node(), own.index()),
+          Text.of(FactsMsg.MEMBERS_ROLLED_BACK_WHY),
+          Set.of(f.node()));
+    }
     Group group =
         context
             .group(Group.Key.of(Group.Kind.CONFIGURED, f.index(), f.term(), f.members()))

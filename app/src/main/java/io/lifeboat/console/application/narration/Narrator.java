@@ -117,6 +117,7 @@ public final class Narrator {
       case Fact.ConfigurationChanged f -> MembershipEvents.configured(context, f);
       case Fact.NodeRemoved f -> MembershipEvents.removed(context, f);
       case Fact.LogEntries f -> MembershipEvents.read(context, f);
+      case Fact.RecordWithheld f -> DetectionEvents.withheld(f);
       case Fact.DamageFound f -> DetectionEvents.damageFound(context, f);
       case Fact.NodeQuarantined f -> DetectionEvents.quarantined(context, f);
       case Fact.JournalRecords f -> DetectionEvents.recordsRead(context, f);

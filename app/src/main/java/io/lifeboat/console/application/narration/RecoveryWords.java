@@ -4,7 +4,6 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.RepairKind;
-import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.Text;
 import org.jspecify.annotations.Nullable;
@@ -85,31 +84,5 @@ public final class RecoveryWords {
           case REBUILD -> DetectionMsg.REPAIR_REBUILD;
           case RECORDS -> DetectionMsg.REPAIR_RECORDS;
         });
-  }
-
-  /** The name of a switch for detection or recovery. */
-  static DetectionMsg of(SwitchName name) {
-    return switch (name) {
-      case SCAN_BEFORE_START -> DetectionMsg.SWITCH_SCAN;
-      case SCRUBBING -> DetectionMsg.SWITCH_SCRUBBING;
-      case AUTO_REPAIR -> DetectionMsg.SWITCH_AUTO_REPAIR;
-      case SCHEDULED_BACKUP -> DetectionMsg.SWITCH_SCHEDULED_BACKUP;
-      case VOTE_GUARD -> throw new IllegalArgumentException(name + " is named elsewhere");
-    };
-  }
-
-  /** The effect of turning one of these switches. */
-  public static DetectionMsg why(SwitchName name, boolean on) {
-    return switch (name) {
-      case SCAN_BEFORE_START ->
-          on ? DetectionMsg.SWITCH_SCAN_ON_WHY : DetectionMsg.SWITCH_SCAN_OFF_WHY;
-      case SCRUBBING ->
-          on ? DetectionMsg.SWITCH_SCRUBBING_ON_WHY : DetectionMsg.SWITCH_SCRUBBING_OFF_WHY;
-      case AUTO_REPAIR ->
-          on ? DetectionMsg.SWITCH_AUTO_REPAIR_ON_WHY : DetectionMsg.SWITCH_AUTO_REPAIR_OFF_WHY;
-      case SCHEDULED_BACKUP ->
-          on ? DetectionMsg.SWITCH_BACKUP_ON_WHY : DetectionMsg.SWITCH_BACKUP_OFF_WHY;
-      case VOTE_GUARD -> throw new IllegalArgumentException(name + " is told elsewhere");
-    };
   }
 }

@@ -106,12 +106,7 @@ public final class Wording {
   }
 
   public static Text of(SwitchName name) {
-    return Text.of(
-        switch (name) {
-          case VOTE_GUARD -> FactsMsg.SWITCH_VOTE_GUARD;
-          case SCAN_BEFORE_START, SCRUBBING, AUTO_REPAIR, SCHEDULED_BACKUP ->
-              RecoveryWords.of(name);
-        });
+    return Text.of(SwitchWords.of(name));
   }
 
   public static Text of(FaultKind kind, Collection<NodeId> targets) {

@@ -166,6 +166,7 @@ public final class ReducerStep {
       case Fact.LogEntries f -> draft.logs = LogsReducer.fetched(draft.logs, f);
       case Fact.DiskSpace f -> draft.logs = LogsReducer.disk(draft.logs, f);
       case Fact.VoteRefused f -> draft.mark(TimelineMark.Kind.VOTE_REFUSED, f.node());
+      case Fact.RecordWithheld f -> draft.mark(TimelineMark.Kind.DAMAGE, f.node());
       case Fact.ConfigurationChanged f -> RaftReducer.configurationChanged(draft, f);
       case Fact.MessageUnanswered f -> VotesReducer.unanswered(draft, f);
       case Fact.MessagesInFlight f -> draft.links = LinksReducer.inFlight(draft.links, f);

@@ -70,7 +70,6 @@ public enum FactsMsg implements MessageKey {
   MEMBER_VOTER,
   MEMBER_PROMOTABLE,
   MEMBER_PASSIVE,
-  SWITCH_VOTE_GUARD,
 
   // The run
   CLUSTER_STARTING,
@@ -170,6 +169,8 @@ public enum FactsMsg implements MessageKey {
   CONFIGURATION_FIRST_WHY,
   CONFIGURATION_CHANGED,
   MEMBERS_CHANGED,
+  MEMBERS_ROLLED_BACK,
+  MEMBERS_ROLLED_BACK_WHY,
   MEMBER_JOINS,
   MEMBER_JOINS_PASSIVE,
   MEMBER_VOTES,
@@ -322,8 +323,6 @@ public enum FactsMsg implements MessageKey {
   FAULTS_REARMED_WHY,
   SWITCH_ON,
   SWITCH_OFF,
-  SWITCH_VOTE_GUARD_ON_WHY,
-  SWITCH_VOTE_GUARD_OFF_WHY,
 
   // Clients
   WORKLOAD_ON,
@@ -450,6 +449,7 @@ public enum FactsMsg implements MessageKey {
   LOST_BY_FORCED_ELECTION,
   LOST_BY_SPLIT_VOTE,
   LOST_BY_FLAP,
+  LOST_BY_DAMAGE,
   LOST_BY_UNKNOWN,
 
   // Settings

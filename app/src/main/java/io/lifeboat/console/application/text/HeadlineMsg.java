@@ -20,6 +20,7 @@ public enum HeadlineMsg implements MessageKey {
   LOST_LINKS,
   LOST_TRANSFER,
   LOST_STEP_DOWN,
+  LOST_DAMAGE,
   LOST_ELECTION,
   LOST_UNKNOWN,
 

@@ -211,6 +211,7 @@ final class Narrative implements RunListener, AutoCloseable {
       case Fact.LinkDisturbed f -> false;
       case Fact.MessageActedOn f -> true;
       case Fact.VoteRefused f -> true;
+      case Fact.RecordWithheld f -> true;
       case Fact.DiskSpace f -> true;
       case Fact.ConfigurationChanged f -> f.index() > 0;
       case Fact.NodeRemoved f -> true;

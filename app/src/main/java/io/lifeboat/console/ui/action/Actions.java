@@ -146,14 +146,7 @@ public final class Actions {
     all.add(item("compare", new CompareReplicas()));
     all.add(item("back-up", new BackUp()));
     all.add(item("renew-certificates", new OperatorCommand.RenewCertificates()));
-    boolean guarded = latest.get().switchesOn().contains(SwitchName.VOTE_GUARD);
-    all.add(item("vote-guard", new SetSwitch(SwitchName.VOTE_GUARD, !guarded)));
-    for (SwitchName name :
-        List.of(
-            SwitchName.SCAN_BEFORE_START,
-            SwitchName.SCRUBBING,
-            SwitchName.AUTO_REPAIR,
-            SwitchName.SCHEDULED_BACKUP)) {
+    for (SwitchName name : SwitchName.values()) {
       boolean on = latest.get().switchesOn().contains(name);
       all.add(
           item(name.name().toLowerCase(Locale.ROOT).replace('_', '-'), new SetSwitch(name, !on)));

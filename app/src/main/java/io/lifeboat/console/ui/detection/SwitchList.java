@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.console.application.narration.RecoveryWords;
+import io.lifeboat.console.application.narration.SwitchWords;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
@@ -57,7 +57,8 @@ final class SwitchList {
       case SCRUBBING -> DetectionPanelMsg.SWITCH_SCRUBBING;
       case AUTO_REPAIR -> DetectionPanelMsg.SWITCH_AUTO_REPAIR;
       case SCHEDULED_BACKUP -> DetectionPanelMsg.SWITCH_BACKUP;
-      case VOTE_GUARD -> throw new IllegalArgumentException(name + " is elsewhere");
+      case VOTE_GUARD, CONFIGURATION_GUARD, CANDIDATE_GUARD, RECORD_GUARD ->
+          throw new IllegalArgumentException(name + " is elsewhere");
     };
   }
 
@@ -90,7 +91,7 @@ final class SwitchList {
     void show(boolean on, Algorithm algorithm) {
       toggle.setDisable(NotOffered.by(algorithm, new SetSwitch(name, true)).isPresent());
       toggle.setSelected(on);
-      words.setText(i18n.text(RecoveryWords.why(name, on)));
+      words.setText(i18n.text(SwitchWords.why(name, on)));
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.safety;
 
-import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SafetyView.Judgement;
@@ -8,17 +7,16 @@ import io.lifeboat.console.application.state.SafetyView.Property;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.LiveScroll;
-import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.SafetyPanelMsg;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongConsumer;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Raft's five safety properties and linearizability: their definitions, verdicts and evidence. The
- * panel also shows the vote guard.
+ * panel also shows the guards.
  */
 public final class SafetyPanel extends BorderPane {
   private final Display display;
@@ -39,10 +37,8 @@ public final class SafetyPanel extends BorderPane {
   private final Label summary = new Label();
   private final Map<Property, Row> rows = new EnumMap<>(Property.class);
   private final ConflictSection conflict;
-  private final Switch guard = new Switch();
-  private final Label guardWords = new Label();
+  private final List<GuardRow> guards;
   private @Nullable SafetyPanelModel shown;
-  private boolean updating;
 
   /**
    * Creates the panel with unknown verdicts.
@@ -68,7 +64,15 @@ public final class SafetyPanel extends BorderPane {
       body.getChildren().add(row);
     }
     conflict = new ConflictSection(i18n);
-    body.getChildren().addAll(conflict, guardRow(actions));
+    guards =
+        List.of(
+            new GuardRow(SwitchName.VOTE_GUARD, SafetyPanelMsg.GUARD, actions, i18n),
+            new GuardRow(
+                SwitchName.CONFIGURATION_GUARD, SafetyPanelMsg.CONFIGURATION_GUARD, actions, i18n),
+            new GuardRow(SwitchName.CANDIDATE_GUARD, SafetyPanelMsg.CANDIDATE_GUARD, actions, i18n),
+            new GuardRow(SwitchName.RECORD_GUARD, SafetyPanelMsg.RECORD_GUARD, actions, i18n));
+    body.getChildren().add(conflict);
+    body.getChildren().addAll(guards);
     ScrollPane scroll = new LiveScroll(body);
     scroll.setFitToWidth(true);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
@@ -76,30 +80,6 @@ public final class SafetyPanel extends BorderPane {
     i18n.languageProperty().addListener((o, was, is) -> refresh());
     display.absoluteTimeProperty().addListener((o, was, is) -> refresh());
     render(SafetyPanelModel.of(display.shown()));
-  }
-
-  private HBox guardRow(Actions actions) {
-    guard.setId("vote-guard");
-    guard.textProperty().bind(i18n.bind(SafetyPanelMsg.GUARD));
-    guard.setMinWidth(USE_PREF_SIZE);
-    guard
-        .selectedProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (!updating) {
-                actions.submit(new SetSwitch(SwitchName.VOTE_GUARD, is));
-              }
-            });
-    guardWords.setId("vote-guard-words");
-    guardWords.setWrapText(true);
-    guardWords.setMinHeight(USE_PREF_SIZE);
-    HBox.setHgrow(guardWords, Priority.ALWAYS);
-    HBox row = new HBox(guard, guardWords);
-    row.getStyleClass().add("safety-guard");
-    row.visibleProperty().bind(guard.visibleProperty());
-    row.managedProperty().bind(guard.visibleProperty());
-    row.setAlignment(Pos.TOP_LEFT);
-    return row;
   }
 
   /** Updates the view; does nothing when nothing changed. */
@@ -117,24 +97,12 @@ public final class SafetyPanel extends BorderPane {
   private void render(SafetyPanelModel model) {
     shown = model;
     rows.forEach((property, row) -> row.setVisible(model.has(property)));
-    guard.setVisible(model.has(Property.ELECTION_SAFETY));
     summary.setText(i18n.text(model.summary()));
     for (Judgement judgement : model.judgements()) {
       Objects.requireNonNull(rows.get(judgement.property())).show(judgement, model);
     }
     conflict.show(model.conflict());
-    updating = true;
-    try {
-      guard.setSelected(model.guarded());
-    } finally {
-      updating = false;
-    }
-    guardWords.setText(
-        i18n.text(model.guarded() ? SafetyPanelMsg.GUARD_ON : SafetyPanelMsg.GUARD_OFF));
-    guardWords.getStyleClass().remove("guard-off");
-    if (!model.guarded()) {
-      guardWords.getStyleClass().add("guard-off");
-    }
+    guards.forEach(guard -> guard.show(model));
   }
 
   private String verdict(Judgement judgement, SafetyPanelModel model) {

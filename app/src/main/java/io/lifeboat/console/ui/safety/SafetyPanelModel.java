@@ -12,6 +12,7 @@ import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.SafetyPanelMsg;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SafetyPanelModel(
     List<Judgement> judgements,
-    boolean guarded,
+    Set<SwitchName> switchesOn,
     @Nullable Long originMicros,
     @Nullable ShownConflict conflict) {
 
@@ -40,7 +41,7 @@ record SafetyPanelModel(
     }
     return new SafetyPanelModel(
         List.copyOf(all),
-        state.switchesOn().contains(SwitchName.VOTE_GUARD),
+        state.switchesOn(),
         Clock.lastFaultMicros(state),
         ShownConflict.of(state));
   }
@@ -52,6 +53,11 @@ record SafetyPanelModel(
 
   boolean has(Property property) {
     return judgements.stream().anyMatch(judgement -> judgement.property() == property);
+  }
+
+  /** Only Raft has guards. */
+  boolean hasGuards() {
+    return has(Property.ELECTION_SAFETY);
   }
 
   private long count(Verdict verdict) {

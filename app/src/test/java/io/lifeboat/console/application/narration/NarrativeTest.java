@@ -222,6 +222,7 @@ class NarrativeTest {
         .add(new Fact.MessageActedOn(answer, MessageAction.RELEASE))
         .add(new Fact.MessageActedOn(write, MessageAction.DUPLICATE))
         .add(new Fact.VoteRefused(N3, N2, 3, N1))
+        .add(new Fact.RecordWithheld(N1, 50))
         .add(
             new Fact.ConfigurationChanged(
                 N1, 0, 0, List.of(voter(1), voter(2), voter(3), voter(4), voter(5))))

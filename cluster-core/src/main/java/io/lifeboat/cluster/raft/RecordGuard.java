@@ -1,0 +1,58 @@
+package io.lifeboat.cluster.raft;
+
+import io.atomix.protocols.raft.RaftServer;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Keeps a damaged record from leaving a leader (decision 26). The engine would send a misdirected
+ * record as if it were right, and would send nothing after one that it cannot read. Such a leader
+ * steps down, and stands for no election until it is started again.
+ */
+final class RecordGuard {
+  private final NodeId self;
+  private final GuardedContext context;
+  private final RaftThread thread;
+  private final FactSink facts;
+  private final LeaderListener leaders;
+  private final BooleanSupplier on;
+  private volatile boolean damaged;
+
+  RecordGuard(
+      NodeId self,
+      GuardedContext context,
+      RaftThread thread,
+      FactSink facts,
+      LeaderListener leaders,
+      BooleanSupplier on) {
+    this.self = self;
+    this.context = context;
+    this.thread = thread;
+    this.facts = facts;
+    this.leaders = leaders;
+    this.on = on;
+  }
+
+  /** Called on the Raft thread, while the engine reads the record. */
+  void foundDamaged(long index) {
+    if (damaged || !on.getAsBoolean() || context.getRole() != RaftServer.Role.LEADER) {
+      return;
+    }
+    damaged = true;
+    facts.offer(self.value(), new Fact.RecordWithheld(self, index));
+    leaders.withheldRecord(self);
+    thread.run(
+        () -> {
+          if (context.getRole() == RaftServer.Role.LEADER) {
+            new Leadership(self, context).stepDown();
+          }
+        });
+  }
+
+  /** Whether the node may send entries and ask for votes. Callable from any thread. */
+  boolean mayLead() {
+    return !damaged || !on.getAsBoolean();
+  }
+}
