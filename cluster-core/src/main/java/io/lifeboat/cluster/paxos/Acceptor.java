@@ -41,7 +41,8 @@ class Acceptor {
     if (slot > memory.decided()) {
       outbox.write(new DiskRecord.Voted(slot, ballot, decree));
     } else {
-      // The slot is decided, and every later ballot can only propose the same decree (P2b).
+      // The slot is decided. A higher ballot can only propose the same decree (P2b), and a lower
+      // one with another decree is rejected by the majority that decided it.
       promise(ballot);
     }
     return true;

@@ -54,7 +54,8 @@ final class Learner {
 
   /**
    * Handles a leader's decided slot. A vote in that leader's ballot identifies the decree, because
-   * a ballot has one proposal per slot. Other decrees are fetched.
+   * a ballot has one proposal per slot, and a leader announces only those that a majority has
+   * accepted. Other decrees are fetched.
    */
   void follow(NodeId leader, Ballot ballot, long leaderDecided) {
     while (memory.decided() < leaderDecided) {

@@ -35,7 +35,8 @@ sealed interface PaxosMessage {
   /**
    * Phase 2a for one slot.
    *
-   * @param decided all slots up to this one are decided
+   * @param decided all slots up to this one are decided, each with this ballot's proposal if it
+   *     made one
    */
   record Accept(Ballot ballot, long slot, Decree decree, long decided) implements PaxosMessage {}
 
@@ -53,6 +54,7 @@ sealed interface PaxosMessage {
    *
    * @param number the sequence number of the heartbeat; the answers confirm that no higher ballot
    *     had a majority when it was sent
+   * @param decided as in {@link Accept}
    */
   record Heartbeat(Ballot ballot, long number, long decided) implements PaxosMessage {}
 

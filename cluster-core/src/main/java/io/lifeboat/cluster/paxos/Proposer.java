@@ -186,7 +186,7 @@ final class Proposer {
     }
     Proposal proposal = new Proposal(decree);
     leading.open.put(slot, proposal);
-    outbox.sendAll(new PaxosMessage.Accept(ballot, slot, decree, learner.decided()));
+    outbox.sendAll(new PaxosMessage.Accept(ballot, slot, decree, announced(leading)));
     accepted(leading, self, slot);
   }
 
@@ -242,7 +242,17 @@ final class Proposer {
   }
 
   private void sendHeartbeat(Term leading) {
-    outbox.sendAll(new PaxosMessage.Heartbeat(ballot, leading.reads.next(), learner.decided()));
+    outbox.sendAll(new PaxosMessage.Heartbeat(ballot, leading.reads.next(), announced(leading)));
+  }
+
+  /**
+   * The slot that the leader announces as decided. Followers take their votes in this ballot for
+   * the decrees up to it, so it ends before the first proposal that has no majority in this ballot.
+   * The learner can be further: a fetched decree or state may come from a higher ballot.
+   */
+  private long announced(Term leading) {
+    long firstOpen = leading.open.isEmpty() ? leading.nextSlot : leading.open.firstKey();
+    return Math.min(learner.decided(), firstOpen - 1);
   }
 
   /**
@@ -260,20 +270,20 @@ final class Proposer {
       answerReads(leading);
     }
     for (Map.Entry<Long, Proposal> each : leading.open.entrySet()) {
-      repeat(each.getKey(), each.getValue());
+      repeat(leading, each.getKey(), each.getValue());
     }
     return hasMajority(leading) && makesReady(leading);
   }
 
   /** Resends a proposal, because the message or its answer may have been lost. */
-  private void repeat(long slot, Proposal proposal) {
+  private void repeat(Term leading, long slot, Proposal proposal) {
     if (++proposal.ticks % timing.heartbeat() != 0) {
       return;
     }
     for (NodeId member : members) {
       if (!proposal.accepted.contains(member)) {
         outbox.send(
-            member, new PaxosMessage.Accept(ballot, slot, proposal.decree, learner.decided()));
+            member, new PaxosMessage.Accept(ballot, slot, proposal.decree, announced(leading)));
       }
     }
   }

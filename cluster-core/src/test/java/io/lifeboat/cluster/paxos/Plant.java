@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.paxos;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -31,16 +32,13 @@ enum Plant {
   /** The leader answers reads from its state without asking whether it leads. */
   READS_UNCONFIRMED,
   /** A client's command that is sent again counts as another one. */
-  RETRIES_COUNT_TWICE;
+  RETRIES_COUNT_TWICE,
+  /** A leader announces all that it has learned, even what a higher ballot has decided. */
+  ANNOUNCES_FETCHED_SLOTS;
 
   /** Where to start looking: the mistakes that few schedules find would take seconds else. */
   long firstSeed() {
-    return switch (this) {
-      case READS_UNCONFIRMED -> 250;
-      case OLD_KNOWLEDGE -> 260;
-
-      default -> 1;
-    };
+    return this == OLD_KNOWLEDGE ? 2_200 : 1;
   }
 
   boolean readsUnconfirmed() {
@@ -49,6 +47,22 @@ enum Plant {
 
   boolean renumbersRetries() {
     return this == RETRIES_COUNT_TWICE;
+  }
+
+  /** What a node sends in place of this message. */
+  PaxosMessage sent(PaxosMessage message, PaxosNode sender) {
+    if (this != ANNOUNCES_FETCHED_SLOTS || sender.role() != Role.LEADER) {
+      return message;
+    }
+    return switch (message) {
+      case PaxosMessage.Heartbeat(Ballot ballot, long number, long _)
+          when ballot.equals(sender.ballot()) ->
+          new PaxosMessage.Heartbeat(ballot, number, sender.decided());
+      case PaxosMessage.Accept(Ballot ballot, long slot, Decree decree, long _)
+          when ballot.equals(sender.ballot()) ->
+          new PaxosMessage.Accept(ballot, slot, decree, sender.decided());
+      default -> message;
+    };
   }
 
   /** What is on a node's disk when it comes back. */

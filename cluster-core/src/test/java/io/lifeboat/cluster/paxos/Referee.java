@@ -15,8 +15,9 @@ final class Referee {
   private final Map<Proposal, Decree> proposals = new HashMap<>();
   private final Map<Proposal, Set<NodeId>> votes = new HashMap<>();
   private final Map<Long, Decree> decided = new HashMap<>();
-
+  private final Map<Long, Ballot> decidedIn = new HashMap<>();
   private final Map<NodeId, Ballot> lastVotes = new HashMap<>();
+  private final Map<Ballot, Long> announced = new HashMap<>();
 
   private record Proposal(long slot, Ballot ballot) {}
 
@@ -43,8 +44,41 @@ final class Referee {
       voters.add(node);
       if (voters.size() >= majority) {
         decide(slot, decree);
+        decidedIn.putIfAbsent(slot, ballot);
       }
     }
+  }
+
+  /** Judges a message when it is sent, because few wrong ones arrive where they do harm. */
+  void sent(PaxosMessage message) {
+    if (message instanceof PaxosMessage.Heartbeat heartbeat) {
+      announces(heartbeat.ballot(), heartbeat.decided());
+    } else if (message instanceof PaxosMessage.Accept accept) {
+      announces(accept.ballot(), accept.decided());
+      proposes(accept);
+    }
+  }
+
+  /** Every ballot above the one that decided a slot must propose the same decree (P2b). */
+  private void proposes(PaxosMessage.Accept accept) {
+    Ballot decisive = decidedIn.get(accept.slot());
+    if (decisive != null
+        && decisive.isBelow(accept.ballot())
+        && !accept.decree().equals(decided.get(accept.slot()))) {
+      throw new BrokenRuleException(
+          "ballot " + accept.ballot() + " proposed another decree for slot " + accept.slot());
+    }
+  }
+
+  private void announces(Ballot ballot, long upTo) {
+    for (long slot = announced.getOrDefault(ballot, 0L) + 1; slot <= upTo; slot++) {
+      Decree proposed = proposals.get(new Proposal(slot, ballot));
+      if (proposed != null && !proposed.equals(decided.get(slot))) {
+        throw new BrokenRuleException(
+            "ballot " + ballot + " announced slot " + slot + ", where its proposal is not decided");
+      }
+    }
+    announced.merge(ballot, upTo, Math::max);
   }
 
   private void decide(long slot, Decree decree) {

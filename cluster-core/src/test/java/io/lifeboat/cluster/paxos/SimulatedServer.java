@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.paxos;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.store.KeyValueCodec;
 import io.lifeboat.cluster.store.ReplicaProbe;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ final class SimulatedServer {
   private final Map<Long, Asked> waiting = new HashMap<>();
   private final Map<Long, Asked> reads = new HashMap<>();
   private long lastRead;
+  private @Nullable NodeId donor;
 
   /** A client's request under its number. */
   private record Asked(SimulatedClient client, SimulatedClient.Request request) {}
@@ -46,6 +48,10 @@ final class SimulatedServer {
       throw new IllegalStateException(id + " does not run");
     }
     return now;
+  }
+
+  boolean leads() {
+    return node != null && node.role() == Role.LEADER;
   }
 
   List<DiskRecord> disk() {
@@ -73,6 +79,7 @@ final class SimulatedServer {
       disk = plant.afterCrash(id, disk);
     }
     node = null;
+    donor = null;
     waiting.clear();
     reads.clear();
   }
@@ -87,9 +94,31 @@ final class SimulatedServer {
 
   void receive(NodeId from, PaxosMessage message) {
     PaxosNode now = node;
-    if (now != null) {
-      now.receive(from, message);
+    if (now == null) {
+      return;
+    }
+    now.receive(from, message);
+    if (message instanceof PaxosMessage.State state && from.equals(donor)) {
+      donor = null;
+      if (worksOn(now)) {
+        StateCopy.load(state, now.memory(), store);
+      }
+    } else if (!around.batchesNow()) {
       work();
+    }
+  }
+
+  /** Does the pending work, and returns whether the node has survived it. */
+  private boolean worksOn(PaxosNode now) {
+    work();
+    return now.equals(node);
+  }
+
+  /** Asks another node for its state, as the rebuild of a running node does. */
+  void copyStateOf(NodeId other) {
+    if (node != null) {
+      donor = other;
+      around.send(id, other, StateCopy.REQUEST);
     }
   }
 
@@ -117,7 +146,7 @@ final class SimulatedServer {
   /** Rewrites the disk in fewer records, and forgets what others can only get as a state. */
   void compact(int keep) {
     PaxosNode now = node;
-    if (now != null) {
+    if (now != null && worksOn(now)) {
       disk = new ArrayList<>(now.memory().compacted(store.state()));
       now.memory().keep(keep);
     }
@@ -141,7 +170,7 @@ final class SimulatedServer {
       return;
     }
     write(step);
-    step.messages().forEach(each -> around.send(id, each.to(), each.message()));
+    step.messages().forEach(each -> around.send(id, each.to(), plant.sent(each.message(), now)));
     if (step.state() != null) {
       store.restore(step.state().state());
     }

@@ -6,13 +6,15 @@ import io.lifeboat.cluster.checker.linearizability.LinearizabilityChecker;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.Role;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
@@ -22,7 +24,7 @@ import java.util.stream.IntStream;
 final class Simulation {
   static final Timing TIMING = new Timing(2, 8);
 
-  /** More messages are not on their way at the same time while messages may be lost at all. */
+  /** While there are faults, at most this many messages are on their way, and as many held. */
   private static final int ROOM = 100;
 
   private static final JudgingLimits LIMITS = JudgingLimits.STANDARD;
@@ -37,8 +39,9 @@ final class Simulation {
   private final Plant plant;
   private List<Message> network = new ArrayList<>();
   private final int[] side = new int[10];
-  private double lossRate;
-  private double crashRate;
+  private final List<Message> held = new ArrayList<>();
+  private final boolean[][] cut = new boolean[10][10];
+  private FaultMix faults = FaultMix.NONE;
   private long now;
   private long sent;
 
@@ -49,7 +52,8 @@ final class Simulation {
   }
 
   Simulation(int nodes, int clients, long seed, Plant plant) {
-    this.random = new Random(seed);
+    // Neighbouring seeds of Random start with almost the same numbers.
+    this.random = new Random(new SplittableRandom(seed).nextLong());
     this.plant = plant;
     this.members = IntStream.rangeClosed(1, nodes).mapToObj(NodeId::of).toList();
     this.referee = new Referee(nodes);
@@ -75,10 +79,22 @@ final class Simulation {
 
   void send(NodeId from, NodeId to, PaxosMessage message) {
     sent++;
-    if (lossRate > 0 && (random.nextDouble() < lossRate || network.size() >= ROOM)) {
+    referee.sent(message);
+    if (happens(faults.loss())) {
       return;
     }
-    network.add(new Message(from, to, message));
+    List<Message> queue = happens(faults.delayOf(message)) ? held : network;
+    if (queue.size() < ROOM || faults.equals(FaultMix.NONE)) {
+      queue.add(new Message(from, to, message));
+    }
+  }
+
+  private boolean happens(double chance) {
+    return chance > 0 && random.nextDouble() < chance;
+  }
+
+  boolean batchesNow() {
+    return happens(faults.batches());
   }
 
   /** A crashed node comes back at once, or later. */
@@ -87,11 +103,11 @@ final class Simulation {
   }
 
   boolean crashesNow() {
-    return crashRate > 0 && random.nextDouble() < crashRate;
+    return happens(faults.crashes());
   }
 
   void answer(NodeId from, SimulatedClient client, SimulatedClient.Request request, Bytes answer) {
-    if (side[from.number()] == side[0] && !(lossRate > 0 && random.nextDouble() < lossRate)) {
+    if (side[from.number()] == side[0] && !happens(faults.loss())) {
       client.answered(request.number(), answer, now);
     }
   }
@@ -124,12 +140,12 @@ final class Simulation {
 
   /** The share of messages that are lost. */
   void lose(double rate) {
-    lossRate = rate;
+    faults = FaultMix.ofLoss(rate);
   }
 
   /** These nodes and the clients hear each other, and so do the others among themselves. */
   void partition(Integer... withClients) {
-    java.util.Arrays.fill(side, 1);
+    Arrays.fill(side, 1);
     side[0] = 0;
     for (int number : withClients) {
       side[number] = 0;
@@ -137,12 +153,15 @@ final class Simulation {
   }
 
   void heal() {
-    java.util.Arrays.fill(side, 0);
+    Arrays.fill(side, 0);
+    for (boolean[] links : cut) {
+      Arrays.fill(links, false);
+    }
   }
 
   SimulatedServer leader() {
     return order.stream()
-        .filter(each -> each.node() != null && each.running().role() == Role.LEADER)
+        .filter(SimulatedServer::leads)
         .max(java.util.Comparator.comparing(each -> each.running().ballot()))
         .orElseThrow(() -> new IllegalStateException("no node leads"));
   }
@@ -180,7 +199,10 @@ final class Simulation {
   }
 
   private void deliver(Message message) {
-    if (side[message.from().number()] == side[message.to().number()]) {
+    int from = message.from().number();
+    int to = message.to().number();
+    if ((side[from] == side[to] && !cut[from][to])
+        || faults.passingKinds().contains(message.content().getClass())) {
       Objects.requireNonNull(servers.get(message.to())).receive(message.from(), message.content());
     }
   }
@@ -200,7 +222,7 @@ final class Simulation {
       return;
     }
     reachable.stream()
-        .filter(each -> each.node() != null && each.running().role() == Role.LEADER)
+        .filter(SimulatedServer::leads)
         .findAny()
         .orElse(reachable.get(random.nextInt(reachable.size())))
         .ask(client, request);
@@ -214,14 +236,13 @@ final class Simulation {
    * @throws BrokenRuleException when something happened that must not
    */
   void run(int actions) {
-    lossRate = 0.08;
-    crashRate = 0.005;
+    faults = FaultMix.draw(random);
     for (int i = 0; i < actions; i++) {
       now++;
       act();
     }
-    lossRate = 0;
-    crashRate = 0;
+    faults = FaultMix.NONE;
+    network.addAll(held);
     heal();
     order.stream().filter(each -> each.node() == null).forEach(SimulatedServer::start);
     if (!calmUntilAnswered(200)) {
@@ -237,24 +258,35 @@ final class Simulation {
     if (chance < 25) {
       order.forEach(SimulatedServer::tick);
     } else if (chance < 40) {
-      order.get(random.nextInt(order.size())).tick();
-    } else if (chance < 45) {
-      repartition();
-    } else if (chance < 49) {
-      heal();
-    } else if (chance < 60) {
-      SimulatedServer any = order.get(random.nextInt(order.size()));
+      anyServer().tick();
+    } else if (chance < 51) {
+      SimulatedServer any = anyServer();
       if (any.node() == null) {
         any.start();
-      } else if (chance < 53) {
+      } else if (chance < 44) {
         any.compact(random.nextInt(20));
       }
-    } else if (chance < 70) {
-      stand(order.get(random.nextInt(order.size())));
-    } else if (chance < 150) {
+    } else if (chance < 130) {
       useClient(clients.get(random.nextInt(clients.size())));
+    } else if (chance < 160) {
+      deliverHeld();
+    } else if (chance < 180) {
+      copyState();
+    } else if (chance < 190) {
+      deposeLeader();
+    } else if (chance < 190 + 25 * faults.pace()) {
+      disturb();
     } else {
       deliverAny();
+    }
+  }
+
+  private void disturb() {
+    switch (random.nextInt(5)) {
+      case 0 -> repartition();
+      case 1 -> heal();
+      case 2 -> cutLink();
+      default -> stand(anyServer());
     }
   }
 
@@ -268,8 +300,69 @@ final class Simulation {
   }
 
   private void repartition() {
-    for (int i = 0; i < side.length; i++) {
-      side[i] = random.nextInt(2);
+    if (faults.partitions()) {
+      Arrays.setAll(side, each -> random.nextInt(2));
+    }
+  }
+
+  /**
+   * Cuts a leader off with a proposal that at most a minority can accept, and lets a node on the
+   * other side stand. Random partitions rarely leave two leaders at work.
+   */
+  private void deposeLeader() {
+    SimulatedServer leader = anyLeader().orElse(null);
+    if (!faults.partitions()
+        || leader == null
+        || side[leader.id.number()] != side[0]
+        || order.stream().filter(SimulatedServer::leads).count() > 1) {
+      return;
+    }
+    SimulatedClient client = clients.get(random.nextInt(clients.size()));
+    heal();
+    side[leader.id.number()] = 1;
+    if (order.size() > 3) {
+      side[anyServer().id.number()] = 1;
+    }
+    client.giveUp();
+    client.write("k0", "v" + now, now);
+    leader.ask(client, Objects.requireNonNull(client.request()));
+    client.giveUp();
+    List<SimulatedServer> others =
+        order.stream().filter(each -> side[each.id.number()] == 0).toList();
+    stand(others.get(random.nextInt(others.size())));
+  }
+
+  private Optional<SimulatedServer> anyLeader() {
+    List<SimulatedServer> leaders = order.stream().filter(SimulatedServer::leads).toList();
+    return leaders.isEmpty()
+        ? Optional.empty()
+        : Optional.of(leaders.get(random.nextInt(leaders.size())));
+  }
+
+  private SimulatedServer anyServer() {
+    return order.get(random.nextInt(order.size()));
+  }
+
+  private void cutLink() {
+    if (faults.cutLinks()) {
+      cut[anyServer().id.number()][anyServer().id.number()] = true;
+    }
+  }
+
+  private void copyState() {
+    // A leader that copies a state may learn more than its own ballot has decided.
+    SimulatedServer server = anyLeader().orElseGet(this::anyServer);
+    NodeId donor = anyServer().id;
+    if (faults.stateCopies() && !donor.equals(server.id)) {
+      server.copyStateOf(donor);
+    }
+  }
+
+  /** A held message can outlast elections and restarts, and it arrives across any partition. */
+  private void deliverHeld() {
+    if (!held.isEmpty()) {
+      Message message = held.remove(random.nextInt(held.size()));
+      server(message.to().number()).receive(message.from(), message.content());
     }
   }
 
