@@ -22,6 +22,8 @@ if /i "%~1"=="test" (
   cd /d "%ROOT%"
   if not defined ASKED (
     call mvnw.cmd -B verify -Poverlap -T2
+  ) else if "%ASKED%"=="--all" (
+    call mvnw.cmd -B verify -Poverlap -T2 "-Dtests.all=true"
   ) else if "%ASKED:~0,1%"=="-" (
     call mvnw.cmd -B verify %2 %3 %4 %5 %6 %7 %8 %9
   ) else (

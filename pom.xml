@@ -428,6 +428,8 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Many tests provoke errors. What they log is in target/surefire-reports/*-output.txt. -->
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <forkCount>${tests.forks}</forkCount>
             <reuseForks>true</reuseForks>
             <argLine>${jvm.flags} ${jvm.flags.test} ${jvm.flags.quick}</argLine>
@@ -649,6 +651,19 @@
       <modules>
         <module>core-tests</module>
       </modules>
+    </profile>
+
+    <!-- ./lifeboat test with the option "all": also the slow tests, and more seeds. -->
+    <profile>
+      <id>all-tests</id>
+      <activation>
+        <property>
+          <name>tests.all</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.exclude>bench</tests.exclude>
+      </properties>
     </profile>
 
     <!-- What is picked by its tag is measured or takes long: in one JVM, as the console runs. -->

@@ -150,6 +150,28 @@ class LauncherScriptTest {
   }
 
   @Test
+  void greenRunPrintsOnlyItsSummary() throws Exception {
+    script(
+        root.resolve("mvnw"),
+        """
+        echo "[INFO] Tests run: 5, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s -- in A"
+        echo "[INFO] Tests run: 5, Failures: 0, Errors: 0, Skipped: 0"
+        echo "[WARNING] Tests run: 7, Failures: 0, Errors: 0, Skipped: 1"
+        echo "maven $*"\
+        """);
+    Files.createDirectories(root.resolve("app/src/test/java"));
+    Files.createDirectories(root.resolve("cluster-core/src/test/java"));
+
+    Ended ended = run(Map.of(), "test", "--all", "-o");
+
+    assertThat(ended.code()).isZero();
+    assertThat(ended.text()).contains("11 tests passed, 0 failed, 1 skipped").hasLineCount(2);
+    assertThat(root.resolve("target/launcher/test.log"))
+        .content()
+        .contains("verify -Poverlap -T2 -Dtests.all=true -o");
+  }
+
+  @Test
   void testsSayHowLongTheyTakeAndEndAsMavenDoes() throws Exception {
     Files.createDirectories(root.resolve("app/src/test/java"));
     Files.createDirectories(root.resolve("cluster-core/src/test/java"));

@@ -30,17 +30,27 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each kind of command that reaches a node, with threads and with processes. */
-@Tag("slow")
 @Timeout(900)
 class EveryCommandTest {
   private Driven run;
 
   @ParameterizedTest
-  @CsvSource({"RAFT, THREADS", "RAFT, PROCESSES", "PAXOS, THREADS", "PAXOS, PROCESSES"})
-  void worksOrSaysWhyNot(Algorithm algorithm, Placement placement) {
+  @EnumSource
+  void withThreads(Algorithm algorithm) {
+    worksOrSaysWhyNot(algorithm, Placement.THREADS);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @EnumSource
+  void withProcesses(Algorithm algorithm) {
+    worksOrSaysWhyNot(algorithm, Placement.PROCESSES);
+  }
+
+  private void worksOrSaysWhyNot(Algorithm algorithm, Placement placement) {
     try (Driven started =
         new Driven(
             Driven.three()

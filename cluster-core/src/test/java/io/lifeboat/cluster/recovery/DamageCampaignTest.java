@@ -2,12 +2,12 @@ package io.lifeboat.cluster.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,13 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
  * written to {@code target/damage-campaign.md}; {@code -Ddamage.runs=N} asks for more runs, {@code
  * -Ddamage.seed=S} for others, and with {@code -Ddamage.step=7} all have the same kind of damage.
  */
-@Tag("slow")
 class DamageCampaignTest {
   @Test
   void everyDamageIsFoundBeforeItCountsAndRepairedAndNothingAcknowledgedIsLost(@TempDir Path folder)
       throws Exception {
     long first = Long.getLong("damage.seed", 1);
-    int runs = Integer.getInteger("damage.runs", 7);
+    int runs = Seeds.count("damage.runs", 7);
     long step = Long.getLong("damage.step", 1);
     Path table = Path.of("target", "damage-campaign.md");
     Files.createDirectories(table.getParent());
@@ -45,7 +44,7 @@ class DamageCampaignTest {
   @Test
   void damageInMemoryIsNotServedIsJudgedRightAndRepaired(@TempDir Path folder) throws Exception {
     long first = Long.getLong("damage.seed", 1);
-    int runs = Integer.getInteger("damage.runs", 6);
+    int runs = Seeds.count("damage.runs", 6);
     Path table = Path.of("target", "memory-damage-campaign.md");
     Files.createDirectories(table.getParent());
     List<String> rows = new ArrayList<>(List.of(MemoryDamageRun.Result.head()));

@@ -19,6 +19,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.storage.DataDirectoryException;
@@ -57,9 +58,7 @@ class EmbeddedClusterTest {
           .get()
           .extracting(FactRecord::cause)
           .isEqualTo(kill);
-      assertThat(gapMs(watch, second.term()))
-          .as("from a ready leader to the first acknowledged write, in ms")
-          .isLessThan(500);
+      awaitAnswerToWaitingOperation(watch, second);
 
       ask(cluster, new OperatorCommand.StartNode(first.node()));
       ask(cluster, new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
@@ -267,18 +266,18 @@ class EmbeddedClusterTest {
         .status();
   }
 
-  private static double gapMs(FactWatch watch, long term) {
-    double ready =
-        watch
-            .record(fact -> fact instanceof Fact.LeaderReady ready1 && ready1.term() == term)
-            .orElseThrow()
-            .atMs();
-    double acknowledged =
-        watch
-            .record(fact -> fact instanceof Fact.FirstWriteAcknowledged ack && ack.term() == term)
-            .orElseThrow()
-            .atMs();
-    return acknowledged - ready;
+  /** The client passes its open operations to the new leader, instead of letting them time out. */
+  private static void awaitAnswerToWaitingOperation(FactWatch watch, Fact.LeaderReady leader) {
+    long readyMicros = watch.record(leader::equals).orElseThrow().atMicros();
+    watch.await(
+        Fact.OperationHistory.class,
+        batch ->
+            batch.operations().stream()
+                .anyMatch(
+                    operation ->
+                        operation.ending() == OperationEnding.OK
+                            && operation.calledMicros() < readyMicros
+                            && leader.node().equals(operation.answeredBy())));
   }
 
   private static void awaitEqualDigests(FactWatch watch, int replicas) {

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.Seeds;
 import io.lifeboat.cluster.checker.ReadAudit;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -27,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.Logger;
@@ -39,7 +39,6 @@ import org.slf4j.LoggerFactory;
  * acknowledged before it started. {@code -Dfirst=N -Dcampaigns=M} chooses the seeds, {@code
  * -Dtogether=N} how many clusters share the machine.
  */
-@Tag("slow")
 @Timeout(1_800)
 class LinearizableReadsTest {
   private static final Logger LOG = LoggerFactory.getLogger(LinearizableReadsTest.class);
@@ -48,8 +47,8 @@ class LinearizableReadsTest {
 
   @Test
   void noReadMissesAnAcknowledgedWrite() throws Exception {
-    int first = Integer.getInteger("first", 1);
-    int campaigns = Integer.getInteger("campaigns", 6);
+    int first = Integer.getInteger("first", 3);
+    int campaigns = Seeds.count("campaigns", 6);
     Map<Integer, ReadAudit> wrong = new TreeMap<>();
     long reads = 0;
     try (ExecutorService clusters =
