@@ -20,6 +20,7 @@ import io.lifeboat.console.cli.common.Mistakes;
 import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import io.lifeboat.console.cli.drill.DrillCommands;
+import io.lifeboat.console.cli.hunt.HuntCommand;
 import io.lifeboat.console.cli.installation.InstallationCommands;
 import io.lifeboat.console.cli.lab.LabCommands;
 import io.lifeboat.console.cli.policy.PolicyCommands;
@@ -49,6 +50,7 @@ public final class LifeboatCommand {
 
   private final ToIntFunction<ConsoleOptions> opener;
   private final Function<ClusterConfig, ? extends AuditedCluster> clusters;
+  private final RunLimits limits;
   private final ScenarioRunner runner;
   private final Terminal terminal;
 
@@ -59,6 +61,7 @@ public final class LifeboatCommand {
       Terminal terminal) {
     this.opener = opener;
     this.clusters = clusters;
+    this.limits = limits;
     this.runner = new ScenarioRunner(clusters, limits);
     this.terminal = terminal;
   }
@@ -84,6 +87,8 @@ public final class LifeboatCommand {
     root.addSubcommand("run", runs.run());
     root.addSubcommand("compare", runs.compare());
     root.addSubcommand("scenarios", runs.scenarios());
+    root.addSubcommand(
+        "hunt", new HuntCommand(grammar, terminal, messages, clusters, limits).command());
     StorageCommands files = new StorageCommands(grammar, terminal, messages);
     root.addSubcommand("scrub", files.scrub());
     root.addSubcommand("backup", files.backup());

@@ -29,10 +29,17 @@ public final class FakeAuditedCluster implements AuditedCluster {
   private final List<FactListener> listeners = new CopyOnWriteArrayList<>();
   private long sequence;
   private int commands;
+  private boolean starts = true;
 
   public FakeAuditedCluster(ClusterConfig config, CompletionStage<WriteAudit> audit) {
     this.config = config;
     this.audit = audit;
+  }
+
+  /** Makes the start fail after the first fact. */
+  public FakeAuditedCluster failingToStart() {
+    starts = false;
+    return this;
   }
 
   @Override
@@ -43,6 +50,9 @@ public final class FakeAuditedCluster implements AuditedCluster {
   @Override
   public CompletionStage<Void> start() {
     tell(new Fact.ClusterStarting(config.nodes(), 500, 100, false, config.seed()));
+    if (!starts) {
+      return CompletableFuture.failedFuture(new IllegalStateException("no port"));
+    }
     config.nodes().forEach(node -> tell(new Fact.NodeStarted(node, 0, 0)));
     tell(new Fact.RoleChanged(NodeId.of(2), io.lifeboat.cluster.model.Role.CANDIDATE, 1));
     tell(new Fact.LeaderElected(NodeId.of(2), 1));

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.checker.linearizability.JudgedOperations;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
+import java.util.List;
 import java.util.Locale;
 
 /** A condition at the end of a scenario. */
@@ -162,6 +163,35 @@ public sealed interface Check {
     }
   }
 
+  /**
+   * Within this time after the last fault there is a leader, a write is acknowledged, and every
+   * member that is up has applied it. The same must hold at each step that awaits a recovery.
+   */
+  record Recovers(long ms) implements Check {
+    public static final String NAME = "recovers";
+    static final long DEFAULT_MS = 10_000;
+
+    @Override
+    public String name() {
+      return NAME;
+    }
+
+    @Override
+    public CheckResult evaluate(RunEvidence run) {
+      for (Verdict verdict : List.of(Verdict.BROKEN, Verdict.NOT_KNOWN)) {
+        for (Recovery recovery : run.recoveries()) {
+          if (recovery.verdict() == verdict) {
+            return new CheckResult(NAME, verdict, recovery.words());
+          }
+        }
+      }
+      return run.faultsEnded()
+          ? new CheckResult(NAME, Verdict.HOLDS, run.recoveries().getLast().words())
+          : new CheckResult(
+              NAME, Verdict.NOT_KNOWN, "The run ended before its steps and faults did.");
+    }
+  }
+
   /** The total time in which no client request was acknowledged does not exceed this limit. */
   record UnavailableAtMost(long ms) implements Check {
     static final String NAME = "unavailable-at-most";
@@ -286,8 +316,6 @@ public sealed interface Check {
   }
 
   private static String busyMachine(RunEvidence run) {
-    return "But this machine was too busy to judge the cluster by time: threads ran "
-        + run.threadsLateMs()
-        + " ms late in all.";
+    return ProcessorWait.tooBusy(run.threadsLateMs());
   }
 }

@@ -50,7 +50,14 @@ final class Checks {
         new Kind(
             List.of(PERCENT),
             fields -> new Check.LeaderlessWrites((int) fields.wholeNumber(PERCENT, 0, 100))));
+    kinds.put(
+        Check.Recovers.NAME,
+        new Kind(List.of("ms"), fields -> new Check.Recovers(recoveryLimit(fields))));
     return kinds;
+  }
+
+  static long recoveryLimit(Fields fields) throws BadScenarioException {
+    return fields.wholeNumber("ms", 1, ScenarioParser.MAX_DURATION_MS, Check.Recovers.DEFAULT_MS);
   }
 
   /** The names of all checks, in the order of suggestions. */

@@ -30,7 +30,11 @@ public final class ClusterPicture {
     switch (record.fact()) {
       case Fact.ClusterStarting starting ->
           starting.nodes().forEach(node -> nodes.put(node, NodeStatus.NEW));
-      case Fact.NodeStarting starting -> nodes.put(starting.node(), NodeStatus.STARTING);
+      case Fact.NodeStarting starting -> {
+        nodes.put(starting.node(), NodeStatus.STARTING);
+        // A leader that was killed does not step down, and comes back as a follower.
+        ready = ready && !starting.node().equals(elected);
+      }
       case Fact.NodeStarted started -> nodes.put(started.node(), NodeStatus.RUNNING);
       case Fact.NodeStartRefused refused -> nodes.put(refused.node(), NodeStatus.STOPPED);
       case Fact.NodeStopped stopped -> nodes.put(stopped.node(), NodeStatus.STOPPED);

@@ -54,6 +54,10 @@ final class CommandsUnderWay {
     }
   }
 
+  boolean isUnderWay(CommandId id) {
+    return underWay.containsKey(id);
+  }
+
   /** Whether a step must wait for an earlier command. */
   boolean isInTheWayOf(StepAction action) {
     return switch (action) {
@@ -63,7 +67,11 @@ final class CommandsUnderWay {
       case StepAction.Restart restart ->
           isInTheWayOf(new OperatorCommand.RestartNode(SOME_NODE, 0), restart.target());
       case StepAction.Fixed(Command command) -> isShared(command) || keepBusy(keptBusyBy(command));
-      case StepAction.Partition _, StepAction.OnLinks _, StepAction.OnPair _, StepAction.Revert _ ->
+      case StepAction.Partition _,
+          StepAction.OnLinks _,
+          StepAction.OnPair _,
+          StepAction.Revert _,
+          StepAction.AwaitRecovery _ ->
           false;
     };
   }

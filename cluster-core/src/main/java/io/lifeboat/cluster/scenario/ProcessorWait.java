@@ -47,6 +47,13 @@ final class ProcessorWait implements AutoCloseable {
     return TimeUnit.NANOSECONDS.toMillis(lateNanos.get());
   }
 
+  /** The sentence for a verdict that an overloaded machine prevents. */
+  static String tooBusy(long lateMs) {
+    return "But this machine was too busy to judge the cluster by time: threads ran "
+        + lateMs
+        + " ms late in all.";
+  }
+
   @Override
   public void close() {
     closed = true;

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.checker.OperationCounter;
 import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.fact.Fact;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param clientHistory the result of the linearizability check; null when there is none, for the
  *     reason in {@code clientHistoryMissing}
  * @param threadsLateMs the total delay of threads on this machine
+ * @param recoveries those of the steps that await one, then the one after the last fault
+ * @param faultsEnded whether the recovery after the last fault was probed
  */
 public record RunEvidence(
     SafetyChecker safety,
@@ -30,7 +33,42 @@ public record RunEvidence(
     long factsMissing,
     Fact.@Nullable OperationsJudged clientHistory,
     String clientHistoryMissing,
-    long threadsLateMs) {
+    long threadsLateMs,
+    List<Recovery> recoveries,
+    boolean faultsEnded) {
+
+  public RunEvidence {
+    recoveries = List.copyOf(recoveries);
+  }
+
+  /** The data of a run in which no recovery was probed. */
+  public RunEvidence(
+      SafetyChecker safety,
+      CheckResult digests,
+      @Nullable WriteAudit audit,
+      String auditMissing,
+      @Nullable Long unavailableMs,
+      OperationCounter.Totals operations,
+      LeaderlessService leaderless,
+      long factsMissing,
+      Fact.@Nullable OperationsJudged clientHistory,
+      String clientHistoryMissing,
+      long threadsLateMs) {
+    this(
+        safety,
+        digests,
+        audit,
+        auditMissing,
+        unavailableMs,
+        operations,
+        leaderless,
+        factsMissing,
+        clientHistory,
+        clientHistoryMissing,
+        threadsLateMs,
+        List.of(),
+        false);
+  }
 
   /** The data of a run without delayed threads. */
   public RunEvidence(

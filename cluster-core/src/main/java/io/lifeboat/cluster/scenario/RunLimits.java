@@ -28,6 +28,12 @@ public record RunLimits(
   public static final RunLimits DEFAULT =
       new RunLimits(60_000, 30_000, 5_000, 15_000, 2_500, 1_200, 60_000, 30_000, 10_000);
 
+  /** Returns a copy that waits this long for commands without an outcome. */
+  public RunLimits withOutcomeMs(long ms) {
+    return new RunLimits(
+        startMs, readyMs, leaderMs, ms, quietMs, freshMs, auditMs, closeMs, calmMs);
+  }
+
   /** Limits for a run that starts right after the first acknowledged write. */
   public RunLimits(
       long startMs,

@@ -24,6 +24,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a run according to its facts, guarded by one lock. This is the only place where the
@@ -41,6 +42,8 @@ final class RunState implements FactListener {
   private final LeaderlessService leaderless = new LeaderlessService();
   private final ReactionTracker reaction = new ReactionTracker();
   private final ClusterPicture picture = new ClusterPicture();
+  private final RecentEvents events = new RecentEvents(picture);
+  private final RecoveryPicture recovery = new RecoveryPicture(picture);
   private final TargetResolver targets;
   private final FaultCauses faults = new FaultCauses();
   private SafetyChecker safety = SafetyChecker.start();
@@ -91,6 +94,8 @@ final class RunState implements FactListener {
     leaderless.accept(record);
     reaction.accept(record);
     picture.accept(record);
+    events.accept(record);
+    recovery.accept(record);
     faults.accept(record);
     failovers = failovers.next(record);
     switch (record.fact()) {
@@ -171,6 +176,31 @@ final class RunState implements FactListener {
     return locked(() -> question.apply(targets));
   }
 
+  /** Asks about a recovery. Use the picture only within the question. */
+  <T> T recovery(Function<RecoveryPicture, T> question) {
+    return locked(() -> question.apply(recovery));
+  }
+
+  /** The first event after the fact with this number that fits the trigger, or null. */
+  RecentEvents.@Nullable Event event(Trigger trigger, long afterSequence) {
+    lock.lock();
+    try {
+      return events.first(trigger, afterSequence);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Makes the nodes of this event the targets "event-node" and "event-peer". */
+  void aimAt(RecentEvents.@Nullable Event event) {
+    lock.lock();
+    try {
+      targets.aimAt(event == null ? null : event.node(), event == null ? null : event.peer());
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** A command was submitted. Its facts may come a moment later. */
   void submitted(CommandId id, Command command) {
     lock.lock();
@@ -179,6 +209,11 @@ final class RunState implements FactListener {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Whether the facts of these commands have arrived. They follow the outcomes a moment later. */
+  boolean areReported(Set<CommandId> commands) {
+    return locked(() -> commands.stream().noneMatch(picture.commands()::isUnderWay));
   }
 
   /** The active faults that these commands injected. */

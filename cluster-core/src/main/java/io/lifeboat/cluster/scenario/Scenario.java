@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +111,15 @@ public record Scenario(
   /** The checks, with the algorithm's own safety properties substituted for those that it lacks. */
   List<Check> checksOfAlgorithm() {
     return checks.stream().map(check -> check.in(algorithm)).distinct().toList();
+  }
+
+  /** The check {@code recovers}, whether it is expected to hold or not; empty without one. */
+  Optional<Check.Recovers> recovers() {
+    return checks.stream()
+        .map(check -> check instanceof Check.ExpectedBroken(Check inner) ? inner : check)
+        .filter(Check.Recovers.class::isInstance)
+        .map(Check.Recovers.class::cast)
+        .findFirst();
   }
 
   /** Returns a copy with a cluster of this tolerance level and its number of nodes. */

@@ -122,7 +122,7 @@ public final class ScenarioParser {
         fields.has("policy") ? fields.policy("policy") : null,
         durationMs,
         fields.wholeNumber("settleMs", 0, MAX_DURATION_MS, Scenario.DEFAULT_SETTLE_MS),
-        steps(fields, new StepKinds.Context(nodes, durationMs, workload)),
+        steps(fields, StepKinds.Context.ofScenario(nodes, durationMs, workload)),
         checks(fields),
         algorithm(fields),
         hosting(fields));

@@ -3,10 +3,13 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.checker.AuditedCluster;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.OperationCounter;
+import io.lifeboat.cluster.checker.SafetyChecker;
+import io.lifeboat.cluster.checker.SafetyProperty;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -41,6 +44,7 @@ final class ScenarioRun {
   private final long seed;
   private final RunLimits limits;
   private final AuditedCluster cluster;
+  private final boolean untilBroken;
   private final LongConsumer onClock;
   private final RunState state;
   private final List<StepRun> steps = new ArrayList<>();
@@ -51,6 +55,20 @@ final class ScenarioRun {
   private WorkloadSettings workload;
   private long beganNanos;
   private long beganMicros;
+
+  /** How long the scenario's clock stood still, for steps that waited for events or recoveries. */
+  private long pausedNanos;
+
+  private boolean paused;
+
+  /** Events count if they follow the fact with this number. */
+  private long eventsAfter;
+
+  private @Nullable EventWait awaited;
+  private @Nullable RecoveryProbe probe;
+  private final List<Recovery> recoveries = new ArrayList<>();
+  private boolean faultsEnded;
+  private boolean broken;
   private @Nullable Long startupMs;
   private @Nullable Long unavailableMs;
   private long durationMs;
@@ -64,6 +82,7 @@ final class ScenarioRun {
   /**
    * A run that has not started.
    *
+   * @param untilBroken whether the run ends as soon as a check is certain to be broken
    * @param onClock called when the clock of the scenario starts
    */
   ScenarioRun(
@@ -71,7 +90,9 @@ final class ScenarioRun {
       long seed,
       RunLimits limits,
       AuditedCluster cluster,
+      boolean untilBroken,
       LongConsumer onClock) {
+    this.untilBroken = untilBroken;
     this.onClock = onClock;
     this.scenario = scenario;
     this.seed = seed;
@@ -88,20 +109,27 @@ final class ScenarioRun {
     state.onFact(record);
   }
 
-  ScenarioReport run() throws InterruptedException {
+  RunResult run() throws InterruptedException {
     long startedNanos = System.nanoTime();
     obstacle = start();
     if (obstacle == null) {
       startupMs = millisSince(startedNanos);
       carryOut();
-      settle();
-      audit();
-      judgeOperations();
+      if (broken) {
+        auditMissing = "The run ended at the first broken check.";
+        clientHistoryMissing = auditMissing;
+      } else {
+        settle();
+        audit();
+        judgeOperations();
+      }
     } else {
       auditMissing = obstacle;
       clientHistoryMissing = obstacle;
     }
-    return report();
+    List<StepReport> open =
+        steps.stream().filter(StepRun::isUnanswered).map(StepRun::report).toList();
+    return new RunResult(report(), recoveries, open, threadsLateMs);
   }
 
   // Start
@@ -145,6 +173,10 @@ final class ScenarioRun {
     try (ProcessorWait wait = ProcessorWait.measured()) {
       carryOutSteps();
       threadsLateMs = wait.ms();
+    } finally {
+      if (probe != null) {
+        probe.close();
+      }
     }
   }
 
@@ -152,22 +184,23 @@ final class ScenarioRun {
     beganMicros = state.lastAtMicros();
     onClock.accept(beganMicros);
     beganNanos = System.nanoTime();
-    long endNanos = beganNanos + TimeUnit.MILLISECONDS.toNanos(scenario.durationMs());
-    long lastNanos = endNanos + TimeUnit.MILLISECONDS.toNanos(limits.outcomeMs());
+    eventsAfter = state.lastSequence();
     planStep(0);
-    for (long now = System.nanoTime(); !isOver(now, endNanos, lastNanos); now = System.nanoTime()) {
+    scenario.recovers().ifPresent(check -> plan(beganNanos, () -> probeAfterLastFault(check.ms())));
+    for (long now = System.nanoTime(); !isOver(now); now = System.nanoTime()) {
       Task next = agenda.peek();
-      if (next != null && next.isDue(now)) {
+      EventWait wait = awaited;
+      if (wait != null && (hasEvent() || now - wait.untilNanos >= 0)) {
+        endWait(wait);
+      } else if (next != null && next.isDue(now)) {
         agenda.remove(next);
         next.action.run();
       } else {
-        long wakeNanos = now - endNanos < 0 ? endNanos : lastNanos;
-        long untilNanos = next != null && next.atNanos - wakeNanos < 0 ? next.atNanos : wakeNanos;
         state.await(
-            () ->
-                isOtherThan(next, agenda.peek()) || isOver(System.nanoTime(), endNanos, lastNanos),
-            untilNanos - now);
+            () -> isOtherThan(next, agenda.peek()) || hasEvent() || isOver(System.nanoTime()),
+            wakeNanos(now, next) - now);
       }
+      broken = untilBroken && isBroken();
     }
     durationMs = millisSince(beganNanos);
     long endMicros = beganMicros + TimeUnit.MILLISECONDS.toMicros(durationMs);
@@ -178,16 +211,90 @@ final class ScenarioRun {
     return (one == null ? 0 : one.number) != (other == null ? 0 : other.number);
   }
 
-  private boolean isOver(long now, long endNanos, long lastNanos) {
+  /** When the scenario's clock shows this time, unless it stands still again. */
+  private long nanosAt(long ms) {
+    return beganNanos + pausedNanos + TimeUnit.MILLISECONDS.toNanos(ms);
+  }
+
+  private long wakeNanos(long now, @Nullable Task next) {
+    long endNanos = nanosAt(scenario.durationMs());
+    long wakeNanos =
+        now - endNanos < 0 ? endNanos : nanosAt(scenario.durationMs() + limits.outcomeMs());
+    if (awaited != null) {
+      wakeNanos = awaited.untilNanos;
+    }
+    // A probe and a pause for it may outlast the last limit, and always have a task.
+    boolean overdue = awaited == null && now - wakeNanos >= 0;
+    return next != null && (overdue || next.atNanos - wakeNanos < 0) ? next.atNanos : wakeNanos;
+  }
+
+  private boolean isOver(long now) {
+    if (broken) {
+      return true;
+    }
+    if (paused || probe != null || now - nanosAt(scenario.durationMs()) < 0) {
+      return false;
+    }
     boolean allDone = agenda.isEmpty() && unanswered.get() == 0;
-    return now - endNanos >= 0 && (allDone || now - lastNanos >= 0);
+    return allDone || now - nanosAt(scenario.durationMs() + limits.outcomeMs()) >= 0;
+  }
+
+  private boolean isBroken() {
+    SafetyChecker safety = state.safety();
+    return recoveries.stream().anyMatch(Recovery::breaksPromise)
+        || (safety.violations() > 0
+            && scenario.checksOfAlgorithm().stream()
+                .anyMatch(
+                    check ->
+                        check instanceof Check.Safety(SafetyProperty property)
+                            && safety.finding(property).verdict() == Verdict.BROKEN));
   }
 
   private void planStep(int index) {
     if (index < steps.size()) {
-      long at = beganNanos + TimeUnit.MILLISECONDS.toNanos(scenario.steps().get(index).atMs());
-      plan(at, () -> doStep(index, System.nanoTime()));
+      plan(nanosAt(scenario.steps().get(index).atMs()), () -> beginStep(index));
     }
+  }
+
+  private void beginStep(int index) {
+    Step step = scenario.steps().get(index);
+    // Steps of one moment share their events, so that none is missed that the first one causes.
+    if (step.atMs() > (index == 0 ? 0 : scenario.steps().get(index - 1).atMs())) {
+      eventsAfter = state.lastSequence();
+    }
+    long now = System.nanoTime();
+    Trigger when = step.when();
+    if (when == null) {
+      doStep(index, now);
+    } else {
+      paused = true;
+      awaited =
+          new EventWait(index, when, now, now + TimeUnit.MILLISECONDS.toNanos(when.withinMs()));
+    }
+  }
+
+  private boolean hasEvent() {
+    return awaited != null && state.event(awaited.trigger, eventsAfter) != null;
+  }
+
+  private void endWait(EventWait wait) {
+    RecentEvents.Event event = state.event(wait.trigger, eventsAfter);
+    awaited = null;
+    resume(wait.sinceNanos);
+    state.aimAt(event);
+    if (event == null) {
+      steps.get(wait.index).leftOut(wait.trigger.missed());
+      planStep(wait.index + 1);
+    } else {
+      eventsAfter = event.sequence();
+      doStep(wait.index, System.nanoTime());
+    }
+  }
+
+  /** Starts the scenario's clock again, so that later steps keep their distance from this one. */
+  private void resume(long pausedSinceNanos) {
+    pausedNanos += System.nanoTime() - pausedSinceNanos;
+    paused = false;
   }
 
   private void plan(long atNanos, Runnable action) {
@@ -206,9 +313,96 @@ final class ScenarioRun {
       plan(now + RETRY_NANOS, () -> doStep(index, dueNanos));
       return;
     }
-    perform(step.action(), steps.get(index));
-    planStep(index + 1);
+    if (step.action() instanceof StepAction.AwaitRecovery(long limitMs)) {
+      paused = true;
+      awaitRecovery(index, limitMs, now);
+    } else {
+      perform(step.action(), steps.get(index));
+      planStep(index + 1);
+    }
   }
+
+  // Recoveries
+
+  private void awaitRecovery(int index, long limitMs, long sinceNanos) {
+    StepRun run = steps.get(index);
+    if (!areFaultsOver(steps.subList(0, index))) {
+      if (millisSince(sinceNanos) < limits.outcomeMs()) {
+        plan(System.nanoTime() + RETRY_NANOS, () -> awaitRecovery(index, limitMs, sinceNanos));
+      } else {
+        run.leftOut("earlier steps and faults did not end within " + limits.outcomeMs() + " ms");
+        resume(sinceNanos);
+        planStep(index + 1);
+      }
+      return;
+    }
+    probe(
+        limitMs,
+        recovery -> {
+          note(run, recovery);
+          resume(sinceNanos);
+          planStep(index + 1);
+        });
+  }
+
+  /** A failure that faults explain concerns the step, but not the check: more steps follow. */
+  private void note(StepRun run, Recovery recovery) {
+    String words = recovery.words().replaceFirst("\\.$", "");
+    if (recovery.verdict() == Verdict.NOT_KNOWN) {
+      run.leftOut(words);
+    } else {
+      run.asked(List.of(), 1);
+      run.answered(
+          recovery.verdict() == Verdict.HOLDS
+              ? Outcome.Ok.PLAIN
+              : new Outcome.Fail(FailReason.WRONG_STATE, words));
+    }
+    if (!recovery.explained() && run.step().expect() != Step.Expectation.FAIL) {
+      recoveries.add(recovery);
+    }
+  }
+
+  private void probeAfterLastFault(long limitMs) {
+    if (areFaultsOver(steps)) {
+      probe(
+          limitMs,
+          recovery -> {
+            recoveries.add(recovery);
+            faultsEnded = true;
+          });
+    } else {
+      plan(System.nanoTime() + RETRY_NANOS, () -> probeAfterLastFault(limitMs));
+    }
+  }
+
+  /** Whether these steps have ended, and so have all faults with a duration. */
+  private boolean areFaultsOver(List<StepRun> runs) {
+    return runs.stream()
+            .allMatch(
+                run ->
+                    run.step().isClientRequest()
+                        || (run.isDone() && state.areReported(run.commands())))
+        && !state.recovery(RecoveryPicture::isFaultEnding);
+  }
+
+  private void probe(long limitMs, Consumer<Recovery> then) {
+    RecoveryProbe started = new RecoveryProbe(state, limitMs, untilBroken, this::ask);
+    probe = started;
+    poll(started, then);
+  }
+
+  private void poll(RecoveryProbe polled, Consumer<Recovery> then) {
+    Recovery recovery = polled.poll();
+    if (recovery == null) {
+      plan(System.nanoTime() + RETRY_NANOS, () -> poll(polled, then));
+    } else {
+      polled.close();
+      probe = null;
+      then.accept(recovery);
+    }
+  }
+
+  // Commands
 
   /** A step that is expected to be refused is submitted in any case. */
   private boolean isWaiting(Step step, long waitedMs) {
@@ -229,7 +423,12 @@ final class ScenarioRun {
     StepOrder order = StepOrder.of(action, this::find);
     Target nobody = order.nobody();
     if (nobody != null) {
-      run.notAsked("nobody was found for \"" + nobody + "\"");
+      String why = "nobody was found for \"" + nobody + "\"";
+      if (nobody.mayBeEmpty()) {
+        run.idle(why);
+      } else {
+        run.withoutTarget(why);
+      }
     } else if (action instanceof StepAction.Restart restart) {
       run.asked(order.from(), 2 * order.from().size());
       order.from().forEach(node -> restart(run, node, restart.pauseMs()));
@@ -283,7 +482,7 @@ final class ScenarioRun {
   private void revert(StepRun run, StepRun earlier) {
     List<String> faults = state.faultsOf(earlier.commands());
     if (faults.isEmpty()) {
-      run.notAsked("no fault of step " + earlier.number() + " is active");
+      run.idle("no fault of step " + earlier.number() + " is active");
       return;
     }
     run.asked(List.of(), faults.size());
@@ -370,7 +569,9 @@ final class ScenarioRun {
             state.factsMissing(),
             clientHistory,
             clientHistoryMissing,
-            threadsLateMs);
+            threadsLateMs,
+            recoveries,
+            faultsEnded);
     List<CheckResult> checks = new ArrayList<>();
     scenario.checksOfAlgorithm().forEach(check -> checks.add(check.evaluate(evidence)));
     checks.add(stepsCarriedOut(stepReports));
@@ -445,6 +646,9 @@ final class ScenarioRun {
   private static long millisSince(long nanos) {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
   }
+
+  /** A step that waits for its event. */
+  private record EventWait(int index, Trigger trigger, long sinceNanos, long untilNanos) {}
 
   /**
    * A task with its time. Tasks for the same time run in the order in which they were scheduled.

@@ -43,6 +43,18 @@ public final class ScenarioRunner {
   /** Runs the scenario with a different configuration of the cluster. */
   public ScenarioReport run(Scenario scenario, ClusterConfig config, FactListener also)
       throws InterruptedException {
+    return examine(scenario, config, also, false).report();
+  }
+
+  /**
+   * Runs the scenario, and returns more than its report.
+   *
+   * @param untilBroken whether the run ends as soon as one of its safety properties or a recovery
+   *     is broken; the other checks are then not known
+   */
+  public RunResult examine(
+      Scenario scenario, ClusterConfig config, FactListener also, boolean untilBroken)
+      throws InterruptedException {
     AuditedCluster cluster = clusters.apply(config);
     try {
       ScenarioRun run =
@@ -51,6 +63,7 @@ public final class ScenarioRunner {
               config.seed(),
               limits,
               cluster,
+              untilBroken,
               atMicros -> {
                 if (also instanceof RunListener listener) {
                   listener.clockStarted(atMicros);

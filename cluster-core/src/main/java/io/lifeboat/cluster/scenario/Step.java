@@ -3,6 +3,7 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NotOffered;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
@@ -15,13 +16,25 @@ import org.jspecify.annotations.Nullable;
  * @param atMs after the first acknowledged write
  * @param word its name in the file, such as "kill"
  * @param expectValue the value that a read should return, or null for any
+ * @param when the event that it waits for from {@code atMs} on, or null
  */
 public record Step(
     long atMs,
     String word,
     StepAction action,
     Expectation expect,
-    @Nullable ExpectedValue expectValue) {
+    @Nullable ExpectedValue expectValue,
+    @Nullable Trigger when) {
+
+  /** A step that waits for no event. */
+  public Step(
+      long atMs,
+      String word,
+      StepAction action,
+      Expectation expect,
+      @Nullable ExpectedValue expectValue) {
+    this(atMs, word, action, expect, expectValue, null);
+  }
 
   /** A step without an expected value. */
   public Step(long atMs, String word, StepAction action, Expectation expect) {
@@ -48,9 +61,22 @@ public record Step(
     }
   }
 
+  /** Whether the step only uses the store. A recovery does not wait for such steps. */
+  boolean isClientRequest() {
+    return action instanceof StepAction.Fixed(Command command)
+        && (command instanceof OperatorCommand.ClientWrite
+            || command instanceof OperatorCommand.ClientRead
+            || command instanceof OperatorCommand.LocalRead);
+  }
+
   /** Why this step cannot succeed on such a cluster; empty when it can, or need not. */
   public Optional<Explanation> notOfferedBy(Algorithm algorithm, Placement placement) {
     NodeId any = NodeId.of(1);
+    Optional<Explanation> never =
+        when == null ? Optional.empty() : when.event().notOfferedBy(algorithm);
+    if (never.isPresent()) {
+      return never;
+    }
     Command command =
         switch (action) {
           case StepAction.OnNodes each -> each.verb().command(any, each.durationMs());
@@ -60,7 +86,8 @@ public record Step(
           case StepAction.Restart _,
               StepAction.Partition _,
               StepAction.OnLinks _,
-              StepAction.Revert _ ->
+              StepAction.Revert _,
+              StepAction.AwaitRecovery _ ->
               null;
         };
     return command == null || expect != Expectation.OK

@@ -44,6 +44,9 @@ public sealed interface StepAction {
   /** Reverts the faults of an earlier step, given by its number from 1. */
   record Revert(int step) implements StepAction {}
 
+  /** Waits until the cluster has recovered, as {@link Check.Recovers} requires at the end. */
+  record AwaitRecovery(long limitMs) implements StepAction {}
+
   /** A command without a target. */
   record Fixed(Command command) implements StepAction {}
 

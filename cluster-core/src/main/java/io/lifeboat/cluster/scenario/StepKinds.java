@@ -41,6 +41,10 @@ public final class StepKinds {
   static final String DO = "do";
   static final String AT = "atMs";
   static final String EXPECT = "expect";
+  private static final String WITHIN = "withinMs";
+  private static final String WHEN = "when";
+  private static final String WHEN_NODE = "whenNode";
+  private static final String AWAIT_RECOVERY = "await-recovery";
   private static final String EXPECT_VALUE = "expectValue";
 
   private static final String TARGET = "target";
@@ -130,24 +134,59 @@ public final class StepKinds {
     kinds.putAll(CareSteps.kinds());
     kinds.putAll(DegradeSteps.kinds());
     kinds.putAll(HazardSteps.kinds());
+    kinds.put(
+        AWAIT_RECOVERY,
+        new Kind(
+            List.of("ms"),
+            (step, context) -> new StepAction.AwaitRecovery(Checks.recoveryLimit(step))));
     return kinds;
+  }
+
+  /** The names of all kinds of steps. */
+  public static List<String> names() {
+    return List.copyOf(KINDS.keySet());
   }
 
   /** Reads one step. Changes that matter for later steps are kept in the context. */
   public static Step read(String file, Located value, Context context) throws BadScenarioException {
     Located.Obj object = Fields.asObject(file, value, "a step");
     Fields open = new Fields(file, object, "a step", List.copyOf(object.fields().keySet()));
-    String word = open.word(DO, KINDS.keySet());
+    String word =
+        open.word(
+            DO,
+            names().stream()
+                .filter(name -> context.canWait || !name.equals(AWAIT_RECOVERY))
+                .toList());
     Kind kind = ScenarioParser.known(KINDS, word);
     List<String> allowed = new ArrayList<>(List.of(AT, DO));
     allowed.addAll(kind.fields);
     allowed.add(EXPECT);
+    if (context.canWait) {
+      allowed.addAll(List.of(WHEN, WHEN_NODE, WITHIN));
+    }
     Fields step = new Fields(file, object, "step \"" + word + "\"", allowed);
-    context.atMs = at(step, context);
+    Trigger when = trigger(step, context);
+    if (when == null || step.has(AT)) {
+      context.atMs = at(step, context);
+    }
     StepAction action = kind.reader.read(step, context);
     context.steps++;
     Step.Expectation expectation = expectation(step);
-    return new Step(context.atMs, word, action, expectation, expectedValue(step, expectation));
+    return new Step(
+        context.atMs, word, action, expectation, expectedValue(step, expectation), when);
+  }
+
+  private static @Nullable Trigger trigger(Fields step, Context context)
+      throws BadScenarioException {
+    if (!step.has(WHEN) && !step.has(WHEN_NODE) && !step.has(WITHIN)) {
+      return null;
+    }
+    EventKind event = step.constant(WHEN, EventKind.class);
+    context.event = event;
+    return new Trigger(
+        event,
+        step.has(WHEN_NODE) ? new NodeId(step.word(WHEN_NODE, context.names)) : null,
+        step.wholeNumber(WITHIN, 1, ScenarioParser.MAX_DURATION_MS, Trigger.DEFAULT_WITHIN_MS));
   }
 
   private static long at(Fields step, Context context) throws BadScenarioException {
@@ -349,7 +388,7 @@ public final class StepKinds {
   private static StepAction partition(Fields step, Context context) throws BadScenarioException {
     List<Located> groups =
         step.list(GROUPS, "a list of two groups, each a list of names and roles", 2, 2);
-    Targets names = new Targets(step, context.nodes, context.names, true);
+    Targets names = new Targets(step, context.nodes, context.names, true, context.event);
     Target groupA = names.read(GROUPS, groups.getFirst(), IN_GROUP_A);
     Target groupB = names.read(GROUPS, groups.getLast(), IN_GROUP_B);
     return new StepAction.Partition(groupA, groupB, duration(step, context));
@@ -382,7 +421,7 @@ public final class StepKinds {
 
   static Target target(Fields step, Context context, Set<Target.ByRole> roles)
       throws BadScenarioException {
-    Targets names = new Targets(step, context.nodes, context.names, false);
+    Targets names = new Targets(step, context.nodes, context.names, false, context.event);
     return names.read(TARGET, step.value(TARGET, names.expected(roles)), roles);
   }
 
@@ -423,6 +462,11 @@ public final class StepKinds {
     private long atMs;
     private int steps;
 
+    /** Only the runner of scenarios can wait for events and recoveries. */
+    private boolean canWait;
+
+    private @Nullable EventKind event;
+
     public Context(int nodes, long durationMs, WorkloadSettings workload) {
       this.nodes = nodes;
       IntStream.rangeClosed(1, nodes).forEach(number -> names.add("n" + number));
@@ -430,9 +474,15 @@ public final class StepKinds {
       this.workload = workload;
     }
 
+    static Context ofScenario(int nodes, long durationMs, WorkloadSettings workload) {
+      Context context = new Context(nodes, durationMs, workload);
+      context.canWait = true;
+      return context;
+    }
+
     /** Reads the ends of a link, which may include the client. */
     Targets endpoints(Fields step) {
-      return new Targets(step, nodes, names, true);
+      return new Targets(step, nodes, names, true, event);
     }
   }
 

@@ -57,7 +57,8 @@ public record StepOrder(
       case StepAction.Partition cut -> partition(cut, finder);
       case StepAction.OnLinks on -> onLinks(on, finder);
       case StepAction.OnPair on -> onPair(on, finder);
-      case StepAction.Revert _ -> new StepOrder(List.of(), List.of(), List.of(), null);
+      case StepAction.Revert _, StepAction.AwaitRecovery _ ->
+          new StepOrder(List.of(), List.of(), List.of(), null);
       case StepAction.Fixed fixed ->
           new StepOrder(List.of(), List.of(), List.of(fixed.command()), null);
     };

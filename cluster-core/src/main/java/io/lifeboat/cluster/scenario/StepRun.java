@@ -21,6 +21,7 @@ final class StepRun {
   private final Step step;
   private List<NodeId> nodes = List.of();
   private int asked;
+  private boolean leftOut;
   private final List<Outcome> outcomes = new ArrayList<>();
   private final List<CommandId> commands = new ArrayList<>();
 
@@ -51,10 +52,40 @@ final class StepRun {
     outcomes.add(outcome);
   }
 
-  /** The step could not be submitted. */
-  synchronized void notAsked(String why) {
+  /** The step had nothing to do, such as starting the killed nodes when there are none. */
+  synchronized void idle(String why) {
     asked = 1;
     outcomes.add(new Outcome.Fail(FailReason.NOTHING_TO_DO, why));
+  }
+
+  /** The step found no node. That is a failure if it should succeed, and no result otherwise. */
+  synchronized void withoutTarget(String why) {
+    if (step.expect() == Step.Expectation.OK) {
+      idle(why);
+    } else {
+      leftOut(why);
+    }
+  }
+
+  /** The step did not run, so the run says nothing about it, whatever was expected. */
+  synchronized void leftOut(String why) {
+    asked = 1;
+    leftOut = true;
+    outcomes.add(new Outcome.Info(why));
+  }
+
+  /** Whether a command of the step has no outcome yet. */
+  synchronized boolean isUnanswered() {
+    return outcomes.size() < asked;
+  }
+
+  /** Whether the step's turn has come, and all its commands have an outcome. */
+  synchronized boolean isDone() {
+    return asked > 0 && !isUnanswered();
+  }
+
+  Step step() {
+    return step;
   }
 
   synchronized StepReport report() {
@@ -74,7 +105,7 @@ final class StepRun {
         other
             ? Verdict.BROKEN
             : switch (step.expect()) {
-              case ANY -> Verdict.HOLDS;
+              case ANY -> verdict(false, leftOut || !isDone());
               case OK -> verdict(anyFail, anyInfo);
               case FAIL -> verdict(anyOk, anyInfo);
             };

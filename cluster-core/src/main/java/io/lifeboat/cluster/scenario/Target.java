@@ -3,6 +3,7 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -10,6 +11,15 @@ import java.util.stream.Collectors;
  * left.
  */
 public record Target(List<Selector> selectors) {
+  private static final Set<Selector> STATES =
+      Set.of(
+          ByRole.KILLED,
+          ByRole.STOPPED,
+          ByRole.ALL_STOPPED,
+          ByRole.QUARANTINED,
+          ByRole.FROZEN,
+          ByRole.ISOLATED);
+
   public Target {
     selectors = List.copyOf(selectors);
   }
@@ -19,6 +29,11 @@ public record Target(List<Selector> selectors) {
    */
   public boolean isTheRest() {
     return selectors.contains(ByRole.REST);
+  }
+
+  /** Whether the target is "every node in some state", which may rightly be none. */
+  boolean mayBeEmpty() {
+    return selectors.size() == 1 && STATES.contains(selectors.getFirst());
   }
 
   @Override
@@ -62,7 +77,11 @@ public record Target(List<Selector> selectors) {
     FROZEN,
     ISOLATED,
     /** Every node that was not chosen yet. */
-    REST;
+    REST,
+    /** The node of the last event that a step waited for. */
+    EVENT_NODE,
+    /** The second node of that event. */
+    EVENT_PEER;
 
     /** The name in the file. */
     public String word() {

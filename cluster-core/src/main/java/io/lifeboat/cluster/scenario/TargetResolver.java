@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the nodes of targets at the time of a step. The seed and the order of the steps determine
@@ -19,10 +20,18 @@ import java.util.stream.Stream;
 public final class TargetResolver {
   private final ClusterPicture picture;
   private final Random random;
+  private @Nullable NodeId eventNode;
+  private @Nullable NodeId eventPeer;
 
   public TargetResolver(ClusterPicture picture, Random random) {
     this.picture = picture;
     this.random = random;
+  }
+
+  /** Sets the nodes of the event that a step has waited for; null when it has none. */
+  void aimAt(@Nullable NodeId node, @Nullable NodeId peer) {
+    eventNode = node;
+    eventPeer = peer;
   }
 
   /** Whether the target can be resolved now. A leader may still be elected. */
@@ -42,7 +51,7 @@ public final class TargetResolver {
       case StepAction.Partition cut -> isReady(cut.groupA()) && isReady(cut.groupB());
       case StepAction.OnLinks on -> isReady(on.from()) && (on.to() == null || isReady(on.to()));
       case StepAction.OnPair on -> isReady(on.from()) && isReady(on.to());
-      case StepAction.Revert _, StepAction.Fixed _ -> true;
+      case StepAction.Revert _, StepAction.AwaitRecovery _, StepAction.Fixed _ -> true;
     };
   }
 
@@ -108,6 +117,8 @@ public final class TargetResolver {
       case QUARANTINED -> without(picture.with(NodeStatus.QUARANTINED), gone);
       case FROZEN -> without(picture.with(NodeStatus.FROZEN), gone);
       case ISOLATED -> without(picture.isolated(), gone);
+      case EVENT_NODE -> without(Stream.ofNullable(eventNode).toList(), gone);
+      case EVENT_PEER -> without(Stream.ofNullable(eventPeer).toList(), gone);
       case REST -> without(picture.members(), gone);
     };
   }

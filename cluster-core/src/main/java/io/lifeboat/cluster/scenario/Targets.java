@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the targets of one step. Each node may occur only once. */
 final class Targets {
@@ -15,12 +16,16 @@ final class Targets {
   private final int nodes;
   private final List<String> names;
   private final boolean withClient;
+  private final @Nullable EventKind event;
   private final List<Target.Selector> named = new ArrayList<>();
 
   /**
    * @param names the nodes that may exist at the time of the step
+   * @param event the last event that this or an earlier step waits for, or null
    */
-  Targets(Fields step, int nodes, List<String> names, boolean withClient) {
+  Targets(
+      Fields step, int nodes, List<String> names, boolean withClient, @Nullable EventKind event) {
+    this.event = event;
     this.step = step;
     this.names = List.copyOf(names);
     this.nodes = nodes;
@@ -52,9 +57,32 @@ final class Targets {
     return Stream.of(
             names.stream(),
             withClient ? Stream.of(NodeId.CLIENT.value()) : Stream.<String>empty(),
-            roles.stream().map(Target.ByRole::word))
+            withEvent(roles).map(Target.ByRole::word))
         .flatMap(each -> each)
         .toList();
+  }
+
+  private Stream<Target.ByRole> withEvent(Set<Target.ByRole> roles) {
+    if (event == null) {
+      return roles.stream();
+    }
+    return Stream.concat(
+        roles.stream(),
+        event.hasPeer()
+            ? Stream.of(Target.ByRole.EVENT_NODE, Target.ByRole.EVENT_PEER)
+            : Stream.of(Target.ByRole.EVENT_NODE));
+  }
+
+  private void refuseWithoutEvent(String typed, Located.Place at) throws BadScenarioException {
+    String word = Words.plain(typed);
+    boolean peer = word.equals(Target.ByRole.EVENT_PEER.word());
+    if (event == null && (peer || word.equals(Target.ByRole.EVENT_NODE.word()))) {
+      throw step.problem(at, "\"" + word + "\" needs \"when\" in this step or an earlier one");
+    }
+    if (event != null && peer) {
+      throw step.problem(
+          at, "the event \"" + event.word() + "\" has no second node; expected \"event-node\"");
+    }
   }
 
   private Target.Selector selector(String field, Located item, Set<Target.ByRole> roles)
@@ -64,6 +92,7 @@ final class Targets {
     }
     String word = Words.find(typed, words(roles)).orElse("");
     if (word.isEmpty()) {
+      refuseWithoutEvent(typed, at);
       throw step.problem(
           at,
           "\""
@@ -74,7 +103,7 @@ final class Targets {
               + expected(roles));
     }
     Target.Selector selector =
-        roles.stream()
+        withEvent(roles)
             .filter(role -> role.word().equals(word))
             .map(Target.Selector.class::cast)
             .findFirst()

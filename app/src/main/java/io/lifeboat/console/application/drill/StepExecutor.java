@@ -108,6 +108,7 @@ public final class StepExecutor {
           StepAction.OnEach _,
           StepAction.Restart _,
           StepAction.Revert _,
+          StepAction.AwaitRecovery _,
           StepAction.Fixed _ ->
           order.from();
     };

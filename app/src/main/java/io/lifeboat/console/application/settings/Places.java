@@ -86,6 +86,11 @@ public record Places(Path config, Path data, Path logs, Path cache) {
     return data.resolve("recordings");
   }
 
+  /** The folder of the findings of hunts. */
+  public Path hunts() {
+    return data.resolve("hunts");
+  }
+
   /** The four directories, in the order of their declaration. */
   public List<Path> all() {
     return List.of(config, data, logs, cache);

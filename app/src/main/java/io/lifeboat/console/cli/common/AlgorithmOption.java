@@ -7,7 +7,7 @@ import picocli.CommandLine.ParseResult;
 
 /** Reads {@code --algorithm}. */
 public final class AlgorithmOption {
-  private static final String OPTION = "--algorithm";
+  public static final String OPTION = "--algorithm";
 
   private AlgorithmOption() {}
 

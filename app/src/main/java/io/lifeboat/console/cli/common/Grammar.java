@@ -137,6 +137,21 @@ public final class Grammar {
             .build());
   }
 
+  /** Adds an option that can be repeated, or list its values with commas. */
+  public void values(
+      CommandSpec command, String name, String label, MessageKey about, Object... given) {
+    command.addOption(
+        OptionSpec.builder(name)
+            .arity("1")
+            .type(List.class)
+            .auxiliaryTypes(String.class)
+            .splitRegex(",")
+            .hideParamSyntax(true)
+            .paramLabel(label)
+            .description(words(about, given))
+            .build());
+  }
+
   public void parameter(CommandSpec command, String label, MessageKey about) {
     parameter(command, label, about, true);
   }

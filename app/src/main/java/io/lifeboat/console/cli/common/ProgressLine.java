@@ -20,6 +20,11 @@ public final class ProgressLine {
     this.shown = Optional.ofNullable(System.console()).map(Console::isTerminal).orElse(false);
   }
 
+  /** Whether the output is a terminal. */
+  public boolean isShown() {
+    return shown;
+  }
+
   /**
    * Shows the progress.
    *

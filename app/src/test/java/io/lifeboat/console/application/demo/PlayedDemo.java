@@ -174,7 +174,7 @@ final class PlayedDemo implements AutoCloseable {
       case StepAction.OnEach on -> on.command().apply(any) instanceof NemesisCommand.Inject;
       case StepAction.Fixed fixed -> fixed.command() instanceof NemesisCommand.Inject;
       case StepAction.Partition _, StepAction.OnLinks _, StepAction.OnPair _ -> true;
-      case StepAction.Restart _, StepAction.Revert _ -> false;
+      case StepAction.Restart _, StepAction.Revert _, StepAction.AwaitRecovery _ -> false;
     };
   }
 

@@ -1,0 +1,158 @@
+package io.lifeboat.console.cli.hunt;
+
+import io.lifeboat.cluster.hunt.Finding;
+import io.lifeboat.cluster.hunt.HuntListener;
+import io.lifeboat.cluster.hunt.HuntProgress;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.cli.common.ProgressLine;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/** Prints the progress of a hunt, and keeps its findings. */
+final class HuntOutput implements HuntListener {
+  /** A log file gets a line this often; a terminal has one line that is updated. */
+  private static final long LINE_EVERY_MS = 30_000;
+
+  private static final int MOST_REPEATS_KEPT = 20;
+
+  private final PrintWriter out;
+  private final Messages messages;
+  private final boolean verbose;
+  private final Path folder;
+  private final FindingFiles findings;
+  private final FindingFiles repeats;
+  private final ProgressLine line;
+  private final Map<Long, Finding> unfinished = new LinkedHashMap<>();
+  private long elapsedMs;
+  private long printedMs;
+  private int repeatsKept;
+
+  HuntOutput(PrintWriter out, Messages messages, Path folder, boolean verbose) {
+    this.out = out;
+    this.messages = messages;
+    this.verbose = verbose;
+    this.folder = folder;
+    this.findings = new FindingFiles(folder, messages);
+    this.repeats = new FindingFiles(folder.resolve("repeats"), messages);
+    this.line = new ProgressLine(out);
+  }
+
+  @Override
+  public void progressed(HuntProgress progress) {
+    elapsedMs = progress.elapsedMs();
+    String words =
+        unfinished.values().stream()
+            .findFirst()
+            .map(
+                finding ->
+                    messages.get(
+                        HuntMsg.PROGRESS_SHRINKING,
+                        time(),
+                        seed(finding),
+                        finding.plan().size(),
+                        progress.extraRuns()))
+            .orElseGet(
+                () ->
+                    messages.get(
+                        HuntMsg.PROGRESS,
+                        time(),
+                        progress.runs(),
+                        progress.undecided(),
+                        progress.findings(),
+                        progress.atOnce()));
+    if (line.isShown()) {
+      line.tell(words, false);
+    } else if (elapsedMs - printedMs >= LINE_EVERY_MS) {
+      printedMs = elapsedMs;
+      print(words);
+    }
+  }
+
+  @Override
+  public void undecided(long seed, String reason) {
+    if (verbose) {
+      print(messages.get(HuntMsg.UNDECIDED, time(), String.valueOf(seed), reason));
+    }
+  }
+
+  @Override
+  public void found(Finding finding) throws IOException {
+    shrank(finding);
+    print(HuntMsg.FOUND, finding);
+  }
+
+  @Override
+  public void shrank(Finding finding) throws IOException {
+    unfinished.put(finding.plan().seed(), finding);
+    findings.write(finding);
+  }
+
+  @Override
+  public void finished(Finding finding) throws IOException {
+    unfinished.remove(finding.plan().seed());
+    findings.write(finding);
+    describe(finding);
+  }
+
+  private void describe(Finding finding) {
+    print(HuntMsg.FINISHED, finding);
+    findings.describe(finding).forEach(detail -> print("       " + detail));
+  }
+
+  @Override
+  public void foundAgain(Finding finding) throws IOException {
+    if (repeatsKept++ < MOST_REPEATS_KEPT) {
+      repeats.write(finding);
+    }
+    print(HuntMsg.FOUND_AGAIN, finding);
+  }
+
+  /** Prints the findings whose shrinking was cut short, as far as it came. */
+  void interrupted() {
+    print(messages.get(HuntMsg.INTERRUPTED));
+    unfinished.values().forEach(this::describe);
+  }
+
+  void summary(HuntProgress progress, long firstSeed) {
+    elapsedMs = progress.elapsedMs();
+    print("");
+    print(
+        messages.get(
+            HuntMsg.SUMMARY,
+            messages.get(HuntMsg.RUNS, progress.runs()),
+            time(),
+            progress.undecided()));
+    print(
+        switch (progress.verdict()) {
+          case BROKEN ->
+              messages.get(
+                  HuntMsg.FINDINGS, progress.findings(), progress.repeats(), folder.toString());
+          case HOLDS -> messages.get(HuntMsg.NOTHING_FOUND, String.valueOf(firstSeed));
+          case NOT_KNOWN -> messages.get(HuntMsg.TOO_FEW_VERDICTS);
+        });
+  }
+
+  private void print(MessageKey key, Finding finding) {
+    print(messages.get(key, time(), seed(finding), FindingWords.sentence(finding.symptom())));
+  }
+
+  private void print(String words) {
+    line.tell("", true);
+    out.println(words);
+    out.flush();
+  }
+
+  private static String seed(Finding finding) {
+    return String.valueOf(finding.plan().seed());
+  }
+
+  private String time() {
+    long seconds = elapsedMs / 1_000;
+    return String.format(Locale.ROOT, "%02d:%02d", seconds / 60, seconds % 60);
+  }
+}

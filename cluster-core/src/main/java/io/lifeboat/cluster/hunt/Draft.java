@@ -1,0 +1,177 @@
+package io.lifeboat.cluster.hunt;
+
+import io.lifeboat.cluster.scenario.EventKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps of a plan while it is drawn, and what they probably have done to the cluster. A wrong
+ * guess does no harm: the cluster refuses the step, and every outcome is expected.
+ */
+final class Draft {
+  private static final int MOST_NODES = 9;
+  private static final int EVENT_LIMIT_TIMEOUTS = 8;
+
+  final Dice dice;
+
+  /** Times are drawn in election timeouts, because the windows of faults scale with them. */
+  private final int timeoutMs;
+
+  private final List<DrawnStep> steps = new ArrayList<>();
+  private final List<String> members = new ArrayList<>();
+  private int lastNumber;
+  private int removalsLeft;
+  private long nowMs;
+  private long lastingUntilMs;
+  private @Nullable String leader;
+  private @Nullable String absent;
+  private @Nullable EventKind event;
+
+  /**
+   * @param leastMembers how many members must be left even if every addition fails
+   */
+  Draft(Dice dice, int nodes, int leastMembers, int timeoutMs) {
+    this.dice = dice;
+    this.timeoutMs = timeoutMs;
+    IntStream.rangeClosed(1, nodes).forEach(number -> members.add("n" + number));
+    lastNumber = nodes;
+    removalsLeft = nodes - leastMembers;
+  }
+
+  List<DrawnStep> steps() {
+    return List.copyOf(steps);
+  }
+
+  /** Adds a step with these names and values of fields, and returns its id. */
+  int step(String word, Object... namesAndValues) {
+    Map<String, Object> fields = Json.fields(namesAndValues);
+    if (event != null) {
+      fields.putAll(Json.fields("when", event, "withinMs", EVENT_LIMIT_TIMEOUTS * timeoutMs));
+      event = null;
+    }
+    fields.put("expect", "any");
+    steps.add(new DrawnStep(steps.size() + 1, nowMs, word, fields));
+    return steps.size();
+  }
+
+  // Time
+
+  /** A time between these percentages of the election timeout, in steps of 10 ms. */
+  int ms(int leastPercent, int mostPercent) {
+    return dice.between(leastPercent, mostPercent) * timeoutMs / 1_000 * 10;
+  }
+
+  void pass(long ms) {
+    nowMs += ms;
+  }
+
+  void pass(int leastPercent, int mostPercent) {
+    pass(ms(leastPercent, mostPercent));
+  }
+
+  long nowMs() {
+    return nowMs;
+  }
+
+  /** Makes most of the next faults last beyond this time. */
+  void lastUntil(long ms) {
+    lastingUntilMs = ms;
+  }
+
+  /** The duration of a fault that starts now. */
+  long duration() {
+    return lastingUntilMs > nowMs && dice.chance(80)
+        ? lastingUntilMs - nowMs + ms(50, 150)
+        : ms(30, 500);
+  }
+
+  /** The next step waits for this event, and is aimed at its nodes. */
+  void await(EventKind next) {
+    event = next;
+  }
+
+  // Nodes
+
+  int size() {
+    return members.size();
+  }
+
+  /** The node for a fault: that of the awaited event, or else often the leader. */
+  String target() {
+    if (event != null) {
+      return event.hasPeer() && dice.chance(50) ? "event-peer" : "event-node";
+    }
+    return dice.chance(45) ? leader() : follower();
+  }
+
+  /** The name of the leader if it is known, or else its role. */
+  String leader() {
+    return leader == null ? "leader" : leader;
+  }
+
+  /** A member that is present and not known to lead, if there is one. */
+  String follower() {
+    List<String> followers =
+        members.stream().filter(node -> !node.equals(leader) && !node.equals(absent)).toList();
+    return dice.oneOf(followers.isEmpty() ? members : followers);
+  }
+
+  /** Two different nodes, if there are two. */
+  List<String> pair() {
+    return dice.several(members, 2, node -> node.equals(leader) ? members.size() : 1);
+  }
+
+  /** The name of the leader. If it is not known, a step first hands leadership to a member. */
+  String knownLeader() {
+    String known = leader;
+    if (known == null) {
+      known = follower();
+      step("transfer-leadership", "target", known);
+      pass(80, 150);
+      leader = known;
+    }
+    return known;
+  }
+
+  void forgetLeader() {
+    leader = null;
+  }
+
+  /** Other faults spare this node; null when it is back. */
+  void absent(@Nullable String node) {
+    absent = node;
+  }
+
+  boolean canAdd() {
+    return lastNumber < MOST_NODES;
+  }
+
+  /** The name of a new member. */
+  String added() {
+    members.add("n" + ++lastNumber);
+    return members.getLast();
+  }
+
+  boolean canRemove() {
+    return removalsLeft > 0;
+  }
+
+  /** A member that leaves without a successor. */
+  String removed() {
+    removalsLeft--;
+    return replaced();
+  }
+
+  /** A member that leaves. */
+  String replaced() {
+    String node = leader != null && !leader.equals(absent) && dice.chance(20) ? leader : follower();
+    members.remove(node);
+    if (node.equals(leader)) {
+      forgetLeader();
+    }
+    return node;
+  }
+}

@@ -1,0 +1,334 @@
+package io.lifeboat.cluster.hunt;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.checker.AuditedCluster;
+import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.cluster.scenario.ScenarioRunner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Draws plans and runs them until its time or its runs are used up, and shrinks what it finds. */
+public final class Hunt {
+  /** How often a finding is run again to count its reproductions. */
+  static final int REPRODUCTIONS = 5;
+
+  /** A command's own longest limit is 45 s, so one without an outcome by then has none. */
+  private static final int OUTCOME_FACTOR = 4;
+
+  private static final int RUNS_PER_CORE = 6;
+
+  /** More clusters do not fit into the heap. */
+  private static final int MOST_AT_ONCE = 12;
+
+  private static final int MOST_SHRINKING_RUNS = 400;
+
+  /** A plan of this size is not worth repeated runs of each candidate. */
+  private static final int SHORT_STEPS = 6;
+
+  private static final long TICK_MS = 1_000;
+
+  private final HuntSettings settings;
+  private final HuntListener listener;
+  private final PlanGenerator generator;
+  private final TrialPool.Runner runner;
+  private final int mostAtOnce;
+  private final LongSupplier nanoTime;
+  private final long beganNanos;
+
+  private final Deque<Trial> failed = new ArrayDeque<>();
+  private final Set<String> settled = new HashSet<>();
+  private final Set<String> seen = new HashSet<>();
+  private int drawn;
+  private int runs;
+  private int undecided;
+  private int findings;
+  private int repeats;
+  private int extraRuns;
+  private int atOnce;
+
+  Hunt(
+      HuntSettings settings,
+      HuntListener listener,
+      TrialPool.Runner runner,
+      int mostAtOnce,
+      LongSupplier nanoTime) {
+    this.settings = settings;
+    this.listener = listener;
+    this.generator =
+        new PlanGenerator(settings.algorithm(), settings.processes(), settings.nodes());
+    this.runner = runner;
+    this.mostAtOnce = mostAtOnce;
+    this.nanoTime = nanoTime;
+    this.beganNanos = nanoTime.getAsLong();
+  }
+
+  /**
+   * A hunt on real clusters. Its time starts now.
+   *
+   * @param traces receives the stack traces of this process while the hunt runs
+   * @param folder an existing folder for temporary recordings, which the caller removes
+   */
+  public static Hunt of(
+      HuntSettings settings,
+      Function<ClusterConfig, ? extends AuditedCluster> clusters,
+      RunLimits limits,
+      StackTraces traces,
+      Path folder,
+      HuntListener listener) {
+    ScenarioRunner runner =
+        new ScenarioRunner(clusters, limits.withOutcomeMs(OUTCOME_FACTOR * limits.outcomeMs()));
+    int cores = Runtime.getRuntime().availableProcessors();
+    int most =
+        Math.clamp(settings.processes() ? cores / 2 : cores * RUNS_PER_CORE, 1, MOST_AT_ONCE);
+    return new Hunt(
+        settings, listener, new TrialRunner(runner, traces, folder), most, System::nanoTime);
+  }
+
+  /** The figures so far. They stay valid after an interruption. */
+  public HuntProgress progress() {
+    long elapsedMs = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - beganNanos);
+    return new HuntProgress(elapsedMs, runs, undecided, findings, repeats, extraRuns, atOnce);
+  }
+
+  /**
+   * Hunts on the calling thread. When the time is up, the runs in progress end, and the finding
+   * that is shrinking is counted as it is.
+   *
+   * @throws IOException when a recording or a finding cannot be written
+   * @throws InterruptedException when interrupted; all clusters are closed by then
+   */
+  public void run() throws IOException, InterruptedException {
+    try (TrialPool pool = new TrialPool(runner, mostAtOnce)) {
+      while (mayDraw() || !pool.isEmpty() || !failed.isEmpty()) {
+        if (!failed.isEmpty() && pool.isEmpty()) {
+          examine(pool, failed.removeFirst());
+          continue;
+        }
+        // One start at a time, because the start of a cluster is what costs most.
+        if (failed.isEmpty() && mayDraw() && pool.hasRoom()) {
+          pool.start(generator.draw(settings.seed() + drawn++).without(settings.off()), false);
+        }
+        Trial trial = next(pool, failed.isEmpty() && mayDraw() && pool.hasRoom());
+        if (trial != null) {
+          count(trial);
+        }
+      }
+    }
+  }
+
+  private boolean mayDraw() {
+    Integer most = settings.runs();
+    return hasTime() && (most == null || drawn < most);
+  }
+
+  private boolean hasTime() {
+    Duration time = settings.time();
+    return time == null || progress().elapsedMs() < time.toMillis();
+  }
+
+  private @Nullable Trial next(TrialPool pool, boolean moreToStart)
+      throws IOException, InterruptedException {
+    Trial trial = pool.next(moreToStart ? TICK_MS / 4 : TICK_MS);
+    atOnce = pool.width();
+    listener.progressed(progress());
+    return trial;
+  }
+
+  private void count(Trial trial) throws IOException {
+    runs++;
+    String doubt = trial.doubt();
+    if (doubt != null) {
+      undecided++;
+      listener.undecided(trial.plan().seed(), doubt);
+    }
+    Symptom fresh = fresh(trial.symptoms());
+    if (fresh != null) {
+      // It is written at once, so that an interruption does not lose it.
+      announce(Finding.of(trial, fresh));
+      failed.add(only(trial, List.of(fresh), List.of()));
+    } else if (!trial.symptoms().isEmpty()) {
+      repeats++;
+      listener.foundAgain(Finding.of(trial, trial.symptoms().getFirst()));
+      discard(trial);
+    } else if (fresh(trial.suspicions()) != null) {
+      failed.add(trial);
+    } else {
+      discard(trial);
+    }
+  }
+
+  private @Nullable Symptom fresh(List<Symptom> symptoms) {
+    return symptoms.stream()
+        .filter(each -> !settled.contains(each.signature()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private void announce(Finding finding) throws IOException {
+    settled.add(finding.first().signature());
+    findings++;
+    listener.found(finding);
+  }
+
+  private static Trial only(Trial trial, List<Symptom> symptoms, List<Symptom> suspicions) {
+    return new Trial(
+        trial.plan(),
+        symptoms,
+        suspicions,
+        null,
+        trial.idleSteps(),
+        trial.latePercent(),
+        trial.recording());
+  }
+
+  private void examine(TrialPool pool, Trial trial) throws IOException, InterruptedException {
+    if (!trial.symptoms().isEmpty()) {
+      new Case(pool, trial, trial.symptoms().getFirst(), false).solve();
+      return;
+    }
+    Symptom suspicion = fresh(trial.suspicions());
+    if (suspicion == null) {
+      discard(trial);
+      return;
+    }
+    // The trace came from one of several runs. Each is run alone; the last one keeps it in any
+    // case.
+    boolean last =
+        failed.stream()
+            .flatMap(other -> other.suspicions().stream())
+            .noneMatch(suspicion::reproduces);
+    Trial alone = batch(pool, List.of(trial.plan()), false, true).getFirst();
+    if (alone.like(suspicion).isPresent() || last) {
+      Trial culprit = alone.like(suspicion).isPresent() ? alone : trial;
+      announce(Finding.of(culprit, suspicion));
+      new Case(pool, culprit, suspicion, true).solve();
+    }
+    discard(alone);
+    discard(trial);
+  }
+
+  /** Runs the plans, and returns their trials in the order in which they ended. */
+  private List<Trial> batch(TrialPool pool, List<Plan> plans, boolean whole, boolean alone)
+      throws IOException, InterruptedException {
+    Deque<Plan> waiting = new ArrayDeque<>(plans);
+    List<Trial> trials = new ArrayList<>();
+    while (trials.size() < plans.size()) {
+      if (!waiting.isEmpty() && (alone ? pool.isEmpty() : pool.hasRoom())) {
+        pool.start(waiting.removeFirst(), whole);
+      }
+      Trial trial = next(pool, !waiting.isEmpty() && pool.hasRoom());
+      if (trial != null) {
+        extraRuns++;
+        trials.add(trial);
+      }
+    }
+    return trials;
+  }
+
+  private static void discard(Trial trial) throws IOException {
+    Path recording = trial.recording();
+    if (recording != null) {
+      Files.deleteIfExists(recording);
+    }
+  }
+
+  /** The work on one finding. */
+  private final class Case implements Shrinker.Oracle {
+    private final TrialPool pool;
+    private final Trial first;
+    private final Symptom sought;
+    private final boolean alone;
+    private final int extraRunsBefore = extraRuns;
+    private final List<Trial> trials = new ArrayList<>();
+    private final Map<Plan, Trial> proofs = new HashMap<>();
+    private Finding finding;
+    private int tries = 1;
+
+    /**
+     * @param alone whether the symptom can only be attributed while no other cluster runs
+     */
+    Case(TrialPool pool, Trial first, Symptom sought, boolean alone) {
+      this.pool = pool;
+      this.first = first;
+      this.sought = sought;
+      this.alone = alone;
+      this.finding = Finding.of(first, sought);
+      trials.add(first);
+    }
+
+    void solve() throws IOException, InterruptedException {
+      Plan smallest = Shrinker.shrink(first.plan(), first.idleSteps(), this);
+      int reproduced = reproduce(smallest);
+      // A fault that depends on timing survives many a candidate that would have shown it.
+      if (reproduced > 0 && reproduced < REPRODUCTIONS && smallest.size() > SHORT_STEPS) {
+        tries = reproduced > REPRODUCTIONS / 2 ? 2 : 3;
+        Plan smaller = Shrinker.shrink(smallest, Set.of(), this);
+        reproduced = smaller.equals(smallest) ? reproduced : reproduce(smaller);
+      }
+      listener.finished(finding.counted(reproduced, REPRODUCTIONS));
+      // A finding that hardly reproduces gets one more chance with the next run that shows it.
+      if (reproduced * 2 < REPRODUCTIONS && seen.add(sought.signature())) {
+        settled.remove(sought.signature());
+      } else {
+        settled.add(finding.symptom().signature());
+      }
+      for (Trial trial : trials) {
+        discard(trial);
+      }
+    }
+
+    private int reproduce(Plan plan) throws IOException, InterruptedException {
+      List<Trial> shown = showing(Collections.nCopies(REPRODUCTIONS, plan), true);
+      if (!shown.isEmpty()) {
+        finding = finding.shownBy(shown.getFirst());
+      }
+      return shown.size();
+    }
+
+    private List<Trial> showing(List<Plan> plans, boolean whole)
+        throws IOException, InterruptedException {
+      List<Trial> ended = batch(pool, plans, whole, alone);
+      trials.addAll(ended);
+      return ended.stream().filter(trial -> trial.like(sought).isPresent()).toList();
+    }
+
+    @Override
+    public List<Plan> failing(List<Plan> candidates) throws IOException, InterruptedException {
+      if (!hasTime() || extraRuns - extraRunsBefore >= MOST_SHRINKING_RUNS) {
+        return List.of();
+      }
+      // A batch takes as long as its slowest run, so free places repeat its candidates.
+      int spare = alone || candidates.isEmpty() ? 1 : Math.min(3, pool.width() / candidates.size());
+      List<Plan> plans = new ArrayList<>();
+      Collections.nCopies(Math.max(tries, spare), candidates).forEach(plans::addAll);
+      Set<Plan> failing = new HashSet<>();
+      for (Trial trial : showing(plans, false)) {
+        proofs.put(trial.plan(), trial);
+        failing.add(trial.plan());
+      }
+      return candidates.stream().filter(failing::contains).toList();
+    }
+
+    @Override
+    public void improved(Plan plan) throws IOException {
+      finding = finding.shownBy(Objects.requireNonNull(proofs.get(plan)));
+      listener.shrank(finding);
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package io.lifeboat.cluster.hunt;
+
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.SwitchName;
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a hunt runs, and for how long. It ends at the first of its two limits.
+ *
+ * @param seed of the first run; each further run has the next one
+ * @param time null for no limit
+ * @param runs how many plans are drawn; null for no limit
+ * @param nodes null for a number that each run draws
+ * @param off the guards that are switched off in every run
+ */
+public record HuntSettings(
+    long seed,
+    @Nullable Duration time,
+    @Nullable Integer runs,
+    Algorithm algorithm,
+    @Nullable Integer nodes,
+    boolean processes,
+    Set<SwitchName> off) {
+  public HuntSettings {
+    off = Set.copyOf(off);
+  }
+}

@@ -1,0 +1,264 @@
+package io.lifeboat.cluster.hunt;
+
+import static io.lifeboat.cluster.hunt.DrawnStep.DURATION;
+import static io.lifeboat.cluster.hunt.Moves.TARGET;
+
+import io.lifeboat.cluster.checker.DigestAgreement;
+import io.lifeboat.cluster.checker.SafetyProperty;
+import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.scenario.Check;
+import io.lifeboat.cluster.scenario.EventKind;
+import io.lifeboat.cluster.scenario.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Draws plans by swarm testing (Groce et al., 2012): each plan uses a random subset of the moves.
+ * The same seed gives the same plan.
+ */
+public final class PlanGenerator {
+  private static final int THREAD_TIMEOUT_MS = 300;
+  private static final int PROCESS_TIMEOUT_MS = 600;
+
+  /** A recovery may take this many election timeouts, and a client's timeout on top. */
+  private static final int RECOVERY_TIMEOUTS = 20;
+
+  private static final int CLIENT_TIMEOUT_MS = 5_000;
+
+  private final Algorithm algorithm;
+  private final Placement placement;
+  private final @Nullable Integer nodes;
+  private final int timeoutMs;
+
+  /** The moves that a cluster offers, by its number of nodes. */
+  private final Map<Integer, List<Move>> offers = new ConcurrentHashMap<>();
+
+  /**
+   * @param processes whether each node is a separate process
+   * @param nodes null for a number that each plan draws
+   */
+  public PlanGenerator(Algorithm algorithm, boolean processes, @Nullable Integer nodes) {
+    this.algorithm = algorithm;
+    this.placement = processes ? Placement.PROCESSES : Placement.THREADS;
+    this.nodes = nodes;
+    this.timeoutMs = processes ? PROCESS_TIMEOUT_MS : THREAD_TIMEOUT_MS;
+  }
+
+  /** The plan of this seed, with all guards on. */
+  public Plan draw(long seed) {
+    Dice dice = new Dice(seed);
+    int size = nodes == null ? dice.oneOf(List.of(3, 3, 3, 3, 3, 4, 4, 5)) : nodes;
+    List<Move> swarm = swarm(dice, size);
+    Set<Move.Family> families = swarm.stream().map(Move::family).collect(Collectors.toSet());
+    // A damaged replica can only be repaired from a majority of sound ones.
+    boolean damages =
+        families.contains(Move.Family.DAMAGE) || families.contains(Move.Family.MEMORY);
+    Map<String, Object> cluster = cluster(dice, size, families);
+    Draft draft = new Draft(dice, size, damages ? 3 : 2, timeoutMs);
+    boolean repairsEarly = damages && dice.chance(40);
+    if (repairsEarly) {
+      repairAutomatically(draft);
+    }
+    episodes(draft, swarm);
+    draft.step("heal-all");
+    draft.step("start", TARGET, "all-stopped");
+    if (damages && (!repairsEarly || families.contains(Move.Family.SWITCHES))) {
+      repairAutomatically(draft);
+    }
+    List<DrawnStep> steps = draft.steps().stream().map(this::withLimit).toList();
+    return runnable(new Plan(seed, cluster, steps, checks(steps), Set.of()));
+  }
+
+  private static void repairAutomatically(Draft draft) {
+    draft.step("switch", "name", "auto-repair", "on", true);
+  }
+
+  /** Some moves of one to three families. */
+  private List<Move> swarm(Dice dice, int size) {
+    List<Move> offered =
+        offers.computeIfAbsent(
+            size, _ -> Moves.ALL.stream().filter(move -> isOffered(move, size)).toList());
+    List<Move.Family> families = offered.stream().map(Move::family).distinct().toList();
+    List<Move> swarm = new ArrayList<>();
+    for (Move.Family family : dice.several(families, dice.between(1, 3), Move.Family::weight)) {
+      List<Move> moves = offered.stream().filter(move -> move.family() == family).toList();
+      swarm.addAll(dice.several(moves, dice.between(1, moves.size()), Move::weight));
+    }
+    return swarm;
+  }
+
+  private Map<String, Object> cluster(Dice dice, int size, Set<Move.Family> families) {
+    // Large values fill a segment in a second, so that logs are compacted and snapshots are sent.
+    boolean compacts = families.contains(Move.Family.COMPACTION) || dice.chance(10);
+    int valueBytes = !compacts ? 16 : algorithm == Algorithm.RAFT ? 4_096 : 32_768;
+    Map<String, Object> cluster = basics(size);
+    cluster.put("segmentKb", 64);
+    cluster.put(
+        "tolerance",
+        families.contains(Move.Family.SURROUNDINGS) ? "high" : dice.chance(12) ? "medium" : "low");
+    cluster.put(
+        "workload",
+        Json.fields(
+            "operationsPerSecond",
+            30,
+            "writePercent",
+            dice.oneOf(List.of(50, 70, 90)),
+            "keys",
+            compacts ? 10 : dice.oneOf(List.of(5, 50, 200)),
+            "valueBytes",
+            valueBytes));
+    cluster.put("settleMs", 5_000);
+    return cluster;
+  }
+
+  private Map<String, Object> basics(int size) {
+    return Json.fields(
+        "nodes", size,
+        "algorithm", algorithm,
+        "processes", placement == Placement.PROCESSES,
+        "electionTimeoutMs", timeoutMs);
+  }
+
+  // Steps
+
+  private static void episodes(Draft draft, List<Move> swarm) {
+    Dice dice = draft.dice;
+    List<Absence.Way> ways = dice.several(List.of(Absence.Way.values()), 2, Absence.Way::weight);
+    for (int left = dice.between(3, 4); left > 0; left--) {
+      if (dice.chance(70)) {
+        Absence.draw(
+            draft,
+            dice.weighted(ways, Absence.Way::weight),
+            () -> moves(draft, swarm, dice.chance(70) ? 1 : 2));
+      } else {
+        if (dice.chance(50)) {
+          draft.knownLeader();
+        }
+        moves(draft, swarm, dice.between(1, 4));
+        draft.forgetLeader();
+      }
+      draft.pass(50, 150);
+      // Some faults vanish with the next one, and the next episode needs a working cluster.
+      if (left > 1 && dice.chance(75) && !endsWith(draft, "start")) {
+        draft.step("await-recovery");
+      }
+    }
+  }
+
+  private static boolean endsWith(Draft draft, String word) {
+    return !draft.steps().isEmpty() && draft.steps().getLast().word().equals(word);
+  }
+
+  private static void moves(Draft draft, List<Move> swarm, int count) {
+    Dice dice = draft.dice;
+    List<Move.Family> families = swarm.stream().map(Move::family).distinct().toList();
+    for (int i = 0; i < count; i++) {
+      if (i > 0) {
+        draft.pass(0, 150);
+      }
+      Move.Family family = dice.oneOf(families);
+      Move move =
+          dice.weighted(
+              swarm.stream().filter(each -> each.family() == family).toList(), Move::weight);
+      move.draw().accept(draft);
+      if (!move.causes().isEmpty() && dice.chance(25)) {
+        strike(draft, dice.oneOf(move.causes()));
+      }
+    }
+  }
+
+  /** A fault at an event, in a window that a drawn time would almost never hit. */
+  private static void strike(Draft draft, EventKind event) {
+    draft.await(event);
+    if (event == EventKind.RESTORE_STARTED && draft.dice.chance(40)) {
+      Moves.write(draft);
+    } else {
+      String word = draft.dice.oneOf(List.of("kill", "kill", "isolate", "freeze"));
+      draft.step(word, TARGET, draft.target(), DURATION, draft.ms(10, 400));
+    }
+  }
+
+  private DrawnStep withLimit(DrawnStep step) {
+    if (!step.word().equals("await-recovery")) {
+      return step;
+    }
+    Map<String, Object> fields = Json.fields("ms", recoveryMs());
+    fields.putAll(step.fields());
+    return new DrawnStep(step.id(), step.atMs(), step.word(), fields);
+  }
+
+  private int recoveryMs() {
+    return RECOVERY_TIMEOUTS * timeoutMs + CLIENT_TIMEOUT_MS;
+  }
+
+  /** All checks, except those that a drawn wrong state breaks before anything can repair it. */
+  private List<Map<String, Object>> checks(List<DrawnStep> steps) {
+    Set<String> words = steps.stream().map(DrawnStep::word).collect(Collectors.toSet());
+    boolean appliesWrongly = words.contains("apply-wrongly");
+    boolean statesDiffer = appliesWrongly || words.contains("change-state");
+    List<String> names = new ArrayList<>();
+    Stream.of(SafetyProperty.values())
+        .map(property -> property.in(algorithm))
+        .distinct()
+        .filter(property -> !statesDiffer || property != SafetyProperty.STATE_MACHINE_SAFETY)
+        .forEach(property -> names.add(property.checkName()));
+    if (!appliesWrongly) {
+      names.addAll(List.of("acknowledged-writes-readable", LinearizabilityResult.CHECK_NAME));
+    }
+    if (!statesDiffer) {
+      names.add(DigestAgreement.NAME);
+    }
+    List<Map<String, Object>> checks = new ArrayList<>();
+    names.forEach(name -> checks.add(Json.fields("name", name)));
+    checks.add(Json.fields("name", Check.Recovers.NAME, "ms", recoveryMs()));
+    return checks;
+  }
+
+  // What this cluster offers
+
+  private boolean isOffered(Move move, int size) {
+    Draft sample = new Draft(new Dice(0), size, 1, timeoutMs);
+    move.draw().accept(sample);
+    List<Map<String, Object>> anyCheck = List.of(Json.fields("name", Check.Recovers.NAME));
+    return runnable(new Plan(0, basics(size), sample.steps(), anyCheck, Set.of())).steps().stream()
+        .anyMatch(step -> step.word().equals(move.word()));
+  }
+
+  /** The plan without the steps that make no sense for its size, or that are not offered. */
+  private Plan runnable(Plan plan) {
+    if (isRunnable(plan)) {
+      return plan;
+    }
+    List<DrawnStep> kept = new ArrayList<>();
+    for (DrawnStep step : plan.steps()) {
+      kept.add(step);
+      if (!isRunnable(plan.withSteps(kept))) {
+        kept.removeLast();
+      }
+    }
+    return plan.withSteps(kept);
+  }
+
+  private boolean isRunnable(Plan plan) {
+    return plan.isValid()
+        && plan.scenario().steps().stream()
+            .map(
+                step ->
+                    new Step(
+                        step.atMs(),
+                        step.word(),
+                        step.action(),
+                        Step.Expectation.OK,
+                        null,
+                        step.when()))
+            .allMatch(step -> step.notOfferedBy(algorithm, placement).isEmpty());
+  }
+}

@@ -1,0 +1,107 @@
+package io.lifeboat.cluster.hunt;
+
+import java.io.IOException;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs several plans at once. A run mostly waits for timers, so the pool grows while threads get a
+ * processor in time, and shrinks when they do not. Use it from one thread.
+ */
+final class TrialPool implements AutoCloseable {
+  private static final int GROW_BELOW_PERCENT = 4;
+  private static final int SHRINK_ABOVE_PERCENT = 8;
+  private static final long CLOSE_LIMIT_S = 35;
+
+  /** Runs one plan on the calling thread. */
+  interface Runner {
+    /**
+     * Runs the plan.
+     *
+     * @param whole false to end the run at the first broken check
+     */
+    Trial run(Plan plan, boolean whole) throws IOException, InterruptedException;
+  }
+
+  private final Runner runner;
+  private final int most;
+  private final ExecutorService threads =
+      Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("hunt-", 1).daemon().factory());
+  private final ExecutorCompletionService<Trial> trials;
+  private int width;
+  private int running;
+
+  /**
+   * @param most how many runs may be in progress on an idle machine
+   */
+  TrialPool(Runner runner, int most) {
+    this.runner = runner;
+    this.most = most;
+    BlockingQueue<Future<Trial>> ended = new LinkedBlockingQueue<>(most);
+    this.trials = new ExecutorCompletionService<>(threads, ended);
+    this.width = Math.max(1, most / 3);
+  }
+
+  boolean hasRoom() {
+    return running < width;
+  }
+
+  boolean isEmpty() {
+    return running == 0;
+  }
+
+  int width() {
+    return width;
+  }
+
+  /** Starts a run. Call it only while the pool {@linkplain #hasRoom has room}. */
+  void start(Plan plan, boolean whole) {
+    running++;
+    trials.submit(() -> runner.run(plan, whole));
+  }
+
+  /** The next run that ends within this time, or null. */
+  @Nullable Trial next(long limitMs) throws IOException, InterruptedException {
+    Future<Trial> ended = trials.poll(limitMs, TimeUnit.MILLISECONDS);
+    if (ended == null) {
+      return null;
+    }
+    running--;
+    try {
+      Trial trial = ended.get();
+      if (trial.latePercent() < GROW_BELOW_PERCENT) {
+        width = Math.min(most, width + 1);
+      } else if (trial.latePercent() > SHRINK_ABOVE_PERCENT) {
+        width = Math.max(1, width - 1);
+      }
+      return trial;
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw new IOException(failure.getMessage(), e);
+      }
+      throw new IllegalStateException("A run of the hunt failed", e);
+    }
+  }
+
+  /** Ends the runs in progress, and waits until their clusters are closed. */
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    boolean interrupted = Thread.interrupted();
+    try {
+      threads.awaitTermination(CLOSE_LIMIT_S, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.lifeboat.cluster.hunt;
+
+import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.history.HistoryWriter;
+import io.lifeboat.cluster.scenario.RunResult;
+import io.lifeboat.cluster.scenario.Scenario;
+import io.lifeboat.cluster.scenario.ScenarioRunner;
+import io.lifeboat.cluster.scenario.StepReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Runs plans on real clusters, and records them. Several threads may use it at once. */
+final class TrialRunner implements TrialPool.Runner {
+  private final ScenarioRunner runner;
+  private final StackTraces traces;
+  private final Path folder;
+
+  /**
+   * @param folder for the recordings
+   */
+  TrialRunner(ScenarioRunner runner, StackTraces traces, Path folder) {
+    this.runner = runner;
+    this.traces = traces;
+    this.folder = folder;
+  }
+
+  @Override
+  public Trial run(Plan plan, boolean whole) throws IOException, InterruptedException {
+    Scenario scenario = plan.scenario();
+    Path recording = Files.createTempFile(folder, "run-", ".part");
+    RunResult result;
+    StackTraces.Watch watch = traces.watch();
+    try (watch;
+        HistoryWriter history = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES)) {
+      result = runner.examine(scenario, scenario.config(plan.seed()), history, !whole);
+    }
+    List<Symptom> symptoms = new ArrayList<>(Symptom.of(result));
+    symptoms.addAll(watch.certain());
+    boolean kept = !symptoms.isEmpty() || !watch.uncertain().isEmpty();
+    if (!kept) {
+      Files.delete(recording);
+    }
+    return new Trial(
+        plan,
+        symptoms,
+        watch.uncertain(),
+        symptoms.isEmpty() ? doubt(result) : null,
+        idleSteps(plan, result),
+        100 * result.threadsLateMs() / Math.max(1, result.report().durationMs()),
+        kept ? recording : null);
+  }
+
+  private static @Nullable String doubt(RunResult result) {
+    String obstacle = result.report().obstacle();
+    return obstacle != null
+        ? obstacle
+        : Symptom.promises(result).stream()
+            .filter(check -> check.verdict() != Verdict.HOLDS)
+            .map(check -> check.name() + ": " + check.evidence())
+            .findFirst()
+            .orElse(null);
+  }
+
+  private static Set<Integer> idleSteps(Plan plan, RunResult result) {
+    List<DrawnStep> written = plan.written();
+    Set<Integer> idle = new HashSet<>();
+    for (StepReport step : result.report().steps()) {
+      boolean leftOut =
+          step.asExpected() == Verdict.NOT_KNOWN && !result.unanswered().contains(step);
+      boolean refused = step.outcome().equals("fail") && step.nodes().size() <= 1;
+      if (leftOut || refused) {
+        idle.add(written.get(step.step() - 1).id());
+      }
+    }
+    return idle;
+  }
+}

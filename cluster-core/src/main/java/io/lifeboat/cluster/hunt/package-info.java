@@ -1,0 +1,8 @@
+/**
+ * Searches for short sequences of faults that break a promise: it draws scenarios, runs them, and
+ * shrinks those that fail. docs/hunt.md describes it for users.
+ */
+@NullMarked
+package io.lifeboat.cluster.hunt;
+
+import org.jspecify.annotations.NullMarked;

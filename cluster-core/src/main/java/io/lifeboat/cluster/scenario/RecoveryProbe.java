@@ -1,0 +1,145 @@
+package io.lifeboat.cluster.scenario;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether a cluster recovers: it waits for a leader, writes until a write is
+ * acknowledged, and waits until the members have applied that write. The runner calls {@link #poll}
+ * regularly.
+ */
+final class RecoveryProbe implements AutoCloseable {
+  static final String KEY = "recovers";
+
+  /** Refused writes are not repeated faster than this. */
+  private static final long WRITE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private final RunState state;
+  private final long limitMs;
+  private final boolean impatient;
+  private final BiConsumer<Command, Consumer<Outcome>> commands;
+  private final long beganNanos = System.nanoTime();
+  private final ProcessorWait wait = ProcessorWait.measured();
+
+  private long nextWriteNanos = beganNanos;
+  private boolean writing;
+  private volatile @Nullable Outcome answer;
+  private String lastAnswer = "no answer";
+  private long writtenIndex = -1;
+
+  /**
+   * Starts the limit.
+   *
+   * @param impatient whether it gives up at once when no majority is up
+   * @param commands submits a command and reports its outcome
+   */
+  RecoveryProbe(
+      RunState state,
+      long limitMs,
+      boolean impatient,
+      BiConsumer<Command, Consumer<Outcome>> commands) {
+    this.impatient = impatient;
+    this.state = state;
+    this.limitMs = limitMs;
+    this.commands = commands;
+  }
+
+  /** The result, or null while the cluster still has time. */
+  @Nullable Recovery poll() {
+    NodeId leader = state.recovery(RecoveryPicture::leader).orElse(null);
+    takeAnswer(leader);
+    long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+    List<String> behind = state.recovery(picture -> picture.behind(writtenIndex));
+    if (leader != null && writtenIndex >= 0 && behind.isEmpty()) {
+      return recovered(leader, waitedMs);
+    }
+    boolean hopeless = impatient && state.recovery(RecoveryPicture::missingMajority).isPresent();
+    if (waitedMs >= limitMs || hopeless) {
+      return failed(leader, behind, waitedMs);
+    }
+    if (leader != null) {
+      write();
+    }
+    return null;
+  }
+
+  private void write() {
+    long now = System.nanoTime();
+    if (writtenIndex < 0 && !writing && now - nextWriteNanos >= 0) {
+      writing = true;
+      nextWriteNanos = now + WRITE_PAUSE_NANOS;
+      // Values differ, so that the checks can distinguish the writes.
+      String value = "at " + state.lastSequence();
+      commands.accept(new OperatorCommand.ClientWrite(KEY, value), outcome -> answer = outcome);
+    }
+  }
+
+  private void takeAnswer(@Nullable NodeId leader) {
+    Outcome outcome = answer;
+    if (outcome == null) {
+      return;
+    }
+    answer = null;
+    writing = false;
+    if (outcome instanceof Outcome.Ok) {
+      ReadAnswer written = ReadAnswer.of(outcome);
+      long committed = leader == null ? 0 : state.recovery(picture -> picture.commitIndex(leader));
+      writtenIndex = written == null || written.index() == 0 ? committed : written.index();
+    } else {
+      lastAnswer = outcome.detail();
+    }
+  }
+
+  private Recovery recovered(NodeId leader, long waitedMs) {
+    List<NodeId> away = state.recovery(RecoveryPicture::away);
+    String evidence =
+        "After "
+            + waitedMs
+            + " ms "
+            + leader
+            + " led, a write was acknowledged, and the members had applied it"
+            + (away.isEmpty()
+                ? "."
+                : away.stream()
+                    .map(NodeId::toString)
+                    .collect(Collectors.joining(", ", "; down or isolated: ", ".")));
+    return new Recovery(Recovery.Stage.RECOVERED, evidence, false, waitedMs, wait.ms());
+  }
+
+  private Recovery failed(@Nullable NodeId leader, List<String> behind, long waitedMs) {
+    Recovery.Stage stage =
+        leader == null
+            ? Recovery.Stage.NO_LEADER
+            : writtenIndex < 0 ? Recovery.Stage.NO_WRITE : Recovery.Stage.MEMBER_BEHIND;
+    String seen =
+        switch (stage) {
+          case NO_LEADER -> "there was no leader.";
+          case NO_WRITE -> "no write was acknowledged: " + lastAnswer + ".";
+          case MEMBER_BEHIND, RECOVERED ->
+              leader
+                  + " had committed index "
+                  + writtenIndex
+                  + ", but "
+                  + String.join(", ", behind)
+                  + ".";
+        };
+    String explanation = state.recovery(picture -> picture.explanation(stage)).orElse(null);
+    String evidence =
+        "After " + waitedMs + " ms " + seen + (explanation == null ? "" : " " + explanation);
+    return new Recovery(stage, evidence, explanation != null, waitedMs, wait.ms());
+  }
+
+  @Override
+  public void close() {
+    wait.close();
+  }
+}

@@ -1,0 +1,182 @@
+package io.lifeboat.cluster.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.SwitchName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The course of a hunt, with runs that take no time. */
+@Timeout(300)
+class HuntTest implements HuntListener {
+  private static final Symptom LOST = new Symptom(Symptom.Kind.SAFETY, "linearizable", "", "Lost.");
+  private static final Symptom TRACE = new Symptom(Symptom.Kind.STACK_TRACE, "Error", "here", "");
+
+  private final AtomicLong nanos = new AtomicLong();
+  private final List<Finding> found = new ArrayList<>();
+  private final List<Finding> finished = new ArrayList<>();
+  private boolean interruptAtFinding;
+
+  @Test
+  void findingIsShrunkCountedAndReportedOnce() throws Exception {
+    AtomicInteger wholeRuns = new AtomicInteger();
+
+    HuntProgress end =
+        hunt(
+            null,
+            5,
+            1,
+            (plan, whole) -> {
+              boolean misses = whole && wholeRuns.incrementAndGet() == 2;
+              return trial(
+                  plan,
+                  has(plan, "heal-all") && !misses ? List.of(LOST) : List.of(),
+                  List.of(),
+                  null);
+            });
+
+    Finding finding = finished.getFirst();
+    assertThat(finding.plan().written())
+        .extracting(DrawnStep::word)
+        .containsExactly("switch", "heal-all");
+    assertThat(List.of(finding.reproduced(), finding.tried())).containsExactly(4, 5);
+    assertThat(finding.drawnSteps()).isEqualTo(found.getFirst().plan().size());
+    assertThat(List.of(end.runs(), end.findings(), end.repeats())).containsExactly(5, 1, 4);
+    assertThat(end.verdict()).isEqualTo(Verdict.BROKEN);
+  }
+
+  @Test
+  void huntEndsWhenItsTimeIsUp() throws Exception {
+    HuntProgress end =
+        hunt(
+            Duration.ofMinutes(1),
+            null,
+            1,
+            (plan, _) -> {
+              nanos.addAndGet(TimeUnit.SECONDS.toNanos(20));
+              return trial(plan, List.of(), List.of(), null);
+            });
+
+    assertThat(end.runs()).isEqualTo(3);
+    assertThat(end.verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void runsWithoutVerdictAreNoFindings() throws Exception {
+    HuntProgress end =
+        hunt(null, 4, 1, (plan, _) -> trial(plan, List.of(), List.of(), "Too busy."));
+
+    assertThat(found).isEmpty();
+    assertThat(end.verdict()).isEqualTo(Verdict.NOT_KNOWN);
+  }
+
+  @Test
+  void traceOfSeveralRunsGoesToTheOneThatShowsItAlone() throws Exception {
+    CountDownLatch together = new CountDownLatch(2);
+
+    hunt(
+        null,
+        2,
+        6,
+        (plan, _) -> {
+          if (together.getCount() > 0) {
+            together.countDown();
+            together.await();
+            return trial(plan, List.of(), List.of(TRACE), null);
+          }
+          return trial(plan, plan.seed() == 2 ? List.of(TRACE) : List.of(), List.of(), null);
+        });
+
+    assertThat(finished).extracting(finding -> finding.plan().seed()).containsExactly(2L);
+  }
+
+  @Test
+  void findingIsReportedBeforeAnInterruptionEndsItsShrinking() {
+    interruptAtFinding = true;
+
+    assertThatThrownBy(
+            () -> hunt(null, 5, 1, (plan, _) -> trial(plan, List.of(LOST), List.of(), null)))
+        .isInstanceOf(InterruptedException.class);
+
+    assertThat(found).hasSize(1);
+    assertThat(finished).isEmpty();
+  }
+
+  @Test
+  void traceBelongsToRunThatStartedItsThread() throws Exception {
+    StackTraces traces = new StackTraces();
+    Thread foreign = new Thread(() -> traces.report(new IllegalStateException(), "foreign"));
+    CompletableFuture<StackTraces.Watch> watched = new CompletableFuture<>();
+    Thread.ofPlatform().start(() -> watched.complete(traces.watch()));
+    try (StackTraces.Watch other = watched.get();
+        StackTraces.Watch own = traces.watch()) {
+      Thread.ofPlatform()
+          .start(() -> traces.report(new Error(new ArithmeticException()), "own"))
+          .join();
+      foreign.start();
+      foreign.join();
+
+      assertThat(own.certain()).extracting(Symptom::subject).containsExactly("ArithmeticException");
+      assertThat(other.certain()).isEmpty();
+      assertThat(other.uncertain())
+          .isEqualTo(own.uncertain())
+          .extracting(Symptom::evidence)
+          .containsExactly("foreign");
+    }
+  }
+
+  private HuntProgress hunt(Duration time, Integer runs, int atOnce, TrialPool.Runner runner)
+      throws Exception {
+    HuntSettings settings =
+        new HuntSettings(1, time, runs, Algorithm.RAFT, null, false, Set.of(SwitchName.VOTE_GUARD));
+    Hunt hunt = new Hunt(settings, this, runner, atOnce, nanos::get);
+    hunt.run();
+    return hunt.progress();
+  }
+
+  private static Trial trial(
+      Plan plan, List<Symptom> symptoms, List<Symptom> suspicions, String doubt) {
+    return new Trial(plan, symptoms, suspicions, doubt, Set.of(), 0, null);
+  }
+
+  private static boolean has(Plan plan, String word) {
+    return plan.steps().stream().anyMatch(step -> step.word().equals(word));
+  }
+
+  @Override
+  public void found(Finding finding) {
+    found.add(finding);
+    if (interruptAtFinding) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void finished(Finding finding) {
+    finished.add(finding);
+  }
+
+  @Override
+  public void progressed(HuntProgress progress) {}
+
+  @Override
+  public void undecided(long seed, String reason) {}
+
+  @Override
+  public void shrank(Finding finding) {}
+
+  @Override
+  public void foundAgain(Finding finding) {}
+}

@@ -1,0 +1,119 @@
+package io.lifeboat.cluster.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.scenario.Check;
+import io.lifeboat.cluster.scenario.EventKind;
+import io.lifeboat.cluster.scenario.Scenario;
+import io.lifeboat.cluster.scenario.StepKinds;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class PlanGeneratorTest {
+  private static final List<Plan> RAFT =
+      plans(new PlanGenerator(Algorithm.RAFT, true, null), 1_000);
+
+  @Test
+  void sameSeedGivesSamePlan() {
+    Plan again = new PlanGenerator(Algorithm.RAFT, true, null).draw(7);
+
+    assertThat(again).isEqualTo(RAFT.get(7));
+    assertThat(again.steps()).isNotEqualTo(RAFT.get(8).steps());
+  }
+
+  @Test
+  void everyKindOfStepAndEventIsDrawn() {
+    Set<String> words = new HashSet<>(Set.of("lose-host")); // needs other machines
+    Set<Object> events = new HashSet<>();
+    for (DrawnStep step : steps(RAFT)) {
+      words.add(step.word());
+      events.add(step.fields().get("when"));
+    }
+
+    assertThat(words).containsExactlyInAnyOrderElementsOf(StepKinds.names());
+    assertThat(events).containsAll(List.of(EventKind.values()));
+  }
+
+  @Test
+  void eachPlanUsesFewKindsAndEndsHealed() {
+    for (Plan plan : RAFT) {
+      assertThat(words(plan).stream().distinct().count()).isLessThan(StepKinds.names().size() / 2);
+      List<String> words = words(plan);
+      assertThat(words.subList(words.lastIndexOf("heal-all") + 1, words.size()))
+          .startsWith("start")
+          .isSubsetOf("start", "switch");
+    }
+  }
+
+  @Test
+  void noPlanBreaksPromiseByDesign() {
+    for (DrawnStep step : steps(RAFT)) {
+      assertThat(step.fields()).doesNotContainKey("evenIfLast");
+      switch (step.word()) {
+        case "switch" ->
+            assertThat(Json.of(step.fields().get("name")))
+                .isIn("\"auto-repair\"", "\"scheduled-backup\"");
+        case "set-tolerance" -> assertThat(step.fields().get("level")).isNotEqualTo("none");
+        case "force-switch", "choose-level" -> assertThat(step.fields()).containsKey("durationMs");
+        default -> assertThat(step.fields()).containsEntry("expect", "any");
+      }
+    }
+    for (Plan plan : RAFT) {
+      Scenario scenario = plan.scenario();
+      boolean wrongState =
+          words(plan).contains("apply-wrongly") || words(plan).contains("change-state");
+      assertThat(scenario.tolerance()).isNotEqualTo(ToleranceLevel.NONE);
+      assertThat(scenario.checks().contains(new Check.DigestsAgree())).isEqualTo(!wrongState);
+    }
+  }
+
+  @Test
+  void onlyOfferedStepsAreDrawnForEverySize() {
+    for (int nodes = 1; nodes <= 9; nodes++) {
+      for (Plan plan : plans(new PlanGenerator(Algorithm.PAXOS, false, nodes), 15)) {
+        assertThat(plan.scenario().nodes()).isEqualTo(nodes);
+        assertThat(words(plan))
+            .contains("heal-all")
+            .doesNotContain("add-node", "remove-node", "replace-node", "fill-disk");
+      }
+      for (Plan plan : plans(new PlanGenerator(Algorithm.RAFT, false, nodes), 15)) {
+        assertThat(plan.scenario().nodes()).isEqualTo(nodes);
+      }
+    }
+  }
+
+  @Test
+  void guardStaysOffAfterToleranceChanges() {
+    Plan plan =
+        RAFT.stream()
+            .filter(each -> words(each).contains("set-tolerance"))
+            .findFirst()
+            .orElseThrow()
+            .without(Set.of(SwitchName.VOTE_GUARD));
+
+    List<DrawnStep> written = plan.written();
+    int level = written.stream().map(DrawnStep::word).toList().indexOf("set-tolerance");
+    assertThat(List.of(written.getFirst(), written.get(level + 1)))
+        .extracting(DrawnStep::fields)
+        .containsOnly(Json.fields("name", "vote-guard", "on", false));
+    assertThat(plan.scenario().steps()).hasSize(plan.size());
+  }
+
+  private static List<Plan> plans(PlanGenerator generator, int count) {
+    return LongStream.range(0, count).mapToObj(generator::draw).toList();
+  }
+
+  private static List<DrawnStep> steps(List<Plan> plans) {
+    return plans.stream().flatMap(plan -> plan.steps().stream()).toList();
+  }
+
+  private static List<String> words(Plan plan) {
+    return plan.steps().stream().map(DrawnStep::word).toList();
+  }
+}

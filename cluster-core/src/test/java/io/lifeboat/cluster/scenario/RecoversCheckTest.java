@@ -1,0 +1,184 @@
+package io.lifeboat.cluster.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.checker.CheckResult;
+import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberType;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The check {@code recovers}, with a planted fault for each thing that it requires. */
+@Timeout(300)
+class RecoversCheckTest {
+  private static final RunLimits LIMITS =
+      new RunLimits(20_000, 20_000, 300, 20_000, 0, 0, 300, 1_000);
+  private static final String KILL_LEADER =
+      "{\"atMs\": 0, \"do\": \"kill\", \"target\": \"leader\"}";
+  private static final int PATIENT_MS = 60_000;
+  private static final int SHORT_MS = 200;
+
+  private ScriptedCluster cluster;
+  private List<Integer> applying = List.of(1, 2, 3);
+  private Outcome written = new Outcome.Ok("v (index 7)");
+
+  @Test
+  void holdsWhileMinorityStaysDown() throws Exception {
+    applying = List.of(2, 3);
+
+    CheckResult check = run(KILL_LEADER, PATIENT_MS, _ -> {}).report().checks().getFirst();
+
+    assertThat(check.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(check.evidence()).contains("n2 led").endsWith("down or isolated: n1.");
+    assertThat(cluster.asked().getLast()).isInstanceOf(OperatorCommand.ClientWrite.class);
+  }
+
+  @Test
+  void findsMajorityThatElectsNoLeader() throws Exception {
+    RunResult result = run(KILL_LEADER, SHORT_MS, c -> c.afterStart = () -> c.elects = false);
+
+    assertFailed(result, Recovery.Stage.NO_LEADER, "there was no leader.");
+  }
+
+  @Test
+  void findsLeaderThatTakesNoWrite() throws Exception {
+    written = new Outcome.Fail(FailReason.ENGINE, "stuck");
+
+    assertFailed(run("", SHORT_MS, _ -> {}), Recovery.Stage.NO_WRITE, "no write was acknowledged");
+  }
+
+  @Test
+  void findsMemberThatOnlyTheLeaderHasDropped() throws Exception {
+    applying = List.of(1, 2);
+
+    RunResult result = run("", 2_000, c -> c.afterStart = () -> configure(c, 2, 3, 3));
+
+    assertFailed(result, Recovery.Stage.MEMBER_BEHIND, "but n3 is at index 0.");
+  }
+
+  @Test
+  void removedNodeNeedNotCatchUp() throws Exception {
+    applying = List.of(1, 2);
+
+    RunResult result = run("", PATIENT_MS, c -> c.afterStart = () -> configure(c, 2, 2, 3));
+
+    assertThat(result.report().checks().getFirst().verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void failureAtStepCountsAlthoughClusterRecoversLater() throws Exception {
+    String steps =
+        KILL_LEADER
+            + """
+            , {"atMs": 0, "do": "await-recovery", "ms": 200, "expect": "any"},
+            {"atMs": 0, "do": "heal-all"}\
+            """;
+
+    RunResult result = run(steps, PATIENT_MS, c -> c.afterStart = () -> c.elects = false);
+
+    assertThat(result.recoveries())
+        .extracting(Recovery::reached)
+        .containsExactly(Recovery.Stage.NO_LEADER, Recovery.Stage.RECOVERED);
+    assertThat(result.report().checks().getFirst().verdict()).isNotEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void faultsThatStayExplainFailure() throws Exception {
+    RunResult down =
+        run(
+            "{\"atMs\": 0, \"do\": \"kill\", \"target\": [\"n1\", \"n2\"]}",
+            SHORT_MS,
+            c -> c.afterStart = () -> c.elects = false);
+    applying = List.of(1, 2);
+    Fact cut =
+        new Fact.FaultChanged("f1", FaultKind.PARTITION, List.of(), FaultPhase.RUNNING, null, null);
+    RunResult split = run("", SHORT_MS, c -> c.afterStart = () -> c.tell(cut));
+
+    assertThat(down.report().checks().getFirst().verdict()).isEqualTo(Verdict.BROKEN);
+    assertThat(down.recoveries().getFirst().evidence())
+        .endsWith("No majority is up: 1 of 3 voters.");
+    assertThat(split.recoveries().getFirst().evidence())
+        .endsWith("Faults are still active: partition.");
+    assertThat(List.of(down, split))
+        .flatExtracting(RunResult::recoveries)
+        .noneMatch(Recovery::breaksPromise);
+  }
+
+  @Test
+  void overloadedMachineMakesFailureNotKnown() {
+    Recovery idle = new Recovery(Recovery.Stage.NO_LEADER, "No leader.", false, 10_000, 999);
+    Recovery busy = new Recovery(Recovery.Stage.NO_LEADER, "No leader.", false, 10_000, 1_000);
+
+    assertThat(idle.verdict()).isEqualTo(Verdict.BROKEN);
+    assertThat(busy.verdict()).isEqualTo(Verdict.NOT_KNOWN);
+    assertThat(busy.breaksPromise()).isFalse();
+    assertThat(busy.words()).contains("too busy", "1000 ms late");
+  }
+
+  /** The verdict is "broken" unless the machine of the test is overloaded. */
+  private static void assertFailed(RunResult result, Recovery.Stage stage, String words) {
+    Recovery recovery = result.recoveries().getFirst();
+    assertThat(recovery.reached()).isEqualTo(stage);
+    assertThat(recovery.explained()).isFalse();
+    CheckResult check = result.report().checks().getFirst();
+    assertThat(check.verdict()).isEqualTo(recovery.verdict()).isNotEqualTo(Verdict.HOLDS);
+    assertThat(check.evidence()).contains(words);
+  }
+
+  /** Gives n1, n2 and n3 configurations with this many members, from n1 on. */
+  private static void configure(ScriptedCluster cluster, int... sizes) {
+    for (int i = 0; i < sizes.length; i++) {
+      List<Member> members =
+          IntStream.rangeClosed(1, sizes[i])
+              .mapToObj(n -> new Member(NodeId.of(n), MemberType.VOTER))
+              .toList();
+      cluster.tell(new Fact.ConfigurationChanged(NodeId.of(i + 1), 1, 1, members));
+    }
+  }
+
+  private RunResult run(String steps, int limitMs, Consumer<ScriptedCluster> change)
+      throws Exception {
+    Scenario scenario =
+        ScenarioParser.parse(
+            "x.json",
+            """
+            {"name": "x", "nodes": 3, "durationMs": 100, "settleMs": 0, "steps": [%s],
+             "checks": [{"name": "recovers", "ms": %d}]}
+            """
+                .formatted(steps, limitMs));
+    ScenarioRunner runner =
+        new ScenarioRunner(
+            config -> {
+              cluster = new ScriptedCluster(config);
+              cluster.answers =
+                  command -> {
+                    if (command instanceof NemesisCommand.HealAll) {
+                      cluster.tell(new Fact.LeaderReady(NodeId.of(2), 9, 1));
+                    }
+                    if (!(command instanceof OperatorCommand.ClientWrite)) {
+                      return CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
+                    }
+                    applying.forEach(
+                        n -> cluster.tell(new Fact.NodeLevels(NodeId.of(n), 1, null, 7, 7, 7)));
+                    return CompletableFuture.completedFuture(written);
+                  };
+              change.accept(cluster);
+              return cluster;
+            },
+            LIMITS);
+    return runner.examine(scenario, scenario.config(1), _ -> {}, false);
+  }
+}

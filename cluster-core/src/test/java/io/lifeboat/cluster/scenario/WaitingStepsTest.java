@@ -1,0 +1,192 @@
+package io.lifeboat.cluster.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.WorkloadSettings;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Steps that wait for events, and steps that never run. */
+@Timeout(300)
+class WaitingStepsTest {
+  private static final RunLimits LIMITS = new RunLimits(20_000, 20_000, 300, 300, 0, 0, 300, 1_000);
+  private static final NodeId N2 = NodeId.of(2);
+  private static final NodeId N3 = NodeId.of(3);
+
+  private ScriptedCluster cluster;
+
+  @Test
+  void stepAimsAtNodesOfEventThatItsPredecessorCaused() throws Exception {
+    ScenarioReport report =
+        run(
+            """
+            {"atMs": 10, "do": "step-down"},
+            {"when": "election-started", "whenNode": "n3", "do": "isolate", "target": "event-node"},
+            {"when": "vote-granted", "do": "freeze", "target": "event-node"},
+            {"atMs": 20, "do": "kill", "target": "event-peer"}\
+            """,
+            c ->
+                onStepDown(
+                    c,
+                    () -> {
+                      c.tell(new Fact.MessageAnswered(N2, NodeId.of(1), MessageKind.VOTE, 2, true));
+                      c.tell(new Fact.RoleChanged(N2, Role.CANDIDATE, 2));
+                      c.tell(new Fact.RoleChanged(N3, Role.CANDIDATE, 3));
+                      c.tell(
+                          new Fact.MessageAnswered(N3, NodeId.of(1), MessageKind.VOTE, 3, false));
+                      c.tell(new Fact.MessageAnswered(N3, N2, MessageKind.VOTE, 3, true));
+                    }));
+
+    assertThat(cluster.asked().stream().skip(1))
+        .containsExactly(
+            new NemesisCommand.IsolateNode(N3, 0),
+            new NemesisCommand.FreezeNode(N2, 0),
+            new NemesisCommand.KillNode(N3, 0));
+    assertThat(report.steps()).extracting(StepReport::asExpected).containsOnly(Verdict.HOLDS);
+  }
+
+  @Test
+  void clockStandsStillUntilEventComes() throws Exception {
+    Fact snapshot = new Fact.MessageSent(NodeId.of(1), N3, MessageKind.INSTALL, 1);
+
+    ScenarioReport report =
+        run(
+            """
+            {"atMs": 0, "do": "step-down"},
+            {"when": "snapshot-sent", "withinMs": 60000, "do": "kill", "target": "event-peer"}\
+            """,
+            c ->
+                onStepDown(
+                    c,
+                    () ->
+                        CompletableFuture.delayedExecutor(600, TimeUnit.MILLISECONDS)
+                            .execute(() -> c.tell(snapshot))));
+
+    assertThat(cluster.asked()).endsWith(new NemesisCommand.KillNode(N3, 0));
+    assertThat(report.durationMs()).isGreaterThanOrEqualTo(600);
+  }
+
+  @Test
+  void stepWithoutItsEventIsNotKnownAndLaterStepsRun() throws Exception {
+    ScenarioReport report =
+        run(
+            """
+            {"when": "leader-elected", "withinMs": 50, "do": "kill", "target": "event-node"},
+            {"atMs": 10, "do": "freeze", "target": "event-node", "expect": "any"},
+            {"atMs": 20, "do": "isolate", "target": "n2"}\
+            """,
+            _ -> {});
+
+    assertThat(cluster.asked())
+        .as("the first election was before the clock")
+        .containsExactly(new NemesisCommand.IsolateNode(N2, 0));
+    assertThat(report.steps())
+        .extracting(StepReport::asExpected)
+        .containsExactly(Verdict.NOT_KNOWN, Verdict.NOT_KNOWN, Verdict.HOLDS);
+    assertThat(report.steps().getFirst().detail())
+        .isEqualTo("no event \"leader-elected\" within 50 ms");
+  }
+
+  @Test
+  void stepsThatNeverRanAreNotKnownWhateverWasExpected() throws Exception {
+    ScenarioReport report =
+        run(
+            """
+            {"atMs": 0, "do": "kill", "target": "all"},
+            {"atMs": 10, "do": "step-down", "expect": "any"},
+            {"atMs": 10, "do": "step-down", "expect": "fail"},
+            {"atMs": 10, "do": "step-down", "expect": "any"},
+            {"atMs": 20, "do": "heal-all", "expect": "any"}\
+            """,
+            c -> c.afterStart = () -> c.elects = false);
+
+    assertThat(cluster.asked()).allMatch(NemesisCommand.KillNode.class::isInstance);
+    assertThat(report.steps().stream().skip(1))
+        .extracting(StepReport::asExpected)
+        .containsOnly(Verdict.NOT_KNOWN);
+    assertThat(report.checks().getLast().verdict()).isEqualTo(Verdict.NOT_KNOWN);
+  }
+
+  @Test
+  void anyOutcomeIsExpectedButNoneIsNotKnown() throws Exception {
+    ScenarioReport report =
+        run(
+            """
+            {"atMs": 0, "do": "start", "target": "all-stopped", "expect": "any"},
+            {"atMs": 0, "do": "freeze", "target": "n2", "expect": "any"},
+            {"atMs": 0, "do": "isolate", "target": "n2", "expect": "any"}\
+            """,
+            c ->
+                c.answers =
+                    command ->
+                        command instanceof NemesisCommand.IsolateNode
+                            ? new CompletableFuture<>()
+                            : CompletableFuture.completedFuture(new Outcome.Info("timed out")));
+
+    assertThat(report.steps())
+        .extracting(StepReport::asExpected)
+        .containsExactly(Verdict.HOLDS, Verdict.HOLDS, Verdict.NOT_KNOWN);
+  }
+
+  @Test
+  void eventThatPaxosLacksIsRefusedBeforeTheRun() throws Exception {
+    Step step =
+        ScenarioParserTest.scenario(
+                3, 100, "{\"when\": \"configuration-appended\", \"do\": \"heal-all\"}")
+            .steps()
+            .getFirst();
+
+    assertThat(step.notOfferedBy(Algorithm.PAXOS, Placement.THREADS)).isPresent();
+    assertThat(step.notOfferedBy(Algorithm.RAFT, Placement.THREADS)).isEmpty();
+  }
+
+  @Test
+  void drillsCannotWait() {
+    for (String step :
+        List.of(
+            "{\"atMs\": 0, \"when\": \"leader-elected\", \"do\": \"heal-all\"}",
+            "{\"atMs\": 0, \"do\": \"await-recovery\"}")) {
+      StepKinds.Context drill = new StepKinds.Context(3, 100, WorkloadSettings.DEFAULT);
+      assertThatThrownBy(() -> StepKinds.read("d.json", Located.parse("d.json", step), drill))
+          .isInstanceOf(BadScenarioException.class)
+          .hasMessageContaining("unknown");
+    }
+  }
+
+  private static void onStepDown(ScriptedCluster cluster, Runnable effect) {
+    cluster.answers =
+        (Command command) -> {
+          if (command instanceof NemesisCommand.StepDown) {
+            effect.run();
+          }
+          return CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
+        };
+  }
+
+  private ScenarioReport run(String steps, Consumer<ScriptedCluster> change) throws Exception {
+    ScenarioRunner runner =
+        new ScenarioRunner(
+            config -> {
+              cluster = new ScriptedCluster(config);
+              change.accept(cluster);
+              return cluster;
+            },
+            LIMITS);
+    return runner.run(ScenarioParserTest.scenario(3, 100, steps), 42, _ -> {});
+  }
+}
