@@ -309,6 +309,11 @@ public enum Explanation {
           + " off"),
   LOAD_UNDER_WAY("{0#} operations of the load still wait for an answer"),
   STATE_NOT_BACKED_UP("the present state could not be backed up, so nothing was replaced"),
+  WRITTEN_DURING_RESTORE("a client wrote during the restore, so nothing was replaced"),
+  RESTORE_DROPPED("the cluster dropped the staged backup, so nothing was replaced"),
+  RESTORE_NOT_KNOWN("the backup was restored whole or not at all: {0?}"),
+  // Only in recordings of versions that restored piece by piece: from here to RESTORED_DIFFERENT,
+  // except for AFTER_TRIES.
   STATE_NOT_REMOVED("not all keys were removed: {0?}; the newest backup holds the state before"),
   PIECE_REFUSED("the cluster refused a piece, because it holds other entries by now"),
   AFTER_TRIES("{0?}, after {1#} tries"),

@@ -194,7 +194,7 @@ public final class Gateway {
     return switch (operation) {
       case Operation.Get _ -> RequestKind.LINEARIZABLE_READ;
       case Operation.Scan _ -> RequestKind.SCAN;
-      case Operation.Mark _, Operation.RestoreChunk _ -> RequestKind.ADMIN;
+      case Operation.Mark _, Operation.Restore _ -> RequestKind.ADMIN;
       case Operation.Put _, Operation.CompareAndSet _, Operation.Delete _ -> RequestKind.WRITE;
     };
   }

@@ -29,6 +29,7 @@ sealed interface FromNode {
       NodeReport report,
       boolean knowsLeader,
       long lastWrite,
+      long stagedRestore,
       Map<Long, Long> digests,
       List<LinkSuspicion> suspicions,
       List<MessageCounters.LinkCount> counts)

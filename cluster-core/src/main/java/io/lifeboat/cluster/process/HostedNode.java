@@ -190,6 +190,7 @@ final class HostedNode implements LeaderListener {
             life.lastReport(),
             life.knowsLeader(),
             life.probe().lastWrite(),
+            life.probe().stagedRestore(),
             replica.newDigests(),
             life.suspicions(endpoints.stream().filter(each -> !each.isClient()).sorted().toList()),
             network.counters().drain(endpoints)));

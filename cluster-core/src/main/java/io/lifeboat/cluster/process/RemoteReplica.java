@@ -25,6 +25,7 @@ final class RemoteReplica implements ReplicaView {
   private final Map<String, Optional<Versioned>> values = new ConcurrentHashMap<>();
   private final Map<Long, Copy> copies = new ConcurrentHashMap<>();
   private volatile long lastWrite;
+  private volatile long stagedRestore;
 
   private record Copy(
       NavigableMap<String, KeptEntry> entries, CompletableFuture<MarkedState> whole) {}
@@ -37,6 +38,7 @@ final class RemoteReplica implements ReplicaView {
   void take(FromNode.Status status) {
     new TreeMap<>(status.digests()).forEach(reported::applied);
     lastWrite = status.lastWrite();
+    stagedRestore = status.stagedRestore();
   }
 
   void take(FromNode.Value value) {
@@ -70,6 +72,11 @@ final class RemoteReplica implements ReplicaView {
   @Override
   public long lastWrite() {
     return lastWrite;
+  }
+
+  @Override
+  public long stagedRestore() {
+    return stagedRestore;
   }
 
   @Override

@@ -401,10 +401,8 @@ final class ClientSession {
       case Operation.Delete delete ->
           encoded(KeyValueOperations.DELETE, KeyValueCodec.key(delete.key()));
       case Operation.Mark mark -> encoded(KeyValueOperations.MARK, KeyValueCodec.mark(mark.id()));
-      case Operation.RestoreChunk chunk ->
-          encoded(
-              KeyValueOperations.RESTORE_CHUNK,
-              KeyValueCodec.restoreChunk(chunk.backup(), chunk.first(), chunk.entries()));
+      case Operation.Restore restore ->
+          encoded(KeyValueOperations.RESTORE, KeyValueCodec.restore(restore.step()));
       case Operation.Scan scan -> encoded(KeyValueOperations.SCAN, KeyValueCodec.key(scan.key()));
       case Operation.Get get -> encoded(KeyValueOperations.GET, KeyValueCodec.key(get.key()));
     };

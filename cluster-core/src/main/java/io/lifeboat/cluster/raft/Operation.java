@@ -1,7 +1,6 @@
 package io.lifeboat.cluster.raft;
 
-import io.lifeboat.cluster.store.KeyValueEntry;
-import java.util.List;
+import io.lifeboat.cluster.store.RestoreStep;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that a client can send to the replicated store. */
@@ -28,17 +27,8 @@ public sealed interface Operation {
     }
   }
 
-  /**
-   * Adds the entries of a backup unchanged, or refuses all of them; the answer is then empty.
-   *
-   * @param first whether the state must be empty
-   */
-  record RestoreChunk(String backup, boolean first, List<KeyValueEntry> entries)
-      implements Operation {
-    public RestoreChunk {
-      entries = List.copyOf(entries);
-    }
-
+  /** One step of a restore. */
+  record Restore(RestoreStep step) implements Operation {
     @Override
     public String key() {
       return "";

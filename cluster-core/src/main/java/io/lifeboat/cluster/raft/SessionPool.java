@@ -237,7 +237,7 @@ public final class SessionPool implements LeaderListener, AutoCloseable {
 
   /** Whether the operation goes before the others in the backlog. */
   private static boolean isUrgent(Operation operation) {
-    return operation instanceof Operation.Mark || operation instanceof Operation.RestoreChunk;
+    return operation instanceof Operation.Mark || operation instanceof Operation.Restore;
   }
 
   /** Ends a request at its deadline and releases its session. */

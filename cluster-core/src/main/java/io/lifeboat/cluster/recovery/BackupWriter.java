@@ -155,6 +155,14 @@ public final class BackupWriter {
     }
   }
 
+  /** Deletes a backup, if it exists. */
+  void discard(String name) throws IOException {
+    Path folder = backups.resolve(name);
+    if (Files.isDirectory(folder)) {
+      delete(folder);
+    }
+  }
+
   private static boolean isScheduled(Path folder) throws IOException {
     try {
       return BackupFolder.open(folder).isScheduled();

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -51,6 +52,7 @@ public final class Backups {
   private final Path folder;
   private final Restoration restoration;
   private final AtomicBoolean busy = new AtomicBoolean();
+  private final AtomicBoolean cleaning = new AtomicBoolean();
   private volatile long lastIndex;
   private long lastMicros;
 
@@ -66,7 +68,7 @@ public final class Backups {
     this.thread = thread;
     this.isOn = isOn;
     this.folder = context.data.root().resolve(FOLDER);
-    this.restoration = new Restoration(sessions, this::mark, clients);
+    this.restoration = new Restoration(sessions, clients);
   }
 
   /** A task for the backup thread. */
@@ -119,6 +121,7 @@ public final class Backups {
 
   /** Call this about once a second. */
   public void tick() {
+    cleanUpRestore();
     long now = context.facts.nowMicros();
     if (isOn.test(SwitchName.SCHEDULED_BACKUP)
         && now - lastMicros >= EVERY_MS * 1_000
@@ -127,6 +130,23 @@ public final class Backups {
         && lastWrite() > lastIndex) {
       lastMicros = now;
       begin(() -> write(null));
+    }
+  }
+
+  /** Leaves {@link #busy} alone: a command that comes meanwhile waits for the thread. */
+  private void cleanUpRestore() {
+    Optional<Long> staged =
+        context.leader().map(slot -> slot.life).map(life -> life.probe().stagedRestore());
+    boolean due = staged.isPresent() && (staged.get() != 0 || restoration.isUnsettled());
+    if (due && !busy.get() && cleaning.compareAndSet(false, true)) {
+      thread.execute(
+          () -> {
+            try {
+              restoration.cleanUp(staged.get());
+            } finally {
+              cleaning.set(false);
+            }
+          });
     }
   }
 
@@ -155,7 +175,7 @@ public final class Backups {
           ? fail
           : new Outcome.Info(Explanation.NO_REPLICA_AT_MARK.with());
     }
-    NodeId from = DigestVerdict.of(marked.soundRoots(), context.members().size()).trusted();
+    NodeId from = trusted(marked);
     if (from == null) {
       return new Outcome.Fail(FailReason.UNSAFE, Explanation.NO_MAJORITY_TO_BACK_UP.with());
     }
@@ -163,27 +183,94 @@ public final class Backups {
     if (replica.state().size() == 0) {
       return new Outcome.Fail(FailReason.NOTHING_TO_DO, Explanation.NOTHING_TO_BACK_UP.with());
     }
-    BackupWriter writer = new BackupWriter(folder);
-    BackupInfo info;
-    Instant now = Instant.now();
-    String name = BackupWriter.nameOf(now, replica.index());
-    try {
-      writer.write(replica.index(), replica.root(), replica.state().entries(), now, cause == null);
-      info = BackupFolder.verify(folder.resolve(name));
-    } catch (IOException e) {
-      observed(new Fact.BackupChecked(name, Outcomes.messageOf(e)), cause);
-      throw e;
-    }
-    lastIndex = Math.max(lastIndex, info.index());
-    observed(new Fact.BackupWritten(info, context.facts.nowMicros() - began), cause);
+    BackupInfo info = written(replica, cause);
+    announce(new Fact.BackupWritten(info, context.facts.nowMicros() - began), cause);
     if (cause == null) {
-      writer.keepLastScheduled(KEPT);
+      new BackupWriter(folder).keepLastScheduled(KEPT);
     }
     Explanation written =
         context.config.dataDirectory() == null
             ? Explanation.BACKED_UP_TEMPORARILY
             : Explanation.BACKED_UP;
     return new Outcome.Ok(written.with(info.name(), info.keys(), info.index(), from));
+  }
+
+  private @Nullable NodeId trusted(DigestBarrier.Marked marked) {
+    return DigestVerdict.of(marked.soundRoots(), context.members().size()).trusted();
+  }
+
+  /** Writes and verifies a backup. One that fails is deleted, or it would be the newest. */
+  private BackupInfo written(ReplicaTree replica, @Nullable CommandId cause) throws IOException {
+    Instant now = Instant.now();
+    String name = BackupWriter.nameOf(now, replica.index());
+    try {
+      new BackupWriter(folder)
+          .write(replica.index(), replica.root(), replica.state().entries(), now, cause == null);
+      return BackupFolder.verify(folder.resolve(name));
+    } catch (IOException e) {
+      observed(new Fact.BackupChecked(name, Outcomes.messageOf(e)), cause);
+      discard(name);
+      throw e;
+    }
+  }
+
+  private void announce(Fact.BackupWritten written, @Nullable CommandId cause) {
+    lastIndex = Math.max(lastIndex, written.backup().index());
+    observed(written, cause);
+  }
+
+  private void discard(String name) {
+    try {
+      new BackupWriter(folder).discard(name);
+    } catch (IOException e) {
+      LOG.warn("The backup {} could not be deleted: {}", name, e.toString());
+    }
+  }
+
+  /** A backup that is reported only when its restore may have replaced the state. */
+  private final class BeforeRestore implements Restoration.SafetyBackup {
+    private final CommandId cause;
+    private Fact.@Nullable BackupWritten written;
+
+    BeforeRestore(CommandId cause) {
+      this.cause = cause;
+    }
+
+    @Override
+    public OptionalLong write() throws InterruptedException {
+      long began = context.facts.nowMicros();
+      try {
+        DigestBarrier.Marked marked = mark();
+        NodeId from = marked.replicas().isEmpty() ? null : trusted(marked);
+        if (from == null) {
+          return OptionalLong.empty();
+        }
+        ReplicaTree replica = marked.replica(from);
+        if (replica.state().size() > 0) {
+          BackupInfo info = written(replica, cause);
+          written = new Fact.BackupWritten(info, context.facts.nowMicros() - began);
+        }
+        return OptionalLong.of(replica.index());
+      } catch (IOException | ExecutionException | TimeoutException e) {
+        LOG.debug("The state was not backed up before a restore", e);
+        return OptionalLong.empty();
+      }
+    }
+
+    @Override
+    public void keep() {
+      if (written != null) {
+        announce(written, cause);
+      }
+    }
+
+    @Override
+    public void discard() {
+      if (written != null) {
+        Backups.this.discard(written.backup().name());
+        written = null;
+      }
+    }
   }
 
   // Reading
@@ -208,15 +295,11 @@ public final class Backups {
                 begin(
                     () -> {
                       verified(backup, id);
-                      Restoration.Restored restored =
-                          name.equals(OperatorCommand.LATEST_BACKUP)
-                              ? restoration.replace(backup, () -> write(id))
-                              : restoration.restore(backup);
-                      Fact fact = restored.fact();
-                      if (fact != null) {
-                        observed(fact, id);
-                      }
-                      return restored.outcome();
+                      boolean replaces = name.equals(OperatorCommand.LATEST_BACKUP);
+                      return restoration.restore(
+                          backup,
+                          replaces ? new BeforeRestore(id) : null,
+                          fact -> observed(fact, id));
                     }))
         .orElseGet(() -> noSuch(name));
   }

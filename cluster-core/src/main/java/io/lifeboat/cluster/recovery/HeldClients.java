@@ -1,13 +1,17 @@
 package io.lifeboat.cluster.recovery;
 
+import io.lifeboat.cluster.raft.OperationResult;
+import io.lifeboat.cluster.store.KeyValueEntry;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** Pauses the load while a backup replaces the state, and resets the records used by the checks. */
+/** Pauses the load while a backup replaces the state, and records the restore for the checks. */
 public final class HeldClients implements Restoration.Clients {
   private static final long LIMIT_MS = 10_000;
   private static final long GLANCE_MS = 10;
@@ -38,14 +42,24 @@ public final class HeldClients implements Restoration.Clients {
     for (long waited = 0; workload.inFlight() > 0 && waited < LIMIT_MS; waited += GLANCE_MS) {
       never.await(GLANCE_MS, TimeUnit.MILLISECONDS);
     }
-    operations.replacesAll();
     return workload.inFlight();
   }
 
   @Override
-  public void replaced(Map<String, Long> revisions) {
-    writes.restored(revisions);
-    onReplaced.run();
+  public Consumer<OperationResult> committing(List<KeyValueEntry> entries, long unchangedSince) {
+    writes.restoreBegins(
+        entries.stream()
+            .collect(Collectors.toMap(KeyValueEntry::key, each -> each.entry().revision())),
+        unchangedSince);
+    return operations.restores(entries);
+  }
+
+  @Override
+  public void settled(boolean restored) {
+    writes.restoreEnded(restored);
+    if (restored) {
+      onReplaced.run();
+    }
   }
 
   @Override

@@ -1,55 +1,51 @@
 package io.lifeboat.cluster.recovery;
 
-import com.google.common.collect.Lists;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.detection.DigestVerdict;
-import io.lifeboat.cluster.detection.ReplicaTree;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.gateway.Gateway;
-import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.raft.Operation;
 import io.lifeboat.cluster.raft.OperationResult;
 import io.lifeboat.cluster.store.KeyValueEntry;
+import io.lifeboat.cluster.store.RestoreAnswer;
+import io.lifeboat.cluster.store.RestoreAnswer.Status;
+import io.lifeboat.cluster.store.RestoreStep;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores the entries of a backup through the log, and verifies the digest of the result. A chunk
- * may be sent twice but is applied once. A cluster with data is emptied first, but only if that was
- * requested. This class blocks, so do not call it on the conductor's thread.
+ * Restores a backup through the log, whole or not at all (decision 27). Its entries are staged in
+ * the replicated state, and one log entry replaces the state by them, unless that would remove a
+ * write that is in no backup. This class blocks, and is confined to the backup thread.
  */
 final class Restoration {
-  private static final long CHUNK_LIMIT_MS = 5_000;
+  private static final long STEP_LIMIT_MS = 5_000;
   private static final int TRIES = 5;
 
-  /** How many keys are removed in one step. */
-  private static final int AT_ONCE = 64;
+  /** How often the state is saved again because a client has written since. */
+  private static final int COMMITS = 3;
 
   private final Gateway.Sessions sessions;
-  private final MarkNow mark;
   private final Clients clients;
 
-  Restoration(Gateway.Sessions sessions, MarkNow mark, Clients clients) {
+  /** The restore whose commit got no answer. May be read on any thread. */
+  private volatile @Nullable Attempt unsettled;
+
+  Restoration(Gateway.Sessions sessions, Clients clients) {
     this.sessions = sessions;
-    this.mark = mark;
     this.clients = clients;
   }
 
-  /** The clients that write while the state is replaced. */
+  /** The clients, and the records that their operations are checked against. */
   interface Clients {
     /**
      * Pauses the load and waits for operations in progress.
@@ -58,222 +54,226 @@ final class Restoration {
      */
     int hold() throws InterruptedException;
 
-    /** The whole state was replaced by the backup, with these revisions. */
-    void replaced(Map<String, Long> revisions);
+    /**
+     * A commit is about to be sent. {@link #settled} follows when its outcome is certain.
+     *
+     * @return takes the result of the commit as a write of all keys
+     */
+    Consumer<OperationResult> committing(List<KeyValueEntry> entries, long unchangedSince);
+
+    void settled(boolean restored);
 
     /** Ends {@link #hold}. */
     void release();
   }
 
-  /** Writes a backup of the current state. */
-  @FunctionalInterface
-  interface Keeper {
-    Outcome backUp() throws IOException, InterruptedException, ExecutionException, TimeoutException;
+  /** The backup of the state that a restore replaces. */
+  interface SafetyBackup {
+    /** Saves the current state and returns its log index; empty when that is not possible. */
+    OptionalLong write() throws InterruptedException;
+
+    /** The state was replaced, or may have been. */
+    void keep();
+
+    /** The state stays, so this backup must not become the newest one. */
+    void discard();
   }
 
-  /** Computes the digests of all replicas. */
-  @FunctionalInterface
-  interface MarkNow {
-    DigestBarrier.Marked mark() throws InterruptedException, ExecutionException, TimeoutException;
-  }
+  private record Attempt(
+      long id, BackupFolder backup, List<KeyValueEntry> entries, Consumer<Fact> restored) {}
 
-  /**
-   * The result.
-   *
-   * @param fact null unless the backup was restored
-   */
-  record Restored(Outcome outcome, @Nullable Fact fact) {}
-
-  /** Thrown when the cluster did not accept a chunk. */
-  private static final class NotTakenException extends IOException {
+  /** Thrown when the restore ends before its state could replace the current one. */
+  private static final class RefusedException extends IOException {
     private static final long serialVersionUID = 1L;
-    private final transient OperationResult answer;
+    private final FailReason reason;
 
-    NotTakenException(OperationResult answer) {
-      super("a piece of the backup was not taken: " + answer);
-      this.answer = answer;
+    RefusedException(FailReason reason, String why) {
+      super(why);
+      this.reason = reason;
     }
   }
 
   /**
-   * @param backup the folder of a verified backup
-   */
-  Restored restore(Path backup)
-      throws IOException, InterruptedException, ExecutionException, TimeoutException {
-    Outcome refusal = refusalUnlessEmpty(mark.mark());
-    if (refusal != null) {
-      return new Restored(refusal, null);
-    }
-    BackupFolder folder = BackupFolder.open(backup);
-    BackupInfo info = folder.info();
-    Sender sender = new Sender(info.name());
-    try {
-      RestoreChunks chunks = new RestoreChunks(sender::send);
-      folder.read(chunks);
-      chunks.end();
-    } catch (NotTakenException e) {
-      return new Restored(notTaken(e.answer, sender.sent), null);
-    }
-    return compared(folder, info, mark.mark());
-  }
-
-  /**
-   * Replaces the whole state of the cluster.
+   * Restores a backup.
    *
-   * @param backup the folder of a verified backup
-   * @param keeper writes a backup of the old state first; without it nothing is removed
+   * @param safety null if the cluster must be empty
+   * @param restored takes the fact of the restore, which may follow an outcome that is not known
+   * @throws IOException when the backup cannot be read; nothing was sent
    */
-  Restored replace(Path backup, Keeper keeper)
-      throws IOException, InterruptedException, ExecutionException, TimeoutException {
+  Outcome restore(Path folder, @Nullable SafetyBackup safety, Consumer<Fact> restored)
+      throws IOException, InterruptedException {
+    BackupFolder backup = BackupFolder.open(folder);
+    List<KeyValueEntry> entries = new ArrayList<>();
+    backup.read(entries::add);
+    try {
+      Attempt earlier = unsettled;
+      if (earlier != null) {
+        settle(earlier, ask(new RestoreStep.Abort(earlier.id)));
+      }
+      RestoreAnswer begun = ask(new RestoreStep.Begin());
+      if (safety == null && begun.keys() > 0) {
+        throw new RefusedException(
+            FailReason.WRONG_STATE, Explanation.NOT_EMPTY.with(begun.keys()));
+      }
+      Attempt attempt = new Attempt(begun.index(), backup, entries, restored);
+      stage(attempt);
+      return safety == null
+          ? commit(attempt, attempt.id, () -> {}).orElseThrow(Restoration::stateChanged)
+          : replace(attempt, safety);
+    } catch (RefusedException e) {
+      return new Outcome.Fail(e.reason, Outcomes.messageOf(e));
+    }
+  }
+
+  private void stage(Attempt attempt) throws IOException {
+    RestoreChunks chunks =
+        new RestoreChunks(
+            chunk -> {
+              if (ask(new RestoreStep.Stage(attempt.id, chunk)).status() != Status.STAGING) {
+                throw dropped();
+              }
+            });
+    for (KeyValueEntry entry : attempt.entries) {
+      chunks.use(entry);
+    }
+    chunks.end();
+  }
+
+  private Outcome replace(Attempt attempt, SafetyBackup safety)
+      throws RefusedException, InterruptedException {
     try {
       int underWay = clients.hold();
       if (underWay > 0) {
-        return refused(Explanation.LOAD_UNDER_WAY.with(underWay));
+        throw new RefusedException(
+            FailReason.WRONG_STATE, Explanation.LOAD_UNDER_WAY.with(underWay));
       }
-      Set<String> keys = new TreeSet<>();
-      mark.mark().replicas().values().forEach(r -> keys.addAll(r.state().entries().keySet()));
-      if (keys.isEmpty()) {
-        return restore(backup);
+      for (int i = 0; i < COMMITS; i++) {
+        OptionalLong saved = safety.write();
+        if (saved.isEmpty()) {
+          throw new RefusedException(
+              FailReason.WRONG_STATE, Explanation.STATE_NOT_BACKED_UP.with());
+        }
+        Optional<Outcome> outcome = commit(attempt, saved.getAsLong(), safety::keep);
+        if (outcome.isPresent()) {
+          return outcome.get();
+        }
+        safety.discard();
       }
-      if (!(keeper.backUp() instanceof Outcome.Ok)) {
-        return refused(Explanation.STATE_NOT_BACKED_UP.with());
-      }
-      String kept = remove(List.copyOf(keys));
-      if (kept != null) {
-        return new Restored(new Outcome.Info(Explanation.STATE_NOT_REMOVED.with(kept)), null);
-      }
-      Restored restored = restore(backup);
-      if (restored.fact() != null) {
-        clients.replaced(revisions(backup));
-      }
-      return restored;
+      throw stateChanged();
+    } catch (RefusedException e) {
+      safety.discard();
+      throw e;
     } finally {
       clients.release();
     }
   }
 
-  private static Restored refused(String why) {
-    return new Restored(new Outcome.Fail(FailReason.WRONG_STATE, why), null);
+  /**
+   * Replaces the state by the staged entries.
+   *
+   * @param unlessRefused runs when the state was replaced, or may have been
+   * @return empty when a client has written after the given index
+   */
+  private Optional<Outcome> commit(Attempt attempt, long unchangedSince, Runnable unlessRefused)
+      throws RefusedException {
+    long digest = RestoreStep.digestOf(attempt.entries);
+    Consumer<OperationResult> history = clients.committing(attempt.entries, unchangedSince);
+    OperationResult result = send(new RestoreStep.Commit(attempt.id, digest, unchangedSince));
+    if (result instanceof OperationResult.NotKnown unknown) {
+      history.accept(unknown);
+      unlessRefused.run();
+      unsettled = attempt;
+      return Optional.of(new Outcome.Info(Explanation.RESTORE_NOT_KNOWN.with(unknown.why())));
+    }
+    if (result instanceof OperationResult.Ok ok && answerOf(ok).status() == Status.RESTORED) {
+      history.accept(new OperationResult.Ok(null, ok.leader(), ok.term()));
+      unlessRefused.run();
+      RestoreAnswer answer = answerOf(ok);
+      settle(attempt, answer);
+      return Optional.of(
+          new Outcome.Ok(
+              Explanation.RESTORED.with(
+                  attempt.entries.size(), answer.index(), attempt.backup.root())));
+    }
+    // The history leaves out every write that was refused, whatever the reason.
+    history.accept(new OperationResult.Fail(OperationResult.Reason.READ_ONLY));
+    clients.settled(false);
+    if (answerOrRefusal(result).status() != Status.STATE_CHANGED) {
+      throw dropped();
+    }
+    return Optional.empty();
   }
 
-  private static Map<String, Long> revisions(Path backup) throws IOException {
-    Map<String, Long> revisions = new HashMap<>();
-    BackupFolder.open(backup).read(each -> revisions.put(each.key(), each.entry().revision()));
-    return revisions;
+  private void settle(Attempt attempt, RestoreAnswer answer) {
+    boolean restored = answer.status() == Status.RESTORED;
+    unsettled = null;
+    clients.settled(restored);
+    if (restored) {
+      attempt.restored.accept(new Fact.BackupRestored(attempt.backup.info(), answer.index()));
+    }
   }
 
-  /** Removes keys in steps. Returns why one may still exist, or null. */
-  private @Nullable String remove(List<String> keys) {
-    for (List<String> some : Lists.partition(keys, AT_ONCE)) {
-      List<String> left = some;
-      String why = "";
-      for (int tries = 0; tries < TRIES && !left.isEmpty(); tries++) {
-        Map<String, CompletableFuture<OperationResult>> answers = new TreeMap<>();
-        left.forEach(
-            key -> answers.put(key, sessions.submit(new Operation.Delete(key), CHUNK_LIMIT_MS)));
-        List<String> again = new ArrayList<>();
-        for (var each : answers.entrySet()) {
-          OperationResult answer = each.getValue().join();
-          if (!(answer instanceof OperationResult.Ok)) {
-            again.add(each.getKey());
-            why = Outcomes.of(answer).detail();
-          }
-        }
-        left = again;
+  /** Whether the outcome of a commit is still to be found out. Callable from any thread. */
+  boolean isUnsettled() {
+    return unsettled != null;
+  }
+
+  /**
+   * Frees the entries of a restore that was given up, also by an earlier run, and finds out what
+   * became of a commit without an answer. It tries once.
+   *
+   * @param staged the restore that the leader has staged, or 0
+   */
+  void cleanUp(long staged) {
+    Attempt open = unsettled;
+    Operation abort = new Operation.Restore(new RestoreStep.Abort(open == null ? staged : open.id));
+    if (sessions.submit(abort, STEP_LIMIT_MS).join() instanceof OperationResult.Ok ok
+        && open != null) {
+      settle(open, answerOf(ok));
+    }
+  }
+
+  /** Sends a step that clients cannot observe, so that the restore fails without its answer. */
+  private RestoreAnswer ask(RestoreStep step) throws RefusedException {
+    return answerOrRefusal(send(step));
+  }
+
+  /** Sends a step until it is answered. It has failed only if no try can have arrived. */
+  private OperationResult send(RestoreStep step) {
+    OperationResult unanswered = null;
+    for (int tries = 1; ; tries++) {
+      OperationResult result = sessions.submit(new Operation.Restore(step), STEP_LIMIT_MS).join();
+      if (result instanceof OperationResult.Ok) {
+        return result;
       }
-      if (!left.isEmpty()) {
-        return why;
+      if (result instanceof OperationResult.NotKnown) {
+        unanswered = result;
+      }
+      if (tries == TRIES) {
+        return unanswered == null ? result : unanswered;
       }
     }
-    return null;
   }
 
-  private static @Nullable Outcome refusalUnlessEmpty(DigestBarrier.Marked marked) {
-    if (marked.replicas().isEmpty()) {
-      return Outcomes.of(marked.answer()) instanceof Outcome.Fail fail
-          ? fail
-          : new Outcome.Info(Explanation.NO_REPLICA_AT_MARK.with());
+  private static RestoreAnswer answerOrRefusal(OperationResult result) throws RefusedException {
+    if (result instanceof OperationResult.Ok ok) {
+      return answerOf(ok);
     }
-    int keys = marked.replicas().values().stream().mapToInt(r -> r.state().size()).max().orElse(0);
-    return keys == 0
-        ? null
-        : new Outcome.Fail(FailReason.WRONG_STATE, Explanation.NOT_EMPTY.with(keys));
+    Outcome outcome = Outcomes.of(result);
+    throw new RefusedException(
+        outcome instanceof Outcome.Fail fail ? fail.reason() : FailReason.ENGINE,
+        Explanation.AFTER_TRIES.with(outcome.detail(), TRIES));
   }
 
-  private static Outcome notTaken(OperationResult answer, int sent) {
-
-    return switch (answer) {
-      case OperationResult.Ok ok ->
-          new Outcome.Fail(
-              FailReason.WRONG_STATE, withPieces(Explanation.PIECE_REFUSED.with(), sent));
-      case OperationResult.Fail fail ->
-          new Outcome.Fail(FailReason.ENGINE, afterTries(Outcomes.of(fail).detail(), sent));
-      case OperationResult.Stale stale ->
-          new Outcome.Info(Explanation.ANSWER_OF_ONE_NODE.with(stale.node()));
-      case OperationResult.NotKnown unknown -> new Outcome.Info(afterTries(unknown.why(), sent));
-    };
+  private static RestoreAnswer answerOf(OperationResult.Ok ok) {
+    return RestoreAnswer.of(Objects.requireNonNull(ok.entry()));
   }
 
-  private static String afterTries(String why, int sent) {
-    return withPieces(Explanation.AFTER_TRIES.with(why, TRIES), sent);
+  private static RefusedException stateChanged() {
+    return new RefusedException(FailReason.WRONG_STATE, Explanation.WRITTEN_DURING_RESTORE.with());
   }
 
-  private static String withPieces(String why, int sent) {
-    return sent == 0 ? why : Explanation.PIECES_BEFORE.with(why, sent);
-  }
-
-  private static Restored compared(
-      BackupFolder folder, BackupInfo info, DigestBarrier.Marked marked) {
-    // All replicas that applied the mark must have the digest of the backup.
-    List<ReplicaTree> replicas = List.copyOf(marked.replicas().values());
-    if (replicas.isEmpty()) {
-      return new Restored(new Outcome.Info(Explanation.RESTORED_NOT_COMPARED.with()), null);
-    }
-    if (replicas.stream().anyMatch(replica -> !replica.root().equals(folder.root()))) {
-      return new Restored(
-          new Outcome.Fail(
-              FailReason.UNSAFE,
-              Explanation.RESTORED_DIFFERENT.with(
-                  DigestVerdict.of(marked.roots(), replicas.size()).groups().toString(),
-                  folder.root())),
-          null);
-    }
-    return new Restored(
-        new Outcome.Ok(Explanation.RESTORED.with(info.keys(), marked.index(), folder.root())),
-        new Fact.BackupRestored(info, marked.index()));
-  }
-
-  /** Sends the chunks one after the other, each until it is answered. */
-  private final class Sender {
-    private final String backup;
-    private int sent;
-
-    Sender(String backup) {
-      this.backup = backup;
-    }
-
-    void send(List<KeyValueEntry> chunk) throws NotTakenException {
-      Operation operation = new Operation.RestoreChunk(backup, sent == 0, chunk);
-      OperationResult answer = new OperationResult.NotKnown(Explanation.NOTHING_SENT_YET.with());
-      for (int i = 0; i < TRIES; i++) {
-        answer = sessions.submit(operation, CHUNK_LIMIT_MS).join();
-        if (answer instanceof OperationResult.Ok ok) {
-          if (ok.entry() == null) {
-            break;
-          }
-          sent++;
-          return;
-        }
-        if (isClosed(answer)) {
-          break;
-        }
-      }
-      throw new NotTakenException(answer);
-    }
-
-    private static boolean isClosed(OperationResult answer) {
-      return answer instanceof OperationResult.Fail fail
-          && fail.reason() == OperationResult.Reason.CLOSED;
-    }
+  private static RefusedException dropped() {
+    return new RefusedException(FailReason.ENGINE, Explanation.RESTORE_DROPPED.with());
   }
 }

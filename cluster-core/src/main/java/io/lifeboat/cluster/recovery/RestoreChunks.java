@@ -21,7 +21,7 @@ public final class RestoreChunks implements BackupFolder.EntryUse {
   private List<KeyValueEntry> chunk = new ArrayList<>();
   private int bytes;
 
-  /** Receives a chunk. The first one requires an empty state. */
+  /** Receives a chunk. */
   @FunctionalInterface
   public interface ChunkUse {
     void use(List<KeyValueEntry> chunk) throws IOException;

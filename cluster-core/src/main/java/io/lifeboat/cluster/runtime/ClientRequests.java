@@ -14,7 +14,7 @@ import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.concurrent.CompletableFuture;
 
-/** Client requests outside the load: those of an operator, an audit or a restore. */
+/** Client requests outside the load: those of an operator or an audit. */
 final class ClientRequests {
   private static final long LOCAL_READ_TIMEOUT_MS = 1_000;
 
@@ -74,13 +74,5 @@ final class ClientRequests {
 
   CompletableFuture<OperationResult> auditRead(Operation read, long timeoutMs) {
     return operations.follow("audit", read, () -> sessions.submit(read, timeoutMs));
-  }
-
-  /** Submits a restore operation. The entries of a backup do not count as client writes. */
-  CompletableFuture<OperationResult> restore(Operation operation, long timeoutMs) {
-    if (operation instanceof Operation.RestoreChunk chunk) {
-      operations.restores(chunk.entries());
-    }
-    return sessions.submit(operation, timeoutMs);
   }
 }

@@ -180,7 +180,7 @@ final class ClusterParts {
         new Backups(
             context,
             digestBarrier,
-            clients::restore,
+            sessions::submit,
             threads.backups,
             switchesOn::contains,
             new HeldClients(workload, operations, writes, settings::replaced));

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -50,8 +51,8 @@ final class WriteAuditor {
   }
 
   /**
-   * Waits until all operations have ended, and reads all keys again. Fails when operations take
-   * longer than the limit, because the result would prove nothing.
+   * Waits until all operations and restores have ended, and reads all keys again. Fails when
+   * operations take longer than the limit, because the result would prove nothing.
    */
   CompletableFuture<WriteAudit> audit() {
     CompletableFuture<WriteAudit> result = new CompletableFuture<>();
@@ -61,14 +62,31 @@ final class WriteAuditor {
 
   private void awaitQuiet(long deadlineMicros, CompletableFuture<WriteAudit> result) {
     int inFlight = workload.inFlight();
-    if (inFlight == 0) {
-      readBack(writes.keys(), 0, new ConcurrentHashMap<>(), result);
+    OptionalLong restores = writes.settledRestores();
+    if (inFlight == 0 && restores.isPresent()) {
+      Map<String, WriteLedger.ReadBack> read = new ConcurrentHashMap<>();
+      readBack(
+          writes.keys(),
+          0,
+          read,
+          () -> {
+            WriteAudit audit = writes.audit(read);
+            if (writes.settledRestores().equals(restores)) {
+              result.complete(audit);
+            } else {
+              // Some keys may have been read before a restore, and others after it.
+              awaitQuiet(System.nanoTime() / 1_000 + quietLimitMs * 1_000, result);
+            }
+          });
     } else if (System.nanoTime() / 1_000 < deadlineMicros) {
       timer.schedule(() -> awaitQuiet(deadlineMicros, result), 20, TimeUnit.MILLISECONDS);
     } else {
+      String open =
+          inFlight > 0
+              ? inFlight + " operations are still on their way"
+              : "the outcome of a restore is still not known";
       result.completeExceptionally(
-          new IllegalStateException(
-              inFlight + " operations are still on their way after " + quietLimitMs + " ms"));
+          new IllegalStateException(open + " after " + quietLimitMs + " ms"));
     }
   }
 
@@ -85,12 +103,9 @@ final class WriteAuditor {
 
   /** Reads the keys in batches, so that none waits longer than its time limit. */
   private void readBack(
-      List<String> keys,
-      int from,
-      Map<String, WriteLedger.ReadBack> read,
-      CompletableFuture<WriteAudit> result) {
+      List<String> keys, int from, Map<String, WriteLedger.ReadBack> read, Runnable then) {
     if (from >= keys.size()) {
-      result.complete(writes.audit(read));
+      then.run();
       return;
     }
     int to = Math.min(from + BATCH, keys.size());
@@ -107,6 +122,6 @@ final class WriteAuditor {
                                         ? new WriteLedger.ReadBack.Found(ok.entry())
                                         : new WriteLedger.ReadBack.Unreadable())))
             .toArray(CompletableFuture[]::new);
-    CompletableFuture.allOf(reads).thenRunAsync(() -> readBack(keys, to, read, result));
+    CompletableFuture.allOf(reads).thenRunAsync(() -> readBack(keys, to, read, then));
   }
 }

@@ -43,35 +43,42 @@ public final class KeyValueCodec {
     return key(Long.toString(id));
   }
 
-  /**
-   * Encodes entries of a backup.
-   *
-   * @param first whether these are the first ones, which require an empty state
-   */
-  public static byte[] restoreChunk(String backup, boolean first, List<KeyValueEntry> entries) {
+  public static byte[] restore(RestoreStep step) {
     return write(
         out -> {
-          string(out, backup);
-          out.writeBoolean(first);
-          entries(out, entries);
+          switch (step) {
+            case RestoreStep.Begin _ -> string(out, "begin");
+            case RestoreStep.Stage stage -> {
+              string(out, "stage");
+              out.writeLong(stage.id());
+              entries(out, stage.entries());
+            }
+            case RestoreStep.Commit commit -> {
+              string(out, "commit");
+              out.writeLong(commit.id());
+              out.writeLong(commit.digest());
+              out.writeLong(commit.unchangedSince());
+            }
+            case RestoreStep.Abort abort -> {
+              string(out, "abort");
+              out.writeLong(abort.id());
+            }
+          }
         });
   }
 
-  /**
-   * Encodes a whole state.
-   *
-   * @param lastIndex the index of the last command that was applied
-   */
-  static byte[] state(long lastIndex, List<KeyValueEntry> entries) {
-    return write(
-        out -> {
-          out.writeLong(lastIndex);
-          entries(out, entries);
-        });
+  /** Decodes the rest of a step whose name was read. */
+  static RestoreStep restoreStep(String name, DataInputStream in) throws IOException {
+    return switch (name) {
+      case "begin" -> new RestoreStep.Begin();
+      case "stage" -> new RestoreStep.Stage(in.readLong(), entries(in));
+      case "commit" -> new RestoreStep.Commit(in.readLong(), in.readLong(), in.readLong());
+      case "abort" -> new RestoreStep.Abort(in.readLong());
+      default -> throw new IOException("a restore has no step " + name);
+    };
   }
 
-  private static void entries(DataOutputStream out, List<KeyValueEntry> entries)
-      throws IOException {
+  static void entries(DataOutputStream out, List<KeyValueEntry> entries) throws IOException {
     out.writeInt(entries.size());
     for (KeyValueEntry each : entries) {
       string(out, each.key());
@@ -145,7 +152,8 @@ public final class KeyValueCodec {
   public static String words(String operation, byte[] bytes) {
     DataInputStream in = reader(bytes);
     try {
-      String words = operation + " " + required(in);
+      String subject = required(in);
+      String words = operation + " " + subject;
       if (operation.equals(KeyValueOperations.PUT.id())) {
         return words + ", " + sizeOf(required(in));
       }
@@ -156,13 +164,20 @@ public final class KeyValueCodec {
       }
       if (operation.equals(KeyValueOperations.RESTORE_CHUNK.id())) {
         String which = in.readBoolean() ? ", the first " : ", ";
-        int count = in.readInt();
-        return words + which + count + (count == 1 ? " entry" : " entries");
+        return words + which + entryCount(in.readInt());
+      }
+      if (operation.equals(KeyValueOperations.RESTORE.id())
+          && restoreStep(subject, in) instanceof RestoreStep.Stage stage) {
+        return words + ", " + entryCount(stage.entries().size());
       }
       return words;
     } catch (IOException e) {
       return operation + ", which cannot be read";
     }
+  }
+
+  private static String entryCount(int count) {
+    return count == 1 ? "1 entry" : count + " entries";
   }
 
   private static String sizeOf(String value) {
@@ -194,7 +209,7 @@ public final class KeyValueCodec {
     return text;
   }
 
-  private static void string(DataOutputStream out, @Nullable String text) throws IOException {
+  static void string(DataOutputStream out, @Nullable String text) throws IOException {
     if (text == null) {
       out.writeInt(-1);
       return;
@@ -204,7 +219,7 @@ public final class KeyValueCodec {
     out.write(bytes);
   }
 
-  private static byte[] write(Body body) {
+  static byte[] write(Body body) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       body.write(out);
@@ -215,7 +230,7 @@ public final class KeyValueCodec {
   }
 
   @FunctionalInterface
-  private interface Body {
+  interface Body {
     void write(DataOutputStream out) throws IOException;
   }
 }

@@ -3,9 +3,7 @@ package io.lifeboat.cluster.store;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +11,16 @@ import org.jspecify.annotations.Nullable;
  * any consensus algorithm. All methods are called on the replica's state thread.
  */
 public final class KeyValueMachine {
-  private final KeyValueState state;
   private final ReplicaProbe probe;
+  private KeyValueState state;
+  private StagedRestore staged;
   private long lastIndex;
 
   public KeyValueMachine(ReplicaProbe probe) {
     this.probe = probe;
     this.state = new KeyValueState(probe::changed);
+    this.staged = new StagedRestore(probe::changed);
+    probe.staging(0);
     probe.restored(0, 0);
     probe.serves(state);
   }
@@ -69,6 +70,7 @@ public final class KeyValueMachine {
                 state.compareAndSet(
                     key, KeyValueCodec.string(in), KeyValueCodec.required(in), index));
         case "delete" -> written(index, state.delete(key));
+        case "restore" -> restoreStep(index, KeyValueCodec.restoreStep(key, in));
         case "restore-chunk" -> {
           boolean first = in.readBoolean();
           List<KeyValueEntry> chunk = KeyValueCodec.entries(in);
@@ -83,7 +85,25 @@ public final class KeyValueMachine {
     }
   }
 
+  private byte[] restoreStep(long index, RestoreStep step) {
+    RestoreAnswer answer =
+        staged.apply(
+            index,
+            step,
+            state.size(),
+            restored -> {
+              // One reference changes, so a local read never sees a part of the backup.
+              state = restored;
+              probe.serves(restored);
+              probe.wrote(index);
+            });
+    probe.staging(staged.id());
+    applied(index);
+    return KeyValueCodec.result(answer.asResult());
+  }
+
   private byte[] written(long index, @Nullable Versioned result) {
+    staged.clientWrote(index);
     applied(index);
     probe.wrote(index);
     return KeyValueCodec.result(result);
@@ -101,30 +121,36 @@ public final class KeyValueMachine {
     return lastIndex;
   }
 
-  int size() {
-    return state.size();
-  }
-
   /**
-   * Passes all entries to a function.
+   * All entries.
    *
    * @throws ChangedInMemoryException to keep damage out of a snapshot
    */
-  void forEach(BiConsumer<String, Versioned> action) {
-    state.forEach(action);
+  List<KeyValueEntry> entries() {
+    return state.all();
   }
 
-  /** Starts to load the entries of a snapshot: {@link #put} them, then call {@link #restored}. */
-  void clear() {
-    state.clear();
+  /** The part of a snapshot that belongs to restores. */
+  byte[] restores() {
+    return KeyValueCodec.write(staged::writeTo);
   }
 
-  void put(String key, Versioned entry) {
-    state.restore(key, entry);
-  }
-
-  void restored(long index) {
+  /**
+   * Replaces the whole state by the parts of a snapshot.
+   *
+   * @param restores empty in snapshots of earlier versions
+   */
+  void install(long index, List<KeyValueEntry> entries, byte[] restores) {
+    try {
+      staged = StagedRestore.read(KeyValueCodec.reader(restores), probe::changed);
+    } catch (IOException e) {
+      throw new UncheckedIOException("a snapshot cannot be read", e);
+    }
+    state = new KeyValueState(probe::changed);
+    entries.forEach(each -> state.restore(each.key(), each.entry()));
     lastIndex = index;
+    probe.serves(state);
+    probe.staging(staged.id());
     probe.restored(index, state.digest());
   }
 
@@ -134,19 +160,19 @@ public final class KeyValueMachine {
    * @throws ChangedInMemoryException to keep damage out of it
    */
   public byte[] snapshot() {
-    List<KeyValueEntry> entries = new ArrayList<>(state.size());
-    state.forEach((key, entry) -> entries.add(new KeyValueEntry(key, entry)));
-    return KeyValueCodec.state(lastIndex, entries);
+    return KeyValueCodec.write(
+        out -> {
+          out.writeLong(lastIndex);
+          KeyValueCodec.entries(out, entries());
+          staged.writeTo(out);
+        });
   }
 
   /** Replaces the whole state by a {@link #snapshot} of this or another replica. */
   public void restore(byte[] snapshot) {
     DataInputStream in = KeyValueCodec.reader(snapshot);
     try {
-      long index = in.readLong();
-      clear();
-      KeyValueCodec.entries(in).forEach(each -> put(each.key(), each.entry()));
-      restored(index);
+      install(in.readLong(), KeyValueCodec.entries(in), in.readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException("a snapshot cannot be read", e);
     }

@@ -14,8 +14,12 @@ public final class KeyValueOperations {
   /** A barrier that changes nothing. Replicas report their state when they apply it. */
   public static final OperationId MARK = new DefaultOperationId("mark", OperationType.COMMAND);
 
-  /** Adds entries of a backup unchanged. */
-  public static final OperationId RESTORE_CHUNK =
+  /** A {@link RestoreStep}. */
+  public static final OperationId RESTORE =
+      new DefaultOperationId("restore", OperationType.COMMAND);
+
+  /** Added entries of a backup to the state. Only in logs of earlier versions. */
+  static final OperationId RESTORE_CHUNK =
       new DefaultOperationId("restore-chunk", OperationType.COMMAND);
 
   public static final OperationId GET = new DefaultOperationId("get", OperationType.QUERY);

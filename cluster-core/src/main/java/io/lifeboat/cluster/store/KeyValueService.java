@@ -12,13 +12,18 @@ import io.atomix.utils.serializer.Namespaces;
 import io.atomix.utils.serializer.Serializer;
 import io.atomix.utils.time.WallClockTimestamp;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The key-value store as Atomix runs it on one replica. All methods are called on the replica's
  * state thread.
  */
 final class KeyValueService implements PrimitiveService {
-  private static final int SNAPSHOT_VERSION = 1;
+  private static final int SNAPSHOT_VERSION = 2;
+
+  /** The version before restores were staged. */
+  private static final int WITHOUT_RESTORES = 1;
 
   private final KeyValueMachine machine;
   private final Serializer serializer = Serializer.using(Namespaces.BASIC);
@@ -46,32 +51,38 @@ final class KeyValueService implements PrimitiveService {
    */
   @Override
   public void backup(BackupOutput output) {
+    List<KeyValueEntry> entries = machine.entries();
+    byte[] restores = machine.restores();
     output.writeInt(SNAPSHOT_VERSION);
     output.writeLong(machine.lastIndex());
-    output.writeInt(machine.size());
-    machine.forEach(
-        (key, entry) -> {
-          writeBytes(output, key);
-          writeBytes(output, entry.value());
-          output.writeLong(entry.version());
-          output.writeLong(entry.revision());
-        });
+    output.writeInt(entries.size());
+    for (KeyValueEntry each : entries) {
+      writeBytes(output, each.key());
+      writeBytes(output, each.entry().value());
+      output.writeLong(each.entry().version());
+      output.writeLong(each.entry().revision());
+    }
+    output.writeInt(restores.length);
+    output.writeBytes(restores);
   }
 
   @Override
   public void restore(BackupInput input) {
     int version = input.readInt();
-    if (version != SNAPSHOT_VERSION) {
+    if (version != SNAPSHOT_VERSION && version != WITHOUT_RESTORES) {
       throw new IllegalStateException("a snapshot of version " + version + " cannot be read");
     }
-    machine.clear();
     long lastIndex = input.readLong();
     int size = input.readInt();
+    List<KeyValueEntry> entries = new ArrayList<>();
     for (int i = 0; i < size; i++) {
       String key = readBytes(input);
-      machine.put(key, new Versioned(readBytes(input), input.readLong(), input.readLong()));
+      entries.add(
+          new KeyValueEntry(
+              key, new Versioned(readBytes(input), input.readLong(), input.readLong())));
     }
-    machine.restored(lastIndex);
+    byte[] restores = version == WITHOUT_RESTORES ? new byte[0] : input.readBytes(input.readInt());
+    machine.install(lastIndex, entries, restores);
   }
 
   private static void writeBytes(BackupOutput output, String text) {

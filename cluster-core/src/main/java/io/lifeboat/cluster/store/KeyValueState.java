@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.store;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -95,8 +96,8 @@ final class KeyValueState {
   }
 
   /**
-   * Adds entries of a backup unchanged. Adds none of them if one of the keys exists with another
-   * value. Repeating the call has no effect.
+   * Replays a restore of an earlier version, which added entries chunk by chunk. Adds none of them
+   * if one of the keys exists with another value. Repeating the call has no effect.
    *
    * @param first whether the state must be empty
    */
@@ -155,12 +156,6 @@ final class KeyValueState {
     digest.correct(error);
   }
 
-  void clear() {
-    entries.clear();
-    changed.clear();
-    digest.clear();
-  }
-
   int size() {
     return entries.size();
   }
@@ -180,6 +175,13 @@ final class KeyValueState {
           demand(key, isSound(key, kept));
           action.accept(key, kept.entry());
         });
+  }
+
+  /** All entries; fails as {@link #forEach} does. */
+  List<KeyValueEntry> all() {
+    List<KeyValueEntry> all = new ArrayList<>();
+    forEach((key, entry) -> all.add(new KeyValueEntry(key, entry)));
+    return all;
   }
 
   long digest() {

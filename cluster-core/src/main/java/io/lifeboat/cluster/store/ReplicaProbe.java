@@ -33,6 +33,7 @@ public final class ReplicaProbe implements ReplicaView {
   private final AtomicLong correction = new AtomicLong();
   private volatile @Nullable KeyValueState state;
   private volatile long lastWrite;
+  private volatile long stagedRestore;
   private final List<ChangedEntry> changes = new ArrayList<>();
   private @Nullable Consumer<ChangedEntry> whenChanged;
   private volatile boolean wasChanged;
@@ -182,6 +183,16 @@ public final class ReplicaProbe implements ReplicaView {
   @Override
   public long lastWrite() {
     return lastWrite;
+  }
+
+  void staging(long restore) {
+    stagedRestore = restore;
+  }
+
+  /** The id of the restore whose entries are staged, or 0. */
+  @Override
+  public long stagedRestore() {
+    return stagedRestore;
   }
 
   /** Injects damage into this replica's memory. */

@@ -14,6 +14,8 @@ public interface ReplicaView {
 
   long lastWrite();
 
+  long stagedRestore();
+
   OptionalLong digestAt(long index);
 
   /** The value of a key that is read regularly. The first call for another process returns null. */

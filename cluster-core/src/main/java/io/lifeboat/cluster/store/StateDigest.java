@@ -24,10 +24,6 @@ final class StateDigest {
     sum -= hash(key, entry);
   }
 
-  void clear() {
-    sum = 0;
-  }
-
   long value() {
     return sum;
   }

@@ -17,7 +17,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,7 @@ public final class OperationRecorder {
   static final int IN_A_BURST = 10_000;
   static final int KEYS = 10_000;
 
+  private static final String RESTORE = "restore";
   private static final double MICROS_PER_SECOND = 1e6;
 
   private final LongSupplier nowMicros;
@@ -164,7 +167,7 @@ public final class OperationRecorder {
   private static boolean isOfOneKey(Operation operation) {
     return switch (operation) {
       case Operation.Put _, Operation.CompareAndSet _, Operation.Delete _, Operation.Get _ -> true;
-      case Operation.Scan _, Operation.Mark _, Operation.RestoreChunk _ -> false;
+      case Operation.Scan _, Operation.Mark _, Operation.Restore _ -> false;
     };
   }
 
@@ -199,6 +202,9 @@ public final class OperationRecorder {
       return;
     }
     ended.add(operation);
+    if (call.names.equals(clients.get(RESTORE))) {
+      return; // a restore writes all keys at once, which does not make them busy
+    }
     FollowedKey key = followed.get(call.operation.key());
     if (key != null) {
       key.lately++;
@@ -310,23 +316,27 @@ public final class OperationRecorder {
     }
   }
 
-  /** Call this before a backup is restored, because it changes keys without a client. */
-  public synchronized void restores(List<KeyValueEntry> entries) {
-    othersStartAbsent = false;
-    Set<String> changed = new HashSet<>();
-    followed.keySet().stream().filter(key -> !key.startsWith(ownPrefix)).forEach(changed::add);
-    if (entries.stream().anyMatch(entry -> entry.key().startsWith(ownPrefix))) {
-      takesNewKeys = false;
-      changed.addAll(followed.keySet());
+  /**
+   * Records a restore as one write or delete of each followed key. Call this before its commit is
+   * sent.
+   *
+   * @return takes the result of the commit, once
+   */
+  public synchronized Consumer<OperationResult> restores(List<KeyValueEntry> entries) {
+    Map<String, Operation> writes = new TreeMap<>();
+    followed.keySet().forEach(key -> writes.put(key, new Operation.Delete(key)));
+    for (KeyValueEntry each : entries) {
+      String key = each.key();
+      if (followed.containsKey(key)) {
+        writes.put(key, new Operation.Put(key, each.entry().value()));
+      } else if (key.startsWith(ownPrefix)) {
+        takesNewKeys = false;
+      } else {
+        othersStartAbsent = false;
+      }
     }
-    leave(changed);
-  }
-
-  /** Call this before a backup replaces all keys and the first one is deleted. */
-  public synchronized void replacesAll() {
-    othersStartAbsent = false;
-    takesNewKeys = false;
-    leave(Set.copyOf(followed.keySet()));
+    List<Call> calls = writes.values().stream().map(write -> called(RESTORE, write)).toList();
+    return result -> calls.forEach(call -> call.ended(result));
   }
 
   // The facts

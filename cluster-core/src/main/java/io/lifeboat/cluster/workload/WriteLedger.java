@@ -6,10 +6,10 @@ import io.lifeboat.cluster.raft.OperationResult;
 import io.lifeboat.cluster.store.Versioned;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,16 +25,64 @@ import org.jspecify.annotations.Nullable;
 public final class WriteLedger {
   private static final int UNANSWERED_KEPT = 64;
 
-  private final Map<String, Account> accounts = new TreeMap<>();
+  private Book book = new Book(Map.of(), 0);
+
+  /** The book that applies if the restore in progress takes effect. */
+  private @Nullable Book ifRestored;
+
+  private long restores;
   private long linearizable;
   private long wrong;
   private long stale;
   private long behind;
 
-  /** The revisions after a restored backup, by key. */
-  private final Map<String, Long> restored = new HashMap<>();
+  /** The accounts since the start, or since a restore. */
+  private static final class Book {
+    final Map<String, Account> accounts = new TreeMap<>();
+    final Map<String, Long> firstRevisions;
 
-  private long restoredOver;
+    /** Writes up to this log index were replaced. */
+    final long replacedUpTo;
+
+    long restoredOver;
+
+    Book(Map<String, Long> firstRevisions, long replacedUpTo) {
+      this.firstRevisions = firstRevisions;
+      this.replacedUpTo = replacedUpTo;
+    }
+
+    Account accountOf(String key) {
+      return accounts.computeIfAbsent(key, k -> new Account(firstRevisions.getOrDefault(k, 0L)));
+    }
+
+    void note(String key, String value, OperationResult result) {
+      Account account = accountOf(key);
+      switch (result) {
+        case OperationResult.Ok ok -> {
+          Versioned entry = ok.entry();
+          if (entry != null && replacedUpTo > 0 && entry.version() <= replacedUpTo) {
+            restoredOver++; // its answer was slower than the restore
+            return;
+          }
+          account.acknowledged++;
+          if (entry != null) {
+            account.acknowledged(ShortValue.of(value), entry);
+          }
+        }
+        case OperationResult.NotKnown unknown -> {
+          account.notKnown++;
+          account.perhaps.put(ShortValue.of(value), true);
+        }
+        case OperationResult.Fail fail -> {}
+        case OperationResult.Stale stale -> {}
+      }
+    }
+
+    long acknowledgedRevision(String key) {
+      Account account = accounts.get(key);
+      return account == null ? 0 : account.highestRevision;
+    }
+  }
 
   private static final class Account {
     /** The revision of the key before the writes that are counted here. */
@@ -116,53 +164,55 @@ public final class WriteLedger {
    * @param value the value that the client wrote, whatever the answer contains
    */
   public synchronized void note(String key, String value, OperationResult result) {
-    Account account = accountOf(key);
-    switch (result) {
-      case OperationResult.Ok ok -> {
-        account.acknowledged++;
-        Versioned entry = ok.entry();
-        if (entry != null) {
-          account.acknowledged(ShortValue.of(value), entry);
-        }
-      }
-      case OperationResult.NotKnown unknown -> {
-        account.notKnown++;
-        account.perhaps.put(ShortValue.of(value), true);
-      }
-      case OperationResult.Fail fail -> {}
-      case OperationResult.Stale stale -> {}
+    book.note(key, value, result);
+    if (ifRestored != null) {
+      ifRestored.note(key, value, result);
     }
   }
 
-  private Account accountOf(String key) {
-    return accounts.computeIfAbsent(key, k -> new Account(restored.getOrDefault(k, 0L)));
+  /**
+   * Call this before a restore is committed. Until {@link #restoreEnded}, writes are counted for
+   * both of its outcomes.
+   *
+   * @param revisions the revisions in the backup, by key; they continue from there
+   * @param unchangedSince the restore takes effect only if no write lies between this log index and
+   *     its own, so it replaces exactly the writes up to here
+   */
+  public synchronized void restoreBegins(Map<String, Long> revisions, long unchangedSince) {
+    Book after = new Book(Map.copyOf(revisions), unchangedSince);
+    after.restoredOver = book.restoredOver;
+    book.accounts.forEach(
+        (key, account) -> {
+          Account next = after.accountOf(key);
+          // A write without an answer may still take effect.
+          next.notKnown = account.notKnown;
+          next.perhaps.putAll(account.perhaps);
+          after.restoredOver += account.acknowledged;
+        });
+    ifRestored = after;
+    restores++;
+  }
+
+  /** The outcome of the restore is certain. */
+  public synchronized void restoreEnded(boolean tookEffect) {
+    if (tookEffect && ifRestored != null) {
+      book = ifRestored;
+    }
+    ifRestored = null;
   }
 
   /**
-   * A backup replaced the whole state while no write was open. Earlier writes were removed on
-   * purpose, and revisions continue from those of the backup.
-   *
-   * @param revisions the revisions in the backup, by key
+   * The number of restores so far, or empty while the outcome of one is open. Reads are audited
+   * only if it is the same before and after them.
    */
-  public synchronized void restored(Map<String, Long> revisions) {
-    restored.clear();
-    restored.putAll(revisions);
-    Map<String, Account> before = new TreeMap<>(accounts);
-    accounts.clear();
-    before.forEach(
-        (key, account) -> {
-          restoredOver += account.acknowledged;
-          // A write without an answer may still take effect.
-          Account after = accountOf(key);
-          after.notKnown = account.notKnown;
-          after.perhaps.putAll(account.perhaps);
-        });
+  public synchronized OptionalLong settledRestores() {
+    return ifRestored == null ? OptionalLong.of(restores) : OptionalLong.empty();
   }
 
   /** The highest acknowledged revision of a key, which a read that starts now must see. */
   public synchronized long acknowledgedRevision(String key) {
-    Account account = accounts.get(key);
-    return account == null ? 0 : account.highestRevision;
+    long revision = book.acknowledgedRevision(key);
+    return ifRestored == null ? revision : Math.min(revision, ifRestored.acknowledgedRevision(key));
   }
 
   /**
@@ -196,7 +246,7 @@ public final class WriteLedger {
 
   /** The keys that were written, with or without an acknowledgement. */
   public synchronized List<String> keys() {
-    return List.copyOf(accounts.keySet());
+    return List.copyOf(book.accounts.keySet());
   }
 
   /** The result of reading a key: a value, absent (null), or not read. */
@@ -212,14 +262,14 @@ public final class WriteLedger {
    * @param readBack the result for each of the {@link #keys}
    */
   public synchronized WriteAudit audit(Map<String, ReadBack> readBack) {
-    long acknowledged = restoredOver;
+    long acknowledged = book.restoredOver;
     long notKnown = 0;
     long lost = 0;
     long notKnownApplied = 0;
     long doubled = 0;
     long unreadable = 0;
     List<String> details = new ArrayList<>();
-    for (Map.Entry<String, Account> each : accounts.entrySet()) {
+    for (Map.Entry<String, Account> each : book.accounts.entrySet()) {
       Account account = each.getValue();
       acknowledged += account.acknowledged;
       notKnown += account.notKnown;
@@ -268,6 +318,13 @@ public final class WriteLedger {
       }
     }
     return new WriteAudit(
-        acknowledged, notKnown, lost, doubled, unreadable, restoredOver, notKnownApplied, details);
+        acknowledged,
+        notKnown,
+        lost,
+        doubled,
+        unreadable,
+        book.restoredOver,
+        notKnownApplied,
+        details);
   }
 }

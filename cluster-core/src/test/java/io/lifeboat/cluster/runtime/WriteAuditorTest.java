@@ -17,6 +17,7 @@ import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -90,6 +91,20 @@ class WriteAuditorTest {
         write -> write.complete(new OperationResult.Ok(new Versioned("v", 1, 1), NodeId.of(1), 1)));
 
     assertThat(audit.get(60, TimeUnit.SECONDS).lost()).isEqualTo(underWay.size());
+  }
+
+  @Test
+  void readsAreRepeatedWhenARestoreCameBetween() throws Exception {
+    Versioned restored = new Versioned("v", 1, 1);
+    writes.note("a", "w", new OperationResult.Ok(new Versioned("w", 2, 2), NodeId.of(1), 1));
+    CompletableFuture<WriteAudit> audit =
+        new WriteAuditor((read, timeoutMs) -> begun(), workload, writes, timer).audit();
+    writes.restoreBegins(Map.of("a", 1L), 2);
+    writes.restoreEnded(true);
+    underWay.getFirst().complete(new OperationResult.Ok(new Versioned("w", 2, 2), NodeId.of(1), 1));
+    await().until(() -> underWay.size() == 2);
+    underWay.getLast().complete(new OperationResult.Ok(restored, NodeId.of(1), 1));
+    assertThat(audit.get(60, TimeUnit.SECONDS).details()).isEmpty();
   }
 
   private static final class Nowhere implements FactSink {

@@ -22,16 +22,23 @@ class KeyValueCodecTest {
         List.of(
             new KeyValueEntry("k 键", new Versioned("v", 3, 1)),
             new KeyValueEntry("", new Versioned("", 9, 4)));
-    byte[] bytes = KeyValueCodec.restoreChunk("b1", true, entries);
-    var in = KeyValueCodec.reader(bytes);
-    assertThat(KeyValueCodec.required(in)).isEqualTo("b1");
-    assertThat(in.readBoolean()).isTrue();
-    assertThat(KeyValueCodec.entries(in)).isEqualTo(entries);
-    assertThat(KeyValueCodec.words("restore-chunk", bytes))
+    RestoreStep stage = new RestoreStep.Stage(5, entries);
+    for (RestoreStep step :
+        List.of(
+            new RestoreStep.Begin(),
+            stage,
+            new RestoreStep.Commit(5, -1, 9),
+            new RestoreStep.Abort(5))) {
+      var in = KeyValueCodec.reader(KeyValueCodec.restore(step));
+      assertThat(KeyValueCodec.restoreStep(KeyValueCodec.required(in), in)).isEqualTo(step);
+    }
+    assertThat(KeyValueCodec.words("restore", KeyValueCodec.restore(stage)))
+        .isEqualTo("restore stage, 2 entries");
+    assertThat(KeyValueCodec.words("restore-chunk", StagedRestoreTest.releasedChunk(true, entries)))
         .isEqualTo("restore-chunk b1, the first 2 entries");
     assertThat(
             KeyValueCodec.words(
-                "restore-chunk", KeyValueCodec.restoreChunk("b1", false, entries.subList(0, 1))))
+                "restore-chunk", StagedRestoreTest.releasedChunk(false, entries.subList(0, 1))))
         .isEqualTo("restore-chunk b1, 1 entry");
     assertThat(KeyValueCodec.words("mark", KeyValueCodec.mark(77))).isEqualTo("mark 77");
   }

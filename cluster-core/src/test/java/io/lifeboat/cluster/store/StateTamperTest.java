@@ -18,7 +18,7 @@ class StateTamperTest {
   @Property(tries = 200)
   void aSilentChangeIsSeenByADigestComputedAnewAndNotByTheOneThatIsKept(
       @ForAll @StringLength(max = 9) String value, @ForAll long seed) {
-    state.clear();
+    KeyValueState state = new KeyValueState();
     tamper.serves(state);
     state.put("a", value, 1);
     state.put("b", "2", 2);

@@ -176,19 +176,18 @@ class OperationRecorderTest {
   }
 
   @Test
-  void aRestoredBackupEndsTheHistoryOfWhatItMayChange() {
+  void restoreIsAWriteOfEveryFollowedKey() {
     put("greeting", "a").ended(ok("a"));
     put("run/1", "a").ended(ok("a"));
-    recorder.restores(List.of(new KeyValueEntry("greeting", new Versioned("b", 1, 1))));
-    get("greeting").ended(ok("b"));
-    get("run/1").ended(ok("a"));
+    reported();
+    Versioned old = new Versioned("b", 1, 1);
+    recorder
+        .restores(List.of(new KeyValueEntry("greeting", old), new KeyValueEntry("foreign", old)))
+        .accept(ok(null));
+    get("foreign").ended(ok("b"));
     assertThat(reported())
-        .extracting(ClientOperation::key)
-        .containsExactly("greeting", "run/1", "run/1");
-
-    recorder.restores(List.of(new KeyValueEntry("run/1", new Versioned("b", 1, 1))));
-    get("run/1").ended(ok("b"));
-    assertThat(reported()).isEmpty();
+        .extracting(each -> each.action() + " " + each.key() + " " + each.argument())
+        .containsExactly("WRITE greeting b", "DELETE run/1 null");
   }
 
   @Test

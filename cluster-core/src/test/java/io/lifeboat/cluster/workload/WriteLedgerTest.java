@@ -43,7 +43,8 @@ class WriteLedgerTest {
   void whatABackupReplacedIsNotLostAndWhatFollowsCountsFromThere() {
     acknowledge("a", 5);
     acknowledge("b", 2);
-    ledger.restored(Map.of("a", 3L));
+    ledger.restoreBegins(Map.of("a", 3L), 3);
+    ledger.restoreEnded(true);
     assertThat(audit("a", 3).lost() + audit("a", 3).doubled()).isZero();
     assertThat(audit("a", 3).restoredOver()).isEqualTo(7);
     assertThat(audit("a", 3).acknowledged()).isEqualTo(7);
@@ -52,6 +53,16 @@ class WriteLedgerTest {
     assertThat(audit("a", 4).lost() + audit("a", 4).doubled()).isZero();
     assertThat(audit("a", 3).lost()).as("planted: lost after the restore").isEqualTo(1);
     assertThat(audit("a", 5).doubled()).as("planted: done twice after it").isEqualTo(1);
+  }
+
+  @Test
+  void writeWhoseAnswerComesAfterTheRestoreThatReplacedItIsNotLost() {
+    ledger.restoreBegins(Map.of("a", 1L), 5);
+    ledger.restoreEnded(true);
+    acknowledgeAtRevision("a", 2);
+    assertThat(audit("a", 1))
+        .extracting(WriteAudit::lost, WriteAudit::restoredOver)
+        .containsExactly(0L, 1L);
   }
 
   @Test
