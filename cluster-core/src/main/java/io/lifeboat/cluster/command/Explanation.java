@@ -70,6 +70,8 @@ public enum Explanation {
   // Nodes
   NO_SUCH_NODE("there is no node {0} in this cluster"),
   NOT_RUNNING("{0} is not running"),
+  IS_FROZEN("{0} is frozen"),
+  IS_STARTING("{0} is still starting"),
   DOES_NOT_ANSWER("{0} does not answer"),
   ALREADY_RUNNING("{0} is already up"),
   STOPPING("{0} is stopping"),
@@ -107,6 +109,18 @@ public enum Explanation {
   CLUSTER_CLOSED("the cluster was closed"),
   CLUSTER_NOT_RUNNING("the cluster is not running"),
   FAULTS_LOCKED("faults are blocked until re-armed"),
+  
+// What a command changed before it failed
+PARTLY_DONE("partly done: {0?}; the rest failed: {1?}"),
+  DID_BOTH("{0?}, and then {1?}"),
+  DID_HAND_OVER("asked {0*} to take over as leader"),
+  DID_STOP("stopped {0*}"),
+  DID_RESTART("restarted {0*}"),
+  DID_ADD("added {0*}"),
+  DID_REMOVE("removed {0*}"),
+  DID_WRITE_RECORDS("rewrote records of {0*}"),
+  DID_REVERT("ended the fault"),
+  DID_HEAL("ended all faults and locked new ones"),
 
   // Leadership
   IS_LEADER("{0} leads already"),
@@ -116,6 +130,7 @@ public enum Explanation {
   IS_CANDIDATE("{0} stands already"),
   DOES_NOT_HEAR_LEADER("{0} does not hear the leader"),
   TRANSFER_IN_PROGRESS("{0} hands over already"),
+  TRANSFER_NOT_COMPLETED("{0} has not become leader; an election may have started: {1?}"),
   LACKS_ENTRIES("{0} lacks {1#} entries of {2}, which leads on"),
   LOG_NOT_COMMITTED("{0} leads on: it could not commit its whole log in time"),
   LEADERSHIP_NOT_CONFIRMED("{0} cannot confirm that it leads"),
@@ -258,6 +273,7 @@ public enum Explanation {
   // Repairs
   REPAIR_IN_PROGRESS("{0} is being repaired"),
   JOINED_AGAIN("joined anew and votes"),
+  ADDED_LATER("{0?}; Lifeboat keeps trying to add {1*} again"),
   MUST_BE_STOPPED("{0} must be stopped or quarantined for that"),
   NO_DAMAGE("no damage was found"),
   REBUILD_INSTEAD("{0?}; rebuild it"),
@@ -357,18 +373,21 @@ public enum Explanation {
 
   /**
    * The order in which texts are matched. Texts with user values come first, because those values
-   * can look like anything. The rest follow by descending number of fixed characters, because
+   * can look like anything, and then texts that enclose any other. The rest follow by descending number of fixed characters, because
    * longer texts are less likely to match by accident.
    */
   private static final List<Explanation> IN_ORDER =
       Arrays.stream(values())
           .sorted(
-              Comparator.<Explanation, Boolean>comparing(
-                      each -> each != READ_VALUE && each != MAY_BE_BEHIND)
-                  .thenComparingInt(each -> -each.letters))
+              Comparator.comparingInt(Explanation::rank).thenComparingInt(each -> -each.letters))
           .toList();
 
-  private static final Pattern NAMES_APART = Pattern.compile(", | and ");
+  private static int rank(Explanation each) {
+ int rank = List.of(MAY_BE_BEHIND, READ_VALUE, PARTLY_DONE, DID_BOTH, ADDED_LATER).indexOf(each);
+ return rank < 0 ? Integer.MAX_VALUE : rank;
+}
+
+private static final Pattern NAMES_APART = Pattern.compile(", | and ");
 
   private final String text;
 

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.command;
 
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 
@@ -13,6 +14,14 @@ public sealed interface Outcome {
   /** Details in English; may be empty. */
   String detail();
 
+/**
+ * Whether the command failed after it had changed something. That is an {@link Info}, because a
+ * {@link Fail} promises no effect. Its detail names the changes.
+ */
+static boolean isPartlyDone(@Nullable Outcome outcome) {
+ return outcome instanceof Info(String detail) && Explanation.find(detail).filter(found -> found.explanation() == Explanation.PARTLY_DONE).isPresent();
+}
+
   @JsonTypeName("ok")
   record Ok(String detail) implements Outcome {
     public static final Ok PLAIN = new Ok("");
@@ -22,7 +31,7 @@ public sealed interface Outcome {
   @JsonTypeName("fail")
   record Fail(FailReason reason, String detail) implements Outcome {}
 
-  /** The effect is not known. */
+  /** The effect is not known, or the command is only {@linkplain #isPartlyDone partly done}. */
   @JsonTypeName("info")
   record Info(String detail) implements Outcome {}
 }

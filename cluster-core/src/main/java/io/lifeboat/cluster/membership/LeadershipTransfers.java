@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.membership;
 
+import io.lifeboat.cluster.network.RefusedException;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
@@ -31,7 +32,7 @@ public final class LeadershipTransfers {
   public CompletableFuture<Outcome> to(NodeSlot slot) {
     NodeLife life = slot.life;
     if (life == null || slot.status != NodeStatus.RUNNING) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.NOT_RUNNING, slot.node);
+      return Outcomes.unavailable(slot);
     }
     if (life.lastReport().role() == Role.LEADER) {
       return Outcomes.done(FailReason.NOTHING_TO_DO, Explanation.IS_LEADER, slot.node);
@@ -64,7 +65,7 @@ public final class LeadershipTransfers {
 
   /**
    * Maps a failed transfer to an outcome. The engine gives no reason when a lagging node loses its
-   * leader and finds it again.
+   * leader and finds it again. Without a refusal, the leader may have stepped down.
    */
   static Outcome failure(Throwable error, NodeReport target, @Nullable NodeReport leader) {
     Throwable cause = Outcomes.unwrapped(error);
@@ -79,7 +80,9 @@ public final class LeadershipTransfers {
       return new Outcome.Fail(
           FailReason.BEHIND, Explanation.LACKS_ENTRIES.with(target.node(), missing, leader.node()));
     }
-    return new Outcome.Fail(FailReason.ENGINE, Outcomes.messageOf(error));
+    return cause instanceof RefusedByNodeException || cause instanceof RefusedException
+ ? new Outcome.Fail(FailReason.ENGINE, Outcomes.messageOf(error))
+ : new Outcome.Info(Explanation.TRANSFER_NOT_COMPLETED.with(target.node(), Outcomes.messageOf(error)));
   }
 
   /**

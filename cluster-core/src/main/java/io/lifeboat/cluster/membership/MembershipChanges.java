@@ -246,7 +246,7 @@ public final class MembershipChanges {
     unsettled.forget(slot.node);
     NodeLife life = slot.life;
     CompletableFuture<?> handedOver =
-        life == null ? CompletableFuture.completedFuture(null) : processes.handOver(slot, life);
+        life == null ? CompletableFuture.completedFuture(null) : processes.handOver(id, slot, life);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     handedOver.whenComplete(
         (over, handOverError) ->

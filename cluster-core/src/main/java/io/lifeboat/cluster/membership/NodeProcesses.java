@@ -45,6 +45,7 @@ public final class NodeProcesses implements ProcessControl {
   private final SecurityPolicy security;
   private final Consumer<NodeId> began;
   private BiConsumer<NodeSlot, NodeLife> whenOpened = (slot, life) -> {};
+private Consumer<NodeId> whenEnded = node -> {};
 
   /**
    * @param began called for every started node, on the conductor's thread
@@ -173,7 +174,12 @@ public final class NodeProcesses implements ProcessControl {
     whenOpened = listener;
   }
 
-  private void openAndJoin(Life life) {
+  /** Sets a listener for the end of each process. It runs on the conductor's thread. */
+public void onEnded(Consumer<NodeId> listener) {
+ whenEnded = listener;
+}
+
+private void openAndJoin(Life life) {
     NodeId node = life.slot.node;
     NodeLife opened;
     try {
@@ -230,6 +236,7 @@ public final class NodeProcesses implements ProcessControl {
     slot.life = opened;
     slot.status = NodeStatus.RUNNING;
     slot.tookPart = true;
+context.effects.started(life.cause, slot.node);
     whenOpened.accept(slot, opened);
     began.accept(slot.node);
     security.distribute();
@@ -266,6 +273,7 @@ public final class NodeProcesses implements ProcessControl {
     if (life != null) {
 
       slot.filesFree = sealed ? nodes.close(slot.node, life) : life.discard();
+whenEnded.accept(slot.node);
     }
   }
 
@@ -281,9 +289,7 @@ public final class NodeProcesses implements ProcessControl {
     }
   }
 
-  private static CompletableFuture<Outcome> notRunning(NodeSlot slot) {
-    return Outcomes.done(FailReason.WRONG_STATE, Explanation.NOT_RUNNING, slot.node);
-  }
+  
 
   public CompletableFuture<Outcome> stop(CommandId id, NodeSlot slot) {
     NodeLife life = slot.life;
@@ -291,11 +297,11 @@ public final class NodeProcesses implements ProcessControl {
       return Outcomes.done(FailReason.WRONG_STATE, slot.busyWith, slot.node);
     }
     if (life == null || slot.status != NodeStatus.RUNNING) {
-      return notRunning(slot);
+      return Outcomes.unavailable(slot);
     }
     slot.busyWith = Explanation.STOPPING;
     long generation = slot.generation;
-    CompletableFuture<?> handedOver = handOver(slot, life);
+    CompletableFuture<?> handedOver = handOver(id, slot, life);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     handedOver.whenComplete(
         (over, error) ->
@@ -317,12 +323,14 @@ public final class NodeProcesses implements ProcessControl {
 
   private void stopped(NodeSlot slot, CommandId id, CompletableFuture<Outcome> result) {
     slot.busyWith = null;
-    context.observed(new Fact.NodeStopped(slot.node), id);
+if (slot.status != NodeStatus.REMOVED) {
+context.observed(new Fact.NodeStopped(slot.node), id);
+}
     result.complete(Outcome.Ok.PLAIN);
   }
 
   /** A leader that stops gracefully first transfers leadership to its best follower. */
-  public CompletableFuture<?> handOver(NodeSlot slot, NodeLife life) {
+  public CompletableFuture<?> handOver(@Nullable CommandId cause, NodeSlot slot, NodeLife life) {
     if (life.lastReport().role() != Role.LEADER) {
       return CompletableFuture.completedFuture(null);
     }
@@ -335,11 +343,19 @@ public final class NodeProcesses implements ProcessControl {
             .map(other -> other.life)
             .filter(Objects::nonNull)
             .max(Comparator.comparingLong(node -> node.lastReport().lastLogIndex()));
-    return heir.isEmpty()
-        ? CompletableFuture.completedFuture(null)
-        : heir.get()
-            .takeOver()
-            .orTimeout(context.config.electionTimeoutMs() * 2L, TimeUnit.MILLISECONDS);
+    if (heir.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    NodeId asked = heir.get().lastReport().node();
+    return heir.get()
+        .takeOver()
+        .orTimeout(context.config.electionTimeoutMs() * 2L, TimeUnit.MILLISECONDS)
+        .whenComplete(
+            (over, error) -> {
+              if (error == null || !Outcomes.isRefused(error)) {
+                context.effects.note(cause, Explanation.DID_HAND_OVER, asked);
+              }
+            });
   }
 
   /** Deletes the files of a node that has ended. */

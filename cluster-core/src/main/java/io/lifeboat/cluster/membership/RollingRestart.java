@@ -46,8 +46,12 @@ public final class RollingRestart {
     if (order.size() < context.members().size()) {
       return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALL_MUST_RUN);
     }
-    if (isSeparated()) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALL_MUST_BE_LINKED);
+    for (NodeSlot slot : context.running()) {
+ if (slot.busyWith != null) {
+  return Outcomes.unavailable(slot);
+ }
+}
+if (isSeparated()) { return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALL_MUST_BE_LINKED);
     }
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     underWay = result;
@@ -115,7 +119,7 @@ public final class RollingRestart {
             ? Explanation.LINKS_CUT.with()
             : others.stream()
                 .filter(other -> other.status != NodeStatus.RUNNING)
-                .map(other -> Explanation.NOT_RUNNING.with(other.node))
+                .map(other -> other.whyUnavailable().with(other.node))
                 .findFirst()
                 .orElse(null);
     boolean caughtUp = others.stream().allMatch(other -> other.report().commitIndex() >= index);

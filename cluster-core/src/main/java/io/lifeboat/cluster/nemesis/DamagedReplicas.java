@@ -25,7 +25,11 @@ public final class DamagedReplicas {
     return badFiles.contains(node) || badState.contains(node);
   }
 
-  /** Marks the files of a node as damaged. */
+  boolean areFilesDamaged(NodeId node) {
+ return badFiles.contains(node);
+}
+
+/** Marks the files of a node as damaged. */
   public void damaged(NodeId node) {
     badFiles.add(node);
   }

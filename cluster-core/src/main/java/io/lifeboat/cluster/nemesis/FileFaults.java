@@ -53,7 +53,8 @@ public final class FileFaults {
     if (!command.evenIfLast() && !copies.mayDamage(slot.node, context.members())) {
       return Outcomes.done(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
     }
-    copies.damaged(slot.node);
+    boolean soundBefore = !copies.areFilesDamaged(slot.node);
+copies.damaged(slot.node);
     ActiveFault fault = faults.open(FaultKind.FILES, List.of(slot.node), id, 0, new Momentary());
     faults.runs(fault);
     long committed = committed();
@@ -63,7 +64,12 @@ public final class FileFaults {
     CompletableFuture.supplyAsync(() -> inflict(directory, command, committed, seed))
         .whenComplete(
             (damage, error) ->
-                context.run(() -> result.complete(report(id, fault, damage, error))));
+                context.run(() -> {
+ if (error != null && soundBefore) {
+  copies.filesSound(slot.node); // or it would count against the next damage
+ }
+ result.complete(report(id, fault, damage, error));
+}));
     return result;
   }
 

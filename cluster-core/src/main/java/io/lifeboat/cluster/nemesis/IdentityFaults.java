@@ -97,7 +97,7 @@ public record IdentityFaults(
 
   private CompletableFuture<Outcome> knock(CommandId id, NodeId node) throws IOException {
     if (context.slot(node).status != NodeStatus.RUNNING) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.NOT_RUNNING, node);
+      return Outcomes.unavailable(context.slot(node));
     }
     CompletableFuture<Boolean> answer =
         TcpEndpoints.knock(

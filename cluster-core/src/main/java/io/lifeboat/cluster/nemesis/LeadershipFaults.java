@@ -58,7 +58,7 @@ public final class LeadershipFaults {
       Explanation evidence) {
     NodeLife life = slot.life;
     if (life == null) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.NOT_RUNNING, slot.node);
+      return Outcomes.unavailable(slot);
     }
     ActiveFault fault = faults.open(kind, List.of(slot.node), id, 0, new Momentary());
     faults.runs(fault);

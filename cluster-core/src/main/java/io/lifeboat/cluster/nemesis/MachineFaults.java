@@ -39,7 +39,7 @@ public record MachineFaults(
   public CompletableFuture<Outcome> starve(
       CommandId id, NodeSlot slot, FaultKind kind, long durationMs) {
     if (!(slot.life instanceof ProcessLife life) || slot.status != NodeStatus.RUNNING) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.NOT_RUNNING, slot.node);
+      return Outcomes.unavailable(slot);
     }
     if (!faults.on(slot.node, kind).isEmpty()) {
       return Outcomes.done(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, slot.node);

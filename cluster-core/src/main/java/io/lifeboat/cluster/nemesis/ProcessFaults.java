@@ -33,7 +33,7 @@ public final class ProcessFaults {
 
   public CompletableFuture<Outcome> kill(CommandId id, NodeSlot slot, long durationMs) {
     if (slot.life == null && slot.status != NodeStatus.STARTING) {
-      return notRunning(slot);
+      return Outcomes.unavailable(slot);
     }
     Optional<String> whyNot =
         Optional.ofNullable(slot.life).flatMap(life -> life.whyNot(FaultKind.KILL));
@@ -55,9 +55,7 @@ public final class ProcessFaults {
     return CompletableFuture.completedFuture(new Outcome.Fail(FailReason.WRONG_STATE, why));
   }
 
-  private static CompletableFuture<Outcome> notRunning(NodeSlot slot) {
-    return Outcomes.done(FailReason.WRONG_STATE, Explanation.NOT_RUNNING, slot.node);
-  }
+  
 
   private final class Kill implements FaultLifecycle.Injection {
     private final NodeSlot slot;
@@ -89,8 +87,8 @@ public final class ProcessFaults {
 
   public CompletableFuture<Outcome> freeze(CommandId id, NodeSlot slot, long durationMs) {
     NodeLife life = slot.life;
-    if (life == null || slot.status != NodeStatus.RUNNING || slot.busyWith != null) {
-      return notRunning(slot);
+    if (life == null || slot.status != NodeStatus.RUNNING || slot.busyWith == Explanation.STOPPING) {
+      return Outcomes.unavailable(slot);
     }
     Optional<String> whyNot = life.whyNot(FaultKind.FREEZE);
     if (whyNot.isPresent()) {

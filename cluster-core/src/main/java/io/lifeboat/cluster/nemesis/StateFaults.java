@@ -39,7 +39,7 @@ public final class StateFaults {
       CommandId id, NodeSlot slot, NemesisCommand.ChangeState command) {
     NodeLife life = slot.life;
     if (life == null) {
-      return notRunning(slot);
+      return Outcomes.unavailable(slot);
     }
     if (!command.evenIfLast() && !copies.mayDamage(slot.node, context.members())) {
       return unsafe(slot);
@@ -96,7 +96,7 @@ public final class StateFaults {
       CommandId id, NodeSlot slot, NemesisCommand.ApplyWrongly command) {
     NodeLife life = slot.life;
     if (life == null) {
-      return notRunning(slot);
+      return Outcomes.unavailable(slot);
     }
     if (!command.evenIfLast() && !copies.mayDamage(slot.node, context.members())) {
       return unsafe(slot);
@@ -174,9 +174,7 @@ public final class StateFaults {
     return Outcomes.done(FailReason.UNSAFE, Explanation.LAST_SOUND_REPLICAS, slot.node);
   }
 
-  private static CompletableFuture<Outcome> notRunning(NodeSlot slot) {
-    return Outcomes.done(FailReason.WRONG_STATE, Explanation.NOT_RUNNING, slot.node);
-  }
+  
 
   private static String shown(String value) {
     return value.length() <= VALUE_CHARS

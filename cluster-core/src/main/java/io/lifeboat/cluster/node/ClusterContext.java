@@ -35,6 +35,7 @@ public final class ClusterContext {
   public final DataDirectory data;
   public final TcpEndpoints tcp;
   public final ClusterNetwork network;
+public final CommandEffects effects = new CommandEffects();
   private final ScheduledThreadPoolExecutor thread;
   private volatile @Nullable Leading leading;
   private volatile boolean ready;
@@ -150,7 +151,8 @@ public final class ClusterContext {
   // Facts
 
   public void observed(Fact fact, @Nullable CommandId cause) {
-    facts.offer(FactRecord.CONDUCTOR, cause, fact);
+    effects.observed(fact, cause);
+facts.offer(FactRecord.CONDUCTOR, cause, fact);
   }
 
   // The thread
@@ -161,7 +163,7 @@ public final class ClusterContext {
    */
   public boolean run(Runnable task) {
     try {
-      thread.execute(task);
+      thread.execute(() -> runSafely(task));
       return true;
     } catch (RejectedExecutionException e) {
       LOG.debug("The cluster is closing; left undone: {}", task, e);
@@ -182,7 +184,7 @@ public final class ClusterContext {
     try {
       task.run();
     } catch (RuntimeException e) {
-      LOG.error("A planned task failed", e);
+      LOG.error("A task of the conductor failed", e);
     }
   }
 }

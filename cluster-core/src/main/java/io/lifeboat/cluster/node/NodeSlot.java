@@ -57,7 +57,18 @@ public final class NodeSlot {
     return life instanceof RaftLife engine ? engine : null;
   }
 
-  public NodeReport report() {
+  /** Why a command that needs a running node is refused. */
+public Explanation whyUnavailable() {
+ if (status == NodeStatus.FROZEN) {
+  return Explanation.IS_FROZEN;
+ }
+ if (status == NodeStatus.STARTING) {
+  return Explanation.IS_STARTING;
+ }
+ return busyWith == null ? Explanation.NOT_RUNNING : busyWith;
+}
+
+public NodeReport report() {
     NodeLife running = life;
     NodeStatus now = status;
     if (running == null) {

@@ -110,7 +110,7 @@ public final class MemoryDamage {
     }
     handingOver =
         processes
-            .handOver(slot, life)
+            .handOver(null, slot, life)
             .handle(
                 (over, error) -> {
                   if (error != null) {

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.runtime;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ScheduledExecutorService;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -28,17 +30,16 @@ final class CommandInbox {
   private static final Logger LOG = LoggerFactory.getLogger(CommandInbox.class);
   private static final int SIZE = 256;
 
-  private final Executor thread;
+  private final ScheduledExecutorService thread;
   private final CommandHandlers handlers;
   private final FaultLifecycle faults;
   private final Gateway gateway;
   private final IdleMode idleMode;
   private final Semaphore free = new Semaphore(SIZE);
-  private final Map<CommandId, CompletableFuture<Outcome>> unanswered = new ConcurrentHashMap<>();
+  private final OpenCommands open;
 
   CommandInbox(
-      Executor thread,
-      CommandHandlers handlers,
+      ScheduledExecutorService thread, CommandHandlers handlers,
       FaultLifecycle faults,
       Gateway gateway,
       IdleMode idleMode) {
@@ -47,30 +48,24 @@ final class CommandInbox {
     this.faults = faults;
     this.gateway = gateway;
     this.idleMode = idleMode;
+this.open = new OpenCommands(handlers.context().effects, (ms, task) -> thread.schedule(task, ms, TimeUnit.MILLISECONDS));
+handlers.processes().onEnded(open::nodeEnded);
   }
 
   CompletionStage<Outcome> submit(CommandId id, Command command) {
     if (!free.tryAcquire()) {
       return Outcomes.done(FailReason.ENGINE, Explanation.TOO_MANY_COMMANDS);
     }
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    unanswered.put(id, result);
-    result.whenComplete((outcome, error) -> unanswered.remove(id));
+    CompletableFuture<Outcome> result = open.add(id);
     try {
       thread.execute(
           () -> {
             free.release();
-            carryOut(id, command)
-                .whenComplete(
-                    (outcome, error) ->
-                        result.complete(
-                            error == null
-                                ? outcome
-                                : new Outcome.Info(Explanation.COMMAND_INTERRUPTED.with(error))));
+            open.follow(id, command, handlers.context().members().size(), carryOut(id, command));
           });
     } catch (RejectedExecutionException e) {
       free.release();
-      result.complete(new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.with()));
+      open.end(id, new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.with()));
     }
     return result;
   }
@@ -86,7 +81,7 @@ final class CommandInbox {
     } catch (NoSuchNodeException e) {
       return CompletableFuture.completedFuture(
           new Outcome.Fail(FailReason.NO_SUCH_NODE, Outcomes.messageOf(e)));
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | LinkageError | AssertionError e) {
       LOG.error("The command {} {} failed", id, command, e);
       return CompletableFuture.completedFuture(
           new Outcome.Info(Explanation.COMMAND_INTERRUPTED.with(e)));
@@ -95,8 +90,6 @@ final class CommandInbox {
 
   /** Completes all open commands as not known, because the cluster is closed. */
   void close() {
-    unanswered
-        .values()
-        .forEach(open -> open.complete(new Outcome.Info(Explanation.CLUSTER_CLOSED.with())));
-  }
+open.close();
+}
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.store.ChangedInMemoryException;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -28,10 +29,15 @@ final class CompactionJudge {
     this.facts = facts;
   }
 
+  /** Only damaged memory is certain to end a compaction before its first change. */
   static Outcome unanswered(Throwable error, long timeoutMs) {
-    return Outcomes.isTimeout(error)
-        ? new Outcome.Info(Explanation.NO_ANSWER_IN_SECONDS.with(timeoutMs / 1_000))
-        : new Outcome.Fail(FailReason.ENGINE, Outcomes.messageOf(error));
+    if (Outcomes.unwrapped(error) instanceof ChangedInMemoryException) {
+      return new Outcome.Fail(FailReason.ENGINE, Outcomes.messageOf(error));
+    }
+    return new Outcome.Info(
+        Outcomes.isTimeout(error)
+            ? Explanation.NO_ANSWER_IN_SECONDS.with(timeoutMs / 1_000)
+            : Explanation.INTERRUPTED.with(Outcomes.messageOf(error)));
   }
 
   /**
@@ -49,8 +55,7 @@ final class CompactionJudge {
     try {
       LogPrefix onDisk = LogPrefix.read(data.of(node));
       if (onDisk.isMissing()) {
-        return new Outcome.Fail(
-            FailReason.UNSAFE, Explanation.LOG_WITHOUT_SNAPSHOT.with(onDisk.firstIndex(), node));
+        return new Outcome.Info(Explanation.LOG_WITHOUT_SNAPSHOT.with(onDisk.firstIndex(), node));
       }
       return compacted(id, node, onDisk.firstIndex(), onDisk.snapshotIndex());
     } catch (IOException e) {

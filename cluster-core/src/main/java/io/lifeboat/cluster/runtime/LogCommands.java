@@ -33,7 +33,7 @@ final class LogCommands {
   CompletableFuture<Outcome> inspect(CommandId id, OperatorCommand.InspectLog command) {
     RaftLife life = context.slot(command.node()).raft();
     if (life == null) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.NOT_RUNNING, command.node());
+      return Outcomes.unavailable(context.slot(command.node()));
     }
     return life.readLog(command.fromIndex(), command.count())
         .handle(
@@ -50,7 +50,7 @@ final class LogCommands {
   CompletableFuture<Outcome> compact(CommandId id, NodeSlot slot) {
     RaftLife life = slot.raft();
     if (life == null || slot.status != NodeStatus.RUNNING) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.NOT_RUNNING, slot.node);
+      return Outcomes.unavailable(slot);
     }
     if (slot.busyWith != null) {
       return Outcomes.done(FailReason.WRONG_STATE, slot.busyWith, slot.node);

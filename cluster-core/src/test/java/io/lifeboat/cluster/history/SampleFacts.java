@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.history;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -42,7 +43,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** One fact of every kind, one command of every kind, one outcome of every kind. */
-final class SampleFacts {
+public final class SampleFacts {
   private static final NodeId N1 = NodeId.of(1);
   private static final NodeId N2 = NodeId.of(2);
   private static final NodeId N3 = NodeId.of(3);
@@ -53,7 +54,12 @@ final class SampleFacts {
 
   private SampleFacts() {}
 
-  static List<FactRecord> all() {
+  /** At least one command of every kind. */
+public static List<Command> everyCommand() {
+ return facts().stream().filter(Fact.CommandRequested.class::isInstance).map(asked -> ((Fact.CommandRequested) asked).command()).toList();
+}
+
+static List<FactRecord> all() {
     List<FactRecord> records = new ArrayList<>();
     for (Fact fact : facts()) {
       long sequence = records.size() + 1L;

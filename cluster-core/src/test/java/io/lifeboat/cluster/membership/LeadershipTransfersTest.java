@@ -30,7 +30,8 @@ class LeadershipTransfersTest {
         .isEqualTo(
             new Outcome.Fail(FailReason.BEHIND, Explanation.LACKS_ENTRIES.with("n3", 30, "n1")));
     assertThat(LeadershipTransfers.failure(noReason, report(3, Role.FOLLOWER, 50), leader))
-        .isEqualTo(new Outcome.Fail(FailReason.ENGINE, "Failed to transfer leadership"));
+        .as("the leader may have stepped down")
+.isEqualTo(new Outcome.Info(Explanation.TRANSFER_NOT_COMPLETED.with("n3", noReason.getMessage())));
   }
 
   @Test

@@ -53,7 +53,7 @@ final class NodeChecks {
 
   static Availability running(NodeView node) {
     return node.status() == NodeStatus.STARTING
-        ? wrongState(FactsMsg.CANNOT_NOT_RUNNING, node)
+        ? wrongState(FactsMsg.CANNOT_STARTING, node)
         : stop(node);
   }
 

@@ -215,18 +215,21 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
    * link look the same.
    */
   private Outcome seen(Outcome outcome) {
-    if (!(outcome instanceof Outcome.Fail fail)) {
-      return outcome;
-    }
-    String detail =
-        fail.detail()
-            .replace(Explanation.ALL_MUST_BE_LINKED.with(), Explanation.ALL_MUST_ANSWER.with());
+    return switch (outcome) {
+      case Outcome.Ok ok -> ok;
+      case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), seen(fail.detail()));
+      case Outcome.Info info -> new Outcome.Info(seen(info.detail()));
+    };
+  }
+
+  private String seen(String detail) {
+    String seen = detail.replace(Explanation.ALL_MUST_BE_LINKED.with(), Explanation.ALL_MUST_ANSWER.with());
     for (NodeId node : frozen) {
-      detail =
-          detail.replace(
-              Explanation.NOT_RUNNING.with(node), Explanation.DOES_NOT_ANSWER.with(node));
+      String silent = Explanation.DOES_NOT_ANSWER.with(node);
+      // Recordings of earlier versions call a frozen node not running.
+      seen = seen.replace(Explanation.IS_FROZEN.with(node), silent).replace(Explanation.NOT_RUNNING.with(node), silent);
     }
-    return new Outcome.Fail(fail.reason(), detail);
+    return seen;
   }
 
   private @Nullable Fact by(NodeId node, Fact fact) {

@@ -1,0 +1,101 @@
+package io.lifeboat.cluster.runtime;
+
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.Map;
+import io.lifeboat.cluster.node.CommandEffects;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Command;
+
+/**
+ * The commands without an outcome. Every outcome passes through here, which guarantees two things
+ * whatever a handler does: the command ends ({@link CommandLimits}), and it fails only if it has
+ * changed nothing ({@link CommandEffects}). Thread-safe.
+ */
+final class OpenCommands {
+  private final CommandEffects effects;
+  private final Timer timer;
+  private final Map<CommandId, Open> open = new ConcurrentHashMap<>();
+
+  /** Runs tasks on the conductor's thread. */
+  @FunctionalInterface
+  interface Timer {
+    /**
+     * @throws RejectedExecutionException when the cluster is closing
+     */
+    Future<?> after(long ms, Runnable task);
+  }
+
+  private static final class Open {
+    final CompletableFuture<Outcome> result = new CompletableFuture<>();
+    volatile @Nullable NodeId waitsFor;
+  }
+
+  OpenCommands(CommandEffects effects, Timer timer) {
+    this.effects = effects;
+    this.timer = timer;
+  }
+
+  /** Registers a command that waits for its turn, and returns its outcome. */
+  CompletableFuture<Outcome> add(CommandId id) {
+    Open command = new Open();
+    effects.begin(id);
+    open.put(id, command);
+    return command.result;
+  }
+
+  /** Follows a command whose handler has returned. Runs on the conductor's thread. */
+  void follow(CommandId id, Command command, int members, CompletableFuture<Outcome> handled) {
+    handled.whenComplete(
+        (outcome, error) ->
+            end(id, error == null ? outcome : new Outcome.Info(Explanation.COMMAND_INTERRUPTED.with(error))));
+    Open waiting = open.get(id);
+    if (waiting == null) {
+      return;
+    }
+    waiting.waitsFor = CommandLimits.answeredBy(command).orElse(null);
+    long limitMs = CommandLimits.limitMs(command, members);
+    giveUp(id, waiting, limitMs, Explanation.NO_ANSWER_IN_SECONDS.with(limitMs / 1_000));
+  }
+
+  /**
+   * Ends the commands that wait for this node. They end in a task of their own, after the answers
+   * that have arrived and after the fact that reports the end of the node.
+   */
+  void nodeEnded(NodeId node) {
+    open.forEach(
+        (id, waiting) -> {
+          if (node.equals(waiting.waitsFor)) {
+            giveUp(id, waiting, 0, Explanation.ENDED_WITHOUT_ANSWER.with(node));
+          }
+        });
+  }
+
+  private void giveUp(CommandId id, Open waiting, long afterMs, String why) {
+    try {
+      Future<?> planned = timer.after(afterMs, () -> end(id, new Outcome.Info(why)));
+      waiting.result.whenComplete((outcome, error) -> planned.cancel(false));
+    } catch (RejectedExecutionException closing) {
+      end(id, new Outcome.Info(Explanation.CLUSTER_CLOSED.with()));
+    }
+  }
+
+  /** Gives a command its outcome, unless it has one. */
+  void end(CommandId id, Outcome outcome) {
+    Open ended = open.remove(id);
+    if (ended != null) {
+      ended.result.complete(effects.end(id, outcome));
+    }
+  }
+
+  /** Ends all commands as not known, because the cluster is closed. */
+  void close() {
+    open.keySet().forEach(id -> end(id, new Outcome.Info(Explanation.CLUSTER_CLOSED.with())));
+  }
+}

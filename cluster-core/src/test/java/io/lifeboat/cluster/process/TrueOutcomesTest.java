@@ -1,0 +1,65 @@
+package io.lifeboat.cluster.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.CompletableFuture;
+import java.util.List;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.FileDamage;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.Command;
+
+/** Commands that meet other commands and faults. The conductor takes them in the order given. */
+@Timeout(300)
+class TrueOutcomesTest {
+  private static final NodeId N4 = NodeId.of(4);
+
+  private final Driven run = new Driven(Driven.three());
+
+  @AfterEach
+  void close() {
+    run.close();
+  }
+
+  private CompletableFuture<Outcome> give(Command command) {
+    return run.cluster.submit(command).outcome().toCompletableFuture();
+  }
+
+  @Test
+  void refusalsNameTheStateOfTheNodeAndNoCommandOutlivesIt() {
+    NodeId node = run.follower();
+    run.ok(new NemesisCommand.FreezeNode(node, 0));
+    for (Command needsIt :
+        List.of(
+            new NemesisCommand.FreezeNode(node, 0),
+            new OperatorCommand.CompactLog(node),
+            new OperatorCommand.StopNode(node),
+            new OperatorCommand.TransferLeadership(node))) {
+      assertThat(run.outcome(needsIt))
+          .isEqualTo(new Outcome.Fail(FailReason.WRONG_STATE, Explanation.IS_FROZEN.with(node)));
+    }
+
+    CompletableFuture<Outcome> inspected = give(new OperatorCommand.InspectLog(node, 1, 5));
+    run.ok(new NemesisCommand.KillNode(node, 0));
+    assertThat(inspected.join()).isNotInstanceOf(Outcome.Ok.class);
+  }
+
+  @Test
+  void commandsThatFailHalfwaySayWhatTheyChanged() {
+    NodeId node = run.follower();
+    run.ok(new NemesisCommand.DamageFiles(node, FileDamage.FLIP_BITS, 1, 1, false));
+    assertPartly(run.outcome(new OperatorCommand.RestartNode(node, 0)), "stopped " + node, node + " is quarantined");
+    run.eventually(() -> new OperatorCommand.RebuildNode(node));
+  }
+
+  private static void assertPartly(Outcome outcome, String changed, String failed) {
+    assertThat(Outcome.isPartlyDone(outcome)).as("%s", outcome).isTrue();
+    assertThat(outcome.detail()).containsSubsequence(changed, "; the rest failed: ", failed);
+  }
+}
