@@ -73,7 +73,7 @@ public final class ConsoleApplication {
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile int exitCode = NOT_STARTED;
   private volatile Session session;
-  private volatile Runnable exit = Platform::exit;
+  private volatile Runnable exit = ToolkitLifecycle::exit;
   private volatile @Nullable Preferences trainees;
   private volatile Preferences chosen = Preferences.standard(Locale.getDefault());
 
@@ -138,7 +138,7 @@ public final class ConsoleApplication {
 
   /** Like {@link #run()}, with an observer. */
   int run(Visitor visitor) {
-    return run(visitor, Platform::startup, Platform::exit);
+    return run(visitor, ToolkitLifecycle::startup, ToolkitLifecycle::exit);
   }
 
   /**
@@ -207,7 +207,11 @@ public final class ConsoleApplication {
                 first.console().i18n().text(loaded.problem().explanation()));
       }
     } catch (RuntimeException e) {
-      log.error("LB-001: the window could not be opened", e);
+      if (ToolkitLifecycle.isShuttingDown()) {
+ log.info("A signal came while the window was opening", e);
+} else {
+ log.error("LB-001: the window could not be opened", e);
+}
       session.close();
       exit.run();
       ended.countDown();

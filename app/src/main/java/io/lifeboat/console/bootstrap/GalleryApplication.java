@@ -28,7 +28,7 @@ public final class GalleryApplication {
    */
   public int run() {
     try {
-      Platform.startup(this::open);
+      ToolkitLifecycle.startup(this::open);
       ended.await();
       return ConsoleApplication.ENDED;
     } catch (InterruptedException e) {
@@ -47,7 +47,7 @@ public final class GalleryApplication {
     stage.setScene(scene());
     stage.setOnHidden(
         e -> {
-          Platform.exit();
+          ToolkitLifecycle.exit();
           ended.countDown();
         });
     stage.show();

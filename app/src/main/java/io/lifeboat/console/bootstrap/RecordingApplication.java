@@ -60,7 +60,7 @@ public final class RecordingApplication {
     Preferences inLanguage = language == null ? preferences : preferences.withLanguage(language);
     Preferences chosen = theme == null ? inLanguage : inLanguage.withTheme(theme);
     try {
-      Platform.startup(() -> open(chosen));
+      ToolkitLifecycle.startup(() -> open(chosen));
       ended.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -107,7 +107,7 @@ public final class RecordingApplication {
 
   private void leave(boolean wasOpen) {
     exitCode = wasOpen ? ConsoleApplication.ENDED : ConsoleApplication.NOT_STARTED;
-    Platform.exit();
+    ToolkitLifecycle.exit();
     ended.countDown();
   }
 }

@@ -22,23 +22,14 @@ final class UncaughtErrors implements Thread.UncaughtExceptionHandler {
 
   @Override
   public void uncaughtException(Thread thread, Throwable error) {
-    // After Ctrl+C, JavaFX stops its renderer while a frame may still be under way.
-    if (error instanceof RejectedExecutionException && isShuttingDown()) {
-      log.debug("A task came too late", error);
-      return;
+    // After a signal, the cluster and the renderer are closed under a window that is still open.
+if (ToolkitLifecycle.isShuttingDown()) {
+ log.info("A task in thread {} came after the signal to end", thread.getName(), error);
+return;
     }
     log.error("LB-001: uncaught in thread {}", thread.getName(), error);
     if (shown.compareAndSet(false, true)) {
       show.accept(error);
-    }
-  }
-
-  private static boolean isShuttingDown() {
-    try {
-      Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
-      return false;
-    } catch (IllegalStateException e) {
-      return true;
     }
   }
 }

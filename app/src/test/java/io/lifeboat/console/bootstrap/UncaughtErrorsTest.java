@@ -8,6 +8,11 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 class UncaughtErrorsTest {
+@Test
+void shutdownHookOfJavaFxCanBeReached() throws ReflectiveOperationException {
+ assertThat(ToolkitLifecycle.shutdownHookField().getType()).isEqualTo(Thread.class);
+}
+
   @Test
   void aRejectedTaskIsAnErrorWhileTheProgramRunsAndOnlyTheFirstErrorIsShown() {
     List<Throwable> shown = new ArrayList<>();

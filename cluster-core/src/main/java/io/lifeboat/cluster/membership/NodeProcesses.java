@@ -265,8 +265,7 @@ context.effects.started(life.cause, slot.node);
     slot.status = status;
     slot.busyWith = null;
     context.network.refuse(slot.node);
-    NodeLife life = slot.life;
-    slot.life = null;
+    NodeLife life = slot.takeLife();
     if (status == NodeStatus.REMOVED) {
       slot.tookPart = false;
     }

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.node;
 
+import java.io.IOException;
+import io.lifeboat.cluster.storage.Sealing;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
@@ -57,7 +59,24 @@ public final class NodeSlot {
     return life instanceof RaftLife engine ? engine : null;
   }
 
-  /** Why a command that needs a running node is refused. */
+  /**
+ * Writes into the node's directory only while this process runs. Afterwards the directory may be
+ * deleted, or belong to a rebuilt node. Callable from any thread.
+ */
+public synchronized void writeWhileRunning(NodeLife process, Sealing.Write write) throws IOException {
+ if (process.equals(life)) {
+  write.run();
+ }
+}
+
+/** Detaches the process. It waits for a {@link #writeWhileRunning} that has started. */
+public synchronized @Nullable NodeLife takeLife() {
+ NodeLife ended = life;
+ life = null;
+ return ended;
+}
+
+/** Why a command that needs a running node is refused. */
 public Explanation whyUnavailable() {
  if (status == NodeStatus.FROZEN) {
   return Explanation.IS_FROZEN;

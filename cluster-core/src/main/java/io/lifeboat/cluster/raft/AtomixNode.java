@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.raft;
 
+import com.google.common.base.Throwables;
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
@@ -550,26 +551,32 @@ public final class AtomixNode implements RaftLife, LocalLife {
     watch
         .voter()
         .completeExceptionally(new RefusedByNodeException(Explanation.PROCESS_ENDED.with()));
-    CompletableFuture<Void> inactive = new CompletableFuture<>();
-    context
-        .getThreadContext()
-        .execute(
-            () -> {
-              try {
-                context.transition(RaftServer.Role.INACTIVE);
-              } finally {
-                markTerm();
-                committed = context.getCommitIndex();
-                inactive.complete(null);
-              }
-            });
-    return inactive.handleAsync(
+    // The log is closed on the Raft thread, by its last task, so that no task finds it closed.
+    CompletableFuture<Void> closed =
+        CompletableFuture.runAsync(this::closeEngine, context.getThreadContext());
+    return closed.handleAsync(
         (done, error) -> {
-          context.close();
+          if (error != null) {
+            LOG.debug("{} did not leave its role cleanly", self, error);
+          }
+          thread.abandonRequests();
           guard.close();
           mark.close();
           return null;
         });
+  }
+
+  private void closeEngine() {
+    try {
+      context.transition(RaftServer.Role.INACTIVE);
+    } finally {
+      try {
+        markTerm();
+        committed = context.getCommitIndex();
+      } finally {
+        context.close();
+      }
+    }
   }
 
   /** The node's own report, read on its own thread. */
@@ -639,9 +646,15 @@ public final class AtomixNode implements RaftLife, LocalLife {
     }
 
     private void logFailure(@Nullable Object response, @Nullable Throwable error) {
-      if (error != null && !ended) {
-        LOG.error("{} could not handle a request of its leader", self, error);
-      }
+      if (error == null || ended) {
+ return;
+}
+Throwable cause = Throwables.getRootCause(error);
+if (cause instanceof IOException) { // a full disk, for example
+ LOG.warn("{} could not store what its leader sent: {}", self, cause.toString());
+} else {
+ LOG.error("{} could not handle a request of its leader", self, error);
+}
     }
 
     @Override

@@ -74,7 +74,8 @@ final class LogWatch {
   }
 
   private void giveUp(RuntimeException why) {
-    LOG.error("{}: its log is not watched for {} looks", node, pause, why);
+    // Damaged files lead here, and scans report those.
+LOG.warn("{}: its log is not watched for {} looks: {}", node, pause, why.toString());
     LogTail followed = tail;
     tail = null;
     if (followed != null) {
@@ -102,7 +103,7 @@ final class LogWatch {
     try {
       return files.runs(last);
     } catch (IOException | RuntimeException e) {
-      LOG.warn("{}: the terms of the entries up to {} are not known", node, last, e);
+      LOG.warn("{}: the terms of the entries up to {} are not known: {}", node, last, e.toString());
       return List.of();
     }
   }

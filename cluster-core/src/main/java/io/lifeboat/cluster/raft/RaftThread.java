@@ -1,5 +1,8 @@
 package io.lifeboat.cluster.raft;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import java.io.IOException;
 import io.atomix.utils.concurrent.ThreadContext;
 import io.lifeboat.cluster.command.Explanation;
 import java.time.Duration;
@@ -15,6 +18,8 @@ import java.util.function.Supplier;
 final class RaftThread {
   private final ThreadContext context;
   private final BooleanSupplier ended;
+private final Set<CompletableFuture<?>> asked = ConcurrentHashMap.newKeySet();
+private volatile boolean closed;
 
   RaftThread(ThreadContext context, BooleanSupplier ended) {
     this.context = context;
@@ -46,8 +51,20 @@ final class RaftThread {
    * @return fails if the task fails, or with a timeout, in which case the result is not known
    */
   <T> CompletableFuture<T> ask(Duration limit, Supplier<CompletableFuture<T>> task) {
-    return answer(task).orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
-  }
+    CompletableFuture<T> answer = answer(task);
+asked.add(answer);
+answer.whenComplete((result, error) -> asked.remove(answer));
+if (closed) {
+ abandonRequests();
+}
+return answer.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
+}
+
+/** Fails the open requests once the thread has ended. They may have taken effect. */
+void abandonRequests() {
+ closed = true;
+ asked.forEach(open -> open.completeExceptionally(new IOException(Explanation.PROCESS_ENDED.with())));
+}
 
   /** Runs a task without a time limit, for a sender that has its own. */
   <T> CompletableFuture<T> answer(Supplier<CompletableFuture<T>> task) {

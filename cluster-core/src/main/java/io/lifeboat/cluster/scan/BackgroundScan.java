@@ -237,10 +237,11 @@ public final class BackgroundScan implements AutoCloseable {
     ScanProgress progress = occasion == ScanOccasion.BACKGROUND ? paced(told) : told;
     Sealing.Known known = new Sealing.Known(committed, null, null);
     ScanOptions options = ScanOptions.running(committed).withProgress(progress);
-    ScanResult scan = Sealing.running(directory, known, options).scan();
+    Sealing.Permit permit = write -> context.slot(node).writeWhileRunning(life, write);
+ScanResult scan = Sealing.running(directory, known, options, permit).scan();
     for (int look = 1; look < LOOKS && scan.verdict() == ScanVerdict.DAMAGED; look++) {
       pause(LOOK_MS); // the engine may have written at the same moment
-      scan = Sealing.running(directory, known, options).scan();
+      scan = Sealing.running(directory, known, options, permit).scan();
     }
     scan = NodeScan.compared(node, directory, scan, committed);
     Optional<Finding> term = termFinding(directory, life);

@@ -63,7 +63,7 @@ public final class StartCheck {
       LastSegment.shrink(directory, context.config.segmentKb());
     } catch (SealsDamagedException e) {
       // This only happens without the scan. The next scan will report it.
-      LOG.warn("The seals of {} are damaged", node, e);
+      LOG.info("The stored checksums of {} are damaged: {}", node, e.getMessage());
     }
   }
 
@@ -75,10 +75,13 @@ public final class StartCheck {
               try {
                 Sealing.Outcome outcome = Sealing.stopped(context.data.of(node), life.lastKnown());
                 if (!outcome.sealed()) {
-                  LOG.warn("{} was not sealed: {}", node, outcome.scan().findings());
+                  // The next scan reports the damage as a fact.
+LOG.info("{} was not sealed: {}", node, outcome.scan().findings());
                 }
-              } catch (IOException | RuntimeException e) {
-                LOG.warn("{} could not be sealed", node, e);
+              } catch (IOException e) {
+LOG.warn("{} could not be sealed: {}", node, e.toString());
+} catch (RuntimeException e) {
+LOG.warn("{} could not be sealed", node, e);
               }
               return null;
             });

@@ -46,9 +46,19 @@ public final class Sealing {
    */
   public record Outcome(boolean sealed, ScanResult scan) {}
 
-  /** Stores checksums for a node whose engine has closed its files. */
+  /** Writes the file of checksums. */
+public interface Write {
+ void run() throws IOException;
+}
+
+/** Runs a write, unless the files that were scanned have changed hands. */
+public interface Permit {
+ void run(Write write) throws IOException;
+}
+
+/** Stores checksums for a node whose engine has closed its files. */
   public static Outcome stopped(Path directory, Known known) throws IOException {
-    return seal(directory, known, true, ScanOptions.stopped());
+    return seal(directory, known, true, ScanOptions.stopped(), Write::run);
   }
 
   /**
@@ -57,8 +67,12 @@ public final class Sealing {
    *
    * @param options the options of the scan, which never exceeds the committed entries
    */
-  public static Outcome running(Path directory, Known known, ScanOptions options)
-      throws IOException {
+  public static Outcome running(Path directory, Known known, ScanOptions options) throws IOException {
+ return running(directory, known, options, Write::run);
+}
+
+/** Like {@link #running(Path, Known, ScanOptions)}, for a node that may end during the scan. */
+public static Outcome running(Path directory, Known known, ScanOptions options, Permit permit) throws IOException {
     return seal(
         directory,
         known,
@@ -68,7 +82,7 @@ public final class Sealing {
             true,
             options.longestEntry(),
             options.maxFindings(),
-            options.progress()));
+            options.progress()), permit);
   }
 
   /**
@@ -101,7 +115,7 @@ public final class Sealing {
     }
   }
 
-  private static Outcome seal(Path directory, Known known, boolean stopped, ScanOptions options)
+  private static Outcome seal(Path directory, Known known, boolean stopped, ScanOptions options, Permit permit)
       throws IOException {
     List<ScanResult> results = new ArrayList<>();
     JournalScanner scanner = JournalScanner.scanned(directory, options, results);
@@ -134,8 +148,8 @@ public final class Sealing {
         }
       }
     }
-    new Seals(stopped, Math.min(committed, scan.lastIndex()), scanner.sealable(), whole)
-        .write(directory);
+    Seals seals = new Seals(stopped, Math.min(committed, scan.lastIndex()), scanner.sealable(), whole);
+permit.run(() -> seals.write(directory));
     return new Outcome(true, scan);
   }
 

@@ -80,7 +80,14 @@ class SealingTest {
   }
 
   @Test
-  void onceOpenedWhatWasNotCommittedMayGoAndWhatWasMayNot() throws IOException {
+void scanThatOutlivesItsNodeWritesNothing() throws IOException {
+ TestJournal.write(node);
+ Sealing.running(node, committed(442), ScanOptions.running(442), refused -> {});
+ assertThat(Seals.read(node)).isEmpty();
+}
+
+@Test
+void onceOpenedWhatWasNotCommittedMayGoAndWhatWasMayNot() throws IOException {
     TestJournal.write(node);
     Sealing.stopped(node, committed(430));
     Sealing.opened(node);

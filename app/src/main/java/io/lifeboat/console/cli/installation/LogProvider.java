@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli.installation;
 
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -20,8 +21,6 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * XML, which delays the start of the console and of each node process.
  */
 public final class LogProvider implements SLF4JServiceProvider {
-  private static final String PATTERN = "%d{HH:mm:ss.SSS} %-5level [%thread] %logger{24}: %msg%n";
-
   private final LoggerContext context = new LoggerContext();
   private final IMarkerFactory markers = new BasicMarkerFactory();
   private final LogbackMDCAdapter diagnosis = new LogbackMDCAdapter();
@@ -50,10 +49,15 @@ public final class LogProvider implements SLF4JServiceProvider {
 
   /** Standard output stays free for what a command prints. */
   private ConsoleAppender<ILoggingEvent> standardError() {
-    PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+    // The standard error of a node's process goes to the console's log, not to a terminal.
+boolean isNode = Boolean.getBoolean("lifeboat.child");
+Logger own = context.getLogger("io.lifeboat");
+TerminalLayout layout = new TerminalLayout(context, () -> isNode || own.isDebugEnabled());
+layout.start();
+LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
     encoder.setContext(context);
     encoder.setCharset(StandardCharsets.UTF_8);
-    encoder.setPattern(PATTERN);
+    encoder.setLayout(layout);
     encoder.start();
     ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
     appender.setContext(context);
