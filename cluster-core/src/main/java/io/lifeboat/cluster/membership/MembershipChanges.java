@@ -344,6 +344,7 @@ public final class MembershipChanges {
       return;
     }
     processes.end(slot, NodeStatus.STOPPED);
+context.effects.note(id, Explanation.DID_STOP, slot.node);
     context.later(LOOK_MS, () -> takeOutOnceLed(id, slot, leftMs - LOOK_MS, result));
   }
 
@@ -363,7 +364,7 @@ public final class MembershipChanges {
             processes.deleteFiles(slot.node);
             result.complete(Outcome.Ok.PLAIN);
           } catch (IOException e) {
-            LOG.warn("The files of {} could not be deleted", slot.node, e);
+            LOG.debug("The files of {} could not be deleted", slot.node, e);
             result.complete(
                 new Outcome.Ok(Explanation.FILES_NOT_DELETED.with(Outcomes.messageOf(e))));
           }
@@ -375,7 +376,7 @@ public final class MembershipChanges {
     try {
       context.data.noteMembers(context.members());
     } catch (IOException e) {
-      LOG.error("The list of members could not be kept", e);
+      LOG.error("The list of members could not be kept: {}", e.toString());
     }
   }
 
@@ -389,7 +390,10 @@ public final class MembershipChanges {
     if (slot.status == NodeStatus.REMOVED) {
       return Outcomes.done(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
     }
-    CompletableFuture<Outcome> refused = refuseToAdd(with);
+    if (slot.busyWith != null) {
+return Outcomes.done(FailReason.WRONG_STATE, slot.busyWith, node);
+}
+CompletableFuture<Outcome> refused = refuseToAdd(with);
     if (refused != null) {
       return refused;
     }
@@ -399,7 +403,8 @@ public final class MembershipChanges {
               if (!(added instanceof Outcome.Ok)) {
                 return CompletableFuture.completedFuture(added);
               }
-              CompletableFuture<Outcome> removed = new CompletableFuture<>();
+              context.effects.note(id, Explanation.DID_ADD, with);
+CompletableFuture<Outcome> removed = new CompletableFuture<>();
               context.run(
                   () ->
                       remove(id, node).whenComplete((outcome, error) -> removed.complete(outcome)));

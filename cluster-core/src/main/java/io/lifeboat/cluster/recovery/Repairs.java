@@ -44,8 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class Repairs {
   private static final long FIRST_PAUSE_MICROS = 2_000_000;
   private static final long LONGEST_PAUSE_MICROS = 60_000_000;
-  private static final int JOINS = 5;
-  private static final long JOIN_PAUSE_MS = 500;
+  
 
   private final ClusterContext context;
   private final MembershipChanges membership;
@@ -140,7 +139,6 @@ public final class Repairs {
       return Outcomes.done(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, slot.node);
     }
     Long found = foundMicros(slot.node);
-    boolean cameLater = slot.added;
     underWay = slot.node;
     String why =
         scans.damage(slot.node).map(damage -> ScanFindings.reason(damage.scan())).orElse("");
@@ -149,62 +147,40 @@ public final class Repairs {
         context.config.algorithm() == Algorithm.PAXOS
             ? new PaxosRebuild(context, processes, this::isKnownDamaged).rebuild(id, slot)
             : membership
-                .remove(id, slot.node, () -> joinAnew(id, slot, JOINS))
+                .remove(id, slot.node, () -> joinAnew(id, slot, found))
                 .thenCompose(
                     removed ->
                         removed instanceof Outcome.Ok
-                            ? joinAnew(id, slot, JOINS)
+                            ? joinAnew(id, slot, found)
                             : CompletableFuture.completedFuture(removed));
-    return during(id, slot, RepairKind.REBUILD, rebuilt, found)
-        .whenComplete(
-            (outcome, error) -> {
-              if (outcome instanceof Outcome.Ok) {
-                // It has the committed configuration on disk and starts with it as before.
-                slot.added = cameLater;
-              }
-            });
-  }
+    return during(id, slot, RepairKind.REBUILD, rebuilt, found);
+}
 
-  /** The rebuilt node has forgotten its earlier votes, so it joins as a new member. */
-  private CompletableFuture<Outcome> joinAnew(CommandId id, NodeSlot slot, int tries) {
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    context.run(
+/** The rebuilt node has forgotten its earlier votes, so it joins as a new member. */
+  private CompletableFuture<Outcome> joinAnew(CommandId id, NodeSlot slot, @Nullable Long found) {
+    boolean cameLater = slot.added;
+    return onConductor(
         () -> {
           scans.forget(slot.node);
           suspects.remove(slot.node);
-          membership
-              .add(id, slot.node)
+          Rejoining rejoining =
+              new Rejoining(
+                  slot.node,
+                  () -> slot.status == NodeStatus.REMOVED,
+                  () -> membership.add(id, slot.node),
+                  context::later);
+          // It has the committed configuration on disk and starts with it as before.
+          rejoining.joined().thenRun(() -> slot.added = cameLater);
+          return rejoining
+              .begin()
               .whenComplete(
-                  (added, error) -> {
-                    if (error != null) {
-                      result.completeExceptionally(error);
-                    } else if (added instanceof Outcome.Fail fail
-                        && tries > 1
-                        && (fail.reason() == FailReason.NO_LEADER
-                            || fail.reason() == FailReason.WRONG_STATE)) {
-                      context.later(
-                          JOIN_PAUSE_MS,
-                          () ->
-                              joinAnew(id, slot, tries - 1)
-                                  .whenComplete((end, e) -> complete(result, end, e)));
-                    } else if (added instanceof Outcome.Ok) {
-                      result.complete(new Outcome.Ok(Explanation.JOINED_AGAIN.with()));
-                    } else {
-                      result.complete(added);
+                  (outcome, error) -> {
+                    if (outcome instanceof Outcome.Fail) {
+                      String joined = Explanation.JOINED_AGAIN.with();
+                      rejoining.joined().thenRun(() -> tell(slot, RepairKind.REBUILD, RepairPhase.COMPLETED, joined, id, found));
                     }
                   });
         });
-    return result;
-  }
-
-  private static void complete(
-      CompletableFuture<Outcome> result, @Nullable Outcome end, @Nullable Throwable error) {
-    if (error == null && end != null) {
-      result.complete(end);
-    } else {
-      result.completeExceptionally(
-          error == null ? new IllegalStateException("ended without an outcome") : error);
-    }
   }
 
   // Records
@@ -253,7 +229,8 @@ public final class Repairs {
                         new Outcome.Fail(
                             FailReason.UNSAFE, Explanation.REBUILD_INSTEAD.with(refused)));
               }
-              return onConductor(() -> scrubbing.scan(slot, ScanOccasion.ON_DEMAND, id))
+              context.effects.note(id, Explanation.DID_WRITE_RECORDS, slot.node);
+return onConductor(() -> scrubbing.scan(slot, ScanOccasion.ON_DEMAND, id))
                   .thenApply(scan -> lifted(id, slot, scan, written));
             });
   }

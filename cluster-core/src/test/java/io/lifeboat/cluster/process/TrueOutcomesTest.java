@@ -56,6 +56,15 @@ class TrueOutcomesTest {
     run.ok(new NemesisCommand.DamageFiles(node, FileDamage.FLIP_BITS, 1, 1, false));
     assertPartly(run.outcome(new OperatorCommand.RestartNode(node, 0)), "stopped " + node, node + " is quarantined");
     run.eventually(() -> new OperatorCommand.RebuildNode(node));
+
+// A busy node is refused before the new one is added.
+run.served();
+NodeId leaving = run.follower();
+CompletableFuture<Outcome> stopped = give(new OperatorCommand.StopNode(leaving));
+Outcome replaced = run.outcome(new OperatorCommand.ReplaceNode(leaving, N4));
+assertThat(stopped.join()).isInstanceOf(Outcome.Ok.class);
+boolean added = run.cluster.report().nodes().stream().anyMatch(each -> each.node().equals(N4));
+assertThat(replaced instanceof Outcome.Fail).as("%s", replaced).isEqualTo(!added);
   }
 
   private static void assertPartly(Outcome outcome, String changed, String failed) {

@@ -1,0 +1,82 @@
+package io.lifeboat.cluster.recovery;
+
+import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.Explanation;
+
+/**
+ * Adds a node again that a rebuild has removed. The cluster is one member short until then, so it
+ * keeps trying after the rebuild has its outcome. Runs on the conductor's thread.
+ */
+final class Rejoining {
+  /** The rebuild waits for this many tries. */
+  static final int FIRST_TRIES = 5;
+
+  private static final long PAUSE_MS = 500;
+
+  /** After a node that could not be started, because each try then shows in the event log. */
+  private static final long LONG_PAUSE_MS = 10_000;
+
+  private final NodeId node;
+  private final BooleanSupplier isMissing;
+  private final Supplier<CompletableFuture<Outcome>> add;
+  private final Later later;
+  private final CompletableFuture<Outcome> result = new CompletableFuture<>();
+  private final CompletableFuture<Void> joined = new CompletableFuture<>();
+
+  /** Runs a task on the conductor's thread after a delay. */
+  @FunctionalInterface
+  interface Later {
+    void run(long ms, Runnable task);
+  }
+
+  /**
+   * @param isMissing false once an operator has added the node
+   */
+  Rejoining(NodeId node, BooleanSupplier isMissing, Supplier<CompletableFuture<Outcome>> add, Later later) {
+    this.node = node;
+    this.isMissing = isMissing;
+    this.add = add;
+    this.later = later;
+  }
+
+  /** Starts, and returns the outcome for the rebuild. */
+  CompletableFuture<Outcome> begin() {
+    attempt(FIRST_TRIES);
+    return result;
+  }
+
+  /** Completes when a try has succeeded, however late. */
+  CompletableFuture<Void> joined() {
+    return joined;
+  }
+
+  private void attempt(int triesLeft) {
+    if (isMissing.getAsBoolean()) {
+      add.get().thenAccept(outcome -> ended(outcome, triesLeft - 1));
+    } else {
+      result.complete(new Outcome.Fail(FailReason.WRONG_STATE, Explanation.ALREADY_MEMBER.with(node)));
+    }
+  }
+
+  private void ended(Outcome outcome, int triesLeft) {
+    switch (outcome) {
+      case Outcome.Ok _ -> {
+        joined.complete(null);
+        result.complete(new Outcome.Ok(Explanation.JOINED_AGAIN.with()));
+      }
+      case Outcome.Info unknown -> result.complete(unknown); // the node itself asks to be added
+      case Outcome.Fail fail -> {
+        boolean passing = fail.reason() == FailReason.NO_LEADER || fail.reason() == FailReason.WRONG_STATE;
+        if (triesLeft <= 0 || !passing) {
+          result.complete(new Outcome.Fail(fail.reason(), Explanation.ADDED_LATER.with(fail.detail(), node)));
+        }
+        later.run(passing ? PAUSE_MS : LONG_PAUSE_MS, () -> attempt(Math.max(1, triesLeft)));
+      }
+    }
+  }
+}
