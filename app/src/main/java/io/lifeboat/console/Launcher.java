@@ -40,8 +40,10 @@ public final class Launcher {
   /** Runs the command line. Without a subcommand, opens the console. */
   public static void main(String[] arguments) {
     LogProvider.use();
-Thread.setDefaultUncaughtExceptionHandler(
- (thread, error) -> LoggerFactory.getLogger(Launcher.class).error("LB-001: uncaught in thread {}", thread.getName(), error));
+    Thread.setDefaultUncaughtExceptionHandler(
+        (thread, error) ->
+            LoggerFactory.getLogger(Launcher.class)
+                .error("LB-001: uncaught in thread {}", thread.getName(), error));
     keepCachesTogether(Places.ofThisUser().cache());
     GraphicsCard.lookFor();
     boolean gallery = arguments.length == 1 && arguments[0].equals(GalleryApplication.NAME);

@@ -208,10 +208,10 @@ public final class ConsoleApplication {
       }
     } catch (RuntimeException e) {
       if (ToolkitLifecycle.isShuttingDown()) {
- log.info("A signal came while the window was opening", e);
-} else {
- log.error("LB-001: the window could not be opened", e);
-}
+        log.info("A signal came while the window was opening", e);
+      } else {
+        log.error("LB-001: the window could not be opened", e);
+      }
       session.close();
       exit.run();
       ended.countDown();

@@ -6,7 +6,6 @@ import io.lifeboat.console.ui.theme.LiveStyles;
 import io.lifeboat.console.ui.theme.Theme;
 import io.lifeboat.console.ui.theme.Themes;
 import java.util.concurrent.CountDownLatch;
-import javafx.application.Platform;
 import javafx.scene.Scene;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.layout.BorderPane;

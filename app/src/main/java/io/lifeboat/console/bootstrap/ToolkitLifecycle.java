@@ -1,12 +1,12 @@
 package io.lifeboat.console.bootstrap;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import javafx.application.Platform;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
-import java.lang.reflect.Field;
 import io.lifeboat.console.ui.fx.FxThread;
+import java.lang.reflect.Field;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javafx.application.Platform;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops JavaFX. On a signal, JavaFX's own shutdown hook stops the renderer in the middle
@@ -36,7 +36,8 @@ final class ToolkitLifecycle {
 
   /** JavaFX has no public access to its hook. A test notices when the field is renamed. */
   static Field shutdownHookField() throws ReflectiveOperationException {
-    Field field = Class.forName("com.sun.javafx.tk.quantum.QuantumToolkit").getDeclaredField("shutdownHook");
+    Field field =
+        Class.forName("com.sun.javafx.tk.quantum.QuantumToolkit").getDeclaredField("shutdownHook");
     field.setAccessible(true);
     return field;
   }
@@ -44,7 +45,8 @@ final class ToolkitLifecycle {
   private static void replaceShutdownHook() {
     try {
       Thread own = (Thread) shutdownHookField().get(com.sun.javafx.tk.Toolkit.getToolkit());
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> runBetweenFrames(own), "toolkit-shutdown"));
+      Runtime.getRuntime()
+          .addShutdownHook(new Thread(() -> runBetweenFrames(own), "toolkit-shutdown"));
       Runtime.getRuntime().removeShutdownHook(own);
     } catch (ReflectiveOperationException | IllegalStateException e) {
       log.debug("JavaFX keeps its own shutdown hook", e);
@@ -54,7 +56,9 @@ final class ToolkitLifecycle {
   /** Running the hook a second time does nothing. */
   private static void runBetweenFrames(Runnable hook) {
     if (!exiting) {
-      CompletableFuture.runAsync(hook, FxThread::later).completeOnTimeout(null, FRAME_LIMIT_S, TimeUnit.SECONDS).join();
+      CompletableFuture.runAsync(hook, FxThread::later)
+          .completeOnTimeout(null, FRAME_LIMIT_S, TimeUnit.SECONDS)
+          .join();
     }
     hook.run();
   }

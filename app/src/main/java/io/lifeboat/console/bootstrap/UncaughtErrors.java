@@ -1,6 +1,5 @@
 package io.lifeboat.console.bootstrap;
 
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -23,9 +22,9 @@ final class UncaughtErrors implements Thread.UncaughtExceptionHandler {
   @Override
   public void uncaughtException(Thread thread, Throwable error) {
     // After a signal, the cluster and the renderer are closed under a window that is still open.
-if (ToolkitLifecycle.isShuttingDown()) {
- log.info("A task in thread {} came after the signal to end", thread.getName(), error);
-return;
+    if (ToolkitLifecycle.isShuttingDown()) {
+      log.info("A task in thread {} came after the signal to end", thread.getName(), error);
+      return;
     }
     log.error("LB-001: uncaught in thread {}", thread.getName(), error);
     if (shown.compareAndSet(false, true)) {

@@ -8,10 +8,10 @@ import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 class UncaughtErrorsTest {
-@Test
-void shutdownHookOfJavaFxCanBeReached() throws ReflectiveOperationException {
- assertThat(ToolkitLifecycle.shutdownHookField().getType()).isEqualTo(Thread.class);
-}
+  @Test
+  void shutdownHookOfJavaFxCanBeReached() throws ReflectiveOperationException {
+    assertThat(ToolkitLifecycle.shutdownHookField().getType()).isEqualTo(Thread.class);
+  }
 
   @Test
   void aRejectedTaskIsAnErrorWhileTheProgramRunsAndOnlyTheFirstErrorIsShown() {

@@ -109,9 +109,9 @@ public enum Explanation {
   CLUSTER_CLOSED("the cluster was closed"),
   CLUSTER_NOT_RUNNING("the cluster is not running"),
   FAULTS_LOCKED("faults are blocked until re-armed"),
-  
-// What a command changed before it failed
-PARTLY_DONE("partly done: {0?}; the rest failed: {1?}"),
+
+  // What a command changed before it failed
+  PARTLY_DONE("partly done: {0?}; the rest failed: {1?}"),
   DID_BOTH("{0?}, and then {1?}"),
   DID_HAND_OVER("asked {0*} to take over as leader"),
   DID_STOP("stopped {0*}"),
@@ -373,8 +373,8 @@ PARTLY_DONE("partly done: {0?}; the rest failed: {1?}"),
 
   /**
    * The order in which texts are matched. Texts with user values come first, because those values
-   * can look like anything, and then texts that enclose any other. The rest follow by descending number of fixed characters, because
-   * longer texts are less likely to match by accident.
+   * can look like anything, and then texts that enclose any other. The rest follow by descending
+   * number of fixed characters, because longer texts are less likely to match by accident.
    */
   private static final List<Explanation> IN_ORDER =
       Arrays.stream(values())
@@ -383,11 +383,11 @@ PARTLY_DONE("partly done: {0?}; the rest failed: {1?}"),
           .toList();
 
   private static int rank(Explanation each) {
- int rank = List.of(MAY_BE_BEHIND, READ_VALUE, PARTLY_DONE, DID_BOTH, ADDED_LATER).indexOf(each);
- return rank < 0 ? Integer.MAX_VALUE : rank;
-}
+    int rank = List.of(MAY_BE_BEHIND, READ_VALUE, PARTLY_DONE, DID_BOTH, ADDED_LATER).indexOf(each);
+    return rank < 0 ? Integer.MAX_VALUE : rank;
+  }
 
-private static final Pattern NAMES_APART = Pattern.compile(", | and ");
+  private static final Pattern NAMES_APART = Pattern.compile(", | and ");
 
   private final String text;
 

@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.command;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The three outcomes of a command (Jepsen's ok, fail and info). A command without an answer in time
@@ -14,13 +14,16 @@ public sealed interface Outcome {
   /** Details in English; may be empty. */
   String detail();
 
-/**
- * Whether the command failed after it had changed something. That is an {@link Info}, because a
- * {@link Fail} promises no effect. Its detail names the changes.
- */
-static boolean isPartlyDone(@Nullable Outcome outcome) {
- return outcome instanceof Info(String detail) && Explanation.find(detail).filter(found -> found.explanation() == Explanation.PARTLY_DONE).isPresent();
-}
+  /**
+   * Whether the command failed after it had changed something. That is an {@link Info}, because a
+   * {@link Fail} promises no effect. Its detail names the changes.
+   */
+  static boolean isPartlyDone(@Nullable Outcome outcome) {
+    return outcome instanceof Info(String detail)
+        && Explanation.find(detail)
+            .filter(found -> found.explanation() == Explanation.PARTLY_DONE)
+            .isPresent();
+  }
 
   @JsonTypeName("ok")
   record Ok(String detail) implements Outcome {

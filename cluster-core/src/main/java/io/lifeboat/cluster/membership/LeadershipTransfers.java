@@ -1,12 +1,12 @@
 package io.lifeboat.cluster.membership;
 
-import io.lifeboat.cluster.network.RefusedException;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.network.RefusedException;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
@@ -81,8 +81,9 @@ public final class LeadershipTransfers {
           FailReason.BEHIND, Explanation.LACKS_ENTRIES.with(target.node(), missing, leader.node()));
     }
     return cause instanceof RefusedByNodeException || cause instanceof RefusedException
- ? new Outcome.Fail(FailReason.ENGINE, Outcomes.messageOf(error))
- : new Outcome.Info(Explanation.TRANSFER_NOT_COMPLETED.with(target.node(), Outcomes.messageOf(error)));
+        ? new Outcome.Fail(FailReason.ENGINE, Outcomes.messageOf(error))
+        : new Outcome.Info(
+            Explanation.TRANSFER_NOT_COMPLETED.with(target.node(), Outcomes.messageOf(error)));
   }
 
   /**

@@ -344,7 +344,7 @@ public final class MembershipChanges {
       return;
     }
     processes.end(slot, NodeStatus.STOPPED);
-context.effects.note(id, Explanation.DID_STOP, slot.node);
+    context.effects.note(id, Explanation.DID_STOP, slot.node);
     context.later(LOOK_MS, () -> takeOutOnceLed(id, slot, leftMs - LOOK_MS, result));
   }
 
@@ -391,9 +391,9 @@ context.effects.note(id, Explanation.DID_STOP, slot.node);
       return Outcomes.done(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
     }
     if (slot.busyWith != null) {
-return Outcomes.done(FailReason.WRONG_STATE, slot.busyWith, node);
-}
-CompletableFuture<Outcome> refused = refuseToAdd(with);
+      return Outcomes.done(FailReason.WRONG_STATE, slot.busyWith, node);
+    }
+    CompletableFuture<Outcome> refused = refuseToAdd(with);
     if (refused != null) {
       return refused;
     }
@@ -404,7 +404,7 @@ CompletableFuture<Outcome> refused = refuseToAdd(with);
                 return CompletableFuture.completedFuture(added);
               }
               context.effects.note(id, Explanation.DID_ADD, with);
-CompletableFuture<Outcome> removed = new CompletableFuture<>();
+              CompletableFuture<Outcome> removed = new CompletableFuture<>();
               context.run(
                   () ->
                       remove(id, node).whenComplete((outcome, error) -> removed.complete(outcome)));

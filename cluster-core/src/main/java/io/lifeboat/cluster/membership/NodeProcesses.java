@@ -45,7 +45,7 @@ public final class NodeProcesses implements ProcessControl {
   private final SecurityPolicy security;
   private final Consumer<NodeId> began;
   private BiConsumer<NodeSlot, NodeLife> whenOpened = (slot, life) -> {};
-private Consumer<NodeId> whenEnded = node -> {};
+  private Consumer<NodeId> whenEnded = node -> {};
 
   /**
    * @param began called for every started node, on the conductor's thread
@@ -175,11 +175,11 @@ private Consumer<NodeId> whenEnded = node -> {};
   }
 
   /** Sets a listener for the end of each process. It runs on the conductor's thread. */
-public void onEnded(Consumer<NodeId> listener) {
- whenEnded = listener;
-}
+  public void onEnded(Consumer<NodeId> listener) {
+    whenEnded = listener;
+  }
 
-private void openAndJoin(Life life) {
+  private void openAndJoin(Life life) {
     NodeId node = life.slot.node;
     NodeLife opened;
     try {
@@ -236,7 +236,7 @@ private void openAndJoin(Life life) {
     slot.life = opened;
     slot.status = NodeStatus.RUNNING;
     slot.tookPart = true;
-context.effects.started(life.cause, slot.node);
+    context.effects.started(life.cause, slot.node);
     whenOpened.accept(slot, opened);
     began.accept(slot.node);
     security.distribute();
@@ -272,7 +272,7 @@ context.effects.started(life.cause, slot.node);
     if (life != null) {
 
       slot.filesFree = sealed ? nodes.close(slot.node, life) : life.discard();
-whenEnded.accept(slot.node);
+      whenEnded.accept(slot.node);
     }
   }
 
@@ -287,8 +287,6 @@ whenEnded.accept(slot.node);
       context.observed(new Fact.NodeDied(life.slot.node, reason), null);
     }
   }
-
-  
 
   public CompletableFuture<Outcome> stop(CommandId id, NodeSlot slot) {
     NodeLife life = slot.life;
@@ -322,9 +320,9 @@ whenEnded.accept(slot.node);
 
   private void stopped(NodeSlot slot, CommandId id, CompletableFuture<Outcome> result) {
     slot.busyWith = null;
-if (slot.status != NodeStatus.REMOVED) {
-context.observed(new Fact.NodeStopped(slot.node), id);
-}
+    if (slot.status != NodeStatus.REMOVED) {
+      context.observed(new Fact.NodeStopped(slot.node), id);
+    }
     result.complete(Outcome.Ok.PLAIN);
   }
 

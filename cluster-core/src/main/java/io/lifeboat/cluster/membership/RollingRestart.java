@@ -47,11 +47,12 @@ public final class RollingRestart {
       return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALL_MUST_RUN);
     }
     for (NodeSlot slot : context.running()) {
- if (slot.busyWith != null) {
-  return Outcomes.unavailable(slot);
- }
-}
-if (isSeparated()) { return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALL_MUST_BE_LINKED);
+      if (slot.busyWith != null) {
+        return Outcomes.unavailable(slot);
+      }
+    }
+    if (isSeparated()) {
+      return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALL_MUST_BE_LINKED);
     }
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     underWay = result;

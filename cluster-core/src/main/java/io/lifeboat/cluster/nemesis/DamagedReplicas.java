@@ -26,10 +26,10 @@ public final class DamagedReplicas {
   }
 
   boolean areFilesDamaged(NodeId node) {
- return badFiles.contains(node);
-}
+    return badFiles.contains(node);
+  }
 
-/** Marks the files of a node as damaged. */
+  /** Marks the files of a node as damaged. */
   public void damaged(NodeId node) {
     badFiles.add(node);
   }

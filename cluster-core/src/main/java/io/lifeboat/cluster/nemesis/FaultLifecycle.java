@@ -143,10 +143,11 @@ public final class FaultLifecycle {
   public CompletableFuture<Outcome> revert(String id, CommandId cause) {
     return ledger
         .find(id)
-        .map(fault -> {
- context.effects.note(cause, Explanation.DID_REVERT);
- return outcomeOf(revert(fault, cause));
-})
+        .map(
+            fault -> {
+              context.effects.note(cause, Explanation.DID_REVERT);
+              return outcomeOf(revert(fault, cause));
+            })
         .orElseGet(() -> Outcomes.done(FailReason.NOTHING_TO_DO, Explanation.NO_SUCH_FAULT, id));
   }
 
@@ -193,7 +194,7 @@ public final class FaultLifecycle {
     ledger.setBlocked(true);
     blocked = true;
     context.observed(new Fact.FaultsBlocked(reason), id);
-context.effects.note(id, Explanation.DID_HEAL);
+    context.effects.note(id, Explanation.DID_HEAL);
     CompletableFuture<?>[] reverting =
         ledger.all().stream().map(fault -> revert(fault, id)).toArray(CompletableFuture[]::new);
     return outcomeOf(CompletableFuture.allOf(reverting));

@@ -54,7 +54,7 @@ public final class FileFaults {
       return Outcomes.done(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
     }
     boolean soundBefore = !copies.areFilesDamaged(slot.node);
-copies.damaged(slot.node);
+    copies.damaged(slot.node);
     ActiveFault fault = faults.open(FaultKind.FILES, List.of(slot.node), id, 0, new Momentary());
     faults.runs(fault);
     long committed = committed();
@@ -64,12 +64,13 @@ copies.damaged(slot.node);
     CompletableFuture.supplyAsync(() -> inflict(directory, command, committed, seed))
         .whenComplete(
             (damage, error) ->
-                context.run(() -> {
- if (error != null && soundBefore) {
-  copies.filesSound(slot.node); // or it would count against the next damage
- }
- result.complete(report(id, fault, damage, error));
-}));
+                context.run(
+                    () -> {
+                      if (error != null && soundBefore) {
+                        copies.filesSound(slot.node); // or it would count against the next damage
+                      }
+                      result.complete(report(id, fault, damage, error));
+                    }));
     return result;
   }
 

@@ -55,8 +55,6 @@ public final class ProcessFaults {
     return CompletableFuture.completedFuture(new Outcome.Fail(FailReason.WRONG_STATE, why));
   }
 
-  
-
   private final class Kill implements FaultLifecycle.Injection {
     private final NodeSlot slot;
 
@@ -87,7 +85,9 @@ public final class ProcessFaults {
 
   public CompletableFuture<Outcome> freeze(CommandId id, NodeSlot slot, long durationMs) {
     NodeLife life = slot.life;
-    if (life == null || slot.status != NodeStatus.RUNNING || slot.busyWith == Explanation.STOPPING) {
+    if (life == null
+        || slot.status != NodeStatus.RUNNING
+        || slot.busyWith == Explanation.STOPPING) {
       return Outcomes.unavailable(slot);
     }
     Optional<String> whyNot = life.whyNot(FaultKind.FREEZE);

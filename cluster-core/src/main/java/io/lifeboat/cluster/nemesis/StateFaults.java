@@ -174,8 +174,6 @@ public final class StateFaults {
     return Outcomes.done(FailReason.UNSAFE, Explanation.LAST_SOUND_REPLICAS, slot.node);
   }
 
-  
-
   private static String shown(String value) {
     return value.length() <= VALUE_CHARS
         ? "\"" + value + "\""

@@ -35,7 +35,7 @@ public final class ClusterContext {
   public final DataDirectory data;
   public final TcpEndpoints tcp;
   public final ClusterNetwork network;
-public final CommandEffects effects = new CommandEffects();
+  public final CommandEffects effects = new CommandEffects();
   private final ScheduledThreadPoolExecutor thread;
   private volatile @Nullable Leading leading;
   private volatile boolean ready;
@@ -152,7 +152,7 @@ public final CommandEffects effects = new CommandEffects();
 
   public void observed(Fact fact, @Nullable CommandId cause) {
     effects.observed(fact, cause);
-facts.offer(FactRecord.CONDUCTOR, cause, fact);
+    facts.offer(FactRecord.CONDUCTOR, cause, fact);
   }
 
   // The thread

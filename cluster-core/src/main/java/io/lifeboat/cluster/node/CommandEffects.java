@@ -1,17 +1,17 @@
 package io.lifeboat.cluster.node;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashSet;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What open commands have changed so far. A command of several steps passes on the failure of one
@@ -67,9 +67,14 @@ public final class CommandEffects {
       return outcome;
     }
     return changes.entrySet().stream()
-        .map(each -> each.getValue().isEmpty() ? each.getKey().with() : each.getKey().with(each.getValue()))
+        .map(
+            each ->
+                each.getValue().isEmpty()
+                    ? each.getKey().with()
+                    : each.getKey().with(each.getValue()))
         .reduce((first, then) -> Explanation.DID_BOTH.with(first, then))
-        .<Outcome>map(done -> new Outcome.Info(Explanation.PARTLY_DONE.with(done, outcome.detail())))
+        .<Outcome>map(
+            done -> new Outcome.Info(Explanation.PARTLY_DONE.with(done, outcome.detail())))
         .orElse(outcome);
   }
 }

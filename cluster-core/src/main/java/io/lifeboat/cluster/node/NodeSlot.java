@@ -1,7 +1,5 @@
 package io.lifeboat.cluster.node;
 
-import java.io.IOException;
-import io.lifeboat.cluster.storage.Sealing;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
@@ -9,6 +7,8 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.raft.NodeLife;
 import io.lifeboat.cluster.raft.RaftLife;
+import io.lifeboat.cluster.storage.Sealing;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -60,34 +60,35 @@ public final class NodeSlot {
   }
 
   /**
- * Writes into the node's directory only while this process runs. Afterwards the directory may be
- * deleted, or belong to a rebuilt node. Callable from any thread.
- */
-public synchronized void writeWhileRunning(NodeLife process, Sealing.Write write) throws IOException {
- if (process.equals(life)) {
-  write.run();
- }
-}
+   * Writes into the node's directory only while this process runs. Afterwards the directory may be
+   * deleted, or belong to a rebuilt node. Callable from any thread.
+   */
+  public synchronized void writeWhileRunning(NodeLife process, Sealing.Write write)
+      throws IOException {
+    if (process.equals(life)) {
+      write.run();
+    }
+  }
 
-/** Detaches the process. It waits for a {@link #writeWhileRunning} that has started. */
-public synchronized @Nullable NodeLife takeLife() {
- NodeLife ended = life;
- life = null;
- return ended;
-}
+  /** Detaches the process. It waits for a {@link #writeWhileRunning} that has started. */
+  public synchronized @Nullable NodeLife takeLife() {
+    NodeLife ended = life;
+    life = null;
+    return ended;
+  }
 
-/** Why a command that needs a running node is refused. */
-public Explanation whyUnavailable() {
- if (status == NodeStatus.FROZEN) {
-  return Explanation.IS_FROZEN;
- }
- if (status == NodeStatus.STARTING) {
-  return Explanation.IS_STARTING;
- }
- return busyWith == null ? Explanation.NOT_RUNNING : busyWith;
-}
+  /** Why a command that needs a running node is refused. */
+  public Explanation whyUnavailable() {
+    if (status == NodeStatus.FROZEN) {
+      return Explanation.IS_FROZEN;
+    }
+    if (status == NodeStatus.STARTING) {
+      return Explanation.IS_STARTING;
+    }
+    return busyWith == null ? Explanation.NOT_RUNNING : busyWith;
+  }
 
-public NodeReport report() {
+  public NodeReport report() {
     NodeLife running = life;
     NodeStatus now = status;
     if (running == null) {

@@ -28,11 +28,11 @@ public final class Outcomes {
   }
 
   /** Refuses a command that needs a running node, with the state that the node is in. */
-public static CompletableFuture<Outcome> unavailable(NodeSlot slot) {
- return done(FailReason.WRONG_STATE, slot.whyUnavailable(), slot.node);
-}
+  public static CompletableFuture<Outcome> unavailable(NodeSlot slot) {
+    return done(FailReason.WRONG_STATE, slot.whyUnavailable(), slot.node);
+  }
 
-/** Completes a future with the outcome of a command. */
+  /** Completes a future with the outcome of a command. */
   public static void pass(
       Outcome outcome, @Nullable Throwable error, CompletableFuture<Outcome> to) {
     to.complete(error == null ? outcome : new Outcome.Info(messageOf(error)));

@@ -647,14 +647,14 @@ public final class AtomixNode implements RaftLife, LocalLife {
 
     private void logFailure(@Nullable Object response, @Nullable Throwable error) {
       if (error == null || ended) {
- return;
-}
-Throwable cause = Throwables.getRootCause(error);
-if (cause instanceof IOException) { // a full disk, for example
- LOG.warn("{} could not store what its leader sent: {}", self, cause.toString());
-} else {
- LOG.error("{} could not handle a request of its leader", self, error);
-}
+        return;
+      }
+      Throwable cause = Throwables.getRootCause(error);
+      if (cause instanceof IOException) { // a full disk, for example
+        LOG.warn("{} could not store what its leader sent: {}", self, cause.toString());
+      } else {
+        LOG.error("{} could not handle a request of its leader", self, error);
+      }
     }
 
     @Override

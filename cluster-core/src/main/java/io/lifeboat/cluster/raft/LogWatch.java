@@ -75,7 +75,7 @@ final class LogWatch {
 
   private void giveUp(RuntimeException why) {
     // Damaged files lead here, and scans report those.
-LOG.warn("{}: its log is not watched for {} looks: {}", node, pause, why.toString());
+    LOG.warn("{}: its log is not watched for {} looks: {}", node, pause, why.toString());
     LogTail followed = tail;
     tail = null;
     if (followed != null) {

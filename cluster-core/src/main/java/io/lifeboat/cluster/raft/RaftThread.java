@@ -1,12 +1,12 @@
 package io.lifeboat.cluster.raft;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import java.io.IOException;
 import io.atomix.utils.concurrent.ThreadContext;
 import io.lifeboat.cluster.command.Explanation;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 final class RaftThread {
   private final ThreadContext context;
   private final BooleanSupplier ended;
-private final Set<CompletableFuture<?>> asked = ConcurrentHashMap.newKeySet();
-private volatile boolean closed;
+  private final Map<Object, CompletableFuture<?>> asked = new ConcurrentHashMap<>();
+  private volatile boolean closed;
 
   RaftThread(ThreadContext context, BooleanSupplier ended) {
     this.context = context;
@@ -52,19 +52,21 @@ private volatile boolean closed;
    */
   <T> CompletableFuture<T> ask(Duration limit, Supplier<CompletableFuture<T>> task) {
     CompletableFuture<T> answer = answer(task);
-asked.add(answer);
-answer.whenComplete((result, error) -> asked.remove(answer));
-if (closed) {
- abandonRequests();
-}
-return answer.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
-}
+    Object request = new Object();
+    asked.put(request, answer);
+    answer.whenComplete((result, error) -> asked.remove(request));
+    if (closed) {
+      abandonRequests();
+    }
+    return answer.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
+  }
 
-/** Fails the open requests once the thread has ended. They may have taken effect. */
-void abandonRequests() {
- closed = true;
- asked.forEach(open -> open.completeExceptionally(new IOException(Explanation.PROCESS_ENDED.with())));
-}
+  /** Fails the open requests once the thread has ended. They may have taken effect. */
+  void abandonRequests() {
+    closed = true;
+    asked.forEach(
+        (request, open) -> open.completeExceptionally(new IOException(Explanation.PROCESS_ENDED.with())));
+  }
 
   /** Runs a task without a time limit, for a sender that has its own. */
   <T> CompletableFuture<T> answer(Supplier<CompletableFuture<T>> task) {

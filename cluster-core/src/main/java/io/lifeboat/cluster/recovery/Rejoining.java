@@ -1,12 +1,12 @@
 package io.lifeboat.cluster.recovery;
 
-import java.util.function.Supplier;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.CompletableFuture;
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Adds a node again that a rebuild has removed. The cluster is one member short until then, so it
@@ -37,7 +37,11 @@ final class Rejoining {
   /**
    * @param isMissing false once an operator has added the node
    */
-  Rejoining(NodeId node, BooleanSupplier isMissing, Supplier<CompletableFuture<Outcome>> add, Later later) {
+  Rejoining(
+      NodeId node,
+      BooleanSupplier isMissing,
+      Supplier<CompletableFuture<Outcome>> add,
+      Later later) {
     this.node = node;
     this.isMissing = isMissing;
     this.add = add;
@@ -59,7 +63,8 @@ final class Rejoining {
     if (isMissing.getAsBoolean()) {
       add.get().thenAccept(outcome -> ended(outcome, triesLeft - 1));
     } else {
-      result.complete(new Outcome.Fail(FailReason.WRONG_STATE, Explanation.ALREADY_MEMBER.with(node)));
+      result.complete(
+          new Outcome.Fail(FailReason.WRONG_STATE, Explanation.ALREADY_MEMBER.with(node)));
     }
   }
 
@@ -71,9 +76,11 @@ final class Rejoining {
       }
       case Outcome.Info unknown -> result.complete(unknown); // the node itself asks to be added
       case Outcome.Fail fail -> {
-        boolean passing = fail.reason() == FailReason.NO_LEADER || fail.reason() == FailReason.WRONG_STATE;
+        boolean passing =
+            fail.reason() == FailReason.NO_LEADER || fail.reason() == FailReason.WRONG_STATE;
         if (triesLeft <= 0 || !passing) {
-          result.complete(new Outcome.Fail(fail.reason(), Explanation.ADDED_LATER.with(fail.detail(), node)));
+          result.complete(
+              new Outcome.Fail(fail.reason(), Explanation.ADDED_LATER.with(fail.detail(), node)));
         }
         later.run(passing ? PAUSE_MS : LONG_PAUSE_MS, () -> attempt(Math.max(1, triesLeft)));
       }

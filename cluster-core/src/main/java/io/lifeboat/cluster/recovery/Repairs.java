@@ -44,7 +44,6 @@ import org.jspecify.annotations.Nullable;
 public final class Repairs {
   private static final long FIRST_PAUSE_MICROS = 2_000_000;
   private static final long LONGEST_PAUSE_MICROS = 60_000_000;
-  
 
   private final ClusterContext context;
   private final MembershipChanges membership;
@@ -154,9 +153,9 @@ public final class Repairs {
                             ? joinAnew(id, slot, found)
                             : CompletableFuture.completedFuture(removed));
     return during(id, slot, RepairKind.REBUILD, rebuilt, found);
-}
+  }
 
-/** The rebuilt node has forgotten its earlier votes, so it joins as a new member. */
+  /** The rebuilt node has forgotten its earlier votes, so it joins as a new member. */
   private CompletableFuture<Outcome> joinAnew(CommandId id, NodeSlot slot, @Nullable Long found) {
     boolean cameLater = slot.added;
     return onConductor(
@@ -177,7 +176,17 @@ public final class Repairs {
                   (outcome, error) -> {
                     if (outcome instanceof Outcome.Fail) {
                       String joined = Explanation.JOINED_AGAIN.with();
-                      rejoining.joined().thenRun(() -> tell(slot, RepairKind.REBUILD, RepairPhase.COMPLETED, joined, id, found));
+                      rejoining
+                          .joined()
+                          .thenRun(
+                              () ->
+                                  tell(
+                                      slot,
+                                      RepairKind.REBUILD,
+                                      RepairPhase.COMPLETED,
+                                      joined,
+                                      id,
+                                      found));
                     }
                   });
         });
@@ -230,7 +239,7 @@ public final class Repairs {
                             FailReason.UNSAFE, Explanation.REBUILD_INSTEAD.with(refused)));
               }
               context.effects.note(id, Explanation.DID_WRITE_RECORDS, slot.node);
-return onConductor(() -> scrubbing.scan(slot, ScanOccasion.ON_DEMAND, id))
+              return onConductor(() -> scrubbing.scan(slot, ScanOccasion.ON_DEMAND, id))
                   .thenApply(scan -> lifted(id, slot, scan, written));
             });
   }

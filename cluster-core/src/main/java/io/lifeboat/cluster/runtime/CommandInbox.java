@@ -1,7 +1,5 @@
 package io.lifeboat.cluster.runtime;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ScheduledExecutorService;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -12,13 +10,12 @@ import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.node.NoSuchNodeException;
 import io.lifeboat.cluster.node.Outcomes;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +36,8 @@ final class CommandInbox {
   private final OpenCommands open;
 
   CommandInbox(
-      ScheduledExecutorService thread, CommandHandlers handlers,
+      ScheduledExecutorService thread,
+      CommandHandlers handlers,
       FaultLifecycle faults,
       Gateway gateway,
       IdleMode idleMode) {
@@ -48,8 +46,11 @@ final class CommandInbox {
     this.faults = faults;
     this.gateway = gateway;
     this.idleMode = idleMode;
-this.open = new OpenCommands(handlers.context().effects, (ms, task) -> thread.schedule(task, ms, TimeUnit.MILLISECONDS));
-handlers.processes().onEnded(open::nodeEnded);
+    this.open =
+        new OpenCommands(
+            handlers.context().effects,
+            (ms, task) -> thread.schedule(task, ms, TimeUnit.MILLISECONDS));
+    handlers.processes().onEnded(open::nodeEnded);
   }
 
   CompletionStage<Outcome> submit(CommandId id, Command command) {
@@ -90,6 +91,6 @@ handlers.processes().onEnded(open::nodeEnded);
 
   /** Completes all open commands as not known, because the cluster is closed. */
   void close() {
-open.close();
-}
+    open.close();
+  }
 }

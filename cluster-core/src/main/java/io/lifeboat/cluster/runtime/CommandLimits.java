@@ -1,13 +1,13 @@
 package io.lifeboat.cluster.runtime;
 
-import java.util.Optional;
-import java.time.Duration;
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.Hazard;
-import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.command.Command;
 import com.google.common.math.LongMath;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.NodeId;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * What ends a command that gets no outcome from its handler: the end of the process that it waits
@@ -24,8 +24,12 @@ final class CommandLimits {
   static long limitMs(Command command, int members) {
     return switch (command) {
       case OperatorCommand.RestartNode c -> restartMs(c.pauseMs());
-      case OperatorCommand.RollingRestart c -> LongMath.saturatedMultiply(restartMs(c.pauseMs()), members);
-      case OperatorCommand.BackUp _, OperatorCommand.VerifyBackup _, OperatorCommand.RestoreBackup _ -> BACKUP_MS;
+      case OperatorCommand.RollingRestart c ->
+          LongMath.saturatedMultiply(restartMs(c.pauseMs()), members);
+      case OperatorCommand.BackUp _,
+          OperatorCommand.VerifyBackup _,
+          OperatorCommand.RestoreBackup _ ->
+          BACKUP_MS;
       default -> STEP_MS;
     };
   }
@@ -48,7 +52,8 @@ final class CommandLimits {
       case NemesisCommand.StepDown c -> Optional.of(c.node());
       case NemesisCommand.ForceElection c -> Optional.of(c.node());
       case NemesisCommand.ChangeState c -> Optional.of(c.node());
-      case NemesisCommand.CauseHazard c when c.hazard() != Hazard.LOSE_HOST -> Optional.of(c.node());
+      case NemesisCommand.CauseHazard c when c.hazard() != Hazard.LOSE_HOST ->
+          Optional.of(c.node());
       default -> Optional.empty();
     };
   }

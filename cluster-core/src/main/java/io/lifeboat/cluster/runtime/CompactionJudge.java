@@ -1,6 +1,5 @@
 package io.lifeboat.cluster.runtime;
 
-import io.lifeboat.cluster.store.ChangedInMemoryException;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -15,6 +14,7 @@ import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.raft.Compaction;
 import io.lifeboat.cluster.storage.DataDirectory;
 import io.lifeboat.cluster.storage.LogPrefix;
+import io.lifeboat.cluster.store.ChangedInMemoryException;
 import java.io.IOException;
 
 /** Verifies and reports a compaction that an operator asked for. */

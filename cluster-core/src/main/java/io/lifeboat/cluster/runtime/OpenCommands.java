@@ -1,17 +1,17 @@
 package io.lifeboat.cluster.runtime;
 
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.Map;
-import io.lifeboat.cluster.node.CommandEffects;
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.node.CommandEffects;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commands without an outcome. Every outcome passes through here, which guarantees two things
@@ -54,7 +54,11 @@ final class OpenCommands {
   void follow(CommandId id, Command command, int members, CompletableFuture<Outcome> handled) {
     handled.whenComplete(
         (outcome, error) ->
-            end(id, error == null ? outcome : new Outcome.Info(Explanation.COMMAND_INTERRUPTED.with(error))));
+            end(
+                id,
+                error == null
+                    ? outcome
+                    : new Outcome.Info(Explanation.COMMAND_INTERRUPTED.with(error))));
     Open waiting = open.get(id);
     if (waiting == null) {
       return;

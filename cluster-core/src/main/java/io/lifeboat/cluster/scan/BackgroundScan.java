@@ -238,7 +238,7 @@ public final class BackgroundScan implements AutoCloseable {
     Sealing.Known known = new Sealing.Known(committed, null, null);
     ScanOptions options = ScanOptions.running(committed).withProgress(progress);
     Sealing.Permit permit = write -> context.slot(node).writeWhileRunning(life, write);
-ScanResult scan = Sealing.running(directory, known, options, permit).scan();
+    ScanResult scan = Sealing.running(directory, known, options, permit).scan();
     for (int look = 1; look < LOOKS && scan.verdict() == ScanVerdict.DAMAGED; look++) {
       pause(LOOK_MS); // the engine may have written at the same moment
       scan = Sealing.running(directory, known, options, permit).scan();

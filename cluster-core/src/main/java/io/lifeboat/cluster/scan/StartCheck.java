@@ -76,12 +76,12 @@ public final class StartCheck {
                 Sealing.Outcome outcome = Sealing.stopped(context.data.of(node), life.lastKnown());
                 if (!outcome.sealed()) {
                   // The next scan reports the damage as a fact.
-LOG.info("{} was not sealed: {}", node, outcome.scan().findings());
+                  LOG.info("{} was not sealed: {}", node, outcome.scan().findings());
                 }
               } catch (IOException e) {
-LOG.warn("{} could not be sealed: {}", node, e.toString());
-} catch (RuntimeException e) {
-LOG.warn("{} could not be sealed", node, e);
+                LOG.warn("{} could not be sealed: {}", node, e.toString());
+              } catch (RuntimeException e) {
+                LOG.warn("{} could not be sealed", node, e);
               }
               return null;
             });

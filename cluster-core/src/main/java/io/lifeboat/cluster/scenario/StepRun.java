@@ -106,8 +106,9 @@ final class StepRun {
             ? Verdict.BROKEN
             : switch (step.expect()) {
               case ANY -> verdict(false, leftOut || !isDone());
-              case OK -> verdict(anyFail, anyInfo);
-              case FAIL -> verdict(anyOk, anyInfo);
+              // A command that is only partly done has certainly not succeeded.
+              case OK -> verdict(anyFail || all.stream().anyMatch(Outcome::isPartlyDone), anyInfo);
+              case FAIL -> verdict(anyOk, all.stream().anyMatch(StepRun::isOpen));
             };
     String detail =
         all.stream()
@@ -135,6 +136,10 @@ final class StepRun {
     return step.action() instanceof StepAction.Fixed(Command command)
         && (command instanceof OperatorCommand.ClientRead
             || command instanceof OperatorCommand.LocalRead);
+  }
+
+  private static boolean isOpen(Outcome outcome) {
+    return outcome instanceof Outcome.Info && !Outcome.isPartlyDone(outcome);
   }
 
   private static Verdict verdict(boolean unexpected, boolean open) {

@@ -47,16 +47,16 @@ public final class Sealing {
   public record Outcome(boolean sealed, ScanResult scan) {}
 
   /** Writes the file of checksums. */
-public interface Write {
- void run() throws IOException;
-}
+  public interface Write {
+    void run() throws IOException;
+  }
 
-/** Runs a write, unless the files that were scanned have changed hands. */
-public interface Permit {
- void run(Write write) throws IOException;
-}
+  /** Runs a write, unless the files that were scanned have changed hands. */
+  public interface Permit {
+    void run(Write write) throws IOException;
+  }
 
-/** Stores checksums for a node whose engine has closed its files. */
+  /** Stores checksums for a node whose engine has closed its files. */
   public static Outcome stopped(Path directory, Known known) throws IOException {
     return seal(directory, known, true, ScanOptions.stopped(), Write::run);
   }
@@ -67,12 +67,14 @@ public interface Permit {
    *
    * @param options the options of the scan, which never exceeds the committed entries
    */
-  public static Outcome running(Path directory, Known known, ScanOptions options) throws IOException {
- return running(directory, known, options, Write::run);
-}
+  public static Outcome running(Path directory, Known known, ScanOptions options)
+      throws IOException {
+    return running(directory, known, options, Write::run);
+  }
 
-/** Like {@link #running(Path, Known, ScanOptions)}, for a node that may end during the scan. */
-public static Outcome running(Path directory, Known known, ScanOptions options, Permit permit) throws IOException {
+  /** Like {@link #running(Path, Known, ScanOptions)}, for a node that may end during the scan. */
+  public static Outcome running(Path directory, Known known, ScanOptions options, Permit permit)
+      throws IOException {
     return seal(
         directory,
         known,
@@ -82,7 +84,8 @@ public static Outcome running(Path directory, Known known, ScanOptions options, 
             true,
             options.longestEntry(),
             options.maxFindings(),
-            options.progress()), permit);
+            options.progress()),
+        permit);
   }
 
   /**
@@ -115,7 +118,8 @@ public static Outcome running(Path directory, Known known, ScanOptions options, 
     }
   }
 
-  private static Outcome seal(Path directory, Known known, boolean stopped, ScanOptions options, Permit permit)
+  private static Outcome seal(
+      Path directory, Known known, boolean stopped, ScanOptions options, Permit permit)
       throws IOException {
     List<ScanResult> results = new ArrayList<>();
     JournalScanner scanner = JournalScanner.scanned(directory, options, results);
@@ -148,8 +152,9 @@ public static Outcome running(Path directory, Known known, ScanOptions options, 
         }
       }
     }
-    Seals seals = new Seals(stopped, Math.min(committed, scan.lastIndex()), scanner.sealable(), whole);
-permit.run(() -> seals.write(directory));
+    Seals seals =
+        new Seals(stopped, Math.min(committed, scan.lastIndex()), scanner.sealable(), whole);
+    permit.run(() -> seals.write(directory));
     return new Outcome(true, scan);
   }
 

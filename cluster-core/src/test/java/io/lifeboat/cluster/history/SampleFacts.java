@@ -55,11 +55,14 @@ public final class SampleFacts {
   private SampleFacts() {}
 
   /** At least one command of every kind. */
-public static List<Command> everyCommand() {
- return facts().stream().filter(Fact.CommandRequested.class::isInstance).map(asked -> ((Fact.CommandRequested) asked).command()).toList();
-}
+  public static List<Command> everyCommand() {
+    return facts().stream()
+        .filter(Fact.CommandRequested.class::isInstance)
+        .map(asked -> ((Fact.CommandRequested) asked).command())
+        .toList();
+  }
 
-static List<FactRecord> all() {
+  static List<FactRecord> all() {
     List<FactRecord> records = new ArrayList<>();
     for (Fact fact : facts()) {
       long sequence = records.size() + 1L;

@@ -31,7 +31,8 @@ class LeadershipTransfersTest {
             new Outcome.Fail(FailReason.BEHIND, Explanation.LACKS_ENTRIES.with("n3", 30, "n1")));
     assertThat(LeadershipTransfers.failure(noReason, report(3, Role.FOLLOWER, 50), leader))
         .as("the leader may have stepped down")
-.isEqualTo(new Outcome.Info(Explanation.TRANSFER_NOT_COMPLETED.with("n3", noReason.getMessage())));
+        .isEqualTo(
+            new Outcome.Info(Explanation.TRANSFER_NOT_COMPLETED.with("n3", noReason.getMessage())));
   }
 
   @Test

@@ -1,19 +1,20 @@
 package io.lifeboat.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.CompletableFuture;
-import java.util.List;
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.FileDamage;
-import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.command.FailReason;
-import io.lifeboat.cluster.command.Explanation;
+
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.FileDamage;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Commands that meet other commands and faults. The conductor takes them in the order given. */
 @Timeout(300)
@@ -54,17 +55,20 @@ class TrueOutcomesTest {
   void commandsThatFailHalfwaySayWhatTheyChanged() {
     NodeId node = run.follower();
     run.ok(new NemesisCommand.DamageFiles(node, FileDamage.FLIP_BITS, 1, 1, false));
-    assertPartly(run.outcome(new OperatorCommand.RestartNode(node, 0)), "stopped " + node, node + " is quarantined");
+    assertPartly(
+        run.outcome(new OperatorCommand.RestartNode(node, 0)),
+        "stopped " + node,
+        node + " is quarantined");
     run.eventually(() -> new OperatorCommand.RebuildNode(node));
 
-// A busy node is refused before the new one is added.
-run.served();
-NodeId leaving = run.follower();
-CompletableFuture<Outcome> stopped = give(new OperatorCommand.StopNode(leaving));
-Outcome replaced = run.outcome(new OperatorCommand.ReplaceNode(leaving, N4));
-assertThat(stopped.join()).isInstanceOf(Outcome.Ok.class);
-boolean added = run.cluster.report().nodes().stream().anyMatch(each -> each.node().equals(N4));
-assertThat(replaced instanceof Outcome.Fail).as("%s", replaced).isEqualTo(!added);
+    // A busy node is refused before the new one is added.
+    run.served();
+    NodeId leaving = run.follower();
+    CompletableFuture<Outcome> stopped = give(new OperatorCommand.StopNode(leaving));
+    Outcome replaced = run.outcome(new OperatorCommand.ReplaceNode(leaving, N4));
+    assertThat(stopped.join()).isInstanceOf(Outcome.Ok.class);
+    boolean added = run.cluster.report().nodes().stream().anyMatch(each -> each.node().equals(N4));
+    assertThat(replaced instanceof Outcome.Fail).as("%s", replaced).isEqualTo(!added);
   }
 
   private static void assertPartly(Outcome outcome, String changed, String failed) {

@@ -1,21 +1,23 @@
 package io.lifeboat.cluster.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.nio.file.Path;
-import java.lang.reflect.Field;
+
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 class DiscardTest {
   @TempDir Path directory;
 
-  private static <T> T part(AtomixNode node, String name, Class<T> type) throws ReflectiveOperationException {
+  private static <T> T part(AtomixNode node, String name, Class<T> type)
+      throws ReflectiveOperationException {
     Field field = AtomixNode.class.getDeclaredField(name);
     field.setAccessible(true);
     return type.cast(field.get(node));
@@ -39,12 +41,16 @@ class DiscardTest {
     CompletableFuture<Void> request;
     try (LoneFollower follower = new LoneFollower(directory)) {
       engine = part(follower.node, "context", GuardedContext.class);
-      request = part(follower.node, "thread", RaftThread.class).ask(Duration.ofDays(1), CompletableFuture::new);
+      request =
+          part(follower.node, "thread", RaftThread.class)
+              .ask(Duration.ofDays(1), CompletableFuture::new);
       keepReading(engine, foundClosed);
       follower.report();
     }
     assertThat(engine.getLog().isOpen()).isFalse();
     assertThat(foundClosed).hasValue(0);
-    assertThat(request.exceptionNow()).as("it was started, so it is not refused").isInstanceOf(IOException.class);
+    assertThat(request.exceptionNow())
+        .as("it was started, so it is not refused")
+        .isInstanceOf(IOException.class);
   }
 }

@@ -1,23 +1,29 @@
 package io.lifeboat.cluster.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.CompletableFuture;
-import java.util.Queue;
-import java.util.ArrayDeque;
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.command.FailReason;
+
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 
 class RejoiningTest {
   private static final NodeId N3 = NodeId.of(3);
 
   private final Queue<Runnable> planned = new ArrayDeque<>();
-  private Outcome answer = new Outcome.Fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_ADD.with(N3));
+  private Outcome answer =
+      new Outcome.Fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_ADD.with(N3));
   private boolean missing = true;
   private final Rejoining rejoining =
-      new Rejoining(N3, () -> missing, () -> CompletableFuture.completedFuture(answer), (ms, task) -> planned.add(task));
+      new Rejoining(
+          N3,
+          () -> missing,
+          () -> CompletableFuture.completedFuture(answer),
+          (ms, task) -> planned.add(task));
 
   @Test
   void keepsTryingAfterTheRebuildHasItsOutcome() {

@@ -1,33 +1,35 @@
 package io.lifeboat.cluster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.CompletableFuture;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.time.Duration;
-import java.lang.reflect.RecordComponent;
-import io.lifeboat.cluster.node.CommandEffects;
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.Hazard;
-import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.command.LogbookCommand;
-import io.lifeboat.cluster.command.FailReason;
-import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.CommandId;
+
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.node.CommandEffects;
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class OpenCommandsTest {
   private static final CommandId C1 = new CommandId("c1");
   private static final NodeId N1 = NodeId.of(1);
   private static final NodeId N2 = NodeId.of(2);
   private static final Outcome REFUSAL =
-      new Outcome.Fail(FailReason.UNSAFE, Explanation.QUARANTINED.with(N2, Explanation.FILES_DAMAGED.with()));
+      new Outcome.Fail(
+          FailReason.UNSAFE, Explanation.QUARANTINED.with(N2, Explanation.FILES_DAMAGED.with()));
 
   private final CommandEffects effects = new CommandEffects();
   private final Map<FutureTask<?>, Long> planned = new LinkedHashMap<>();
@@ -63,11 +65,13 @@ class OpenCommandsTest {
   /** A new command that names a node fails here until it is listed, or ends with its node. */
   @ParameterizedTest
   @MethodSource("io.lifeboat.cluster.history.SampleFacts#everyCommand")
-  void everyCommandThatWaitsForANodeEndsWithIt(Command command) throws ReflectiveOperationException {
+  void everyCommandThatWaitsForANodeEndsWithIt(Command command)
+      throws ReflectiveOperationException {
     open.follow(C1, command, 5, new CompletableFuture<>());
     NodeId node = null;
     for (RecordComponent part : command.getClass().getRecordComponents()) {
-      if (part.getName().equals("node") && part.getAccessor().invoke(command) instanceof NodeId named) {
+      if (part.getName().equals("node")
+          && part.getAccessor().invoke(command) instanceof NodeId named) {
         node = named;
       }
     }
@@ -83,12 +87,24 @@ class OpenCommandsTest {
 
   private static boolean needsNoAnswerOfItsNode(Command command) {
     return switch (command) {
-      case OperatorCommand.StartNode _, OperatorCommand.StopNode _, OperatorCommand.RestartNode _,
-          OperatorCommand.AddNode _, OperatorCommand.RemoveNode _, OperatorCommand.ReplaceNode _,
-          OperatorCommand.RebuildNode _, OperatorCommand.RepairRecords _, OperatorCommand.InspectRecords _,
-          NemesisCommand.KillNode _, NemesisCommand.FreezeNode _, NemesisCommand.UnfreezeNode _,
-          NemesisCommand.IsolateNode _, NemesisCommand.RejoinNode _, NemesisCommand.DamageFiles _,
-          NemesisCommand.ApplyWrongly _, LogbookCommand _ -> true;
+      case OperatorCommand.StartNode _,
+          OperatorCommand.StopNode _,
+          OperatorCommand.RestartNode _,
+          OperatorCommand.AddNode _,
+          OperatorCommand.RemoveNode _,
+          OperatorCommand.ReplaceNode _,
+          OperatorCommand.RebuildNode _,
+          OperatorCommand.RepairRecords _,
+          OperatorCommand.InspectRecords _,
+          NemesisCommand.KillNode _,
+          NemesisCommand.FreezeNode _,
+          NemesisCommand.UnfreezeNode _,
+          NemesisCommand.IsolateNode _,
+          NemesisCommand.RejoinNode _,
+          NemesisCommand.DamageFiles _,
+          NemesisCommand.ApplyWrongly _,
+          LogbookCommand _ ->
+          true;
       case NemesisCommand.CauseHazard cause -> cause.hazard() == Hazard.LOSE_HOST;
       default -> false;
     };
@@ -120,7 +136,10 @@ class OpenCommandsTest {
 
     Outcome outcome = result.join();
     assertThat(outcome)
-        .isEqualTo(new Outcome.Info("partly done: restarted n1, and then stopped n2; the rest failed: n2 is quarantined: its files are damaged"));
+        .isEqualTo(
+            new Outcome.Info(
+                "partly done: restarted n1, and then stopped n2; the rest failed: n2 is"
+                    + " quarantined: its files are damaged"));
     assertThat(Outcome.isPartlyDone(outcome)).isTrue();
     assertThat(Outcome.isPartlyDone(new Outcome.Info(Explanation.NO_ANSWER.with()))).isFalse();
   }

@@ -80,14 +80,14 @@ class SealingTest {
   }
 
   @Test
-void scanThatOutlivesItsNodeWritesNothing() throws IOException {
- TestJournal.write(node);
- Sealing.running(node, committed(442), ScanOptions.running(442), refused -> {});
- assertThat(Seals.read(node)).isEmpty();
-}
+  void scanThatOutlivesItsNodeWritesNothing() throws IOException {
+    TestJournal.write(node);
+    Sealing.running(node, committed(442), ScanOptions.running(442), refused -> {});
+    assertThat(Seals.read(node)).isEmpty();
+  }
 
-@Test
-void onceOpenedWhatWasNotCommittedMayGoAndWhatWasMayNot() throws IOException {
+  @Test
+  void onceOpenedWhatWasNotCommittedMayGoAndWhatWasMayNot() throws IOException {
     TestJournal.write(node);
     Sealing.stopped(node, committed(430));
     Sealing.opened(node);

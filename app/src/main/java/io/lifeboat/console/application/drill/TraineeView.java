@@ -223,11 +223,14 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
   }
 
   private String seen(String detail) {
-    String seen = detail.replace(Explanation.ALL_MUST_BE_LINKED.with(), Explanation.ALL_MUST_ANSWER.with());
+    String seen =
+        detail.replace(Explanation.ALL_MUST_BE_LINKED.with(), Explanation.ALL_MUST_ANSWER.with());
     for (NodeId node : frozen) {
       String silent = Explanation.DOES_NOT_ANSWER.with(node);
       // Recordings of earlier versions call a frozen node not running.
-      seen = seen.replace(Explanation.IS_FROZEN.with(node), silent).replace(Explanation.NOT_RUNNING.with(node), silent);
+      seen =
+          seen.replace(Explanation.IS_FROZEN.with(node), silent)
+              .replace(Explanation.NOT_RUNNING.with(node), silent);
     }
     return seen;
   }

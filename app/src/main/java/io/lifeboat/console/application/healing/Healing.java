@@ -126,7 +126,8 @@ public final class Healing {
             asked ->
                 asked.requestedAtMicros() >= startedMicros
                     && asked.command().equals(each.command())
-                    && (asked.outcome() instanceof Outcome.Fail || Outcome.isPartlyDone(asked.outcome())));
+                    && (asked.outcome() instanceof Outcome.Fail
+                        || Outcome.isPartlyDone(asked.outcome())));
   }
 
   /** Whether everything is back to normal or the remaining steps were abandoned. */

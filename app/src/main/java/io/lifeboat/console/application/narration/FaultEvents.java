@@ -60,8 +60,11 @@ final class FaultEvents {
                       Wording.of(fail.reason()),
                       detail(fail.detail())));
           case Outcome.Info info when Outcome.isPartlyDone(info) ->
- command(Weight.ABNORMAL, Text.of(FactsMsg.COMMAND_PARTLY_DONE, id, what), Text.of(FactsMsg.DETAIL, Explanations.of(info.detail())));
-case Outcome.Info info ->
+              command(
+                  Weight.ABNORMAL,
+                  Text.of(FactsMsg.COMMAND_PARTLY_DONE, id, what),
+                  Text.of(FactsMsg.DETAIL, Explanations.of(info.detail())));
+          case Outcome.Info info ->
               command(
                   Weight.ABNORMAL,
                   Text.of(FactsMsg.COMMAND_NOT_KNOWN, id, what),

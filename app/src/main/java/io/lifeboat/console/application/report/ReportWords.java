@@ -225,7 +225,11 @@ final class ReportWords {
       case null -> get(ReportMsg.OUTCOME_OPEN);
       case Outcome.Ok _ -> get(ReportMsg.OUTCOME_OK);
       case Outcome.Fail fail -> get(ReportMsg.OUTCOME_FAILED, Wording.of(fail.reason()));
-      case Outcome.Info info -> get(Outcome.isPartlyDone(info) ? ReportMsg.OUTCOME_PARTLY_DONE : ReportMsg.OUTCOME_NOT_KNOWN);
+      case Outcome.Info info ->
+          get(
+              Outcome.isPartlyDone(info)
+                  ? ReportMsg.OUTCOME_PARTLY_DONE
+                  : ReportMsg.OUTCOME_NOT_KNOWN);
     };
   }
 

@@ -1,14 +1,13 @@
 package io.lifeboat.console.cli.installation;
 
-import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.CoreConstants;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
@@ -50,11 +49,11 @@ public final class LogProvider implements SLF4JServiceProvider {
   /** Standard output stays free for what a command prints. */
   private ConsoleAppender<ILoggingEvent> standardError() {
     // The standard error of a node's process goes to the console's log, not to a terminal.
-boolean isNode = Boolean.getBoolean("lifeboat.child");
-Logger own = context.getLogger("io.lifeboat");
-TerminalLayout layout = new TerminalLayout(context, () -> isNode || own.isDebugEnabled());
-layout.start();
-LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+    boolean isNode = Boolean.getBoolean("lifeboat.child");
+    Logger own = context.getLogger("io.lifeboat");
+    TerminalLayout layout = new TerminalLayout(context, () -> isNode || own.isDebugEnabled());
+    layout.start();
+    LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
     encoder.setContext(context);
     encoder.setCharset(StandardCharsets.UTF_8);
     encoder.setLayout(layout);

@@ -1,18 +1,19 @@
 package io.lifeboat.console.cli.installation;
 
-import java.util.function.BooleanSupplier;
-import ch.qos.logback.core.Context;
-import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.PatternLayout;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.Context;
+import java.util.function.BooleanSupplier;
 
 /**
  * The form of log lines on the terminal. An exception is named in the same line. Its stack trace is
  * for log files, and for {@code --verbose}.
  */
 final class TerminalLayout extends PatternLayout {
-  private static final String LINE = "%d{HH:mm:ss.SSS} %-5level [%thread] %logger{24}: %msg%n%nopex";
+  private static final String LINE =
+      "%d{HH:mm:ss.SSS} %-5level [%thread] %logger{24}: %msg%n%nopex";
 
   private final BooleanSupplier showsTraces;
 
@@ -35,7 +36,13 @@ final class TerminalLayout extends PatternLayout {
     while (error.getCause() != null) {
       error = error.getCause();
     }
-    String message = error.getMessage() == null ? "" : ": " + error.getMessage().lines().findFirst().orElse("");
-    return line.stripTrailing() + " (" + error.getClassName() + message + ")" + System.lineSeparator();
+    String message =
+        error.getMessage() == null ? "" : ": " + error.getMessage().lines().findFirst().orElse("");
+    return line.stripTrailing()
+        + " ("
+        + error.getClassName()
+        + message
+        + ")"
+        + System.lineSeparator();
   }
 }

@@ -47,7 +47,8 @@ final class FooterView extends HBox {
   void show(ConsoleState state) {
     Text text = lastCommand(state);
     command.setText(i18n.text(text));
-    command.pseudoClassStateChanged(ABNORMAL, text.key() == UiMsg.COMMAND_FAILED || text.key() == UiMsg.COMMAND_PARTLY_DONE);
+    command.pseudoClassStateChanged(
+        ABNORMAL, text.key() == UiMsg.COMMAND_FAILED || text.key() == UiMsg.COMMAND_PARTLY_DONE);
     run.setText(
         state.phase() == ConsoleState.Phase.BLANK
             ? ""
@@ -77,8 +78,9 @@ final class FooterView extends HBox {
       case Outcome.Fail fail ->
           Text.of(
               UiMsg.COMMAND_FAILED, last.id(), name, fail.reason(), Explanations.of(fail.detail()));
-      case Outcome.Info info when Outcome.isPartlyDone(info) -> Text.of(UiMsg.COMMAND_PARTLY_DONE, last.id(), name, Explanations.of(info.detail()));
-case Outcome.Info info -> Text.of(UiMsg.COMMAND_NOT_KNOWN, last.id(), name);
+      case Outcome.Info info when Outcome.isPartlyDone(info) ->
+          Text.of(UiMsg.COMMAND_PARTLY_DONE, last.id(), name, Explanations.of(info.detail()));
+      case Outcome.Info info -> Text.of(UiMsg.COMMAND_NOT_KNOWN, last.id(), name);
     };
   }
 }
