@@ -65,7 +65,8 @@ final class RaftThread {
   void abandonRequests() {
     closed = true;
     asked.forEach(
-        (request, open) -> open.completeExceptionally(new IOException(Explanation.PROCESS_ENDED.with())));
+        (request, open) ->
+            open.completeExceptionally(new IOException(Explanation.PROCESS_ENDED.with())));
   }
 
   /** Runs a task without a time limit, for a sender that has its own. */

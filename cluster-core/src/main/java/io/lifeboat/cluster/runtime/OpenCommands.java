@@ -27,6 +27,8 @@ final class OpenCommands {
   @FunctionalInterface
   interface Timer {
     /**
+     * Plans a task.
+     *
      * @throws RejectedExecutionException when the cluster is closing
      */
     Future<?> after(long ms, Runnable task);
