@@ -30,23 +30,6 @@ final class Absence {
     }
   }
 
-  /** What happens when it returns. */
-  private enum Return {
-    QUIET(1, 1),
-    STARTS_ELECTION(5, 2),
-    GETS_LEADERSHIP(5, 1),
-    LEADER_DIES(1, 6),
-    ALL_CRASH(1, 3);
-
-    private final int ofLeader;
-    private final int ofFollower;
-
-    Return(int ofLeader, int ofFollower) {
-      this.ofLeader = ofLeader;
-      this.ofFollower = ofFollower;
-    }
-  }
-
   private final Draft draft;
   private final Way way;
   private final String node;
@@ -99,39 +82,38 @@ final class Absence {
         : draft.step(Json.word(way), TARGET, node);
   }
 
+  /** A former leader tends to get its role back, and a former follower tends to be needed. */
   private void comeBack(int fault) {
-    Return how =
-        draft.dice.weighted(
-            List.of(Return.values()), each -> led ? each.ofLeader : each.ofFollower);
-    switch (how) {
-      case QUIET -> rejoin(fault);
-      case STARTS_ELECTION -> {
-        if (led) {
-          draft.step("step-down", TARGET, node);
-        }
-        rejoin(fault);
-        draft.step("force-election", TARGET, node);
-      }
-      case GETS_LEADERSHIP -> {
-        rejoin(fault);
-        draft.pass(150, 300);
-        draft.step("transfer-leadership", TARGET, node);
-      }
-      case LEADER_DIES -> {
-        // The rest of a minority dies too, so that the node is needed for a majority.
-        int more = Math.max(0, (draft.size() - 1) / 2 - 1);
-        draft.step("kill", TARGET, "leader");
-        for (int i = 0; i < more; i++) {
-          draft.step("kill", TARGET, draft.follower());
-        }
-        rejoin(fault);
-        draft.step("await-recovery");
-        draft.step("start", TARGET, "killed");
-      }
-      case ALL_CRASH -> {
-        draft.step("kill", TARGET, "all", DURATION, draft.ms(30, 100));
-        rejoin(fault);
-      }
+    Dice dice = draft.dice;
+    boolean leaderDies = dice.chance(led ? 10 : 55);
+    boolean allCrash = !leaderDies && dice.chance(led ? 10 : 60);
+    if (leaderDies) {
+      draft.finishCommands();
+      killMinorityWithLeader();
+    } else if (allCrash) {
+      draft.step("kill", TARGET, "all", DURATION, draft.ms(30, 100));
+    }
+    boolean stands = !allCrash && dice.chance(led ? 70 : 15);
+    if (stands && led && way != Way.KILL && way != Way.STOP) {
+      draft.step("step-down", TARGET, node);
+    }
+    rejoin(fault);
+    if (stands) {
+      draft.step("force-election", TARGET, node);
+    }
+    if (leaderDies) {
+      draft.step("await-recovery");
+      draft.step("start", TARGET, "killed");
+    } else if (dice.chance(led ? 40 : 15)) {
+      draft.pass(stands ? 400 : 200, 500);
+      draft.step("transfer-leadership", TARGET, node);
+    }
+  }
+
+  private void killMinorityWithLeader() {
+    draft.step("kill", TARGET, "leader");
+    for (int down = 1; down < (draft.size() - 1) / 2; down++) {
+      draft.step("kill", TARGET, draft.follower());
     }
   }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Draft {
   private static final int MOST_NODES = 9;
-  private static final int EVENT_LIMIT_TIMEOUTS = 8;
+  private static final int EVENT_LIMIT_TIMEOUTS = 10;
 
   final Dice dice;
 
@@ -23,7 +23,12 @@ final class Draft {
   private final List<DrawnStep> steps = new ArrayList<>();
   private final List<String> members = new ArrayList<>();
   private int lastNumber;
+  private final boolean damages;
   private int removalsLeft;
+
+  /** Whether a change of members may be in progress. The cluster refuses a second one. */
+  private boolean changing;
+
   private long nowMs;
   private long lastingUntilMs;
   private @Nullable String leader;
@@ -31,14 +36,15 @@ final class Draft {
   private @Nullable EventKind event;
 
   /**
-   * @param leastMembers how many members must be left even if every addition fails
+   * @param damages whether replicas are damaged, which can only be repaired from a sound majority
    */
-  Draft(Dice dice, int nodes, int leastMembers, int timeoutMs) {
+  Draft(Dice dice, int nodes, boolean damages, int timeoutMs) {
+    this.damages = damages;
     this.dice = dice;
     this.timeoutMs = timeoutMs;
     IntStream.rangeClosed(1, nodes).forEach(number -> members.add("n" + number));
     lastNumber = nodes;
-    removalsLeft = nodes - leastMembers;
+    removalsLeft = nodes - 3;
   }
 
   List<DrawnStep> steps() {
@@ -52,6 +58,10 @@ final class Draft {
       fields.putAll(Json.fields("when", event, "withinMs", EVENT_LIMIT_TIMEOUTS * timeoutMs));
       event = null;
     }
+    changing =
+        word.endsWith("-node")
+            || word.equals("rebuild")
+            || (changing && !word.equals("await-recovery"));
     fields.put("expect", "any");
     steps.add(new DrawnStep(steps.size() + 1, nowMs, word, fields));
     return steps.size();
@@ -83,7 +93,7 @@ final class Draft {
 
   /** The duration of a fault that starts now. */
   long duration() {
-    return lastingUntilMs > nowMs && dice.chance(80)
+    return lastingUntilMs > nowMs && dice.chance(90)
         ? lastingUntilMs - nowMs + ms(50, 150)
         : ms(30, 500);
   }
@@ -91,6 +101,14 @@ final class Draft {
   /** The next step waits for this event, and is aimed at its nodes. */
   void await(EventKind next) {
     event = next;
+  }
+
+  /** Most of the time, the next step waits for the commands before it. */
+  void finishCommands() {
+    if (event == null && changing && dice.chance(85)) {
+      event = EventKind.STEPS_ENDED;
+    }
+    changing = false;
   }
 
   // Nodes
@@ -155,14 +173,16 @@ final class Draft {
     return members.getLast();
   }
 
+  /** With damage, three members must be left even if every addition has failed. */
   boolean canRemove() {
-    return removalsLeft > 0;
+    return damages ? removalsLeft > 0 : members.size() > 2;
   }
 
   /** A member that leaves without a successor. */
   String removed() {
     removalsLeft--;
-    return replaced();
+    // A leader that is cut off cannot commit the removal.
+    return leader != null && leader.equals(absent) ? follower() : replaced();
   }
 
   /** A member that leaves. */

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +44,12 @@ public final class Hunt {
 
   private static final long TICK_MS = 1_000;
 
+  /** Every wait of a run has its own limit. */
+  private static final long UNLIMITED_MS = TimeUnit.DAYS.toMillis(1);
+
+  /** A candidate that takes this much longer than the plan that it replaces is given up. */
+  private static final long GRACE_MS = 6_000;
+
   private final HuntSettings settings;
   private final HuntListener listener;
   private final PlanGenerator generator;
@@ -53,7 +60,11 @@ public final class Hunt {
 
   private final Deque<Trial> failed = new ArrayDeque<>();
   private final Set<String> settled = new HashSet<>();
-  private final Set<String> seen = new HashSet<>();
+  private final Set<String> retried = new HashSet<>();
+
+  /** The drawn plans whose runs are in progress. */
+  private final Set<Plan> drawing = new HashSet<>();
+
   private int drawn;
   private int runs;
   private int undecided;
@@ -116,20 +127,29 @@ public final class Hunt {
   public void run() throws IOException, InterruptedException {
     try (TrialPool pool = new TrialPool(runner, mostAtOnce)) {
       while (mayDraw() || !pool.isEmpty() || !failed.isEmpty()) {
-        if (!failed.isEmpty() && pool.isEmpty()) {
-          examine(pool, failed.removeFirst());
+        Trial urgent = failed.stream().min(Comparator.comparingInt(Hunt::rank)).orElse(null);
+        // A suspicion waits for the other runs that may have caused it.
+        if (urgent != null && (pool.isEmpty() || !urgent.symptoms().isEmpty())) {
+          failed.remove(urgent);
+          examine(pool, urgent);
           continue;
         }
         // One start at a time, because the start of a cluster is what costs most.
-        if (failed.isEmpty() && mayDraw() && pool.hasRoom()) {
-          pool.start(generator.draw(settings.seed() + drawn++).without(settings.off()), false);
+        if (urgent == null && mayDraw() && pool.hasRoom()) {
+          Plan plan = generator.draw(settings.seed() + drawn++).without(settings.off());
+          drawing.add(plan);
+          pool.start(plan, false, UNLIMITED_MS);
         }
-        Trial trial = next(pool, failed.isEmpty() && mayDraw() && pool.hasRoom());
-        if (trial != null) {
-          count(trial);
-        }
+        next(pool, urgent == null && mayDraw() && pool.hasRoom());
       }
     }
+  }
+
+  /** The gravest finding is shrunk first, because the time may not last for all. */
+  private static int rank(Trial trial) {
+    return trial.symptoms().isEmpty()
+        ? Integer.MAX_VALUE
+        : trial.symptoms().getFirst().kind().ordinal();
   }
 
   private boolean mayDraw() {
@@ -142,10 +162,15 @@ public final class Hunt {
     return time == null || progress().elapsedMs() < time.toMillis();
   }
 
+  /** Waits a moment for a run to end. A drawn one is counted, and any other is returned. */
   private @Nullable Trial next(TrialPool pool, boolean moreToStart)
       throws IOException, InterruptedException {
-    Trial trial = pool.next(moreToStart ? TICK_MS / 4 : TICK_MS);
+    Trial trial = pool.next(moreToStart ? TICK_MS / 5 : TICK_MS);
     atOnce = pool.width();
+    if (trial != null && drawing.remove(trial.plan())) {
+      count(trial);
+      trial = null;
+    }
     listener.progressed(progress());
     return trial;
   }
@@ -161,7 +186,7 @@ public final class Hunt {
     if (fresh != null) {
       // It is written at once, so that an interruption does not lose it.
       announce(Finding.of(trial, fresh));
-      failed.add(only(trial, List.of(fresh), List.of()));
+      failed.add(trial.with(fresh));
     } else if (!trial.symptoms().isEmpty()) {
       repeats++;
       listener.foundAgain(Finding.of(trial, trial.symptoms().getFirst()));
@@ -186,17 +211,6 @@ public final class Hunt {
     listener.found(finding);
   }
 
-  private static Trial only(Trial trial, List<Symptom> symptoms, List<Symptom> suspicions) {
-    return new Trial(
-        trial.plan(),
-        symptoms,
-        suspicions,
-        null,
-        trial.idleSteps(),
-        trial.latePercent(),
-        trial.recording());
-  }
-
   private void examine(TrialPool pool, Trial trial) throws IOException, InterruptedException {
     if (!trial.symptoms().isEmpty()) {
       new Case(pool, trial, trial.symptoms().getFirst(), false).solve();
@@ -213,7 +227,7 @@ public final class Hunt {
         failed.stream()
             .flatMap(other -> other.suspicions().stream())
             .noneMatch(suspicion::reproduces);
-    Trial alone = batch(pool, List.of(trial.plan()), false, true).getFirst();
+    Trial alone = batch(pool, List.of(trial.plan()), false, true, UNLIMITED_MS).getFirst();
     if (alone.like(suspicion).isPresent() || last) {
       Trial culprit = alone.like(suspicion).isPresent() ? alone : trial;
       announce(Finding.of(culprit, suspicion));
@@ -224,13 +238,14 @@ public final class Hunt {
   }
 
   /** Runs the plans, and returns their trials in the order in which they ended. */
-  private List<Trial> batch(TrialPool pool, List<Plan> plans, boolean whole, boolean alone)
+  private List<Trial> batch(
+      TrialPool pool, List<Plan> plans, boolean whole, boolean alone, long limitMs)
       throws IOException, InterruptedException {
     Deque<Plan> waiting = new ArrayDeque<>(plans);
     List<Trial> trials = new ArrayList<>();
     while (trials.size() < plans.size()) {
       if (!waiting.isEmpty() && (alone ? pool.isEmpty() : pool.hasRoom())) {
-        pool.start(waiting.removeFirst(), whole);
+        pool.start(waiting.removeFirst(), whole, limitMs);
       }
       Trial trial = next(pool, !waiting.isEmpty() && pool.hasRoom());
       if (trial != null) {
@@ -258,6 +273,7 @@ public final class Hunt {
     private final List<Trial> trials = new ArrayList<>();
     private final Map<Plan, Trial> proofs = new HashMap<>();
     private Finding finding;
+    private long provenInMs;
     private int tries = 1;
 
     /**
@@ -269,6 +285,7 @@ public final class Hunt {
       this.sought = sought;
       this.alone = alone;
       this.finding = Finding.of(first, sought);
+      this.provenInMs = first.elapsedMs();
       trials.add(first);
     }
 
@@ -283,7 +300,7 @@ public final class Hunt {
       }
       listener.finished(finding.counted(reproduced, REPRODUCTIONS));
       // A finding that hardly reproduces gets one more chance with the next run that shows it.
-      if (reproduced * 2 < REPRODUCTIONS && seen.add(sought.signature())) {
+      if (reproduced * 2 < REPRODUCTIONS && retried.add(sought.signature())) {
         settled.remove(sought.signature());
       } else {
         settled.add(finding.symptom().signature());
@@ -303,7 +320,8 @@ public final class Hunt {
 
     private List<Trial> showing(List<Plan> plans, boolean whole)
         throws IOException, InterruptedException {
-      List<Trial> ended = batch(pool, plans, whole, alone);
+      List<Trial> ended =
+          batch(pool, plans, whole, alone, whole ? UNLIMITED_MS : provenInMs + GRACE_MS);
       trials.addAll(ended);
       return ended.stream().filter(trial -> trial.like(sought).isPresent()).toList();
     }
@@ -327,7 +345,9 @@ public final class Hunt {
 
     @Override
     public void improved(Plan plan) throws IOException {
-      finding = finding.shownBy(Objects.requireNonNull(proofs.get(plan)));
+      Trial proof = Objects.requireNonNull(proofs.get(plan));
+      provenInMs = proof.elapsedMs();
+      finding = finding.shownBy(proof);
       listener.shrank(finding);
     }
   }

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 record Move(String word, Family family, int weight, List<EventKind> causes, Consumer<Draft> draw) {
   /** A run uses the moves of a few families only. */
   enum Family {
-    MEMBERS(16),
-    DAMAGE(16),
-    MESSAGES(12),
+    MEMBERS(22),
+    DAMAGE(15),
+    MESSAGES(18),
     ELECTIONS(5),
     CRASHES(6),
     PARTITIONS(5),

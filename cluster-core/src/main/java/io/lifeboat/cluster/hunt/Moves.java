@@ -71,9 +71,9 @@ final class Moves {
   }
 
   private static void nodes(List<Move> moves) {
-    moves.add(new Move("add-node", MEMBERS, 2, JOIN, Moves::add));
-    moves.add(new Move("remove-node", MEMBERS, 4, CHANGE, Moves::remove));
-    moves.add(new Move("replace-node", MEMBERS, 4, JOIN, Moves::replace));
+    moves.add(new Move("add-node", MEMBERS, 1, JOIN, Moves::add));
+    moves.add(new Move("remove-node", MEMBERS, 5, CHANGE, Moves::remove));
+    moves.add(new Move("replace-node", MEMBERS, 5, JOIN, Moves::replace));
     moves.add(lasting("kill", CRASHES, 4, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)));
     moves.add(lasting("freeze", CRASHES, 2, ELECTION));
     moves.add(
@@ -119,7 +119,7 @@ final class Moves {
               d.step("heal-all");
               d.step("rearm");
             }));
-    moves.add(new Move("cut-links", MESSAGES, 6, ELECTION, d -> byKind(d, "cut-links")));
+    moves.add(new Move("cut-links", MESSAGES, 8, ELECTION, d -> byKind(d, "cut-links")));
     moves.add(new Move("hold-messages", MESSAGES, 3, ELECTION, d -> byKind(d, "hold-messages")));
     moves.add(new Move("disturb-links", MESSAGES, 2, NOTHING, Moves::disturb));
     moves.add(new Move("catch-message", MESSAGES, 1, NOTHING, Moves::catchMessage));
@@ -140,7 +140,13 @@ final class Moves {
             1,
             List.of(EventKind.LOG_COMPACTED, EventKind.SNAPSHOT_SENT),
             d -> d.step("compact", TARGET, d.dice.chance(50) ? "all" : d.target())));
-    moves.add(aimed("rebuild", REPAIRS, 4, REPAIR));
+    moves.add(
+        new Move(
+            "rebuild",
+            REPAIRS,
+            4,
+            REPAIR,
+            d -> d.step("rebuild", TARGET, d.dice.chance(60) ? d.follower() : d.target())));
     moves.add(aimed("scrub", REPAIRS, 1, NOTHING));
     moves.add(bare("compare", REPAIRS, 1, NOTHING));
     moves.add(new Move("repair-records", REPAIRS, 1, NOTHING, Moves::repairRecords));
@@ -273,14 +279,16 @@ final class Moves {
 
   // Members
 
-  private static void add(Draft d) {
+  static void add(Draft d) {
     if (d.canAdd()) {
+      d.finishCommands();
       d.step("add-node", "node", d.added());
     }
   }
 
   private static void remove(Draft d) {
     if (d.canRemove()) {
+      d.finishCommands();
       d.step("remove-node", TARGET, d.removed());
     } else {
       replace(d);
@@ -289,6 +297,7 @@ final class Moves {
 
   private static void replace(Draft d) {
     if (d.canAdd()) {
+      d.finishCommands();
       d.step("replace-node", "node", d.replaced(), "with", d.added());
     }
   }
@@ -303,12 +312,12 @@ final class Moves {
 
   private static void byKind(Draft d, String word) {
     List<MessageKind> kinds =
-        d.dice.chance(80)
-            ? d.dice.weighted(PARTS, part -> part.contains(MessageKind.HEARTBEAT) ? 6 : 1)
+        d.dice.chance(85)
+            ? d.dice.weighted(PARTS, part -> part.contains(MessageKind.HEARTBEAT) ? 10 : 1)
             : d.dice.several(List.of(MessageKind.values()), d.dice.between(1, 5), _ -> 1);
     if (kinds.equals(List.of(MessageKind.CLIENT))) {
       d.step(word, "from", d.target(), "to", "client", DURATION, d.duration());
-    } else if (d.dice.chance(65)) {
+    } else if (d.dice.chance(75)) {
       d.step(word, "from", "all", "kinds", kinds, DURATION, d.duration());
     } else {
       d.step(

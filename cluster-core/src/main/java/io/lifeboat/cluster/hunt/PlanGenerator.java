@@ -58,11 +58,10 @@ public final class PlanGenerator {
     int size = nodes == null ? dice.oneOf(List.of(3, 3, 3, 3, 3, 4, 4, 5)) : nodes;
     List<Move> swarm = swarm(dice, size);
     Set<Move.Family> families = swarm.stream().map(Move::family).collect(Collectors.toSet());
-    // A damaged replica can only be repaired from a majority of sound ones.
     boolean damages =
         families.contains(Move.Family.DAMAGE) || families.contains(Move.Family.MEMORY);
     Map<String, Object> cluster = cluster(dice, size, families);
-    Draft draft = new Draft(dice, size, damages ? 3 : 2, timeoutMs);
+    Draft draft = new Draft(dice, size, damages, timeoutMs);
     boolean repairsEarly = damages && dice.chance(40);
     if (repairsEarly) {
       repairAutomatically(draft);
@@ -131,9 +130,10 @@ public final class PlanGenerator {
 
   private static void episodes(Draft draft, List<Move> swarm) {
     Dice dice = draft.dice;
+    int size = Math.min(3, draft.size());
     List<Absence.Way> ways = dice.several(List.of(Absence.Way.values()), 2, Absence.Way::weight);
     for (int left = dice.between(3, 4); left > 0; left--) {
-      if (dice.chance(70)) {
+      if (dice.chance(75)) {
         Absence.draw(
             draft,
             dice.weighted(ways, Absence.Way::weight),
@@ -146,8 +146,12 @@ public final class PlanGenerator {
         draft.forgetLeader();
       }
       draft.pass(50, 150);
+      if (left > 1 && draft.size() < size) {
+        // Few faults are possible in a cluster that has dwindled.
+        Moves.add(draft);
+      }
       // Some faults vanish with the next one, and the next episode needs a working cluster.
-      if (left > 1 && dice.chance(75) && !endsWith(draft, "start")) {
+      if (left > 1 && dice.chance(85) && !endsWith(draft, "start")) {
         draft.step("await-recovery");
       }
     }
@@ -225,7 +229,7 @@ public final class PlanGenerator {
   // What this cluster offers
 
   private boolean isOffered(Move move, int size) {
-    Draft sample = new Draft(new Dice(0), size, 1, timeoutMs);
+    Draft sample = new Draft(new Dice(0), size, false, timeoutMs);
     move.draw().accept(sample);
     List<Map<String, Object>> anyCheck = List.of(Json.fields("name", Check.Recovers.NAME));
     return runnable(new Plan(0, basics(size), sample.steps(), anyCheck, Set.of())).steps().stream()

@@ -22,8 +22,19 @@ record Trial(
     List<Symptom> suspicions,
     @Nullable String doubt,
     Set<Integer> idleSteps,
+    long elapsedMs,
     long latePercent,
     @Nullable Path recording) {
+
+  static Trial givenUp(Plan plan) {
+    return new Trial(plan, List.of(), List.of(), "It took too long.", Set.of(), 0, 0, null);
+  }
+
+  /** Returns a copy with this symptom only. */
+  Trial with(Symptom symptom) {
+    return new Trial(
+        plan, List.of(symptom), List.of(), null, idleSteps, elapsedMs, latePercent, recording);
+  }
 
   /** Its symptom that reproduces this one, if there is one. */
   Optional<Symptom> like(Symptom sought) {

@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ final class TrialPool implements AutoCloseable {
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("hunt-", 1).daemon().factory());
   private final ExecutorCompletionService<Trial> trials;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("hunt-timer").daemon().factory());
   private int width;
   private int running;
 
@@ -46,7 +50,7 @@ final class TrialPool implements AutoCloseable {
     this.most = most;
     BlockingQueue<Future<Trial>> ended = new LinkedBlockingQueue<>(most);
     this.trials = new ExecutorCompletionService<>(threads, ended);
-    this.width = Math.max(1, most / 3);
+    this.width = Math.max(1, most / 2);
   }
 
   boolean hasRoom() {
@@ -61,10 +65,27 @@ final class TrialPool implements AutoCloseable {
     return width;
   }
 
-  /** Starts a run. Call it only while the pool {@linkplain #hasRoom has room}. */
-  void start(Plan plan, boolean whole) {
+  /**
+   * Starts a run. Call it only while the pool {@linkplain #hasRoom has room}.
+   *
+   * @param limitMs after this time the run is given up, and has no symptoms
+   */
+  void start(Plan plan, boolean whole, long limitMs) {
     running++;
-    trials.submit(() -> runner.run(plan, whole));
+    trials.submit(() -> run(plan, whole, limitMs));
+  }
+
+  private Trial run(Plan plan, boolean whole, long limitMs) throws IOException {
+    Thread thread = Thread.currentThread();
+    Future<?> alarm = timer.schedule(thread::interrupt, limitMs, TimeUnit.MILLISECONDS);
+    try {
+      return runner.run(plan, whole);
+    } catch (InterruptedException e) {
+      thread.interrupt();
+      return Trial.givenUp(plan);
+    } finally {
+      alarm.cancel(false);
+    }
   }
 
   /** The next run that ends within this time, or null. */
@@ -94,6 +115,7 @@ final class TrialPool implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
+    timer.shutdownNow();
     boolean interrupted = Thread.interrupted();
     try {
       threads.awaitTermination(CLOSE_LIMIT_S, TimeUnit.SECONDS);

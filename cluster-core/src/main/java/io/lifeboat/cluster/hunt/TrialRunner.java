@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Runs plans on real clusters, and records them. Several threads may use it at once. */
@@ -34,11 +35,15 @@ final class TrialRunner implements TrialPool.Runner {
   public Trial run(Plan plan, boolean whole) throws IOException, InterruptedException {
     Scenario scenario = plan.scenario();
     Path recording = Files.createTempFile(folder, "run-", ".part");
+    long beganNanos = System.nanoTime();
     RunResult result;
     StackTraces.Watch watch = traces.watch();
     try (watch;
         HistoryWriter history = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES)) {
       result = runner.examine(scenario, scenario.config(plan.seed()), history, !whole);
+    } catch (InterruptedException e) {
+      Files.deleteIfExists(recording);
+      throw e;
     }
     List<Symptom> symptoms = new ArrayList<>(Symptom.of(result));
     symptoms.addAll(watch.certain());
@@ -52,6 +57,7 @@ final class TrialRunner implements TrialPool.Runner {
         watch.uncertain(),
         symptoms.isEmpty() ? doubt(result) : null,
         idleSteps(plan, result),
+        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos),
         100 * result.threadsLateMs() / Math.max(1, result.report().durationMs()),
         kept ? recording : null);
   }

@@ -26,7 +26,9 @@ public enum EventKind {
   DAMAGE_FOUND(false),
   REPAIR_STARTED(false),
   /** The backup of a restore has been verified. The node is the leader at that moment. */
-  RESTORE_STARTED(false);
+  RESTORE_STARTED(false),
+  /** All earlier steps have their outcomes, perhaps for some time. The node is the leader. */
+  STEPS_ENDED(false);
 
   private final boolean hasPeer;
 

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the facts say about a recovery: which members are behind, and which faults still keep the
@@ -102,7 +103,7 @@ final class RecoveryPicture {
     return known == null ? 0 : known.commitIndex();
   }
 
-  /** Describes each member that should have applied this index and has not. */
+  /** Describes each member that lacks this index, or the leader's configuration. */
   List<String> behind(long index) {
     List<String> behind = new ArrayList<>();
     Set<NodeId> up = up();
@@ -116,9 +117,16 @@ final class RecoveryPicture {
         behind.add(node + " is still quarantined");
       } else if (up.contains(node) && (known == null || known.appliedIndex() < index)) {
         behind.add(node + " is at index " + (known == null ? 0 : known.appliedIndex()));
+      } else if (up.contains(node) && !membersOf(node).equals(membersOf(picture.leader()))) {
+        behind.add(node + " holds another configuration");
       }
     }
     return behind;
+  }
+
+  private List<Member> membersOf(@Nullable NodeId node) {
+    Fact.ConfigurationChanged own = node == null ? null : configurations.get(node);
+    return own == null ? List.of() : own.members();
   }
 
   /** The members that faults or commands keep away. */

@@ -274,11 +274,27 @@ final class ScenarioRun {
   }
 
   private boolean hasEvent() {
-    return awaited != null && state.event(awaited.trigger, eventsAfter) != null;
+    return awaited != null && event(awaited) != null;
+  }
+
+  private RecentEvents.@Nullable Event event(EventWait wait) {
+    if (wait.trigger.event() != EventKind.STEPS_ENDED) {
+      return state.event(wait.trigger, eventsAfter);
+    }
+    NodeId leader = state.recovery(RecoveryPicture::leader).orElse(null);
+    NodeId wanted = wait.trigger.node();
+    return steps.subList(0, wait.index).stream().allMatch(this::hasEnded)
+            && (wanted == null || wanted.equals(leader))
+        ? new RecentEvents.Event(state.lastSequence(), EventKind.STEPS_ENDED, leader, null)
+        : null;
+  }
+
+  private boolean hasEnded(StepRun run) {
+    return run.isDone() && state.areReported(run.commands());
   }
 
   private void endWait(EventWait wait) {
-    RecentEvents.Event event = state.event(wait.trigger, eventsAfter);
+    RecentEvents.Event event = event(wait);
     awaited = null;
     resume(wait.sinceNanos);
     state.aimAt(event);
@@ -377,11 +393,7 @@ final class ScenarioRun {
 
   /** Whether these steps have ended, and so have all faults with a duration. */
   private boolean areFaultsOver(List<StepRun> runs) {
-    return runs.stream()
-            .allMatch(
-                run ->
-                    run.step().isClientRequest()
-                        || (run.isDone() && state.areReported(run.commands())))
+    return runs.stream().allMatch(run -> run.step().isClientRequest() || hasEnded(run))
         && !state.recovery(RecoveryPicture::isFaultEnding);
   }
 

@@ -115,6 +115,22 @@ class HuntTest implements HuntListener {
   }
 
   @Test
+  void runIsGivenUpAtItsLimit() throws Exception {
+    Plan plan = new PlanGenerator(Algorithm.RAFT, false, null).draw(1);
+    TrialPool.Runner endless =
+        (_, _) -> {
+          new CountDownLatch(1).await();
+          return trial(plan, List.of(LOST), List.of(), null);
+        };
+
+    try (TrialPool pool = new TrialPool(endless, 1)) {
+      pool.start(plan, false, 1);
+
+      assertThat(pool.next(60_000)).isEqualTo(Trial.givenUp(plan));
+    }
+  }
+
+  @Test
   void traceBelongsToRunThatStartedItsThread() throws Exception {
     StackTraces traces = new StackTraces();
     Thread foreign = new Thread(() -> traces.report(new IllegalStateException(), "foreign"));
@@ -148,7 +164,7 @@ class HuntTest implements HuntListener {
 
   private static Trial trial(
       Plan plan, List<Symptom> symptoms, List<Symptom> suspicions, String doubt) {
-    return new Trial(plan, symptoms, suspicions, doubt, Set.of(), 0, null);
+    return new Trial(plan, symptoms, suspicions, doubt, Set.of(), 60_000, 0, null);
   }
 
   private static boolean has(Plan plan, String word) {

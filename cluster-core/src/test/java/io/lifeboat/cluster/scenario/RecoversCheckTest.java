@@ -66,7 +66,10 @@ class RecoversCheckTest {
 
     RunResult result = run("", 2_000, c -> c.afterStart = () -> configure(c, 2, 3, 3));
 
-    assertFailed(result, Recovery.Stage.MEMBER_BEHIND, "but n3 is at index 0.");
+    assertFailed(
+        result,
+        Recovery.Stage.MEMBER_BEHIND,
+        "but n2 holds another configuration, n3 is at index 0.");
   }
 
   @Test

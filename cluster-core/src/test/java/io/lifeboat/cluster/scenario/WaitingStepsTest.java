@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,29 @@ class WaitingStepsTest {
 
     assertThat(cluster.asked()).endsWith(new NemesisCommand.KillNode(N3, 0));
     assertThat(report.durationMs()).isGreaterThanOrEqualTo(600);
+  }
+
+  @Test
+  void stepWaitsUntilEarlierStepsHaveEnded() throws Exception {
+    List<Integer> askedBefore = new CopyOnWriteArrayList<>();
+
+    run(
+        """
+        {"atMs": 0, "do": "add-node", "node": "n4"},
+        {"when": "steps-ended", "withinMs": 60000, "do": "isolate", "target": "event-node"}\
+        """,
+        c ->
+            c.answers =
+                _ ->
+                    CompletableFuture.supplyAsync(
+                        () -> {
+                          askedBefore.add(c.asked().size());
+                          return Outcome.Ok.PLAIN;
+                        },
+                        CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS)));
+
+    assertThat(askedBefore).startsWith(1, 2);
+    assertThat(cluster.asked()).endsWith(new NemesisCommand.IsolateNode(NodeId.of(1), 0));
   }
 
   @Test

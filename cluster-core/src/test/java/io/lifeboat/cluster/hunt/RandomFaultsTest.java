@@ -1,0 +1,43 @@
+package io.lifeboat.cluster.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.Seeds;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.cluster.scenario.RunResult;
+import io.lifeboat.cluster.scenario.Scenario;
+import io.lifeboat.cluster.scenario.ScenarioRunner;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The first plans of {@code lifeboat hunt --seed 1} on real clusters, every third one with Paxos.
+ * {@code -Dcampaigns=N} asks for more.
+ */
+@Timeout(600)
+class RandomFaultsTest {
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, Seeds.count("campaigns", 9));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void drawnFaultsBreakNoPromise(long seed) throws Exception {
+    Algorithm algorithm = seed % 3 == 0 ? Algorithm.PAXOS : Algorithm.RAFT;
+    Plan plan = new PlanGenerator(algorithm, false, null).draw(seed);
+    Scenario scenario = plan.scenario();
+
+    RunResult result =
+        new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT.withOutcomeMs(60_000))
+            .examine(scenario, scenario.config(seed), _ -> {}, true);
+
+    assertThat(result.report().obstacle()).isNull();
+    assertThat(result.report().operations().acknowledgedWrites()).isPositive();
+    assertThat(Symptom.of(result)).as(plan.toJson("random-faults", Map.of())).isEmpty();
+  }
+}
