@@ -49,6 +49,7 @@ final class RecoveryPicture {
   private final Map<NodeId, String> refusedStarts = new HashMap<>();
   private final Map<String, Fact.FaultChanged> faults = new LinkedHashMap<>();
   private final Set<NodeId> repairs = new TreeSet<>();
+  private final Set<NodeId> damaged = new TreeSet<>();
   private final Set<DegradeSwitch> forced = EnumSet.noneOf(DegradeSwitch.class);
   private boolean levelChosen;
   private boolean autoRepair;
@@ -58,6 +59,7 @@ final class RecoveryPicture {
   }
 
   void accept(FactRecord record) {
+    noteDamage(record.fact());
     switch (record.fact()) {
       case Fact.NodeLevels now -> levels.put(now.node(), now);
       case Fact.ConfigurationChanged changed -> configurations.put(changed.node(), changed);
@@ -83,6 +85,20 @@ final class RecoveryPicture {
       case Fact.ServiceLevelChanged level -> levelChosen = level.chosen() != null;
       default -> {
         // Other facts do not concern a recovery.
+      }
+    }
+  }
+
+  private void noteDamage(Fact fact) {
+    switch (fact) {
+      case Fact.FaultChanged fault
+          when fault.fault() == FaultKind.FILES && fault.phase() == FaultPhase.VERIFIED ->
+          damaged.addAll(fault.targets());
+      case Fact.RepairChanged repair when repair.phase() == RepairPhase.COMPLETED ->
+          damaged.remove(repair.node());
+      case Fact.NodeRemoved removed -> damaged.remove(removed.node());
+      default -> {
+        // Damage that no fault injected explains nothing.
       }
     }
   }
@@ -166,12 +182,16 @@ final class RecoveryPicture {
     return up;
   }
 
-  /**
-   * A sentence if no majority is up. While a change of members is undecided, the newest
-   * configuration of all and the newest among the nodes that are up may both be needed.
-   */
+  /** A sentence if no majority is up. */
   Optional<String> missingMajority() {
-    Set<NodeId> up = up();
+    return shortfall(up()).map(count -> "No majority is up: " + count + " voters.");
+  }
+
+  /**
+   * "1 of 3" if these nodes are no majority. While a change of members is undecided, the newest
+   * configuration of all and the newest among these nodes may both be needed.
+   */
+  private Optional<String> shortfall(Set<NodeId> up) {
     List<Collection<NodeId>> needed = new ArrayList<>();
     for (Collection<NodeId> holders : List.of(configurations.keySet(), up)) {
       configurations.values().stream()
@@ -185,7 +205,7 @@ final class RecoveryPicture {
     for (Collection<NodeId> voters : needed) {
       long present = voters.stream().filter(up::contains).count();
       if (!voters.isEmpty() && present < Quorum.of(voters.size())) {
-        return Optional.of("No majority is up: " + present + " of " + voters.size() + " voters.");
+        return Optional.of(present + " of " + voters.size());
       }
     }
     return Optional.empty();
@@ -200,7 +220,16 @@ final class RecoveryPicture {
 
   /** A sentence if something that is still in force explains a failure at this stage. */
   Optional<String> explanation(Recovery.Stage stage) {
-    Optional<String> missing = missingMajority();
+    // A damaged node may be the only one with an entry, and must not pass it on.
+    Set<NodeId> intact = up();
+    intact.removeAll(damaged);
+    Optional<String> missing =
+        missingMajority()
+            .or(
+                () ->
+                    shortfall(intact)
+                        .map(
+                            count -> "No majority with intact files is up: " + count + " voters."));
     if (missing.isPresent()) {
       return missing;
     }

@@ -121,6 +121,28 @@ class RecoversCheckTest {
   }
 
   @Test
+  void damagedNodeDoesNotCountForMajority() throws Exception {
+    Fact damage =
+        new Fact.FaultChanged(
+            "f1", FaultKind.FILES, List.of(NodeId.of(2)), FaultPhase.VERIFIED, null, null);
+
+    RunResult result =
+        run(
+            KILL_LEADER,
+            SHORT_MS,
+            c ->
+                c.afterStart =
+                    () -> {
+                      c.elects = false;
+                      c.tell(damage);
+                    });
+
+    assertThat(result.recoveries().getFirst().breaksPromise()).isFalse();
+    assertThat(result.recoveries().getFirst().evidence())
+        .endsWith("No majority with intact files is up: 1 of 3 voters.");
+  }
+
+  @Test
   void overloadedMachineMakesFailureNotKnown() {
     Recovery idle = new Recovery(Recovery.Stage.NO_LEADER, "No leader.", false, 10_000, 999);
     Recovery busy = new Recovery(Recovery.Stage.NO_LEADER, "No leader.", false, 10_000, 1_000);
