@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public final class Hunt {
   /** A plan of this size is not worth repeated runs of each candidate. */
   private static final int SHORT_STEPS = 6;
 
-  private static final long TICK_MS = 1_000;
+  private static final long TICK_MS = 100;
 
   /** Every wait of a run has its own limit. */
   private static final long UNLIMITED_MS = TimeUnit.DAYS.toMillis(1);
@@ -55,6 +56,7 @@ public final class Hunt {
   private final PlanGenerator generator;
   private final TrialPool.Runner runner;
   private final int mostAtOnce;
+  private final BooleanSupplier headroom;
   private final LongSupplier nanoTime;
   private final long beganNanos;
 
@@ -78,6 +80,7 @@ public final class Hunt {
       HuntListener listener,
       TrialPool.Runner runner,
       int mostAtOnce,
+      BooleanSupplier headroom,
       LongSupplier nanoTime) {
     this.settings = settings;
     this.listener = listener;
@@ -85,6 +88,7 @@ public final class Hunt {
         new PlanGenerator(settings.algorithm(), settings.processes(), settings.nodes());
     this.runner = runner;
     this.mostAtOnce = mostAtOnce;
+    this.headroom = headroom;
     this.nanoTime = nanoTime;
     this.beganNanos = nanoTime.getAsLong();
   }
@@ -108,7 +112,12 @@ public final class Hunt {
     int most =
         Math.clamp(settings.processes() ? cores / 2 : cores * RUNS_PER_CORE, 1, MOST_AT_ONCE);
     return new Hunt(
-        settings, listener, new TrialRunner(runner, traces, folder), most, System::nanoTime);
+        settings,
+        listener,
+        new TrialRunner(runner, traces, folder),
+        most,
+        Headroom.ofThisMachine(),
+        System::nanoTime);
   }
 
   /** The figures so far. They stay valid after an interruption. */
@@ -125,7 +134,7 @@ public final class Hunt {
    * @throws InterruptedException when interrupted; all clusters are closed by then
    */
   public void run() throws IOException, InterruptedException {
-    try (TrialPool pool = new TrialPool(runner, mostAtOnce)) {
+    try (TrialPool pool = new TrialPool(runner, mostAtOnce, headroom)) {
       while (mayDraw() || !pool.isEmpty() || !failed.isEmpty()) {
         Trial urgent = failed.stream().min(Comparator.comparingInt(Hunt::rank)).orElse(null);
         // A suspicion waits for the other runs that may have caused it.
@@ -134,13 +143,12 @@ public final class Hunt {
           examine(pool, urgent);
           continue;
         }
-        // One start at a time, because the start of a cluster is what costs most.
         if (urgent == null && mayDraw() && pool.hasRoom()) {
           Plan plan = generator.draw(settings.seed() + drawn++).without(settings.off());
           drawing.add(plan);
           pool.start(plan, false, UNLIMITED_MS);
         }
-        next(pool, urgent == null && mayDraw() && pool.hasRoom());
+        next(pool);
       }
     }
   }
@@ -163,10 +171,9 @@ public final class Hunt {
   }
 
   /** Waits a moment for a run to end. A drawn one is counted, and any other is returned. */
-  private @Nullable Trial next(TrialPool pool, boolean moreToStart)
-      throws IOException, InterruptedException {
-    Trial trial = pool.next(moreToStart ? TICK_MS / 5 : TICK_MS);
-    atOnce = pool.width();
+  private @Nullable Trial next(TrialPool pool) throws IOException, InterruptedException {
+    Trial trial = pool.next(TICK_MS);
+    atOnce = pool.running();
     if (trial != null && drawing.remove(trial.plan())) {
       count(trial);
       trial = null;
@@ -247,7 +254,7 @@ public final class Hunt {
       if (!waiting.isEmpty() && (alone ? pool.isEmpty() : pool.hasRoom())) {
         pool.start(waiting.removeFirst(), whole, limitMs);
       }
-      Trial trial = next(pool, !waiting.isEmpty() && pool.hasRoom());
+      Trial trial = next(pool);
       if (trial != null) {
         extraRuns++;
         trials.add(trial);
@@ -332,7 +339,8 @@ public final class Hunt {
         return List.of();
       }
       // A batch takes as long as its slowest run, so free places repeat its candidates.
-      int spare = alone || candidates.isEmpty() ? 1 : Math.min(3, pool.width() / candidates.size());
+      int spare =
+          alone || candidates.isEmpty() ? 1 : Math.min(3, mostAtOnce / 2 / candidates.size());
       List<Plan> plans = new ArrayList<>();
       Collections.nCopies(Math.max(tries, spare), candidates).forEach(plans::addAll);
       Set<Plan> failing = new HashSet<>();

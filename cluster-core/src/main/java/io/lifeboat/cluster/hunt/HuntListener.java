@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /** Follows a hunt. All methods are called on the thread of {@link Hunt#run}. */
 public interface HuntListener {
-  /** Called after each run, and about once a second. */
+  /** Called several times a second. */
   void progressed(HuntProgress progress);
 
   /** A run neither broke nor kept the promises. The reason is in English. */

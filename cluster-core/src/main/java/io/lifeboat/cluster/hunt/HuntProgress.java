@@ -8,7 +8,7 @@ import io.lifeboat.cluster.checker.Verdict;
  * @param runs of drawn plans; the runs that shrink and reproduce a finding are {@code extraRuns}
  * @param undecided the runs that neither broke nor kept the promises
  * @param repeats the runs that showed an earlier finding again
- * @param atOnce how many clusters may run at the same time now
+ * @param atOnce how many clusters are running
  */
 public record HuntProgress(
     long elapsedMs, int runs, int undecided, int findings, int repeats, int extraRuns, int atOnce) {

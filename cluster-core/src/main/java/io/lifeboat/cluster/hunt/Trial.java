@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param suspicions stack traces of this run or of another one at the same time
  * @param doubt why the run neither broke nor kept the promises, in English; else null
  * @param idleSteps the ids of the steps that were refused or never ran
- * @param latePercent for what share of the run threads waited for a processor
  * @param recording a temporary file; null for a run without symptoms and suspicions
  */
 record Trial(
@@ -23,17 +22,15 @@ record Trial(
     @Nullable String doubt,
     Set<Integer> idleSteps,
     long elapsedMs,
-    long latePercent,
     @Nullable Path recording) {
 
   static Trial givenUp(Plan plan) {
-    return new Trial(plan, List.of(), List.of(), "It took too long.", Set.of(), 0, 0, null);
+    return new Trial(plan, List.of(), List.of(), "It took too long.", Set.of(), 0, null);
   }
 
   /** Returns a copy with this symptom only. */
   Trial with(Symptom symptom) {
-    return new Trial(
-        plan, List.of(symptom), List.of(), null, idleSteps, elapsedMs, latePercent, recording);
+    return new Trial(plan, List.of(symptom), List.of(), null, idleSteps, elapsedMs, recording);
   }
 
   /** Its symptom that reproduces this one, if there is one. */

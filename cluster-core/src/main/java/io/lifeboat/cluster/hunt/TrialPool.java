@@ -10,15 +10,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs several plans at once. A run mostly waits for timers, so the pool grows while threads get a
- * processor in time, and shrinks when they do not. Use it from one thread.
+ * Runs several plans at once. A run mostly waits for timers, so more are started while the
+ * processors have time left. Use it from one thread.
  */
 final class TrialPool implements AutoCloseable {
-  private static final int GROW_BELOW_PERCENT = 4;
-  private static final int SHRINK_ABOVE_PERCENT = 8;
+  /** This many runs are in progress even on a busy machine. */
+  private static final int LEAST = 2;
+
   private static final long CLOSE_LIMIT_S = 35;
 
   /** Runs one plan on the calling thread. */
@@ -39,30 +41,32 @@ final class TrialPool implements AutoCloseable {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("hunt-timer").daemon().factory());
-  private int width;
+  private final BooleanSupplier headroom;
   private int running;
 
   /**
    * @param most how many runs may be in progress on an idle machine
+   * @param headroom whether the machine has time for one more
    */
-  TrialPool(Runner runner, int most) {
+  TrialPool(Runner runner, int most, BooleanSupplier headroom) {
     this.runner = runner;
     this.most = most;
     BlockingQueue<Future<Trial>> ended = new LinkedBlockingQueue<>(most);
     this.trials = new ExecutorCompletionService<>(threads, ended);
-    this.width = Math.max(1, most / 2);
+    this.headroom = headroom;
   }
 
+  /** Whether a run may start now. The answer is meant for one run. */
   boolean hasRoom() {
-    return running < width;
+    return running < most && (running < LEAST || headroom.getAsBoolean());
   }
 
   boolean isEmpty() {
     return running == 0;
   }
 
-  int width() {
-    return width;
+  int running() {
+    return running;
   }
 
   /**
@@ -96,13 +100,7 @@ final class TrialPool implements AutoCloseable {
     }
     running--;
     try {
-      Trial trial = ended.get();
-      if (trial.latePercent() < GROW_BELOW_PERCENT) {
-        width = Math.min(most, width + 1);
-      } else if (trial.latePercent() > SHRINK_ABOVE_PERCENT) {
-        width = Math.max(1, width - 1);
-      }
-      return trial;
+      return ended.get();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException failure) {
         throw new IOException(failure.getMessage(), e);

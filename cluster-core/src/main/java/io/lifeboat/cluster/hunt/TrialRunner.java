@@ -58,7 +58,6 @@ final class TrialRunner implements TrialPool.Runner {
         symptoms.isEmpty() ? doubt(result) : null,
         idleSteps(plan, result),
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos),
-        100 * result.threadsLateMs() / Math.max(1, result.report().durationMs()),
         kept ? recording : null);
   }
 

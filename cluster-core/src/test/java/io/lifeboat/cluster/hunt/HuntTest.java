@@ -123,11 +123,27 @@ class HuntTest implements HuntListener {
           return trial(plan, List.of(LOST), List.of(), null);
         };
 
-    try (TrialPool pool = new TrialPool(endless, 1)) {
+    try (TrialPool pool = new TrialPool(endless, 1, () -> true)) {
       pool.start(plan, false, 1);
 
       assertThat(pool.next(60_000)).isEqualTo(Trial.givenUp(plan));
     }
+  }
+
+  @Test
+  void clustersAreAdmittedOneByOneWhileProcessorsHaveTime() {
+    double[] load = {0.1};
+    Headroom headroom = new Headroom(() -> load[0], nanos::get);
+    List<Boolean> admitted = new ArrayList<>();
+
+    for (double used : new double[] {0.1, 1, 1, -1, 0.5}) {
+      load[0] = used;
+      nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+      admitted.add(headroom.getAsBoolean());
+      assertThat(headroom.getAsBoolean()).as("a second one at once").isFalse();
+    }
+
+    assertThat(admitted).containsExactly(true, true, false, false, true);
   }
 
   @Test
@@ -157,14 +173,14 @@ class HuntTest implements HuntListener {
       throws Exception {
     HuntSettings settings =
         new HuntSettings(1, time, runs, Algorithm.RAFT, null, false, Set.of(SwitchName.VOTE_GUARD));
-    Hunt hunt = new Hunt(settings, this, runner, atOnce, nanos::get);
+    Hunt hunt = new Hunt(settings, this, runner, atOnce, () -> true, nanos::get);
     hunt.run();
     return hunt.progress();
   }
 
   private static Trial trial(
       Plan plan, List<Symptom> symptoms, List<Symptom> suspicions, String doubt) {
-    return new Trial(plan, symptoms, suspicions, doubt, Set.of(), 60_000, 0, null);
+    return new Trial(plan, symptoms, suspicions, doubt, Set.of(), 60_000, null);
   }
 
   private static boolean has(Plan plan, String word) {
