@@ -56,6 +56,12 @@ class SecondReleaseFilesTest {
   }
 
   @Test
+  void paxosDirectoryIsScannedWithoutMarks() {
+    assertThat(output("scrub", file("data-paxos")))
+        .contains("n1: sound", "no acknowledgement mark", "3 nodes are sound of 3");
+  }
+
+  @Test
   void backupIsRestored() {
     assertThat(output("backup", "verify", file("data-raft-high")))
         .contains("sound; 101 keys at index 646");

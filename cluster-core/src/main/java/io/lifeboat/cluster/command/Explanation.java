@@ -31,6 +31,20 @@ public enum Explanation {
   PAXOS_FILE_MISSING("{0} is missing; without it the node would break its promises"),
   PAXOS_FILE_DAMAGED("{0} is damaged at byte {1#}; votes may be lost"),
   PAXOS_FILE_FOREIGN("{0} does not hold the votes of {1}"),
+  PAXOS_OWN_RECORDS(
+      "each Paxos node writes different records, so they cannot be compared or copied; scan or"
+          + " rebuild the node instead"),
+  PAXOS_NO_SNAPSHOT("the file has no intact snapshot; a Paxos node writes its first one at 2 MiB"),
+  PAXOS_NO_PROMISE("the file has no intact record of a promise"),
+  PAXOS_NO_RECORD("the file has no intact record for slot {0#}"),
+  PAXOS_NOT_READY("{0} is frozen or starting; rebuild it when it runs or has stopped"),
+  PAXOS_TOO_FEW_VOTERS("running voters that a wiped node must ask: {0#} needed, {1#} available"),
+  PAXOS_MEMBERS_SILENT("{0} must ask every running member for its promise, but cannot reach {1*}"),
+  PAXOS_REJOINING("{0} is recovering from a wipe and does not vote yet"),
+  PAXOS_NOT_VOTING_YET(
+      "{0} has a new file but does not vote yet; it continues when it runs and the other members"
+          + " answer"),
+  PAXOS_REJOINED("wiped, and learned the promises and votes of the other members"),
 
   // Processes and hosts
   HOST_WITHOUT_EXERCISE(
@@ -119,6 +133,7 @@ public enum Explanation {
   DID_ADD("added {0*}"),
   DID_REMOVE("removed {0*}"),
   DID_WRITE_RECORDS("rewrote records of {0*}"),
+  DID_REPLACE_FILE("replaced the file of {0*}"),
   DID_REVERT("ended the fault"),
   DID_HEAL("ended all faults and locked new ones"),
 

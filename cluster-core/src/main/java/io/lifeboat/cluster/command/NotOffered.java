@@ -56,20 +56,17 @@ public final class NotOffered {
     return switch (command) {
       case OperatorCommand.AddNode _, OperatorCommand.RemoveNode _, OperatorCommand.ReplaceNode _ ->
           Explanation.PAXOS_FIXED_MEMBERS;
-      case OperatorCommand.ScrubNode _,
-          OperatorCommand.InspectRecords _,
-          OperatorCommand.InspectLog _,
-          OperatorCommand.RepairRecords _,
-          NemesisCommand.DamageFiles _ ->
-          Explanation.PAXOS_NO_JOURNAL;
+      case OperatorCommand.InspectLog _ -> Explanation.PAXOS_NO_JOURNAL;
+      case OperatorCommand.InspectRecords _, OperatorCommand.RepairRecords _ ->
+          Explanation.PAXOS_OWN_RECORDS;
       case OperatorCommand.CompactLog _ -> Explanation.PAXOS_NO_COMPACTION;
       case NemesisCommand.SplitVote _ -> Explanation.PAXOS_NO_TERMS;
       case SwitchCommand.SetSwitch set ->
           switch (set.name()) {
             case VOTE_GUARD -> Explanation.PAXOS_NO_TERMS;
             case CONFIGURATION_GUARD, CANDIDATE_GUARD -> Explanation.PAXOS_FIXED_MEMBERS;
-            case SCAN_BEFORE_START, RECORD_GUARD -> Explanation.PAXOS_NO_JOURNAL;
-            case SCRUBBING, AUTO_REPAIR, SCHEDULED_BACKUP -> null;
+            case RECORD_GUARD -> Explanation.PAXOS_NO_JOURNAL;
+            case SCAN_BEFORE_START, SCRUBBING, AUTO_REPAIR, SCHEDULED_BACKUP -> null;
           };
       default -> null;
     };

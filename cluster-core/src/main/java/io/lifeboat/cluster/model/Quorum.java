@@ -16,4 +16,9 @@ public final class Quorum {
   public static int margin(int voters, int available) {
     return available - of(voters);
   }
+
+  /** The smallest number of members that includes one of every majority. */
+  public static int meeting(int members) {
+    return members - of(members) + 1;
+  }
 }

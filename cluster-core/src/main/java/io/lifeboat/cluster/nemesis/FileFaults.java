@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -12,6 +13,7 @@ import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.paxos.PaxosCorruptor;
 import io.lifeboat.cluster.storage.Damage;
 import io.lifeboat.cluster.storage.FileCorruptor;
 import io.lifeboat.cluster.storage.RecordPlaces;
@@ -102,10 +104,13 @@ public final class FileFaults {
             file, index, damage.offset(), damage.changedBits(), bits);
   }
 
-  private static Damage inflict(
+  private Damage inflict(
       Path directory, NemesisCommand.DamageFiles command, long committed, long seed) {
     try {
-      Damage damage = act(directory, command, committed, seed);
+      Damage damage =
+          context.config.algorithm() == Algorithm.PAXOS
+              ? PaxosCorruptor.inflict(directory, command, committed, seed)
+              : act(directory, command, committed, seed);
       if (damage.changedBits() == 0 || !damage.isThere()) {
         throw new IOException(
             Explanation.READS_AS_BEFORE.with(damage.file().getFileName(), damage.offset()));

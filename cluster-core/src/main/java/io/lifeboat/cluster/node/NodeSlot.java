@@ -9,7 +9,9 @@ import io.lifeboat.cluster.raft.NodeLife;
 import io.lifeboat.cluster.raft.RaftLife;
 import io.lifeboat.cluster.storage.Sealing;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +50,27 @@ public final class NodeSlot {
   /** The operation in progress ({@link Explanation#STOPPING}), or null. */
   public @Nullable Explanation busyWith;
 
+  private final AtomicReference<@Nullable Wipe> wipe = new AtomicReference<>();
+
+  /**
+   * An order to delete the records of a Paxos node, on the machine that has them.
+   *
+   * @param stopped the other members that have no process
+   */
+  public record Wipe(List<NodeId> stopped) {}
+
   NodeSlot(NodeId node) {
     this.node = node;
+  }
+
+  /** Orders a wipe at the next start; null for none. */
+  public void wipeAtStart(@Nullable Wipe order) {
+    wipe.set(order);
+  }
+
+  /** Returns the order once, because it is out of date when the node has run again. */
+  public @Nullable Wipe takeWipe() {
+    return wipe.getAndSet(null);
   }
 
   /**

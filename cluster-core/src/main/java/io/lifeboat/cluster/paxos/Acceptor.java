@@ -48,13 +48,27 @@ class Acceptor {
     return true;
   }
 
-  /**
-   * The answer to phase 1a.
-   *
-   * @param decided the proposer needs no votes for slots up to this one
-   */
-  PaxosMessage.Promise votes(Ballot ballot, long decided) {
+  long incarnation() {
+    return memory.incarnation();
+  }
+
+  /** The answer to phase 1a. The proposer needs no votes for the slots that it knows. */
+  PaxosMessage.Promise votes(PaxosMessage.Prepare request) {
     return new PaxosMessage.Promise(
-        ballot, memory.decided(), new TreeMap<>(memory.votes().tailMap(decided, false)));
+        request.ballot(),
+        memory.decided(),
+        new TreeMap<>(memory.votes().tailMap(request.decided(), false)),
+        request.incarnation());
+  }
+
+  /** The answer to a node that rejoins. It promises nothing, so the leader is not disturbed. */
+  PaxosMessage.RejoinResponse report(PaxosMessage.RejoinRequest request) {
+    return new PaxosMessage.RejoinResponse(
+        request.incarnation(),
+        request.round(),
+        memory.wiped() == null,
+        memory.promised(),
+        memory.decided(),
+        new TreeMap<>(memory.votes()));
   }
 }

@@ -1,5 +1,8 @@
 package io.lifeboat.cluster.paxos;
 
+import io.lifeboat.cluster.model.NodeId;
+import java.util.List;
+
 /** State that must survive a crash. A step's records are written before its messages are sent. */
 sealed interface DiskRecord {
 
@@ -20,4 +23,16 @@ sealed interface DiskRecord {
 
   /** The state after this slot. Earlier decrees may be discarded. */
   record Checkpoint(long slot, Bytes state) implements DiskRecord {}
+
+  /**
+   * The node has lost its promises and votes, and must {@link Rejoin}.
+   *
+   * @param incarnation a number that the node has not used before, so that it recognises answers to
+   *     its earlier requests
+   * @param stopped the members that had no process when the records were deleted
+   */
+  record Wiped(long incarnation, List<NodeId> stopped) implements DiskRecord {}
+
+  /** The earlier records make up for all that the node had lost, so it votes again. */
+  record Rejoined(long incarnation) implements DiskRecord {}
 }

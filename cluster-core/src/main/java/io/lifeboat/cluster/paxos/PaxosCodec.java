@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.paxos;
 
+import io.lifeboat.cluster.model.NodeId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -32,21 +33,18 @@ final class PaxosCodec {
         out.writeByte(2);
         out.writeLong(number);
       }
-      case PaxosMessage.Prepare(Ballot ballot, long decided) -> {
+      case PaxosMessage.Prepare(Ballot ballot, long decided, long incarnation) -> {
         out.writeByte(3);
         out.writeLong(ballot.number());
         out.writeLong(decided);
+        out.writeLong(incarnation);
       }
-      case PaxosMessage.Promise(Ballot ballot, long decided, NavigableMap<Long, Vote> votes) -> {
+      case PaxosMessage.Promise promise -> {
         out.writeByte(4);
-        out.writeLong(ballot.number());
-        out.writeLong(decided);
-        out.writeInt(votes.size());
-        for (Map.Entry<Long, Vote> each : votes.entrySet()) {
-          out.writeLong(each.getKey());
-          out.writeLong(each.getValue().ballot().number());
-          write(out, each.getValue().decree());
-        }
+        out.writeLong(promise.ballot().number());
+        out.writeLong(promise.decided());
+        write(out, promise.votes());
+        out.writeLong(promise.incarnation());
       }
       case PaxosMessage.Accept(Ballot ballot, long slot, Decree decree, long decided) -> {
         out.writeByte(5);
@@ -93,6 +91,29 @@ final class PaxosCodec {
         out.writeLong(slot);
         write(out, content);
       }
+      case PaxosMessage.RejoinRequest(long incarnation, int round) -> {
+        out.writeByte(13);
+        out.writeLong(incarnation);
+        out.writeInt(round);
+      }
+      case PaxosMessage.RejoinResponse response -> {
+        out.writeByte(14);
+        out.writeLong(response.incarnation());
+        out.writeInt(response.round());
+        out.writeBoolean(response.isVoter());
+        out.writeLong(response.promised().number());
+        out.writeLong(response.decided());
+        write(out, response.votes());
+      }
+    }
+  }
+
+  private static void write(DataOutputStream out, Map<Long, Vote> votes) throws IOException {
+    out.writeInt(votes.size());
+    for (Map.Entry<Long, Vote> each : votes.entrySet()) {
+      out.writeLong(each.getKey());
+      out.writeLong(each.getValue().ballot().number());
+      write(out, each.getValue().decree());
     }
   }
 
@@ -105,8 +126,8 @@ final class PaxosCodec {
     return switch (kind) {
       case 1 -> new PaxosMessage.Inquiry(in.readLong());
       case 2 -> new PaxosMessage.Consent(in.readLong());
-      case 3 -> new PaxosMessage.Prepare(ballot(in), in.readLong());
-      case 4 -> new PaxosMessage.Promise(ballot(in), in.readLong(), votes(in));
+      case 3 -> new PaxosMessage.Prepare(ballot(in), in.readLong(), in.readLong());
+      case 4 -> new PaxosMessage.Promise(ballot(in), in.readLong(), votes(in), in.readLong());
       case 5 -> new PaxosMessage.Accept(ballot(in), in.readLong(), decree(in), in.readLong());
       case 6 -> new PaxosMessage.Accepted(ballot(in), in.readLong());
       case 7 -> new PaxosMessage.Rejected(ballot(in), ballot(in));
@@ -115,6 +136,10 @@ final class PaxosCodec {
       case 10 -> new PaxosMessage.Fetch(in.readLong());
       case 11 -> new PaxosMessage.Decided(in.readLong(), decrees(in));
       case 12 -> new PaxosMessage.State(in.readLong(), readBytes(in));
+      case 13 -> new PaxosMessage.RejoinRequest(in.readLong(), in.readInt());
+      case 14 ->
+          new PaxosMessage.RejoinResponse(
+              in.readLong(), in.readInt(), in.readBoolean(), ballot(in), in.readLong(), votes(in));
       default -> throw new IOException("no message " + kind);
     };
   }
@@ -169,6 +194,18 @@ final class PaxosCodec {
         out.writeLong(slot);
         write(out, state);
       }
+      case DiskRecord.Wiped(long incarnation, List<NodeId> stopped) -> {
+        out.writeByte(6);
+        out.writeLong(incarnation);
+        out.writeInt(stopped.size());
+        for (NodeId node : stopped) {
+          out.writeInt(node.number());
+        }
+      }
+      case DiskRecord.Rejoined(long incarnation) -> {
+        out.writeByte(7);
+        out.writeLong(incarnation);
+      }
     }
   }
 
@@ -184,8 +221,19 @@ final class PaxosCodec {
       case 3 -> new DiskRecord.Learned(in.readLong(), decree(in));
       case 4 -> new DiskRecord.DecidedUpTo(in.readLong());
       case 5 -> new DiskRecord.Checkpoint(in.readLong(), readBytes(in));
+      case 6 -> new DiskRecord.Wiped(in.readLong(), nodes(in));
+      case 7 -> new DiskRecord.Rejoined(in.readLong());
       default -> throw new IOException("no record " + kind);
     };
+  }
+
+  private static List<NodeId> nodes(DataInputStream in) throws IOException {
+    List<NodeId> nodes = new ArrayList<>();
+    int count = in.readInt();
+    for (int i = 0; i < count; i++) {
+      nodes.add(NodeId.of(in.readInt()));
+    }
+    return nodes;
   }
 
   // Client requests

@@ -1,52 +1,55 @@
 package io.lifeboat.cluster.paxos;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.AcknowledgedState;
 import io.lifeboat.cluster.storage.DataDirectory;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
+import io.lifeboat.cluster.storage.DurableFile;
+import io.lifeboat.cluster.storage.ScanOptions;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
 import java.util.List;
-import java.util.zip.CRC32C;
+import java.util.Optional;
 
 /**
- * A node's append-only record file, which compaction replaces. Each record has a length, a CRC32C
- * and a CRC32C of those two. This distinguishes a torn write, which was never acknowledged and is
- * truncated, from later corruption, which must not be.
+ * Writes a node's records to its {@link PaxosFile}, which compaction replaces. After each write,
+ * and so before any message leaves, the node's mark gets the number of the last record. A torn
+ * record above the mark was never acknowledged and is cut off. A file that ends below the mark has
+ * lost promises or votes.
  */
-final class PaxosDisk implements AutoCloseable {
+public final class PaxosDisk implements AutoCloseable {
   static final String FILE = DataDirectory.PAXOS_LOG;
-  private static final long MAGIC = 0x4c42_5041_584f_5331L; // "LBPAXOS1"
-  private static final int FILE_HEADER = 2 * Long.BYTES;
-  private static final int RECORD_HEADER = 3 * Integer.BYTES;
 
   private final Path file;
   private final NodeId node;
   private final boolean flush;
-  private FileChannel channel;
   private final PaxosMemory memory;
+  private final AcknowledgedState mark;
+  private FileChannel channel;
+  private long last;
   private long size;
 
-  private PaxosDisk(
-      Path file, NodeId node, boolean flush, FileChannel channel, PaxosMemory memory, long size) {
-    this.file = file;
+  private PaxosDisk(Path directory, NodeId node, boolean flush, PaxosFile read) throws IOException {
+    this.file = directory.resolve(FILE);
     this.node = node;
     this.flush = flush;
-    this.channel = channel;
-    this.memory = memory;
-    this.size = size;
+    this.memory = read.memory();
+    this.last = read.last();
+    this.size = read.gaps().isEmpty() ? read.size() : read.gaps().getFirst().offset();
+    this.mark = AcknowledgedState.open(node, directory);
+    this.channel = FileChannel.open(file, StandardOpenOption.WRITE);
+    channel.truncate(size).position(size);
+    mark.has(last);
   }
 
   /**
-   * Opens a node's file, or creates one.
+   * Opens a node's file, or creates one. A file in the first format is converted.
    *
    * @param flush whether writes must survive a power failure, not only a process crash
    * @param tookPart whether the node has made promises: without its file it would break them
@@ -54,19 +57,60 @@ final class PaxosDisk implements AutoCloseable {
    */
   static PaxosDisk open(Path directory, NodeId node, boolean flush, boolean tookPart)
       throws IOException {
-    Path file = Files.createDirectories(directory).resolve(FILE);
-    if (!Files.exists(file)) {
-      if (tookPart) {
-        throw new IOException(Explanation.PAXOS_FILE_MISSING.with(file));
-      }
-      replace(file, node, List.of());
+    PaxosScan scan = PaxosScan.run(node, directory, ScanOptions.stopped(), tookPart);
+    PaxosFile read = scan.file();
+    Optional<Finding> damage = scan.damage();
+    if (damage.isPresent()) {
+      throw new IOException(refusalReason(directory, node, damage.get(), read != null));
     }
-    PaxosMemory memory = new PaxosMemory();
-    long sound = read(file, node, memory);
-    FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
-    channel.truncate(sound);
-    channel.position(sound);
-    return new PaxosDisk(file, node, flush, channel, memory, sound);
+    if (read == null || read.isFirstFormat()) {
+      rewrite(directory, node, read == null ? List.of() : read.readable());
+      return open(directory, node, flush, true);
+    }
+    return new PaxosDisk(directory, node, flush, read);
+  }
+
+  private static String refusalReason(Path directory, NodeId node, Finding damage, boolean exists) {
+    Path file = directory.resolve(damage.file());
+    if (!exists) {
+      return Explanation.PAXOS_FILE_MISSING.with(directory.resolve(FILE));
+    }
+    return damage.kind() == FindingKind.BAD_SEGMENT_HEADER
+        ? Explanation.PAXOS_FILE_FOREIGN.with(file, node)
+        : Explanation.PAXOS_FILE_DAMAGED.with(file, damage.offset());
+  }
+
+  /**
+   * Deletes the records of a stopped node. At its next start it rejoins, and only then votes.
+   *
+   * @param stopped the members that have had no process at some time since this node's ended
+   */
+  public static void wipe(Path directory, NodeId node, List<NodeId> stopped) throws IOException {
+    rewrite(directory, node, List.of(new DiskRecord.Wiped(new SecureRandom().nextLong(), stopped)));
+  }
+
+  /**
+   * Takes the first damage for the end of the file, as Raft's engine does. This is unsafe, because
+   * the node then votes without the records after it. A file with a damaged header is left alone.
+   */
+  public static void dropDamage(Path directory, NodeId node) throws IOException {
+    PaxosScan scan = PaxosScan.run(node, directory, ScanOptions.stopped(), true);
+    PaxosFile read = scan.file();
+    if (read == null) {
+      rewrite(directory, node, List.of());
+    } else if (scan.damage().isPresent() && read.owner().equals(Optional.of(node))) {
+      rewrite(directory, node, read.readable());
+    }
+  }
+
+  /** Replaces the file of a stopped node. The numbers of the records continue after its mark. */
+  private static void rewrite(Path directory, NodeId node, List<DiskRecord> records)
+      throws IOException {
+    try (AcknowledgedState mark = AcknowledgedState.open(node, directory)) {
+      long before = mark.said().acknowledged();
+      DurableFile.replace(directory.resolve(FILE), PaxosFile.encode(node, before + 1, records));
+      mark.has(before + records.size());
+    }
   }
 
   /** The state recovered when the file was opened. */
@@ -78,112 +122,38 @@ final class PaxosDisk implements AutoCloseable {
     return size;
   }
 
-  /** Appends records, and returns when they are written. */
+  /** Appends records, and returns when they may be acknowledged. */
   void append(List<DiskRecord> records) throws IOException {
     if (records.isEmpty()) {
       return;
     }
-    ByteBuffer bytes = framed(records);
+    ByteBuffer bytes = PaxosFile.frame(last + 1, records);
     size += bytes.remaining();
-    write(channel, bytes);
+    while (bytes.hasRemaining()) {
+      channel.write(bytes);
+    }
     if (flush) {
       channel.force(false);
     }
+    last += records.size();
+    mark.has(last);
   }
 
   /** Atomically replaces all records with an equivalent set. */
   void replace(List<DiskRecord> records) throws IOException {
-    size = replace(file, node, records);
+    byte[] content = PaxosFile.encode(node, last + 1, records);
+    DurableFile.replace(file, content);
     channel.close();
     channel = FileChannel.open(file, StandardOpenOption.WRITE);
+    size = content.length;
     channel.position(size);
-  }
-
-  private static long replace(Path file, NodeId node, List<DiskRecord> records) throws IOException {
-    Path next = file.resolveSibling(FILE + ".next");
-    try (FileChannel channel =
-        FileChannel.open(
-            next,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.TRUNCATE_EXISTING)) {
-      write(channel, ByteBuffer.allocate(FILE_HEADER).putLong(MAGIC).putLong(node.number()).flip());
-      write(channel, framed(records));
-      channel.force(true);
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      return channel.position();
-    }
-  }
-
-  private static ByteBuffer framed(List<DiskRecord> records) {
-    List<byte[]> contents = records.stream().map(PaxosCodec::write).toList();
-    int all = contents.stream().mapToInt(each -> RECORD_HEADER + each.length).sum();
-    ByteBuffer bytes = ByteBuffer.allocate(all);
-    for (byte[] content : contents) {
-      int checksum = checksum(content);
-      bytes.putInt(content.length).putInt(checksum).putInt(checksum(content.length, checksum));
-      bytes.put(content);
-    }
-    return bytes.flip();
-  }
-
-  private static void write(FileChannel channel, ByteBuffer bytes) throws IOException {
-    while (bytes.hasRemaining()) {
-      channel.write(bytes);
-    }
-  }
-
-  private static int checksum(byte[] content) {
-    CRC32C crc = new CRC32C();
-    crc.update(content);
-    return (int) crc.getValue();
-  }
-
-  private static int checksum(int length, int checksum) {
-    return checksum(ByteBuffer.allocate(2 * Integer.BYTES).putInt(length).putInt(checksum).array());
-  }
-
-  /** Reads all records and returns where the last whole one ends. */
-  private static long read(Path file, NodeId node, PaxosMemory memory) throws IOException {
-    long left = Files.size(file) - FILE_HEADER;
-    try (InputStream stream = Files.newInputStream(file);
-        DataInputStream in = new DataInputStream(new BufferedInputStream(stream, 1 << 16))) {
-      if (left < 0 || in.readLong() != MAGIC || in.readLong() != node.number()) {
-        throw new IOException(Explanation.PAXOS_FILE_FOREIGN.with(file, node));
-      }
-      long sound = FILE_HEADER;
-      while (left >= RECORD_HEADER) {
-        int length = in.readInt();
-        int checksum = in.readInt();
-        if (in.readInt() != checksum(length, checksum)) {
-          throw damaged(file, sound);
-        }
-        left -= RECORD_HEADER;
-        if (length > left) {
-          return sound;
-        }
-        byte[] content = in.readNBytes(length);
-        if (checksum(content) != checksum) {
-          throw damaged(file, sound);
-        }
-        try {
-          memory.add(PaxosCodec.readRecord(content));
-        } catch (UncheckedIOException | IllegalStateException e) {
-          throw new IOException(damaged(file, sound).getMessage(), e);
-        }
-        left -= length;
-        sound += RECORD_HEADER + length;
-      }
-      return sound;
-    }
-  }
-
-  private static IOException damaged(Path file, long at) {
-    return new IOException(Explanation.PAXOS_FILE_DAMAGED.with(file, at));
+    last += records.size();
+    mark.has(last);
   }
 
   @Override
   public void close() throws IOException {
+    mark.close();
     channel.close();
   }
 }

@@ -303,7 +303,10 @@ public final class PaxosHost implements PaxosLife, LocalLife {
           waiting.removeFirst().complete(bytes);
         }
       }
-      case PaxosMessage.Promise _, PaxosMessage.Accepted _, PaxosMessage.Consent _ ->
+      case PaxosMessage.Promise _,
+          PaxosMessage.Accepted _,
+          PaxosMessage.Consent _,
+          PaxosMessage.RejoinResponse _ ->
           peers.send(to, PaxosMessageSorter.MESSAGE, bytes);
       default -> {
         peers.count(to, PaxosMessageSorter.kindOf(message));
@@ -468,9 +471,16 @@ public final class PaxosHost implements PaxosLife, LocalLife {
   public CompletableFuture<?> takeOver() {
     return this.<Void>request(
         answer -> {
+          requireVoter();
           takingOver = answer;
           node.standOnRequest();
         });
+  }
+
+  private void requireVoter() {
+    if (node.role() == Role.PROMOTABLE) {
+      throw new RefusedByNodeException(Explanation.PAXOS_REJOINING.with(self));
+    }
   }
 
   private void endTakeOver() {
@@ -504,6 +514,7 @@ public final class PaxosHost implements PaxosLife, LocalLife {
           if (node.role() == Role.LEADER) {
             throw new RefusedByNodeException(Explanation.IS_LEADER.with(self));
           }
+          requireVoter();
           node.standOnRequest();
           answer.complete(null);
         });

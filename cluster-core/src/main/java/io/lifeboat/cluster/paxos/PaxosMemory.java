@@ -16,6 +16,8 @@ final class PaxosMemory {
   private final NavigableMap<Long, Decree> known = new TreeMap<>();
   private long decided;
   private DiskRecord.@Nullable Checkpoint checkpoint;
+  private DiskRecord.@Nullable Wiped wiped;
+  private long incarnation;
 
   static PaxosMemory of(Iterable<DiskRecord> records) {
     PaxosMemory memory = new PaxosMemory();
@@ -43,6 +45,14 @@ final class PaxosMemory {
         known.headMap(decided, true).clear();
         votes.headMap(decided, true).clear();
       }
+      case DiskRecord.Wiped loss -> {
+        wiped = loss;
+        incarnation = loss.incarnation();
+      }
+      case DiskRecord.Rejoined(long as) -> {
+        wiped = null;
+        incarnation = as;
+      }
     }
   }
 
@@ -57,6 +67,16 @@ final class PaxosMemory {
       }
       decided = slot;
     }
+  }
+
+  /** The loss that the node has not made up for yet; null if it may vote. */
+  DiskRecord.@Nullable Wiped wiped() {
+    return wiped;
+  }
+
+  /** Identifies the node's life since its last wipe; 0 if it was never wiped. */
+  long incarnation() {
+    return incarnation;
   }
 
   /** The promised ballot. No lower ballot may be accepted. */
@@ -101,6 +121,11 @@ final class PaxosMemory {
    */
   List<DiskRecord> compacted(Bytes state) {
     List<DiskRecord> records = new ArrayList<>();
+    if (wiped != null) {
+      records.add(wiped);
+    } else if (incarnation != 0) {
+      records.add(new DiskRecord.Rejoined(incarnation));
+    }
     records.add(new DiskRecord.Promised(promised));
     records.add(new DiskRecord.Checkpoint(decided, state));
     votes.forEach(

@@ -20,16 +20,19 @@ sealed interface PaxosMessage {
    * Phase 1a, for all slots at once (PMS §3).
    *
    * @param decided up to which slot the proposer knows all decrees
+   * @param incarnation the proposer's. After a wipe it may use an unsuccessful ballot again, and
+   *     must not count the promises for the first attempt
    */
-  record Prepare(Ballot ballot, long decided) implements PaxosMessage {}
+  record Prepare(Ballot ballot, long decided, long incarnation) implements PaxosMessage {}
 
   /**
    * Phase 1b: the sender no longer accepts anything below this ballot.
    *
    * @param decided up to which slot the sender knows all decrees; it does not report votes for them
    * @param votes its votes for later slots
+   * @param incarnation that of the request
    */
-  record Promise(Ballot ballot, long decided, NavigableMap<Long, Vote> votes)
+  record Promise(Ballot ballot, long decided, NavigableMap<Long, Vote> votes, long incarnation)
       implements PaxosMessage {}
 
   /**
@@ -69,4 +72,23 @@ sealed interface PaxosMessage {
 
   /** The sender's state, sent in place of decrees that it has discarded. */
   record State(long slot, Bytes content) implements PaxosMessage {}
+
+  /**
+   * A wiped node asks for the receiver's promise and votes, in one of the rounds of {@link Rejoin}.
+   */
+  record RejoinRequest(long incarnation, int round) implements PaxosMessage {}
+
+  /**
+   * The answer to {@link RejoinRequest}, whose incarnation and round it repeats.
+   *
+   * @param isVoter false if the sender is rejoining too, so that its promise and votes say nothing
+   */
+  record RejoinResponse(
+      long incarnation,
+      int round,
+      boolean isVoter,
+      Ballot promised,
+      long decided,
+      NavigableMap<Long, Vote> votes)
+      implements PaxosMessage {}
 }

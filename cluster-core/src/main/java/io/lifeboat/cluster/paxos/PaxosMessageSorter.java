@@ -43,7 +43,9 @@ public final class PaxosMessageSorter implements MessageSorter {
           PaxosMessage.Accepted _,
           PaxosMessage.Rejected _,
           PaxosMessage.Fetch _,
-          PaxosMessage.Decided _ ->
+          PaxosMessage.Decided _,
+          PaxosMessage.RejoinRequest _,
+          PaxosMessage.RejoinResponse _ ->
           MessageKind.APPEND;
       case PaxosMessage.Heartbeat _, PaxosMessage.Following _ -> MessageKind.HEARTBEAT;
       case PaxosMessage.State _ -> MessageKind.INSTALL;
@@ -63,7 +65,9 @@ public final class PaxosMessageSorter implements MessageSorter {
           PaxosMessage.Consent _,
           PaxosMessage.Fetch _,
           PaxosMessage.Decided _,
-          PaxosMessage.State _ ->
+          PaxosMessage.State _,
+          PaxosMessage.RejoinRequest _,
+          PaxosMessage.RejoinResponse _ ->
           null;
     };
   }

@@ -26,6 +26,7 @@ final class PaxosNode {
   private final Learner learner;
   private final Proposer proposer;
 
+  private @Nullable Rejoin rejoin;
   private Ballot highestSeen = Ballot.NONE;
   private @Nullable NodeId leader;
   private int silentTicks;
@@ -62,6 +63,10 @@ final class PaxosNode {
     this.learner = new Learner(memory, outbox);
     this.proposer = new Proposer(self, this.members, timing, acceptor, learner, outbox, takeovers);
     this.patience = randomPatience();
+    DiskRecord.Wiped wiped = memory.wiped();
+    if (wiped != null) {
+      rejoin = new Rejoin(self, this.members, wiped, memory, learner, outbox);
+    }
   }
 
   /** Makes a node's acceptor. */
@@ -75,7 +80,11 @@ final class PaxosNode {
 
   // State
 
+  /** Its role. A wiped node is promotable until it has rejoined. */
   Role role() {
+    if (rejoin != null) {
+      return Role.PROMOTABLE;
+    }
     if (proposer.leads()) {
       return Role.LEADER;
     }
@@ -87,7 +96,11 @@ final class PaxosNode {
    * promised.
    */
   Ballot ballot() {
-    return role() == Role.FOLLOWER ? acceptor.promised() : proposer.ballot();
+    return isProposing() ? proposer.ballot() : acceptor.promised();
+  }
+
+  private boolean isProposing() {
+    return proposer.leads() || proposer.isPreparing();
   }
 
   /** The current leader, possibly this node; null if it knows of none. */
@@ -152,6 +165,12 @@ final class PaxosNode {
     // Uses ticks, not silentTicks, which every message from a busy leader resets.
     if (++ticks % timing.heartbeat() == 0) {
       learner.askAgain();
+      if (rejoin != null) {
+        rejoin.ask();
+      }
+    }
+    if (rejoin != null) {
+      return;
     }
     if (proposer.leads()) {
       if (!proposer.tick()) {
@@ -194,6 +213,9 @@ final class PaxosNode {
 
   /** Tries to become leader. This is always safe, but useful only when there is no leader. */
   void stand() {
+    if (rejoin != null) {
+      return;
+    }
     leader = null;
     proposer.prepare(highestSeen);
     noteVictory();
@@ -228,6 +250,29 @@ final class PaxosNode {
   // Messages
 
   void receive(NodeId from, PaxosMessage message) {
+    Rejoin rejoining = rejoin;
+    if (rejoining == null) {
+      handle(from, message);
+      return;
+    }
+    switch (message) {
+      case PaxosMessage.RejoinResponse answer -> rejoining.answered(from, answer);
+      case PaxosMessage.RejoinRequest _,
+          PaxosMessage.Fetch _,
+          PaxosMessage.Decided _,
+          PaxosMessage.State _ ->
+          handle(from, message);
+      default -> {
+        // It must not promise, accept or confirm a leader yet.
+      }
+    }
+    if (rejoining.finish()) {
+      rejoin = null;
+      follow(null);
+    }
+  }
+
+  private void handle(NodeId from, PaxosMessage message) {
     switch (message) {
       case PaxosMessage.Inquiry(long number) -> {
         if (!proposer.leads() && silentTicks >= timing.election() / 2) {
@@ -267,6 +312,10 @@ final class PaxosNode {
       case PaxosMessage.Fetch(long after) -> learner.tell(from, after);
       case PaxosMessage.Decided decided -> learner.fetched(decided);
       case PaxosMessage.State state -> learner.fetched(state);
+      case PaxosMessage.RejoinRequest request -> outbox.send(from, acceptor.report(request));
+      case PaxosMessage.RejoinResponse _ -> {
+        // It has rejoined already.
+      }
     }
   }
 
@@ -278,7 +327,7 @@ final class PaxosNode {
       return;
     }
     follow(null);
-    outbox.send(from, acceptor.votes(ballot, prepare.decided()));
+    outbox.send(from, acceptor.votes(prepare));
   }
 
   private void reject(NodeId proposer, Ballot ballot) {
@@ -304,7 +353,7 @@ final class PaxosNode {
    */
   private void rejected(PaxosMessage.Rejected rejected) {
     highestSeen = Ballot.max(highestSeen, rejected.promised());
-    if (role() != Role.FOLLOWER && rejected.ballot().equals(proposer.ballot())) {
+    if (isProposing() && rejected.ballot().equals(proposer.ballot())) {
       follow(null);
       overtaken = true;
       patience = 2 * timing.heartbeat() + random.nextInt(2 * timing.heartbeat());

@@ -116,8 +116,12 @@ final class Proposer {
     acceptor.promise(ballot);
     Takeover started = takeovers.get();
     takeover = started;
-    outbox.sendAll(new PaxosMessage.Prepare(ballot, learner.decided()));
-    promised(self, acceptor.votes(ballot, learner.decided()));
+    outbox.sendAll(request());
+    promised(self, acceptor.votes(request()));
+  }
+
+  private PaxosMessage.Prepare request() {
+    return new PaxosMessage.Prepare(ballot, learner.decided(), acceptor.incarnation());
   }
 
   /** Repeats the request to the acceptors that have not answered. */
@@ -126,14 +130,15 @@ final class Proposer {
     if (asking != null) {
       members.stream()
           .filter(member -> !asking.hasPromised(member))
-          .forEach(
-              member -> outbox.send(member, new PaxosMessage.Prepare(ballot, learner.decided())));
+          .forEach(member -> outbox.send(member, request()));
     }
   }
 
   void promised(NodeId from, PaxosMessage.Promise promise) {
     Takeover asking = takeover;
-    if (asking == null || !promise.ballot().equals(ballot)) {
+    if (asking == null
+        || !promise.ballot().equals(ballot)
+        || promise.incarnation() != acceptor.incarnation()) {
       return;
     }
     asking.add(from, promise);

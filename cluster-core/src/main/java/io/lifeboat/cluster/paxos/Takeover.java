@@ -83,7 +83,7 @@ class Takeover {
   }
 
   Vote stronger(Vote one, Vote other) {
-    return one.ballot().isBelow(other.ballot()) ? other : one;
+    return Vote.higher(one, other);
   }
 
   void fill(long hole, NavigableMap<Long, Decree> proposals) {

@@ -40,6 +40,6 @@ public final class Engines {
       StartCheck check) {
     return context.config.algorithm() == Algorithm.RAFT
         ? new RaftNodes(context, leaders, isOn, check)
-        : new PaxosNodes(context, leaders);
+        : new PaxosNodes(context, leaders, check);
   }
 }

@@ -76,6 +76,7 @@ final class HostedNode implements LeaderListener {
                 scan -> open.scanFirst()));
     slot = context.open(self);
     slot.tookPart = open.tookPart();
+    slot.wipeAtStart(open.wipe());
     life =
         (LocalLife)
             factory.open(

@@ -79,7 +79,8 @@ public final class ProcessNodes implements NodeFactory {
   public NodeLife open(NodeSlot slot, @Nullable CommandId cause, Consumer<String> whenDead)
       throws IOException {
     Optional<Host> host = context.config.hosting().of(slot.node);
-    if (host.isEmpty() && context.config.algorithm() == Algorithm.RAFT) {
+    if (host.isEmpty()) {
+      PaxosNodes.wipeIfOrdered(context, slot);
       check.beforeStart(slot.node, slot.tookPart, cause);
     }
     Machine machine = machine(host);
@@ -114,6 +115,9 @@ public final class ProcessNodes implements NodeFactory {
       throws IOException {
     NodeLine line = new NodeLine(slot.node, machine, context, leaders, refusals);
     RemoteLife life = RemoteLife.of(context.config.algorithm(), line, machine);
+    // Without its own scan, a Paxos node would drop damage that happens while its process starts.
+    boolean scansItself =
+        machine instanceof OtherMachine || context.config.algorithm() == Algorithm.PAXOS;
     line.send(
         new ToNode.Open(
             slot.node,
@@ -121,8 +125,9 @@ public final class ProcessNodes implements NodeFactory {
             machine.root(),
             binding,
             originNanos + machine.aheadNanos(),
-            machine instanceof OtherMachine && isOn.test(SwitchName.SCAN_BEFORE_START),
+            scansItself && isOn.test(SwitchName.SCAN_BEFORE_START),
             slot.tookPart,
+            slot.takeWipe(),
             cause,
             map()));
     try {

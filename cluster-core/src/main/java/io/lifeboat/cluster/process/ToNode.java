@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.Binding;
 import io.lifeboat.cluster.network.NetworkMap;
+import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.security.Credentials;
 import io.lifeboat.cluster.store.ChangedEntry;
 import java.util.List;
@@ -24,6 +25,7 @@ sealed interface ToNode {
       long originNanos,
       boolean scanFirst,
       boolean tookPart,
+      NodeSlot.@Nullable Wipe wipe,
       @Nullable CommandId cause,
       NetworkMap map)
       implements ToNode {}

@@ -144,7 +144,8 @@ public final class Repairs {
     tell(slot, RepairKind.REBUILD, RepairPhase.STARTED, why, id, found);
     CompletableFuture<Outcome> rebuilt =
         context.config.algorithm() == Algorithm.PAXOS
-            ? new PaxosRebuild(context, processes, this::isKnownDamaged).rebuild(id, slot)
+            ? new PaxosRebuild(context, processes, this::isKnownDamaged, this::forgetDamage)
+                .rebuild(id, slot)
             : membership
                 .remove(id, slot.node, () -> joinAnew(id, slot, found))
                 .thenCompose(
@@ -155,13 +156,17 @@ public final class Repairs {
     return during(id, slot, RepairKind.REBUILD, rebuilt, found);
   }
 
+  private void forgetDamage(NodeId node) {
+    scans.forget(node);
+    suspects.remove(node);
+  }
+
   /** The rebuilt node has forgotten its earlier votes, so it joins as a new member. */
   private CompletableFuture<Outcome> joinAnew(CommandId id, NodeSlot slot, @Nullable Long found) {
     boolean cameLater = slot.added;
     return onConductor(
         () -> {
-          scans.forget(slot.node);
-          suspects.remove(slot.node);
+          forgetDamage(slot.node);
           Rejoining rejoining =
               new Rejoining(
                   slot.node,
@@ -378,7 +383,8 @@ public final class Repairs {
   private void repair(CommandId id, NodeSlot slot) {
     CompletableFuture<Outcome> repaired;
     repairing = true;
-    if (context.config.hosting().placement() == Placement.HOSTS) {
+    if (context.config.hosting().placement() == Placement.HOSTS
+        || context.config.algorithm() == Algorithm.PAXOS) {
       repaired = rebuild(id, slot);
     } else if (slot.status == NodeStatus.QUARANTINED) {
       repaired = recordsOrRebuild(id, slot);

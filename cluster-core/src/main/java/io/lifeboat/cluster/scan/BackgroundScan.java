@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.JournalRecord;
 import io.lifeboat.cluster.model.NodeId;
@@ -18,6 +19,8 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.paxos.PaxosScan;
+import io.lifeboat.cluster.raft.NodeLife;
 import io.lifeboat.cluster.raft.RaftLife;
 import io.lifeboat.cluster.storage.AcknowledgedState;
 import io.lifeboat.cluster.storage.NodeScan;
@@ -150,14 +153,14 @@ public final class BackgroundScan implements AutoCloseable {
   public CompletableFuture<ScanResult> scan(
       NodeSlot slot, ScanOccasion occasion, @Nullable CommandId cause) {
     long generation = slot.generation;
-    RaftLife life = slot.raft();
+    NodeLife life = slot.life;
     CompletableFuture<ScanResult> result = new CompletableFuture<>();
     try {
       thread.execute(
           () -> {
             ScanResult found;
             try {
-              found = life == null ? ended(slot, occasion) : running(slot.node, life, occasion);
+              found = scanFiles(slot, life, occasion);
             } catch (IOException | RuntimeException e) {
               context.run(() -> result.completeExceptionally(e));
               return;
@@ -213,6 +216,27 @@ public final class BackgroundScan implements AutoCloseable {
 
   // On the scrubber's thread
 
+  private ScanResult scanFiles(NodeSlot slot, @Nullable NodeLife life, ScanOccasion occasion)
+      throws IOException {
+    if (context.config.algorithm() == Algorithm.PAXOS) {
+      ScanOptions options =
+          life == null ? ScanOptions.stopped() : ScanOptions.running(Long.MAX_VALUE);
+      return PaxosScan.of(
+          slot.node,
+          context.data.of(slot.node),
+          options.withProgress(progress(slot.node, occasion)),
+          slot.tookPart);
+    }
+    return life instanceof RaftLife raft
+        ? running(slot.node, raft, occasion)
+        : ended(slot, occasion);
+  }
+
+  private ScanProgress progress(NodeId node, ScanOccasion occasion) {
+    ScanProgress told = scans.progress(node, occasion);
+    return occasion == ScanOccasion.BACKGROUND ? paced(told) : told;
+  }
+
   private ScanResult ended(NodeSlot slot, ScanOccasion occasion) throws IOException {
     return NodeScan.beforeStart(
         slot.node,
@@ -233,10 +257,8 @@ public final class BackgroundScan implements AutoCloseable {
   private ScanResult runningOnce(NodeId node, Path directory, RaftLife life, ScanOccasion occasion)
       throws IOException {
     long committed = life.lastReport().commitIndex();
-    ScanProgress told = scans.progress(node, occasion);
-    ScanProgress progress = occasion == ScanOccasion.BACKGROUND ? paced(told) : told;
     Sealing.Known known = new Sealing.Known(committed, null, null);
-    ScanOptions options = ScanOptions.running(committed).withProgress(progress);
+    ScanOptions options = ScanOptions.running(committed).withProgress(progress(node, occasion));
     Sealing.Permit permit = write -> context.slot(node).writeWhileRunning(life, write);
     ScanResult scan = Sealing.running(directory, known, options, permit).scan();
     for (int look = 1; look < LOOKS && scan.verdict() == ScanVerdict.DAMAGED; look++) {
@@ -313,7 +335,7 @@ public final class BackgroundScan implements AutoCloseable {
 
   /** Scans a running node now, unless background scans are off or cannot reach its files. */
   public CompletableFuture<?> scanUnlessOff(NodeSlot slot) {
-    if (!scansInBackground() || slot.raft() == null) {
+    if (!scansInBackground() || slot.life == null) {
       return CompletableFuture.completedFuture(null);
     }
     scannedMicros.put(slot.node, context.facts.nowMicros());
@@ -338,7 +360,7 @@ public final class BackgroundScan implements AutoCloseable {
             ? context.find(first).filter(slot -> slot.status == NodeStatus.RUNNING)
             : context.running().stream()
                 .min(Comparator.comparingLong(slot -> scannedMicros.getOrDefault(slot.node, 0L)));
-    if (next.isEmpty() || next.get().raft() == null) {
+    if (next.isEmpty() || next.get().life == null) {
       return;
     }
     NodeSlot slot = next.get();

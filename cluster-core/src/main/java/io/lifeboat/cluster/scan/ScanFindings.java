@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.storage.DataDirectory;
 import io.lifeboat.cluster.storage.ScanProgress;
 import java.util.Map;
 import java.util.Optional;
@@ -119,7 +120,10 @@ public final class ScanFindings {
     Long index = finding.index();
     String where =
         index == null ? finding.file() : Explanation.AT_INDEX.with(finding.file(), index);
-    String damage = explanation(finding.kind()).with(where);
+    String damage =
+        finding.file().equals(DataDirectory.PAXOS_LOG) && finding.kind() != FindingKind.MISSING_TAIL
+            ? Explanation.PAXOS_FILE_DAMAGED.with(where, finding.offset())
+            : explanation(finding.kind()).with(where);
     return finding.hidden() > 0
         ? Explanation.RECORDS_BEHIND.with(damage, finding.hidden())
         : damage;

@@ -1,12 +1,15 @@
 package io.lifeboat.cluster.scan;
 
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.paxos.PaxosDisk;
+import io.lifeboat.cluster.paxos.PaxosScan;
 import io.lifeboat.cluster.raft.AtomixNode;
 import io.lifeboat.cluster.storage.LastSegment;
 import io.lifeboat.cluster.storage.NodeScan;
@@ -48,15 +51,27 @@ public final class StartCheck {
   public void beforeStart(NodeId node, boolean mustHaveLog, @Nullable CommandId cause)
       throws IOException {
     Path directory = context.data.of(node);
+    boolean isPaxos = context.config.algorithm() == Algorithm.PAXOS;
     if (isOn.test(SwitchName.SCAN_BEFORE_START)) {
       ScanOptions options =
           ScanOptions.stopped().withProgress(scans.progress(node, ScanOccasion.BEFORE_START));
-      ScanResult scan = NodeScan.beforeStart(node, directory, options, mustHaveLog);
+      ScanResult scan =
+          isPaxos
+              ? PaxosScan.of(node, directory, options, mustHaveLog)
+              : NodeScan.beforeStart(node, directory, options, mustHaveLog);
       scans.tell(node, ScanOccasion.BEFORE_START, scan, cause);
       if (scan.verdict() == ScanVerdict.DAMAGED) {
         throw new DamagedFilesException(ScanFindings.reason(scan));
       }
+    } else if (isPaxos) {
+      PaxosDisk.dropDamage(directory, node);
     }
+    if (!isPaxos) {
+      prepareJournal(node, directory);
+    }
+  }
+
+  private void prepareJournal(NodeId node, Path directory) throws IOException {
     LastSegment.deleteIfUnwritten(directory);
     try {
       Sealing.opened(directory);

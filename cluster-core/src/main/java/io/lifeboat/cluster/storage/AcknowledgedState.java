@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A file next to a node's log with the last state that the node acknowledged to others: the index
  * of its last entry, its term and its vote. Raft relies on both (§5.2, §5.3). If the log ends
  * earlier, or the engine is in another term, the node has lost data. The engine has no such record
- * and accepts a shorter log as complete.
+ * and accepts a shorter log as complete. A Paxos node stores only the number of its last record.
  *
  * <p>The state is written before a response is sent, into memory that the operating system keeps
  * when the process ends. It is not flushed to disk, so the Raft thread does not wait. Like a log

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * process was killed, the next one deletes its temporary directory.
  */
 public final class DataDirectory implements AutoCloseable {
-  /** The only file of a Paxos node. */
+  /** The file with the records of a Paxos node. */
   public static final String PAXOS_LOG = "paxos.log";
 
   private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);

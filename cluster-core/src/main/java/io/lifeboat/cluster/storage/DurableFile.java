@@ -9,7 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 
-/** Replaces a small file as a whole, so that a crash leaves the old or the new content. */
+/** Replaces a file as a whole, so that a crash leaves the old or the new content. */
 public final class DurableFile {
   private static final boolean DIRECTORIES_CAN_BE_FLUSHED =
       !System.getProperty("os.name").toLowerCase(Locale.ROOT).startsWith("windows");

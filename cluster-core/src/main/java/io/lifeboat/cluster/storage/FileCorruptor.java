@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * can also damage files that a running engine has mapped.
  */
 public final class FileCorruptor {
-  private static final int PAGE = 4096;
+  /** The size of a page of the disk, in bytes. */
+  public static final int PAGE = 4096;
 
   private FileCorruptor() {}
 
@@ -56,19 +57,21 @@ public final class FileCorruptor {
   /** Fills the end of the last record with zeros, as after an incomplete write. */
   public static Damage tearTail(Path directory, long seed) throws IOException {
     RecordPlaces.Place last = places(directory).getLast();
-    Random random = new Random(seed);
-    byte[] content = read(last.file(), last.contentOffset(), last.contentBytes());
+    return tear(
+        last.file(), last.index(), last.contentOffset(), last.contentBytes(), new Random(seed));
+  }
+
+  /** Fills the end of a range with zeros, so that at least one byte changes. */
+  public static Damage tear(Path file, @Nullable Long index, long offset, int length, Random random)
+      throws IOException {
+    byte[] content = read(file, offset, length);
     int end = content.length;
     while (end > 1 && content[end - 1] == 0) {
       end--;
     }
     int kept = random.nextInt(end);
     return overwrite(
-        Damage.Kind.TORN_TAIL,
-        last.file(),
-        last.index(),
-        last.contentOffset() + kept,
-        new byte[content.length - kept]);
+        Damage.Kind.TORN_TAIL, file, index, offset + kept, new byte[content.length - kept]);
   }
 
   /** Writes zeros over a page of 4 KiB that holds records. */
@@ -187,7 +190,8 @@ public final class FileCorruptor {
     throw new IOException("there is no sound record at index " + index);
   }
 
-  private static Damage flip(
+  /** Flips different bits in a range of a file. */
+  public static Damage flip(
       Damage.Kind kind,
       Path file,
       @Nullable Long index,
@@ -212,7 +216,8 @@ public final class FileCorruptor {
     return overwrite(kind, file, index, offset, bytes);
   }
 
-  private static Damage overwrite(
+  /** Replaces a range of a file. */
+  public static Damage overwrite(
       Damage.Kind kind, Path file, @Nullable Long index, long offset, byte[] bytes)
       throws IOException {
     byte[] before = read(file, offset, bytes.length);
@@ -232,7 +237,7 @@ public final class FileCorruptor {
   }
 
   /** A range of bytes in a file. */
-  static byte[] read(Path file, long offset, long length) throws IOException {
+  public static byte[] read(Path file, long offset, long length) throws IOException {
     byte[] bytes = new byte[Math.toIntExact(length)];
     ByteBuffer into = ByteBuffer.wrap(bytes);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {

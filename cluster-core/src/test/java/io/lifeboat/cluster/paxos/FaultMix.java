@@ -17,6 +17,7 @@ import java.util.Set;
  * @param partitions whether the network splits into two sides
  * @param cutLinks whether single links fail, in one direction
  * @param stateCopies whether nodes copy the state of others
+ * @param wipes how often a node loses its disk and is rebuilt, from 0 to 1
  * @param pace how often the network changes and nodes stand, from 0 to 1; at a low pace a partition
  *     lasts long enough for one side to decide without the other
  */
@@ -30,6 +31,7 @@ record FaultMix(
     boolean partitions,
     boolean cutLinks,
     boolean stateCopies,
+    double wipes,
     double pace) {
   static final FaultMix NONE = ofLoss(0);
 
@@ -39,10 +41,15 @@ record FaultMix(
           Set.of(PaxosMessage.Prepare.class, PaxosMessage.Promise.class),
           Set.of(PaxosMessage.Accept.class, PaxosMessage.Accepted.class),
           Set.of(PaxosMessage.Heartbeat.class, PaxosMessage.Following.class),
-          Set.of(PaxosMessage.Fetch.class, PaxosMessage.Decided.class, PaxosMessage.State.class));
+          Set.of(
+              PaxosMessage.Fetch.class,
+              PaxosMessage.Decided.class,
+              PaxosMessage.State.class,
+              PaxosMessage.RejoinRequest.class,
+              PaxosMessage.RejoinResponse.class));
 
   static FaultMix ofLoss(double loss) {
-    return new FaultMix(loss, 0, 0, Set.of(), Set.of(), 0, false, false, false, 0);
+    return new FaultMix(loss, 0, 0, Set.of(), Set.of(), 0, false, false, false, 0, 0);
   }
 
   static FaultMix draw(Random random) {
@@ -56,6 +63,7 @@ record FaultMix(
         random.nextInt(4) > 0,
         random.nextBoolean(),
         random.nextInt(4) > 0,
+        oneOf(random, 0, 0, 0.2, 1),
         oneOf(random, 0.05, 0.3, 1));
   }
 

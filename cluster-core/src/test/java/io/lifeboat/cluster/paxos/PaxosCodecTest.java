@@ -22,14 +22,16 @@ class PaxosCodecTest {
     return List.of(
         new PaxosMessage.Inquiry(1),
         new PaxosMessage.Consent(2),
-        new PaxosMessage.Prepare(BALLOT, 3),
-        new PaxosMessage.Promise(BALLOT, 4, votes),
+        new PaxosMessage.Prepare(BALLOT, 3, -7),
+        new PaxosMessage.Promise(BALLOT, 4, votes, -7),
         new PaxosMessage.Accept(BALLOT, 5, DECREE, 6),
         new PaxosMessage.Accepted(BALLOT, 7),
         new PaxosMessage.Rejected(BALLOT, new Ballot(81)),
         new PaxosMessage.Heartbeat(BALLOT, 8, 9),
         new PaxosMessage.Following(BALLOT, 10),
         new PaxosMessage.Fetch(11),
+        new PaxosMessage.RejoinRequest(-7, 2),
+        new PaxosMessage.RejoinResponse(-7, 2, true, BALLOT, 14, votes),
         new PaxosMessage.Decided(12, List.of(DECREE, Decree.NOTHING)),
         new PaxosMessage.State(13, Bytes.of(new byte[] {4})));
   }

@@ -34,11 +34,15 @@ enum Plant {
   /** A client's command that is sent again counts as another one. */
   RETRIES_COUNT_TWICE,
   /** A leader announces all that it has learned, even what a higher ballot has decided. */
-  ANNOUNCES_FETCHED_SLOTS;
+  ANNOUNCES_FETCHED_SLOTS,
+  /** A rebuilt node copies the file of one other node, with its promise and votes, and votes. */
+  REBUILD_COPIES_ONE_NODE,
+  /** A rebuilt node asks a majority, but not every running member. */
+  REBUILD_ASKS_ONLY_A_MAJORITY;
 
   /** Where to start looking: the mistakes that few schedules find would take seconds else. */
   long firstSeed() {
-    return this == OLD_KNOWLEDGE ? 2_200 : 1;
+    return this == OLD_KNOWLEDGE ? 4_500 : 1;
   }
 
   boolean readsUnconfirmed() {
@@ -47,6 +51,16 @@ enum Plant {
 
   boolean renumbersRetries() {
     return this == RETRIES_COUNT_TWICE;
+  }
+
+  /** What is on the disk of a node that is rebuilt. */
+  List<DiskRecord> afterWipe(
+      long incarnation, List<NodeId> stopped, List<NodeId> members, List<DiskRecord> donor) {
+    return switch (this) {
+      case REBUILD_COPIES_ONE_NODE -> donor;
+      case REBUILD_ASKS_ONLY_A_MAJORITY -> List.of(new DiskRecord.Wiped(incarnation, members));
+      default -> List.of(new DiskRecord.Wiped(incarnation, stopped));
+    };
   }
 
   /** What a node sends in place of this message. */

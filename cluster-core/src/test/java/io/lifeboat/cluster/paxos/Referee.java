@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.paxos;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -19,6 +20,21 @@ final class Referee {
   private final Map<NodeId, Ballot> lastVotes = new HashMap<>();
   private final Map<Ballot, Long> announced = new HashMap<>();
 
+  private final Set<NodeId> rejoining = new HashSet<>();
+
+  /** The votes that are still on a disk. */
+  private final Map<Proposal, Set<NodeId>> keptVotes = new HashMap<>();
+
+  /**
+   * Decrees with a majority only if wiped votes count. They are decided once a node says so, and
+   * may be replaced until then.
+   */
+  private final Map<Long, Set<Decree>> possible = new HashMap<>();
+
+  private final Set<Promised> promises = new HashSet<>();
+
+  private record Promised(NodeId acceptor, Ballot ballot, long incarnation) {}
+
   private record Proposal(long slot, Ballot ballot) {}
 
   Referee(int members) {
@@ -29,8 +45,22 @@ final class Referee {
     return decided.size();
   }
 
+  void wiped(NodeId node, boolean rejoins) {
+    keptVotes.values().forEach(voters -> voters.remove(node));
+    if (rejoins) {
+      rejoining.add(node);
+    }
+  }
+
+  boolean isRejoining(NodeId node) {
+    return rejoining.contains(node);
+  }
+
   void wrote(NodeId node, DiskRecord written) {
-    if (written instanceof DiskRecord.Voted(long slot, Ballot ballot, Decree decree)) {
+    if (written instanceof DiskRecord.Rejoined) {
+      rejoining.remove(node);
+    } else if (written instanceof DiskRecord.Voted(long slot, Ballot ballot, Decree decree)
+        && !isRejoining(node)) {
       // Two decrees follow from this only in very rare schedules, so the cause itself is refused.
       if (ballot.isBelow(lastVotes.merge(node, ballot, Ballot::max))) {
         throw new BrokenRuleException(node + " accepted ballot " + ballot + " after a higher one");
@@ -40,22 +70,49 @@ final class Referee {
       if (before != null && !before.equals(decree)) {
         throw new BrokenRuleException("ballot " + ballot + " has two decrees for slot " + slot);
       }
-      Set<NodeId> voters = votes.computeIfAbsent(proposal, each -> new HashSet<>());
-      voters.add(node);
-      if (voters.size() >= majority) {
+      if (count(votes, proposal, node) >= majority) {
+        possible.computeIfAbsent(slot, each -> new HashSet<>()).add(decree);
+      }
+      if (count(keptVotes, proposal, node) >= majority) {
         decide(slot, decree);
         decidedIn.putIfAbsent(slot, ballot);
       }
     }
   }
 
+  private static int count(Map<Proposal, Set<NodeId>> votes, Proposal proposal, NodeId voter) {
+    Set<NodeId> voters = votes.computeIfAbsent(proposal, each -> new HashSet<>());
+    voters.add(voter);
+    return voters.size();
+  }
+
+  /** Whether a node is right to call this decree decided. */
+  private boolean confirm(long slot, Decree decree) {
+    if (possible.getOrDefault(slot, Set.of()).contains(decree)) {
+      decide(slot, decree);
+    }
+    return decree.equals(decided.get(slot));
+  }
+
   /** Judges a message when it is sent, because few wrong ones arrive where they do harm. */
-  void sent(PaxosMessage message) {
-    if (message instanceof PaxosMessage.Heartbeat heartbeat) {
+  void sent(NodeId from, PaxosMessage message) {
+    if (message instanceof PaxosMessage.Promise promise) {
+      promises.add(new Promised(from, promise.ballot(), promise.incarnation()));
+    } else if (message instanceof PaxosMessage.Heartbeat heartbeat) {
       announces(heartbeat.ballot(), heartbeat.decided());
     } else if (message instanceof PaxosMessage.Accept accept) {
       announces(accept.ballot(), accept.decided());
       proposes(accept);
+    }
+  }
+
+  /** A node that has rejoined must keep each earlier promise on which a proposer still relies. */
+  void rejoined(NodeId id, PaxosNode node, PaxosNode other) {
+    Ballot ballot = other.ballot();
+    if ((other.role() == Role.CANDIDATE || other.role() == Role.LEADER)
+        && promises.contains(new Promised(id, ballot, other.memory().incarnation()))
+        && node.ballot().isBelow(ballot)) {
+      throw new BrokenRuleException(id + " has forgotten its promise for ballot " + ballot);
     }
   }
 
@@ -73,7 +130,7 @@ final class Referee {
   private void announces(Ballot ballot, long upTo) {
     for (long slot = announced.getOrDefault(ballot, 0L) + 1; slot <= upTo; slot++) {
       Decree proposed = proposals.get(new Proposal(slot, ballot));
-      if (proposed != null && !proposed.equals(decided.get(slot))) {
+      if (proposed != null && !confirm(slot, proposed)) {
         throw new BrokenRuleException(
             "ballot " + ballot + " announced slot " + slot + ", where its proposal is not decided");
       }
@@ -89,7 +146,7 @@ final class Referee {
   }
 
   void applied(NodeId node, Effects.Slot slot) {
-    if (!slot.decree().equals(decided.get(slot.number()))) {
+    if (!confirm(slot.number(), slot.decree())) {
       throw new BrokenRuleException(node + " applied in slot " + slot + " what was not decided");
     }
   }

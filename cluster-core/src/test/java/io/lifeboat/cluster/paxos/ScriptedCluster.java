@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Five nodes whose messages arrive only when a test delivers them. */
 final class ScriptedCluster {
@@ -65,6 +66,18 @@ final class ScriptedCluster {
         .forEach(each -> network.add(new Message(number, each.to().number(), each.message())));
     step.decrees().forEach(slot -> applied(number).put(slot.number(), slot.decree().operation()));
     confirmedReads.addAll(step.confirmedReads());
+  }
+
+  /** Replaces a node by one that has only this record. */
+  void wipe(int number, long incarnation, Integer... stopped) {
+    List<NodeId> absent = Stream.of(stopped).map(NodeId::of).toList();
+    restart(number, PaxosMemory.of(List.of(new DiskRecord.Wiped(incarnation, absent))));
+  }
+
+  void restart(int number, PaxosMemory memory) {
+    nodes.set(number - 1, start(NodeId.of(number), memory));
+    applied(number).clear();
+    step(number);
   }
 
   void stand(int number) {

@@ -72,6 +72,13 @@ final class SimulatedServer {
     work();
   }
 
+  /** Starts a stopped node with another disk. */
+  void startWith(List<DiskRecord> records) {
+    around.referee().wiped(id, PaxosMemory.of(records).wiped() != null);
+    disk = new ArrayList<>(records);
+    start();
+  }
+
   /** All is gone but the disk. */
   void crash() {
     PaxosNode now = node;
@@ -193,6 +200,9 @@ final class SimulatedServer {
     for (DiskRecord each : step.records()) {
       around.referee().wrote(id, each);
       disk.add(each);
+      if (each instanceof DiskRecord.Rejoined) {
+        around.rejoined(this);
+      }
     }
   }
 

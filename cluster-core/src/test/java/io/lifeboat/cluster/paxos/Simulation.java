@@ -79,7 +79,7 @@ final class Simulation {
 
   void send(NodeId from, NodeId to, PaxosMessage message) {
     sent++;
-    referee.sent(message);
+    referee.sent(from, message);
     if (happens(faults.loss())) {
       return;
     }
@@ -91,6 +91,12 @@ final class Simulation {
 
   private boolean happens(double chance) {
     return chance > 0 && random.nextDouble() < chance;
+  }
+
+  void rejoined(SimulatedServer server) {
+    order.stream()
+        .filter(other -> other.node() != null)
+        .forEach(other -> referee.rejoined(server.id, server.running(), other.running()));
   }
 
   boolean batchesNow() {
@@ -248,7 +254,7 @@ final class Simulation {
     if (!calmUntilAnswered(200)) {
       throw new BrokenRuleException("clients wait though nothing is wrong any more");
     }
-    calm(20);
+    calm(60);
     compareReplicas();
     judge();
   }
@@ -276,6 +282,8 @@ final class Simulation {
       deposeLeader();
     } else if (chance < 190 + 25 * faults.pace()) {
       disturb();
+    } else if (chance >= 1_000 - 15 * faults.wipes()) {
+      rebuild(anyServer());
     } else {
       deliverAny();
     }
@@ -330,6 +338,32 @@ final class Simulation {
     List<SimulatedServer> others =
         order.stream().filter(each -> side[each.id.number()] == 0).toList();
     stand(others.get(random.nextInt(others.size())));
+  }
+
+  /** Wipes a node, unless a majority would then be without its votes. */
+  private void rebuild(SimulatedServer server) {
+    List<SimulatedServer> voters =
+        order.stream().filter(each -> each != server && !referee.isRejoining(each.id)).toList();
+    if (voters.size() > order.size() / 2) {
+      if (faults.partitions() && random.nextInt(3) == 0) {
+        promiseAlone(server, voters.get(random.nextInt(voters.size())));
+      }
+      server.crash();
+      List<NodeId> stopped =
+          order.stream().filter(each -> each.node() == null).map(each -> each.id).toList();
+      List<DiskRecord> donor = voters.get(random.nextInt(voters.size())).disk();
+      server.startWith(plant.afterWipe(random.nextLong(), stopped, members, donor));
+    }
+  }
+
+  /** Cuts a candidate off when only this acceptor has got its request. */
+  private void promiseAlone(SimulatedServer acceptor, SimulatedServer candidate) {
+    heal();
+    side[candidate.id.number()] = 1;
+    stand(candidate);
+    List.copyOf(network).stream()
+        .filter(each -> each.from().equals(candidate.id) && each.to().equals(acceptor.id))
+        .forEach(each -> acceptor.receive(each.from(), each.content()));
   }
 
   private Optional<SimulatedServer> anyLeader() {
@@ -406,6 +440,9 @@ final class Simulation {
   void compareReplicas() {
     SimulatedServer first = order.getFirst();
     for (SimulatedServer each : order) {
+      if (referee.isRejoining(each.id)) {
+        throw new BrokenRuleException(each.id + " does not rejoin");
+      }
       if (each.running().decided() != first.running().decided()) {
         throw new BrokenRuleException(each.id + " does not catch up");
       }

@@ -72,11 +72,11 @@ class SlotFactsTest {
   void aTakeoverShowsWhatIsFetchedAdoptedAndFilled() {
     Ballot ballot = Ballot.of(2, N1);
     Takeover takeover = new Takeover();
-    takeover.add(N1, new PaxosMessage.Promise(ballot, 1, new TreeMap<>()));
+    takeover.add(N1, new PaxosMessage.Promise(ballot, 1, new TreeMap<>(), 0));
     takeover.add(
         N2,
         new PaxosMessage.Promise(
-            ballot, 2, new TreeMap<>(Map.of(5L, new Vote(Ballot.of(1, N2), command(5))))));
+            ballot, 2, new TreeMap<>(Map.of(5L, new Vote(Ballot.of(1, N2), command(5)))), 0));
     assertThat(
             new SlotFacts(N1)
                 .takenOver(new Victory(ballot, 1, 2, takeover.promises(), takeover.proposals(2))))

@@ -113,6 +113,7 @@ class WrongCertificatesTest {
             false,
             false,
             null,
+            null,
             new NetworkMap(Set.of(), Set.of(), Set.of())));
     port = ((FromNode.Opened) fromNode.take()).port();
     assertThat(call(new Case("right", OF_NODE, OF_PEER, 0, NODE, RefusalReason.EXPIRED)))

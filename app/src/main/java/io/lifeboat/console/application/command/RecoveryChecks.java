@@ -3,15 +3,19 @@ package io.lifeboat.console.application.command;
 import static io.lifeboat.console.application.command.Availability.ALLOWED;
 import static io.lifeboat.console.application.command.Availability.refused;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.DetectionMsg;
+import io.lifeboat.console.application.text.ExplanationKey;
 import io.lifeboat.console.application.text.FactsMsg;
 
 /** Checks for damage, scans, repairs and restores. */
@@ -28,7 +32,7 @@ final class RecoveryChecks {
               ? refused(FailReason.BAD_ARGUMENT, DetectionMsg.CANNOT_RECORD_COUNT)
               : NodeChecks.of(c.node(), state, NodeChecks::hasLog);
       case OperatorCommand.RebuildNode c when state.run().algorithm() == Algorithm.PAXOS ->
-          NodeChecks.of(c.node(), state, NodeChecks::running);
+          NodeChecks.of(c.node(), state, node -> rebuildWithPaxos(node, state));
       case OperatorCommand.RebuildNode c ->
           NodeChecks.of(c.node(), state, NodeChecks::hasLog)
               .then(() -> MemberChecks.remove(new OperatorCommand.RemoveNode(c.node()), state));
@@ -39,6 +43,30 @@ final class RecoveryChecks {
       case OperatorCommand.CompareReplicas _, OperatorCommand.BackUp _ -> led(state);
       default -> throw new IllegalArgumentException(command + " is checked elsewhere");
     };
+  }
+
+  /** A running voter keeps its promises. Any other node is wiped and must ask the others. */
+  private static Availability rebuildWithPaxos(NodeView node, ConsoleState state) {
+    if (node.status() == NodeStatus.STARTING || node.status() == NodeStatus.FROZEN) {
+      return refused(
+          FailReason.WRONG_STATE, new ExplanationKey(Explanation.PAXOS_NOT_READY), node.node());
+    }
+    if (votes(node)) {
+      return ALLOWED;
+    }
+    int needed = Quorum.meeting(state.nodes().size());
+    long voters = state.nodes().stream().filter(RecoveryChecks::votes).count();
+    return voters >= needed
+        ? ALLOWED
+        : refused(
+            FailReason.UNSAFE,
+            new ExplanationKey(Explanation.PAXOS_TOO_FEW_VOTERS),
+            needed,
+            voters);
+  }
+
+  private static boolean votes(NodeView node) {
+    return node.status() == NodeStatus.RUNNING && node.role() != Role.PROMOTABLE;
   }
 
   private static Availability named(String backup) {

@@ -55,6 +55,8 @@ public final class ShippedScenarios {
           "copied-damage-guarded",
           "bit-flip-and-crash",
           "bit-flip-and-crash-bare",
+          "paxos-bit-flip",
+          "paxos-bit-flip-bare",
           "silent-change",
           "software-bug");
 

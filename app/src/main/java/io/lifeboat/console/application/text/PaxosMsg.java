@@ -25,7 +25,6 @@ public enum PaxosMsg implements MessageKey {
   RING_PREVIOUS,
   RING_NEXT,
   STEP_NOT_OFFERED,
-  NO_SCANS,
   ROW_DOWN;
 
   @Override

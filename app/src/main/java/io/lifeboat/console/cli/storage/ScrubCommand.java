@@ -1,8 +1,11 @@
 package io.lifeboat.console.cli.storage;
 
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
+import io.lifeboat.cluster.paxos.PaxosHost;
+import io.lifeboat.cluster.paxos.PaxosScan;
 import io.lifeboat.cluster.storage.DataDirectory;
 import io.lifeboat.cluster.storage.JournalScanner;
 import io.lifeboat.cluster.storage.NodeScan;
@@ -83,15 +86,20 @@ final class ScrubCommand {
     }
     List<Node> nodes = new ArrayList<>();
     ScanOptions options = inUse ? ScanOptions.running(Long.MAX_VALUE) : ScanOptions.stopped();
+    boolean isPaxos = folders.stream().anyMatch(PaxosHost::hasLog);
     for (Path folder : folders) {
       String name = String.valueOf(folder.getFileName());
-      nodes.add(new Node(name, scan(folder, name, options.withProgress(progress(name)), inUse)));
+      ScanOptions watched = options.withProgress(progress(name));
+      nodes.add(
+          new Node(
+              name,
+              isPaxos ? scanPaxos(folder, name, watched) : scan(folder, name, watched, inUse)));
     }
     if (nodes.stream().allMatch(node -> node.result().verdict() == ScanVerdict.NO_JOURNAL)) {
       throw new UserMistakeException(CliMsg.MISTAKE_NO_JOURNAL, asked);
     }
     if (!json) {
-      ScrubTable table = new ScrubTable(told, messages);
+      ScrubTable table = new ScrubTable(told, isPaxos ? messages.about(Algorithm.PAXOS) : messages);
       nodes.forEach(node -> table.print(node.node(), node.result()));
     }
     long sound =
@@ -126,6 +134,14 @@ final class ScrubCommand {
     return toldOthers && !inUse
         ? NodeScan.beforeStart(new NodeId(name), folder, options, false)
         : JournalScanner.scan(folder, options);
+  }
+
+  /** Another node of the cluster has a file, so this one must have one too. */
+  private static ScanResult scanPaxos(Path folder, String name, ScanOptions options)
+      throws IOException {
+    NodeId node =
+        name.matches("n[1-9]") ? new NodeId(name) : PaxosScan.ownerOf(folder).orElse(NodeId.of(1));
+    return PaxosScan.of(node, folder, options, true);
   }
 
   private ScanProgress progress(String node) {

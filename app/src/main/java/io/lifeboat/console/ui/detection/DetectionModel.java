@@ -1,8 +1,9 @@
 package io.lifeboat.console.ui.detection;
 
 import io.lifeboat.cluster.command.NotOffered;
-import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
+import io.lifeboat.cluster.command.OperatorCommand.RepairRecords;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
@@ -75,13 +76,16 @@ record DetectionModel(List<Row> rows, Text summary, boolean trouble, Set<SwitchN
     return new DetectionModel(rows, summary(rows, view), trouble, Set.copyOf(on));
   }
 
-  /** Whether the algorithm has files that can be scanned. */
-  static boolean hasScans(ConsoleState state) {
-    return NotOffered.by(state.run().algorithm(), new ScrubNode(NodeId.of(1))).isEmpty();
+  /** Whether single records can be read and repaired. */
+  static boolean hasRecordAccess(ConsoleState state) {
+    return NotOffered.by(state.run().algorithm(), new RepairRecords(NodeId.of(1))).isEmpty();
   }
 
+  /** A Paxos node keeps its snapshot and its promise in its journal, and has no configuration. */
   static List<FilePart> parts(ConsoleState state) {
-    return hasScans(state) ? List.of(FilePart.values()) : List.of(FilePart.STATE);
+    return state.run().algorithm() == Algorithm.PAXOS
+        ? List.of(FilePart.JOURNAL, FilePart.STATE, FilePart.SEALS)
+        : List.of(FilePart.values());
   }
 
   /** The node to repair: the selected one, unless only others are damaged. */

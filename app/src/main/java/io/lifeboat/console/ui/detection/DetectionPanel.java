@@ -2,7 +2,6 @@ package io.lifeboat.console.ui.detection;
 
 import io.lifeboat.cluster.command.OperatorCommand.CompareReplicas;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
@@ -33,7 +32,6 @@ public final class DetectionPanel extends BorderPane {
   private final Label summary = new Label();
   private final Actions actions;
   private final ActionButton compare;
-  private final Label noJournal = new Label();
   private final MatrixPage matrix;
   private final JournalPage journal;
   private final ReplicasPage replicas;
@@ -95,9 +93,6 @@ public final class DetectionPanel extends BorderPane {
     }
     this.actions = actions;
     compare = new ActionButton("detection-compare", () -> actions.submit(new CompareReplicas()));
-    noJournal.setWrapText(true);
-    noJournal.getStyleClass().add("detection-page");
-    noJournal.textProperty().bind(i18n.bind(PaxosMsg.NO_SCANS));
     VBox head = new VBox(new FlowPane(12, 4, pages, compare), summary);
     head.getStyleClass().add("detection-head");
     setTop(head);
@@ -123,7 +118,7 @@ public final class DetectionPanel extends BorderPane {
   private Region content(Page wanted) {
     return switch (wanted) {
       case NODES -> matrix;
-      case JOURNAL -> DetectionModel.hasScans(display.shown()) ? journal : noJournal;
+      case JOURNAL -> journal;
       case REPLICAS -> replicas;
       case HISTORY -> history;
       case LABORATORY -> laboratory;

@@ -65,7 +65,15 @@ final class JournalPage extends VBox {
     if (before == null || !model.findings().equals(before.findings())) {
       findings.getChildren().setAll(model.findings().stream().map(this::finding).toList());
     }
+    inspector.setVisible(DetectionModel.hasRecordAccess(state));
+    inspector.setManaged(inspector.isVisible());
     inspector.show(display.latest(), node);
+  }
+
+  private void inspect(long index) {
+    if (inspector.isVisible()) {
+      inspector.inspect(index);
+    }
   }
 
   private void showStrips(List<Strip> all) {
@@ -83,7 +91,7 @@ final class JournalPage extends VBox {
                   Sizes.of(strip.segment().bytes(), i18n)));
       facts.getStyleClass().add("muted");
       facts.setMinWidth(Region.USE_PREF_SIZE);
-      SegmentStrip drawn = new SegmentStrip(strip, i18n, inspector::inspect);
+      SegmentStrip drawn = new SegmentStrip(strip, i18n, this::inspect);
       drawn.setId("segment-" + line);
       GridPane.setHgrow(drawn, Priority.ALWAYS);
       strips.addRow(line++, file, drawn, facts);

@@ -101,11 +101,9 @@ final class MatrixPage extends VBox {
   void show(DetectionModel model, ConsoleState state) {
     matrix.show(model.rows(), DetectionModel.parts(state), display.selected());
     switches.show(model.switches(), state.run().algorithm());
-    for (String id : List.of("scrub", ALL, "repair-records")) {
-      ActionButton button = Objects.requireNonNull(buttons.get(id));
-      button.setVisible(DetectionModel.hasScans(state));
-      button.setManaged(button.isVisible());
-    }
+    ActionButton repairRecords = Objects.requireNonNull(buttons.get("repair-records"));
+    repairRecords.setVisible(DetectionModel.hasRecordAccess(state));
+    repairRecords.setManaged(repairRecords.isVisible());
     showActions(model, state);
   }
 

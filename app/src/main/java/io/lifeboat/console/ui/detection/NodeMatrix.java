@@ -110,7 +110,7 @@ final class NodeMatrix extends GridPane {
     Tooltip.install(phi, tooltip(i18n.text(DetectionPanelMsg.PHI_MEANS)));
     add(phi, column++, 0);
     getColumnConstraints().clear();
-    boolean oneLine = wide || columns.size() == 1;
+    boolean oneLine = wide;
     if (oneLine) {
       for (int part = 0; part < column; part++) {
         ColumnConstraints whole = new ColumnConstraints();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class PaxosDetectionTest {
   @Test
-  void filesThatCannotBeScannedHaveNoColumn() {
+  void onlyThePartsOfAPaxosNodeHaveAColumn() {
     ConsoleState state =
         new Facts()
             .add(
@@ -21,6 +21,7 @@ class PaxosDetectionTest {
                     List.of(NodeId.of(1)), 500, 100, false, 1, Algorithm.PAXOS))
             .state();
 
-    assertThat(DetectionModel.of(state).rows().getFirst().cells()).containsOnlyKeys(FilePart.STATE);
+    assertThat(DetectionModel.of(state).rows().getFirst().cells())
+        .containsOnlyKeys(FilePart.JOURNAL, FilePart.STATE, FilePart.SEALS);
   }
 }
