@@ -273,6 +273,7 @@ final class Moves {
         d -> {
           d.step("back-up");
           d.pass(100, 300);
+          d.await(EventKind.STEPS_ENDED);
           d.step(word, "backup", "latest");
         });
   }

@@ -73,9 +73,7 @@ final class Shrinker {
     if (active.size() < best.steps().size()) {
       candidates.add(best.withSteps(active));
     }
-    adopt(
-        oracle.failing(
-            candidates.stream().filter(Plan::isValid).map(Shrinker::withoutIdleStart).toList()));
+    adopt(oracle.failing(candidates.stream().filter(Plan::isValid).toList()));
   }
 
   private List<Set<Integer>> chunks(int size) {
@@ -149,23 +147,16 @@ final class Shrinker {
     return steps.stream().map(DrawnStep::id).collect(Collectors.toCollection(HashSet::new));
   }
 
-  private static Plan withoutIdleStart(Plan plan) {
-    return shortened(plan, Long.MAX_VALUE);
-  }
-
-  private static Plan withoutIdleTime(Plan plan) {
-    return shortened(plan, LONGEST_GAP_MS);
-  }
-
   /** Moves steps forward where no timed fault is active, so that overlaps stay as they are. */
-  private static Plan shortened(Plan plan, long longestGapMs) {
+  private static Plan withoutIdleTime(Plan plan) {
     List<DrawnStep> steps = new ArrayList<>();
     long savedMs = 0;
     long busyUntilMs = 0;
     for (DrawnStep step : plan.steps()) {
       long gapMs = step.atMs() - busyUntilMs;
       savedMs +=
-          Math.max(0, gapMs) - Math.clamp(gapMs, 0, steps.isEmpty() ? FIRST_STEP_MS : longestGapMs);
+          Math.max(0, gapMs)
+              - Math.clamp(gapMs, 0, steps.isEmpty() ? FIRST_STEP_MS : LONGEST_GAP_MS);
       steps.add(step.at(step.atMs() - savedMs));
       busyUntilMs = Math.max(busyUntilMs, step.endMs());
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TrialPool implements AutoCloseable {
   /** This many runs are in progress even on a busy machine. */
-  private static final int LEAST = 2;
+  private static final int LEAST = 4;
 
   private static final long CLOSE_LIMIT_S = 35;
 

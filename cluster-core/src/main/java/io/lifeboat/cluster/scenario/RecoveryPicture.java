@@ -127,6 +127,9 @@ final class RecoveryPicture {
       Fact.NodeLevels known = levels.get(node);
       if (repairs.contains(node)) {
         behind.add(node + " is being repaired");
+      } else if (damaged.contains(node) && !autoRepair) {
+        // Nothing was asked to repair it.
+        continue;
       } else if (refusedStarts.containsKey(node)) {
         behind.add(node + " did not start (" + refusedStarts.get(node) + ")");
       } else if (autoRepair && picture.with(NodeStatus.QUARANTINED).contains(node)) {

@@ -143,6 +143,18 @@ class RecoversCheckTest {
   }
 
   @Test
+  void damagedMemberNeedNotCatchUpWithoutAutomaticRepair() throws Exception {
+    applying = List.of(1, 2);
+    Fact damage =
+        new Fact.FaultChanged(
+            "f1", FaultKind.FILES, List.of(NodeId.of(3)), FaultPhase.VERIFIED, null, null);
+
+    RunResult result = run("", PATIENT_MS, c -> c.afterStart = () -> c.tell(damage));
+
+    assertThat(result.report().checks().getFirst().verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
   void overloadedMachineMakesFailureNotKnown() {
     Recovery idle = new Recovery(Recovery.Stage.NO_LEADER, "No leader.", false, 10_000, 999);
     Recovery busy = new Recovery(Recovery.Stage.NO_LEADER, "No leader.", false, 10_000, 1_000);
