@@ -207,13 +207,13 @@ public final class ConsoleApplication {
                 first.console().i18n().text(loaded.problem().explanation()));
       }
     } catch (RuntimeException e) {
+      session.close();
       if (ToolkitLifecycle.isShuttingDown()) {
         log.info("A signal came while the window was opening", e);
       } else {
         log.error("LB-001: the window could not be opened", e);
+        exit.run();
       }
-      session.close();
-      exit.run();
       ended.countDown();
     }
   }

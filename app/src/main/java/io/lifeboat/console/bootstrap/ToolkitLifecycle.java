@@ -3,6 +3,7 @@ package io.lifeboat.console.bootstrap;
 import io.lifeboat.console.ui.fx.FxThread;
 import java.lang.reflect.Field;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javafx.application.Platform;
 import org.slf4j.Logger;
@@ -56,9 +57,15 @@ final class ToolkitLifecycle {
   /** Running the hook a second time does nothing. */
   private static void runBetweenFrames(Runnable hook) {
     if (!exiting) {
-      CompletableFuture.runAsync(hook, FxThread::later)
-          .completeOnTimeout(null, FRAME_LIMIT_S, TimeUnit.SECONDS)
-          .join();
+      CompletableFuture<Void> stopped = new CompletableFuture<>();
+      FxThread.later(
+          () -> {
+            hook.run();
+            stopped.complete(null);
+            // Later tasks would fail without the renderer, so the thread rests until the end.
+            new Semaphore(0).acquireUninterruptibly();
+          });
+      stopped.completeOnTimeout(null, FRAME_LIMIT_S, TimeUnit.SECONDS).join();
     }
     hook.run();
   }
