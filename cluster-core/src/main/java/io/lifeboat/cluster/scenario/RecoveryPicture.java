@@ -123,13 +123,13 @@ final class RecoveryPicture {
   List<String> behind(long index) {
     List<String> behind = new ArrayList<>();
     Set<NodeId> up = up();
-    for (NodeId node : members()) {
+    Set<NodeId> expected = members();
+    // Nothing was asked to repair these.
+    expected.removeIf(node -> damaged.contains(node) && !autoRepair && !repairs.contains(node));
+    for (NodeId node : expected) {
       Fact.NodeLevels known = levels.get(node);
       if (repairs.contains(node)) {
         behind.add(node + " is being repaired");
-      } else if (damaged.contains(node) && !autoRepair) {
-        // Nothing was asked to repair it.
-        continue;
       } else if (refusedStarts.containsKey(node)) {
         behind.add(node + " did not start (" + refusedStarts.get(node) + ")");
       } else if (autoRepair && picture.with(NodeStatus.QUARANTINED).contains(node)) {
