@@ -426,7 +426,7 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
     if (!request.entries().isEmpty()) {
       watch.sendsAppend(request);
     }
-    CompletableFuture<AppendResponse> answer = delegate.append(to, request);
+    CompletableFuture<AppendResponse> answer = withinTerm(request, delegate.append(to, request));
     return answer.whenComplete(
         (response, error) -> {
           if (error == null) {
@@ -436,6 +436,17 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
             repeated.unanswered(to);
           }
         });
+  }
+
+  /**
+   * Drops the outcome of a request of an earlier term. If the node leads again, the engine would
+   * count its open requests to that follower down below zero, and never send it another heartbeat.
+   */
+  private CompletableFuture<AppendResponse> withinTerm(
+      AppendRequest request, CompletableFuture<AppendResponse> answer) {
+    return answer
+        .handle((response, error) -> request.term() == watch.term())
+        .thenCompose(current -> current ? answer : new CompletableFuture<>());
   }
 
   @Override
