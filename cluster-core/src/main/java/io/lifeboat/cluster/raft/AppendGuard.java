@@ -115,6 +115,7 @@ final class AppendGuard {
     beforeRemoval.run();
     truncateAfter(index);
     if (index >= log.firstIndex()) {
+      terms.catchUp(); // else the new start could pass for a compaction of the old entries
       log.restartAt(index + 1);
       EngineFields.skipApplyingUpTo(context.getServiceManager(), index);
     }

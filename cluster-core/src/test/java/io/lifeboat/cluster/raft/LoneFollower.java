@@ -18,7 +18,6 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
-import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.Role;
@@ -34,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.awaitility.Awaitility;
@@ -51,7 +51,7 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
   private final EngineHandlers handlers = new EngineHandlers();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final TcpEndpoints tcp;
-  private volatile List<Member> members = List.of();
+  private final List<Fact> facts = new CopyOnWriteArrayList<>();
 
   LoneFollower(Path directory, SwitchName... off) throws IOException {
     this.directory = directory;
@@ -142,8 +142,14 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
 
   /** The members of the configuration that the node uses. */
   List<String> members() {
+    return reported(Fact.ConfigurationChanged.class).getLast().members().stream()
+        .map(member -> member.node().value())
+        .toList();
+  }
+
+  <F extends Fact> List<F> reported(Class<F> kind) {
     report();
-    return members.stream().map(member -> member.node().value()).toList();
+    return facts.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
   Compaction compact() {
@@ -183,9 +189,7 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
 
   @Override
   public void offer(String observer, @Nullable CommandId cause, Fact fact) {
-    if (fact instanceof Fact.ConfigurationChanged changed) {
-      members = changed.members();
-    }
+    facts.add(fact);
   }
 
   @Override

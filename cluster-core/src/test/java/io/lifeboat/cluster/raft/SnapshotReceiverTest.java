@@ -3,6 +3,7 @@ package io.lifeboat.cluster.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.atomix.protocols.raft.protocol.InstallRequest;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.storage.SnapshotImage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,6 +42,19 @@ class SnapshotReceiverTest {
       assertThat(follower.installs(LoneFollower.parts(snapshot, 2))).isTrue();
       follower.accept(leader.appendAfterCompaction(200, 210));
       follower.assertHasKeys(4, 210);
+    }
+  }
+
+  @Test
+  void entriesThatSnapshotReplacedAreNotReportedAsCommitted() throws IOException {
+    try (LoneFollower follower = new LoneFollower(directory)) {
+      follower.accept(new LeaderLog().fill(200).request(0, 0, 200, 2));
+      assertThat(follower.installs(LoneFollower.parts(snapshot, 2))).isTrue();
+
+      follower.accept(leader.appendAfterCompaction(135, 210));
+
+      follower.assertHasKeys(4, 210);
+      assertThat(follower.reported(Fact.LogBlock.class)).noneMatch(block -> block.term() == 1);
     }
   }
 
