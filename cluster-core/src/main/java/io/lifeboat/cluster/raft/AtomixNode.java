@@ -8,6 +8,8 @@ import io.atomix.protocols.raft.impl.DefaultRaftServer;
 import io.atomix.protocols.raft.partition.impl.RaftServerCommunicator;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.AppendResponse;
+import io.atomix.protocols.raft.protocol.ConfigureRequest;
+import io.atomix.protocols.raft.protocol.ConfigureResponse;
 import io.atomix.protocols.raft.protocol.InstallRequest;
 import io.atomix.protocols.raft.protocol.InstallResponse;
 import io.atomix.protocols.raft.protocol.PollRequest;
@@ -670,6 +672,11 @@ public final class AtomixNode implements RaftLife, LocalLife {
     @Override
     public CompletableFuture<VoteResponse> vote(VoteRequest request) {
       return thread.answer(() -> candidates.vote(request));
+    }
+
+    @Override
+    public CompletableFuture<ConfigureResponse> configure(ConfigureRequest request) {
+      return thread.answer(() -> context.configurations().handle(request));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.atomix.protocols.raft.cluster.impl.DefaultRaftMember;
 import io.atomix.protocols.raft.cluster.impl.RaftClusterContext;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.ConfigureRequest;
+import io.atomix.protocols.raft.protocol.ConfigureResponse;
 import io.atomix.protocols.raft.storage.log.entry.ConfigurationEntry;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.protocols.raft.storage.system.Configuration;
@@ -16,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +102,18 @@ final class ConfigurationGuard implements LogListener {
       commit(copy(sent));
       follow();
     }
+  }
+
+  CompletableFuture<ConfigureResponse> handle(ConfigureRequest request) {
+    if (on.getAsBoolean()
+        && request.term() > context.getTerm()
+        && context.getRole() == RaftServer.Role.LEADER) {
+      // The engine would adopt the new term and go on leading, next to that term's leader.
+      context.transition(RaftServer.Role.FOLLOWER);
+    }
+    received(
+        new Configuration(request.index(), request.term(), request.timestamp(), request.members()));
+    return context.getRaftRole().onConfigure(request);
   }
 
   /** The engine wants to store its configuration, which may be uncommitted. */

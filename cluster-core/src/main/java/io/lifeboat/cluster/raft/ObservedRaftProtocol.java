@@ -119,6 +119,9 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
     /** Called on a network thread to handle a request for a vote, in place of the engine. */
     CompletableFuture<VoteResponse> vote(VoteRequest request);
 
+    /** Called on a network thread to handle a configuration, in place of the engine. */
+    CompletableFuture<ConfigureResponse> configure(ConfigureRequest request);
+
     /** The guard of the node's configuration. Use it on the Raft thread. */
     ConfigurationGuard configurations();
 
@@ -587,14 +590,7 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
                 observeLeaderMessage(
                     request.leader(),
                     request.term(),
-                    watch
-                        .received(
-                            new Configuration(
-                                request.index(),
-                                request.term(),
-                                request.timestamp(),
-                                request.members()))
-                        .thenCompose(stored -> handler.apply(request)),
+                    watch.configure(request),
                     ObservedRaftProtocol::isOk)));
   }
 

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
 class ConfigurationGuardTest {
@@ -108,6 +110,25 @@ class ConfigurationGuardTest {
       follower.accept(next.append(3, 4));
 
       assertThat(follower.report().role()).isEqualTo(Role.PROMOTABLE);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, FOLLOWER", "false, LEADER"})
+  void staleLeaderStepsDownWhenItGetsConfigurationOfLaterTerm(boolean guarded, Role role)
+      throws IOException {
+    SwitchName[] off =
+        guarded ? new SwitchName[0] : new SwitchName[] {SwitchName.CONFIGURATION_GUARD};
+    LeaderLog alone = new LeaderLog().voters("n2");
+    try (LoneFollower node = new LoneFollower(directory, off)) {
+      node.configure(alone.configuration(3));
+      node.node.startElection().join();
+      assertThat(node.report().role()).isEqualTo(Role.LEADER);
+
+      node.configure(alone.elected(9).configuration(3));
+
+      assertThat(node.report().role()).isEqualTo(role);
+      assertThat(node.report().term()).isEqualTo(9);
     }
   }
 
