@@ -57,7 +57,10 @@ class AgedClusterTest {
       awaitAllApplied(cluster);
       NodeReport old = leader(cluster);
 
-      try (DecodedEntries decoded = new DecodedEntries(name -> name.startsWith("raft-server-"))) {
+      // The killed node decodes its segment when it closes it.
+      try (DecodedEntries decoded =
+          new DecodedEntries(
+              name -> name.startsWith("raft-server-") && !name.endsWith(old.node().value()))) {
         eventually(cluster, new NemesisCommand.KillNode(old.node(), 0));
         facts.awaitLeaderAfter(old.term());
         eventually(cluster, new OperatorCommand.ClientWrite("after", "the election"));

@@ -57,7 +57,12 @@ class PlantedFaultsTest {
 
   static Stream<Planted> faults() {
     return Stream.of(
-            safetyFaults(), digestFaults(), writeFaults(), operationFaults(), serviceFaults())
+            safetyFaults(),
+            digestFaults(),
+            writeFaults(),
+            operationFaults(),
+            serviceFaults(),
+            recoveryFaults())
         .flatMap(each -> each);
   }
 
@@ -275,6 +280,33 @@ class PlantedFaultsTest {
         32,
         0,
         10);
+  }
+
+  // Recovery
+
+  /** {@link RecoversCheckTest} plants these in a cluster. */
+  private static Stream<Planted> recoveryFaults() {
+    return Stream.of(
+            Recovery.Stage.NO_LEADER, Recovery.Stage.NO_WRITE, Recovery.Stage.MEMBER_BEHIND)
+        .map(stage -> new Planted(stage.name(), new Check.Recovers(1).evaluate(endingAt(stage))));
+  }
+
+  private static RunEvidence endingAt(Recovery.Stage stage) {
+    RunEvidence run = run();
+    return new RunEvidence(
+        run.safety(),
+        run.digests(),
+        null,
+        "",
+        null,
+        run.operations(),
+        run.leaderless(),
+        0,
+        null,
+        "",
+        0,
+        List.of(new Recovery(stage, "", false, 1, 0)),
+        true);
   }
 
   // Runs
