@@ -331,8 +331,8 @@ public sealed interface Fact {
   record VoteRefused(NodeId node, NodeId candidate, long term, NodeId grantedTo) implements Fact {}
 
   /**
-   * The record guard of a leader found the record at this index damaged. The leader sends no more
-   * entries and steps down.
+   * The record guard found the record at this index damaged, when it was to be sent or applied. The
+   * node steps down if it leads.
    */
   @JsonTypeName("record-withheld")
   record RecordWithheld(NodeId node, long index) implements Fact {}

@@ -66,11 +66,14 @@ record FailoverCauseCandidates(List<Suspect> list) {
           f.freeBytes() < f.neededBytes()
               ? cleared(diskOf(f.node()))
               : begun(diskOf(f.node()), FailoverCause.RESTART, f.node(), false);
-      case Fact.RecordWithheld f ->
-          begun("log of " + f.node(), FailoverCause.DAMAGE, f.node(), true);
-      case Fact.NodeStarting f -> cleared(diskOf(f.node()));
+      case Fact.RecordWithheld f -> begun(logOf(f.node()), FailoverCause.DAMAGE, f.node(), true);
+      case Fact.NodeStarting f -> cleared(diskOf(f.node())).cleared(logOf(f.node()));
       default -> this;
     };
+  }
+
+  private static String logOf(NodeId node) {
+    return "log of " + node;
   }
 
   private static String diskOf(NodeId node) {

@@ -29,8 +29,8 @@ public enum SwitchName {
    */
   CANDIDATE_GUARD,
   /**
-   * A leader verifies each record before it sends it. The engine alone passes on a record that was
-   * written to the wrong place.
+   * A node verifies each record before it sends or applies it. The engine alone passes on a record
+   * that was written to the wrong place.
    */
   RECORD_GUARD
 }

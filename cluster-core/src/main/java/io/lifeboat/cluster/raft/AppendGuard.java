@@ -140,8 +140,9 @@ final class AppendGuard {
       try {
         truncation.truncate(kept);
       } catch (IOException e) {
-        LOG.error(
-            "The entries behind {} of {} are left to the engine: {}", kept, last, e.toString());
+        LOG.warn("The bytes after entry {} of {} are not wiped: {}", kept, last, e.toString());
+        // Left to the engine, a truncation that drops too much would misplace the next entries.
+        log.writer().truncate(kept);
       }
     }
   }

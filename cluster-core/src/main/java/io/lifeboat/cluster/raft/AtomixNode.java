@@ -197,7 +197,7 @@ public final class AtomixNode implements RaftLife, LocalLife {
       this.records =
           new RecordGuard(
               self, context, thread, this.facts, leaders, () -> isOn.test(SwitchName.RECORD_GUARD));
-      context.getLog().onDamage(records::foundDamaged);
+      context.getLog().verifyWith(records);
       // A leader adopts a configuration one task after it appends it.
       context
           .configurations()
@@ -701,8 +701,8 @@ public final class AtomixNode implements RaftLife, LocalLife {
     }
 
     @Override
-    public boolean hasSnapshotAheadOf(long lastIndex, long lastTerm) {
-      return context.getSnapshotStore().isAheadOf(lastIndex, lastTerm);
+    public boolean refusesCandidate(long lastIndex, long lastTerm) {
+      return !records.mayVote() || context.getSnapshotStore().isAheadOf(lastIndex, lastTerm);
     }
 
     @Override
@@ -717,7 +717,7 @@ public final class AtomixNode implements RaftLife, LocalLife {
         mark.mayHaveChanged(request.prevLogIndex() + 1);
       }
       if (response.succeeded()) {
-        mark.acknowledges(response.lastLogIndex(), context.getLogWriter().getLastIndex());
+        mark.acknowledges(response.lastLogIndex(), context.getLog().promisedIndex());
       }
     }
 

@@ -10,7 +10,6 @@ import io.atomix.storage.journal.JournalSegment;
 import io.atomix.storage.journal.SegmentedJournal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,25 @@ final class IndexedLog extends RaftLog {
   private final List<SeekingReader> readers = new ArrayList<>();
   private final RecordMarks marks = new RecordMarks();
   private final List<LogListener> listeners = new ArrayList<>(List.of(marks));
-  private LongConsumer damageListener = index -> {};
+  private Verifier verifier = new Verifier() {};
+
+  /** The index up to which the last truncation should have kept the entries. */
+  private long keptIndex;
+
+  private volatile boolean lacksKeptEntries;
+
+  /** Decides what follows from a damaged record. */
+  interface Verifier {
+    default boolean isOn() {
+      return false;
+    }
+
+    /** Any reader has met the record. */
+    default void foundDamaged(long index) {}
+
+    /** The record is committed, and the state machine stops before it. */
+    default void cannotApply(long index) {}
+  }
 
   /**
    * One file of the log.
@@ -49,21 +66,41 @@ final class IndexedLog extends RaftLog {
     }
   }
 
-  /** Sets the listener for the index of each record that a reader finds damaged. */
-  void onDamage(LongConsumer listener) {
-    damageListener = listener;
+  void verifyWith(Verifier next) {
+    verifier = next;
+  }
+
+  Verifier verifier() {
+    return verifier;
+  }
+
+  boolean isMisplaced(Indexed<RaftLogEntry> read) {
+    return marks.contradicts(read);
   }
 
   void verify(Indexed<RaftLogEntry> read) {
-    if (marks.contradicts(read)) {
-      damageListener.accept(read.index());
+    if (isMisplaced(read)) {
+      verifier.foundDamaged(read.index());
     }
+  }
+
+  /**
+   * The last index that the log should have. When the engine truncates a segment with a damaged
+   * record, it drops that record and all later ones.
+   */
+  long promisedIndex() {
+    return Math.max(keptIndex, writer.getLastIndex());
+  }
+
+  /** Whether the log ends before the {@link #promisedIndex}. Callable from any thread. */
+  boolean lacksKeptEntries() {
+    return lacksKeptEntries;
   }
 
   /** A reader finds no record at this index. */
   void verifyEnd(long index) {
     if (index <= writer.getLastIndex()) {
-      damageListener.accept(index);
+      verifier.foundDamaged(index);
     }
   }
 
@@ -80,10 +117,16 @@ final class IndexedLog extends RaftLog {
     return writer;
   }
 
-  /** Ignores the mode, as the engine's log does. */
+  /** Only the state machine asks for committed entries. The engine's log ignores the mode. */
   @Override
   public RaftLogReader openReader(long index, JournalReader.Mode mode) {
-    SeekingReader reader = new SeekingReader(this, journal, index);
+    SeekingReader reader =
+        mode == JournalReader.Mode.COMMITS
+            ? new ApplyingReader(this, journal, index)
+            : new SeekingReader(this, journal, index);
+    if (reader instanceof LogListener listener) {
+      listeners.add(listener);
+    }
     readers.add(reader);
     return reader;
   }
@@ -152,19 +195,24 @@ final class IndexedLog extends RaftLog {
     @Override
     public <T extends RaftLogEntry> Indexed<T> append(T entry) {
       Indexed<T> appended = super.append(entry);
+      lacksKeptEntries = appended.index() < keptIndex;
       tellAppended(new Indexed<>(appended.index(), entry, appended.size()));
       return appended;
     }
 
     @Override
     public void truncate(long index) {
+      keptIndex = Math.min(index, promisedIndex());
       super.truncate(index);
+      lacksKeptEntries = getLastIndex() < keptIndex;
       tellRemoved();
     }
 
     @Override
     public void reset(long index) {
       super.reset(index);
+      keptIndex = Math.min(keptIndex, getLastIndex());
+      lacksKeptEntries = false;
       tellRemoved();
     }
 

@@ -14,6 +14,6 @@ public interface LeaderListener {
   /** The node no longer leads this term. */
   void lost(NodeId node, long term);
 
-  /** The leader has found a damaged record, and cannot lead until it is repaired. */
+  /** The node has found a damaged record, and cannot lead until it is repaired. */
   default void withheldRecord(NodeId node) {}
 }

@@ -134,8 +134,10 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
     /** Whether the node may send entries and ask for votes. */
     boolean mayLead();
 
-    /** Whether a candidate with this last entry lacks entries of the node's snapshot. */
-    boolean hasSnapshotAheadOf(long lastIndex, long lastTerm);
+    /**
+     * Whether a candidate with this last entry may lack entries that the node's log does not show.
+     */
+    boolean refusesCandidate(long lastIndex, long lastTerm);
 
     /** Called on the Raft thread before entries are sent. */
     void sendsAppend(AppendRequest request);
@@ -651,7 +653,7 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   public void registerPollHandler(Function<PollRequest, CompletableFuture<PollResponse>> handler) {
     delegate.registerPollHandler(
         request -> {
-          if (watch.hasSnapshotAheadOf(request.lastLogIndex(), request.lastLogTerm())) {
+          if (watch.refusesCandidate(request.lastLogIndex(), request.lastLogTerm())) {
             return CompletableFuture.completedFuture(
                 PollResponse.builder()
                     .withStatus(RaftResponse.Status.OK)
@@ -674,7 +676,7 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
     delegate.registerVoteHandler(
         guard.guarding(
             request -> {
-              if (watch.hasSnapshotAheadOf(request.lastLogIndex(), request.lastLogTerm())) {
+              if (watch.refusesCandidate(request.lastLogIndex(), request.lastLogTerm())) {
                 return noVote();
               }
               preVotes.otherStands(new NodeId(request.candidate().id()));

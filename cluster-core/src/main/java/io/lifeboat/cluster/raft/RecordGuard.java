@@ -7,11 +7,11 @@ import io.lifeboat.cluster.model.NodeId;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keeps a damaged record from leaving a leader (decision 26). The engine would send a misdirected
- * record as if it were right, and would send nothing after one that it cannot read. Such a leader
+ * Keeps a damaged record from being sent or applied (decision 26). The engine would use a
+ * misdirected record as if it were right, and would stall at one that it cannot read. Such a node
  * steps down, and stands for no election until it is started again.
  */
-final class RecordGuard {
+final class RecordGuard implements IndexedLog.Verifier {
   private final NodeId self;
   private final GuardedContext context;
   private final RaftThread thread;
@@ -35,9 +35,27 @@ final class RecordGuard {
     this.on = on;
   }
 
+  @Override
+  public boolean isOn() {
+    return on.getAsBoolean();
+  }
+
+  /** A follower sends nothing, so its damage can wait for a scan. */
+  @Override
+  public void foundDamaged(long index) {
+    if (isOn() && context.getRole() == RaftServer.Role.LEADER) {
+      withhold(index);
+    }
+  }
+
+  @Override
+  public void cannotApply(long index) {
+    withhold(index);
+  }
+
   /** Called on the Raft thread, while the engine reads the record. */
-  void foundDamaged(long index) {
-    if (damaged || !on.getAsBoolean() || context.getRole() != RaftServer.Role.LEADER) {
+  private void withhold(long index) {
+    if (damaged) {
       return;
     }
     damaged = true;
@@ -53,6 +71,11 @@ final class RecordGuard {
 
   /** Whether the node may send entries and ask for votes. Callable from any thread. */
   boolean mayLead() {
-    return !damaged || !on.getAsBoolean();
+    return mayVote() && (!damaged || !isOn());
+  }
+
+  /** A node that has lost acknowledged entries must not vote. Callable from any thread. */
+  boolean mayVote() {
+    return !context.getLog().lacksKeptEntries() || !isOn();
   }
 }

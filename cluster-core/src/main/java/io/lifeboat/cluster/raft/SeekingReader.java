@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * index. The engine's reader decodes every entry on its way. This one also opens no file until it
  * is used, and closes each segment that it leaves. Confined to the node's Raft thread.
  */
-final class SeekingReader extends RaftLogReader {
+sealed class SeekingReader extends RaftLogReader permits ApplyingReader {
   private final IndexedLog log;
   private final SegmentedJournal<RaftLogEntry> journal;
   private @Nullable SegmentedJournalReader<RaftLogEntry> reader;

@@ -321,8 +321,8 @@ public final class Repairs {
   }
 
   /**
-   * Reports that a leader could not send a record. It cannot lead again before a repair, so it is
-   * repaired even if automatic repairs are off. If no scan finds the damage, it is rebuilt.
+   * Reports that a node could not send or apply a record. It cannot lead again before a repair, so
+   * it is repaired even if automatic repairs are off. If no scan finds the damage, it is rebuilt.
    */
   public void withheldRecord(NodeId node) {
     NodeSlot slot = context.slot(node);

@@ -69,7 +69,7 @@ final class LeaderChanges implements LeaderListener {
     gateway.tally();
   }
 
-  /** Sets the listener for leaders with a damaged record, which runs on the conductor's thread. */
+  /** Sets the listener for nodes with a damaged record, which runs on the conductor's thread. */
   void onWithheld(Consumer<NodeId> listener) {
     onWithheld = listener;
   }
