@@ -91,6 +91,10 @@ public final class PlanGenerator {
       List<Move> moves = offered.stream().filter(move -> move.family() == family).toList();
       swarm.addAll(dice.several(moves, dice.between(1, moves.size()), Move::weight));
     }
+    // A certificate that is issued by a wrong clock stays invalid after the clock is corrected.
+    if (swarm.stream().anyMatch(move -> move.word().equals("skew-clock"))) {
+      swarm.removeIf(move -> move.word().equals("renew-certificates"));
+    }
     return swarm;
   }
 

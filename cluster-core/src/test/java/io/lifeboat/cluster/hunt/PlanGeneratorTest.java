@@ -70,6 +70,7 @@ class PlanGeneratorTest {
           words(plan).contains("apply-wrongly") || words(plan).contains("change-state");
       assertThat(scenario.tolerance()).isNotEqualTo(ToleranceLevel.NONE);
       assertThat(scenario.checks().contains(new Check.DigestsAgree())).isEqualTo(!wrongState);
+      assertThat(words(plan).containsAll(List.of("skew-clock", "renew-certificates"))).isFalse();
     }
   }
 
