@@ -276,7 +276,7 @@ public final class PaxosHost implements PaxosLife, LocalLife {
       disk.replace(node.memory().compacted(store.state()));
       compactAt = COMPACT_AT + 4 * disk.size();
     } catch (ChangedInMemoryException e) {
-      LOG.warn("{} keeps its log, because its memory was changed", self, e);
+      LOG.warn("{} keeps its log, because its memory was changed: {}", self, e.getMessage());
       compactAt = 2 * disk.size();
     } catch (IOException e) {
       broken(e);
@@ -320,7 +320,10 @@ public final class PaxosHost implements PaxosLife, LocalLife {
     try {
       send(to, new PaxosMessage.State(node.decided(), store.state()));
     } catch (ChangedInMemoryException e) {
-      LOG.warn("{} does not give its state away, because its memory was changed", self, e);
+      LOG.warn(
+          "{} does not give its state away, because its memory was changed: {}",
+          self,
+          e.getMessage());
     }
   }
 
