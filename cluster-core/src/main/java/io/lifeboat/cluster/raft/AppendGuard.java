@@ -9,6 +9,7 @@ import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.lifeboat.cluster.storage.AcknowledgedState;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -48,9 +49,12 @@ final class AppendGuard {
     this.beforeRemoval = beforeRemoval;
   }
 
-  /** A request that names no position in the log, and therefore commits nothing. */
+  /**
+   * A request that names no position in the log, and therefore commits nothing. The engine cannot
+   * send {@code List.of()}.
+   */
   static AppendRequest heartbeat(long term, MemberId leader, long commitIndex) {
-    return new AppendRequest(term, leader.id(), 0, 0, List.of(), commitIndex);
+    return new AppendRequest(term, leader.id(), 0, 0, Collections.emptyList(), commitIndex);
   }
 
   CompletableFuture<AppendResponse> append(AppendRequest request) {

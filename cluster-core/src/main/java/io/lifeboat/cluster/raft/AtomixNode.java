@@ -696,6 +696,11 @@ public final class AtomixNode implements RaftLife, LocalLife {
     }
 
     @Override
+    public void sawTerm(long term) {
+      thread.run(() -> leadership.yieldTo(term));
+    }
+
+    @Override
     public boolean mayLead() {
       return records.mayLead();
     }

@@ -36,6 +36,14 @@ final class Leadership {
     }
   }
 
+  /** Makes a leader a follower if another node is in a later term (Raft §5.1). */
+  void yieldTo(long term) {
+    if (term > context.getTerm() && context.getRole() == RaftServer.Role.LEADER) {
+      context.setTerm(term);
+      context.transition(RaftServer.Role.FOLLOWER);
+    }
+  }
+
   /**
    * Makes a follower a candidate of the next term at once, without a pre-vote. This can depose a
    * working leader, which is intended.

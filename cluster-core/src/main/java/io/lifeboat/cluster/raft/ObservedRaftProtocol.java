@@ -131,6 +131,9 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
     /** The term of the configuration that the node uses. */
     long configurationTerm();
 
+    /** Called on a network thread with the term of another node. */
+    void sawTerm(long term);
+
     /** Whether the node may send entries and ask for votes. */
     boolean mayLead();
 
@@ -403,8 +406,24 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
                 to,
                 MessageKind.INSTALL,
                 request.term(),
-                delegate.install(to, request),
+                delegate
+                    .install(to, request)
+                    .thenApply(answer -> askWhyRefused(to, request, answer)),
                 ObservedRaftProtocol::isOk));
+  }
+
+  /**
+   * The answer to a snapshot has no term. A leader would never learn that the follower refuses it
+   * because of a later one, and its requests would keep that follower from starting an election.
+   */
+  private InstallResponse askWhyRefused(
+      MemberId to, InstallRequest request, InstallResponse answer) {
+    if (!isOk(answer)) {
+      var _ =
+          append(to, AppendGuard.heartbeat(request.term(), request.leader(), 0))
+              .thenAccept(heard -> watch.sawTerm(heard.term()));
+    }
+    return answer;
   }
 
   @Override

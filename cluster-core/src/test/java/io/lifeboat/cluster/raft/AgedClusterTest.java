@@ -128,6 +128,23 @@ class AgedClusterTest {
     }
   }
 
+  @Test
+  void followerInLaterTermGetsSnapshot() throws IOException {
+    try (EmbeddedCluster cluster = new EmbeddedCluster(config().withSegmentKb(64))) {
+      start(cluster);
+      NodeId leader = leader(cluster).node();
+      NodeId late = FactWatch.otherThan(leader, 3);
+      eventually(cluster, new NemesisCommand.IsolateNode(late, 0));
+      eventually(cluster, new NemesisCommand.ForceElection(late));
+      writeUntil(
+          cluster, LARGE, () -> LogPrefix.read(data.resolve(leader.value())).firstIndex() > 100);
+
+      eventually(cluster, new NemesisCommand.RejoinNode(late));
+
+      awaitAllApplied(cluster);
+    }
+  }
+
   private static FactWatch start(EmbeddedCluster cluster) {
     FactWatch facts = new FactWatch(cluster);
     cluster.start().toCompletableFuture().join();
