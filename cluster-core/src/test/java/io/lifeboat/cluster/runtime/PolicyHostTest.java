@@ -235,10 +235,14 @@ class PolicyHostTest {
     Awaitility.await().until(() -> policy.asked.get() > 0);
     engine.loading = engine.gate;
     List<CompletableFuture<Policy>> loads = new ArrayList<>();
+    int begun = engine.begun.get();
+    loads.add(host.load(source("blocking")));
+    // The loader frees a place in the queue when it takes its first task.
+    Awaitility.await().until(() -> engine.begun.get() > begun);
     for (int i = 0; i < 100; i++) {
       loads.add(host.load(source("p" + i)));
     }
-    assertThatThrownBy(() -> loads.getLast().get(60, TimeUnit.SECONDS))
+    assertThatThrownBy(() -> loads.getLast().getNow(next))
         .hasCauseInstanceOf(RejectedExecutionException.class);
     assertThat(loads).filteredOn(load -> !load.isDone()).as("bounded").hasSizeLessThan(20);
     host.takeUp(next);
