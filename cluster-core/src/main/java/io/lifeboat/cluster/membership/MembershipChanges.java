@@ -59,7 +59,22 @@ public final class MembershipChanges {
     this.context = context;
     this.faults = faults;
     this.processes = processes;
-    this.unsettled = new UnsettledRemovals(context);
+    this.unsettled =
+        new UnsettledRemovals(
+            this::leaderHasMember, context::run, task -> context.later(LOOK_MS, task));
+  }
+
+  private CompletableFuture<Boolean> leaderHasMember(NodeId node) {
+    return context
+        .leader()
+        .map(NodeSlot::raft)
+        .map(leader -> leader.hasMember(node))
+        .orElseGet(() -> CompletableFuture.failedFuture(new IOException("there is no leader")));
+  }
+
+  /** Whether a change is in progress, so that another one would be refused. */
+  public boolean isChanging() {
+    return underWay != null;
   }
 
   private CompletableFuture<Outcome> busy() {
@@ -243,7 +258,7 @@ public final class MembershipChanges {
 
   /** Removes a node. If it is the leader, it first hands over, and the new leader removes it. */
   private CompletableFuture<Outcome> leave(CommandId id, NodeSlot slot, Runnable whenLate) {
-    unsettled.forget(slot.node);
+    Runnable resumeEarlier = unsettled.suspend(slot.node);
     NodeLife life = slot.life;
     CompletableFuture<?> handedOver =
         life == null ? CompletableFuture.completedFuture(null) : processes.handOver(id, slot, life);
@@ -258,7 +273,9 @@ public final class MembershipChanges {
         result.thenAcceptBoth(
             inTime,
             (end, told) -> {
-              if (end instanceof Outcome.Ok && told.equals(notKnown)) {
+              if (!(end instanceof Outcome.Ok)) {
+                context.run(resumeEarlier);
+              } else if (told.equals(notKnown)) {
                 context.run(whenLate);
               }
             });

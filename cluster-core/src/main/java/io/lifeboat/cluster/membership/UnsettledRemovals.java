@@ -1,65 +1,78 @@
 package io.lifeboat.cluster.membership;
 
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
-import io.lifeboat.cluster.raft.RaftLife;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Finds out what became of removals whose leader gave no answer. The next leader either commits
  * such an entry or replaces it. Runs on the conductor's thread.
  */
 final class UnsettledRemovals {
-  private static final long LOOK_MS = 100;
-
-  private final ClusterContext context;
+  private final Function<NodeId, CompletableFuture<Boolean>> leaderHasMember;
+  private final Executor now;
+  private final Executor soon;
   private final Set<Question> open = new HashSet<>();
 
   private record Question(NodeId node, CompletableFuture<Boolean> answer) {}
 
-  UnsettledRemovals(ClusterContext context) {
-    this.context = context;
+  /**
+   * @param leaderHasMember fails while no leader knows the answer
+   * @param now runs a task on the conductor's thread
+   * @param soon runs a task on that thread after a pause
+   */
+  UnsettledRemovals(
+      Function<NodeId, CompletableFuture<Boolean>> leaderHasMember, Executor now, Executor soon) {
+    this.leaderHasMember = leaderHasMember;
+    this.now = now;
+    this.soon = soon;
   }
 
   /**
    * Whether the node is still a member. Completes on the conductor's thread once a leader knows it,
-   * which can take any time, and never after {@link #forget}.
+   * which can take any time, and never while the question is {@linkplain #suspend suspended}.
    */
   CompletableFuture<Boolean> isStillMember(NodeId node) {
     Question question = new Question(node, new CompletableFuture<>());
-    open.add(question);
-    ask(question);
+    open(question);
     return question.answer();
   }
 
-  /** A later removal takes the place of an unsettled one. */
-  void forget(NodeId node) {
-    open.removeIf(question -> question.node().equals(node));
+  /**
+   * A later removal takes the place of the node's unsettled ones.
+   *
+   * @return resumes them. Run it if the later removal fails, because they may still be committed
+   */
+  Runnable suspend(NodeId node) {
+    List<Question> earlier = open.stream().filter(each -> each.node().equals(node)).toList();
+    earlier.forEach(open::remove);
+    return () -> earlier.forEach(this::open);
+  }
+
+  private void open(Question question) {
+    open.add(question);
+    ask(question);
   }
 
   private void ask(Question question) {
     if (!open.contains(question)) {
       return;
     }
-    RaftLife leader = context.leader().map(NodeSlot::raft).orElse(null);
-    if (leader == null) {
-      context.later(LOOK_MS, () -> ask(question));
-      return;
-    }
-    leader
-        .hasMember(question.node())
-        .whenComplete(
-            (member, error) ->
-                context.run(
-                    () -> {
-                      if (error != null) {
-                        context.later(LOOK_MS, () -> ask(question));
-                      } else if (open.remove(question)) {
-                        question.answer().complete(member);
-                      }
-                    }));
+    var _ =
+        leaderHasMember
+            .apply(question.node())
+            .whenCompleteAsync(
+                (member, error) -> {
+                  if (error != null) {
+                    soon.execute(() -> ask(question));
+                  } else if (open.remove(question)) {
+                    question.answer().complete(member);
+                  }
+                },
+                now);
   }
 }
