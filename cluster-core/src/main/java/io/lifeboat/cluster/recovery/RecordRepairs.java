@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.ScanResult;
+import io.lifeboat.cluster.scan.ScanFindings;
 import io.lifeboat.cluster.storage.RecordAccess;
 import io.lifeboat.cluster.storage.Seals;
 import io.lifeboat.cluster.storage.SealsDamagedException;
@@ -66,13 +67,23 @@ public final class RecordRepairs {
     return new RecordRepairs(directory, scan, peers, members).run();
   }
 
+  /** The first damage that no copy of a record can repair. */
+  static Optional<Finding> beyondRecords(ScanResult scan) {
+    return scan.findings().stream()
+        .filter(finding -> finding.kind().weight() != FindingKind.Weight.HARMLESS)
+        .filter(finding -> finding.kind() != FindingKind.CORRUPT_RECORD || finding.index() == null)
+        .findFirst();
+  }
+
   private Result run() throws IOException {
+    Optional<Finding> other = beyondRecords(scan);
+    if (other.isPresent()) {
+      return refused(Explanation.MORE_THAN_RECORDS_DAMAGED.with(ScanFindings.words(other.get())));
+    }
     for (Finding finding : scan.findings()) {
       Long index = finding.index();
       if (finding.kind() == FindingKind.CORRUPT_RECORD && index != null) {
         damaged.put(index, finding);
-      } else if (finding.kind().weight() != FindingKind.Weight.HARMLESS) {
-        return refused(Explanation.MORE_THAN_RECORDS_DAMAGED.with(finding.kind()));
       }
     }
     if (damaged.isEmpty() || scan.totalFindings() > scan.findings().size()) {

@@ -359,7 +359,9 @@ public final class Repairs {
     long now = context.facts.nowMicros();
     for (NodeSlot slot : context.slots()) {
       Pause pause = pauses.get(slot.node);
-      boolean waits = pause != null && now < pause.untilMicros;
+      boolean waits =
+          (pause != null && now < pause.untilMicros)
+              || (membership.isChanging() && needsRebuild(slot));
       boolean asked = all || evenWithoutSwitch.contains(slot.node);
       if (asked && !waits && slot.busyWith == null && isToBeRepaired(slot) && leavesQuorum(slot)) {
         automatic++;
@@ -380,11 +382,24 @@ public final class Repairs {
     return others >= Quorum.of(context.members().size());
   }
 
+  /** Whether it is known in advance that copies of single records cannot repair the node. */
+  private boolean needsRebuild(NodeSlot slot) {
+    return !offersRecordRepair()
+        || scans
+            .damage(slot.node)
+            .map(damage -> RecordRepairs.beyondRecords(damage.scan()).isPresent())
+            .orElse(slot.status != NodeStatus.QUARANTINED);
+  }
+
+  private boolean offersRecordRepair() {
+    return context.config.hosting().placement() != Placement.HOSTS
+        && context.config.algorithm() != Algorithm.PAXOS;
+  }
+
   private void repair(CommandId id, NodeSlot slot) {
     CompletableFuture<Outcome> repaired;
     repairing = true;
-    if (context.config.hosting().placement() == Placement.HOSTS
-        || context.config.algorithm() == Algorithm.PAXOS) {
+    if (!offersRecordRepair()) {
       repaired = rebuild(id, slot);
     } else if (slot.status == NodeStatus.QUARANTINED) {
       repaired = recordsOrRebuild(id, slot);
@@ -426,6 +441,9 @@ public final class Repairs {
   }
 
   private CompletableFuture<Outcome> recordsOrRebuild(CommandId id, NodeSlot slot) {
+    if (needsRebuild(slot)) {
+      return rebuild(id, slot);
+    }
     return repairRecords(id, slot)
         .thenCompose(
             outcome ->

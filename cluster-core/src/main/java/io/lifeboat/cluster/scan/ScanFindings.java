@@ -13,6 +13,8 @@ import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.storage.DataDirectory;
 import io.lifeboat.cluster.storage.ScanProgress;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -107,13 +109,15 @@ public final class ScanFindings {
     if (scan.findings().isEmpty()) {
       return Explanation.FILES_DAMAGED.with();
     }
-    String first = words(scan.findings().getFirst());
+    String first =
+        words(Collections.max(scan.findings(), Comparator.comparing(each -> each.kind().weight())));
     return scan.totalFindings() > 1
         ? Explanation.FILES_LEFT_WITH_FINDINGS.with(first, scan.totalFindings())
         : Explanation.FILES_LEFT.with(first);
   }
 
-  private static String words(Finding finding) {
+  /** One finding, as part of a sentence. */
+  public static String words(Finding finding) {
     if (finding.kind() == FindingKind.CHANGED_VALUE) {
       return Explanation.CHANGED_VALUE.with(finding.file());
     }
