@@ -90,7 +90,7 @@ final class ReplicatedSettings {
     private final String key;
     private final Class<T> type;
     private final Setting<T> setting;
-    private long version = -1;
+    private long revision = -1;
 
     Entry(String key, Class<T> type, Setting<T> setting) {
       this.key = key;
@@ -99,18 +99,19 @@ final class ReplicatedSettings {
     }
 
     synchronized void forget() {
-      version = -1;
+      revision = -1;
     }
 
     /**
-     * Reads a setting from a replica. Each version is read once, and older versions are ignored.
+     * Reads a setting from a replica. Each revision is read once, and older ones are ignored. The
+     * versions do not give the order, because a backup brings those of another cluster's log.
      */
     synchronized void learn(@Nullable Versioned held) {
-      long now = held == null ? 0 : held.version();
-      if (now <= version) {
+      long now = held == null ? 0 : held.revision();
+      if (now <= revision) {
         return;
       }
-      version = now;
+      revision = now;
       if (held == null) {
         setting.learn(null);
         return;
@@ -125,7 +126,7 @@ final class ReplicatedSettings {
 
   /**
    * Called when the store was replaced by an older one. Its content then applies regardless of the
-   * version.
+   * revision.
    */
   void replaced() {
     entries.forEach(Entry::forget);

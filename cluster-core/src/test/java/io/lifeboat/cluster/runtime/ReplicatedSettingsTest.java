@@ -65,10 +65,11 @@ class ReplicatedSettingsTest {
 
   /** The oldest write is acknowledged, at this index. */
   private void acknowledge(long index) {
-    Operation.Put put = written.get(written.size() - underWay.size());
+    int revision = written.size() - underWay.size() + 1;
+    Operation.Put put = written.get(revision - 1);
     underWay
         .removeFirst()
-        .complete(new OperationResult.Ok(new Versioned(put.value(), index, index), N1, 1));
+        .complete(new OperationResult.Ok(new Versioned(put.value(), index, revision), N1, 1));
   }
 
   @Test
@@ -91,6 +92,19 @@ class ReplicatedSettingsTest {
     assertThat(settings.level.current())
         .isEqualTo(new ChosenLevel(ServiceLevel.EMERGENCY, "ada", "", 6, 9L));
     assertThat(settings.policy.current()).isEqualTo(new ActivePolicy(source, "ada", 7));
+  }
+
+  @Test
+  void settingReplacesOneRestoredFromLongerLog() {
+    settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
+    settings.write(scans(), force(SwitchPosition.FORCED_OFF, 6));
+    replica.put(KEY, written.getFirst().value(), 90_000);
+    settings.learn();
+
+    replica.put(KEY, written.getLast().value(), 12);
+    settings.learn();
+
+    assertThat(scans().current()).isEqualTo(force(SwitchPosition.FORCED_OFF, 6));
   }
 
   @ParameterizedTest
