@@ -119,7 +119,6 @@ final class AppendGuard {
     beforeRemoval.run();
     truncateAfter(index);
     if (index >= log.firstIndex()) {
-      terms.catchUp(); // else the new start could pass for a compaction of the old entries
       log.restartAt(index + 1);
       EngineFields.skipApplyingUpTo(context.getServiceManager(), index);
     }
@@ -156,7 +155,6 @@ final class AppendGuard {
    * not known.
    */
   private long lastKept(AppendRequest request, long last) {
-    terms.catchUp();
     if (terms.termAt(request.prevLogIndex()) != request.prevLogTerm()) {
       return last; // the engine will refuse the request
     }

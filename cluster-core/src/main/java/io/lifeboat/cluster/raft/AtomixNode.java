@@ -170,8 +170,10 @@ public final class AtomixNode implements RaftLife, LocalLife {
               preVotes,
               gate,
               new RepeatedHeartbeats(config.heartbeatMs(), System::currentTimeMillis));
+      LogWatch log = new LogWatch(self, this.facts);
       opened =
-          new GuardedContext(self, config, directory, endpoint.membership(), protocol, probe, isOn);
+          new GuardedContext(
+              self, config, directory, endpoint.membership(), protocol, probe, log, isOn);
       this.context = opened;
       keepUpWithPromises();
       markTerm();
@@ -188,7 +190,6 @@ public final class AtomixNode implements RaftLife, LocalLife {
               Duration.ofMillis(config.heartbeatMs()),
               Duration.ofMillis(config.electionTimeoutMs() / 2));
       this.journal = new JournalFiles(directory);
-      LogWatch log = new LogWatch(self, context.getLog(), journal, this.facts);
       this.watch = new NodeWatch(self, context, log, leader, this.facts);
       CleanTruncation truncation =
           new CleanTruncation(context.getLog(), directory, GuardedContext.longestEntry(config));
@@ -613,7 +614,7 @@ public final class AtomixNode implements RaftLife, LocalLife {
   }
 
   /** Observes events that messages show earlier than the engine's listeners. */
-  private final class ProtocolWatch implements ObservedRaftProtocol.Watch {
+  private final class ProtocolWatch implements ProtocolListener {
     private final long caughtUpWithinMs;
 
     ProtocolWatch(long caughtUpWithinMs) {

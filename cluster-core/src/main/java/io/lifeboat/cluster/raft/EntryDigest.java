@@ -3,7 +3,6 @@ package io.lifeboat.cluster.raft;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.storage.log.entry.CloseSessionEntry;
 import io.atomix.protocols.raft.storage.log.entry.ConfigurationEntry;
 import io.atomix.protocols.raft.storage.log.entry.KeepAliveEntry;
@@ -13,6 +12,8 @@ import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.protocols.raft.storage.log.entry.SessionEntry;
 import io.atomix.protocols.raft.storage.log.entry.TimestampedEntry;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A 64-bit digest of a log entry: its index, term, kind and all fields, independent of the
@@ -54,10 +55,14 @@ final class EntryDigest {
         longs(hash, alive.eventIndexes());
       }
       case ConfigurationEntry configuration -> {
-        for (RaftMember member : configuration.members()) {
-          text(hash, member.memberId().id());
-          hash.putInt(member.getType().ordinal());
-        }
+        // The order of a set may change on its way to another node.
+        configuration.members().stream()
+            .sorted(Comparator.comparing(member -> member.memberId().id()))
+            .forEach(
+                member -> {
+                  text(hash, member.memberId().id());
+                  hash.putInt(member.getType().ordinal());
+                });
       }
       default -> {
         // An entry without type-specific fields.
@@ -79,8 +84,10 @@ final class EntryDigest {
     bytes(hash, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void bytes(Hasher hash, byte[] bytes) {
-    hash.putInt(bytes.length).putBytes(bytes);
+  private static void bytes(Hasher hash, byte @Nullable [] bytes) {
+    if (bytes != null) {
+      hash.putInt(bytes.length).putBytes(bytes);
+    }
   }
 
   private static void longs(Hasher hash, long[] values) {

@@ -52,6 +52,7 @@ final class GuardedContext extends RaftContext {
       ClusterMembershipService membership,
       RaftServerProtocol protocol,
       ReplicaProbe probe,
+      LogListener watch,
       Predicate<SwitchName> isOn)
       throws IOException {
     RaftStorage storage = storage(self, config, directory);
@@ -74,7 +75,7 @@ final class GuardedContext extends RaftContext {
     this.configurations =
         new ConfigurationGuard(this, disk, () -> isOn.test(SwitchName.CONFIGURATION_GUARD));
     this.metaStore = new GuardedMetaStore(storage, disk, configurations);
-    getLog().readAndFollow(configurations);
+    getLog().readAndFollow(configurations, watch);
     setElectionTimeout(Duration.ofMillis(config.electionTimeoutMs()));
     setHeartbeatInterval(Duration.ofMillis(config.heartbeatMs()));
   }

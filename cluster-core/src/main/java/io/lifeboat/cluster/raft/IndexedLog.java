@@ -56,13 +56,16 @@ final class IndexedLog extends RaftLog {
     this.writer = new Writer();
   }
 
-  /** Reads the whole log once, and tells this listener of its entries and of all later changes. */
-  void readAndFollow(LogListener listener) {
-    listeners.add(listener);
+  /** Reads the whole log once, and tells these listeners of its entries and of later changes. */
+  void readAndFollow(LogListener... added) {
+    listeners.addAll(List.of(added));
     try (RaftLogReader reader = openReader(1)) {
       while (reader.hasNext()) {
         tellAppended(reader.next());
       }
+    }
+    if (writer.getLastIndex() < firstIndex()) {
+      tellRemoved(); // an empty log may start anywhere
     }
   }
 

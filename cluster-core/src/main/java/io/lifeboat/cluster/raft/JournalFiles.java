@@ -3,7 +3,6 @@ package io.lifeboat.cluster.raft;
 import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.lifeboat.cluster.model.LogEntry;
-import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.storage.SegmentFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,52 +27,6 @@ final class JournalFiles {
 
   JournalFiles(Path directory) {
     this.directory = directory;
-  }
-
-  /**
-   * The terms of all entries up to {@code lastIndex} as runs. Only a few entries are decoded: the
-   * first of each file, and some in files within which the term changes.
-   */
-  List<TermRun> runs(long lastIndex) throws IOException {
-    List<SegmentFile.Name> files =
-        SegmentFile.list(directory).stream().filter(f -> f.firstIndex() <= lastIndex).toList();
-    List<TermRun> runs = new ArrayList<>();
-    for (int i = 0; i < files.size(); i++) {
-      SegmentFile.Name file = files.get(i);
-      boolean isLast = i == files.size() - 1;
-      for (TermRun run : isLast ? runs(file, lastIndex) : runs(file, files.get(i + 1))) {
-        if (runs.isEmpty() || runs.getLast().term() != run.term()) {
-          runs.add(run);
-        }
-      }
-    }
-    return runs;
-  }
-
-  private static List<TermRun> runs(SegmentFile.Name file, SegmentFile.Name next)
-      throws IOException {
-    try (SegmentFile segment = SegmentFile.open(file);
-        SegmentFile following = SegmentFile.open(next)) {
-      long term = term(segment, file.firstIndex());
-      return term == term(following, next.firstIndex())
-          ? List.of(new TermRun(file.firstIndex(), term))
-          : LogRuns.between(
-              file.firstIndex(), next.firstIndex() - 1, index -> term(segment, index));
-    }
-  }
-
-  private static List<TermRun> runs(SegmentFile.Name file, long lastIndex) throws IOException {
-    try (SegmentFile segment = SegmentFile.open(file)) {
-      return LogRuns.between(file.firstIndex(), lastIndex, index -> term(segment, index));
-    }
-  }
-
-  private static long term(SegmentFile segment, long index) {
-    byte[] bytes = segment.entry(index);
-    if (bytes == null) {
-      throw new UnreadableEntryException(index);
-    }
-    return decode(bytes).term();
   }
 
   /**
@@ -128,14 +81,5 @@ final class JournalFiles {
 
   private static RaftLogEntry decode(byte[] bytes) {
     return RaftNamespaces.RAFT_STORAGE.deserialize(bytes);
-  }
-
-  /** Thrown when the files lack an entry that the engine has reported. */
-  static final class UnreadableEntryException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    UnreadableEntryException(long index) {
-      super("entry " + index + " cannot be read from the journal's files");
-    }
   }
 }

@@ -3,7 +3,6 @@ package io.lifeboat.cluster.raft;
 import io.lifeboat.cluster.model.TermRun;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongUnaryOperator;
 
 /**
  * The terms of all entries of a log, as runs of equal terms. There are few runs, however many
@@ -23,59 +22,11 @@ final class LogRuns {
     this.limit = limit;
   }
 
-  /**
-   * Finds the runs of the entries {@code from} to {@code to} by reading only a few of them.
-   *
-   * @param termAt the term of an entry, which never decreases along a log
-   */
-  static List<TermRun> between(long from, long to, LongUnaryOperator termAt) {
-    List<TermRun> found = new ArrayList<>();
-    if (from <= to) {
-      split(from, termAt.applyAsLong(from), to, termAt.applyAsLong(to), termAt, found);
-    }
-    return found;
-  }
-
-  private static void split(
-      long from,
-      long fromTerm,
-      long to,
-      long toTerm,
-      LongUnaryOperator termAt,
-      List<TermRun> found) {
-    if (fromTerm == toTerm) {
-      begin(from, fromTerm, found);
-    } else if (to - from == 1) {
-      begin(from, fromTerm, found);
-      begin(to, toTerm, found);
-    } else {
-      long middle = from + (to - from) / 2;
-      long middleTerm = termAt.applyAsLong(middle);
-      split(from, fromTerm, middle, middleTerm, termAt, found);
-      split(middle, middleTerm, to, toTerm, termAt, found);
-    }
-  }
-
-  private static boolean begin(long index, long term, List<TermRun> runs) {
-    if (!runs.isEmpty() && runs.getLast().term() == term) {
-      return false;
-    }
-    runs.add(new TermRun(index, term));
-    return true;
-  }
-
   /** Starts with an empty log at this index. */
   void restart(long firstIndex) {
-    restart(firstIndex, firstIndex - 1, List.of());
-  }
-
-  /** Starts with a log whose entries are all known. */
-  void restart(long firstIndex, long lastIndex, List<TermRun> known) {
     first = firstIndex;
-    last = lastIndex;
+    last = firstIndex - 1;
     runs.clear();
-    runs.addAll(known);
-    forgetOldest();
   }
 
   /**
@@ -88,9 +39,14 @@ final class LogRuns {
       throw new IllegalArgumentException("entry " + index + " cannot follow " + last);
     }
     last = index;
-    boolean begun = begin(index, term, runs);
-    forgetOldest();
-    return begun;
+    if (!runs.isEmpty() && runs.getLast().term() == term) {
+      return false;
+    }
+    runs.add(new TermRun(index, term));
+    if (runs.size() > limit) {
+      runs.removeFirst();
+    }
+    return true;
   }
 
   /** Removes the entries after this one. */
@@ -113,12 +69,6 @@ final class LogRuns {
     }
     if (!runs.isEmpty() && runs.getFirst().fromIndex() < first) {
       runs.set(0, new TermRun(first, runs.getFirst().term()));
-    }
-  }
-
-  private void forgetOldest() {
-    if (runs.size() > limit) {
-      runs.subList(0, runs.size() - limit).clear();
     }
   }
 

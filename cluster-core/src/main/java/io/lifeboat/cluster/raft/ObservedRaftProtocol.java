@@ -1,42 +1,29 @@
 package io.lifeboat.cluster.raft;
 
 import io.atomix.cluster.MemberId;
-import io.atomix.primitive.session.SessionId;
 import io.atomix.protocols.raft.RaftError;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.AppendResponse;
-import io.atomix.protocols.raft.protocol.CloseSessionRequest;
-import io.atomix.protocols.raft.protocol.CloseSessionResponse;
 import io.atomix.protocols.raft.protocol.CommandRequest;
 import io.atomix.protocols.raft.protocol.CommandResponse;
 import io.atomix.protocols.raft.protocol.ConfigurationResponse;
 import io.atomix.protocols.raft.protocol.ConfigureRequest;
 import io.atomix.protocols.raft.protocol.ConfigureResponse;
-import io.atomix.protocols.raft.protocol.HeartbeatRequest;
-import io.atomix.protocols.raft.protocol.HeartbeatResponse;
 import io.atomix.protocols.raft.protocol.InstallRequest;
 import io.atomix.protocols.raft.protocol.InstallResponse;
 import io.atomix.protocols.raft.protocol.JoinRequest;
 import io.atomix.protocols.raft.protocol.JoinResponse;
-import io.atomix.protocols.raft.protocol.KeepAliveRequest;
-import io.atomix.protocols.raft.protocol.KeepAliveResponse;
 import io.atomix.protocols.raft.protocol.LeaveRequest;
 import io.atomix.protocols.raft.protocol.LeaveResponse;
-import io.atomix.protocols.raft.protocol.MetadataRequest;
-import io.atomix.protocols.raft.protocol.MetadataResponse;
-import io.atomix.protocols.raft.protocol.OpenSessionRequest;
-import io.atomix.protocols.raft.protocol.OpenSessionResponse;
 import io.atomix.protocols.raft.protocol.PollRequest;
 import io.atomix.protocols.raft.protocol.PollResponse;
-import io.atomix.protocols.raft.protocol.PublishRequest;
 import io.atomix.protocols.raft.protocol.QueryRequest;
 import io.atomix.protocols.raft.protocol.QueryResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.protocols.raft.protocol.ReconfigureRequest;
 import io.atomix.protocols.raft.protocol.ReconfigureResponse;
-import io.atomix.protocols.raft.protocol.ResetRequest;
 import io.atomix.protocols.raft.protocol.TransferRequest;
 import io.atomix.protocols.raft.protocol.TransferResponse;
 import io.atomix.protocols.raft.protocol.VoteRequest;
@@ -49,11 +36,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.MessageCounters;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,12 +46,9 @@ import org.jspecify.annotations.Nullable;
  * messages only through the guards and gates of this package, and it delays the promotion of a
  * learner until it has caught up. Faults act at a lower level, on bytes.
  */
-final class ObservedRaftProtocol implements RaftServerProtocol {
-  private final NodeId self;
-  private final RaftServerProtocol delegate;
-  private final MessageCounters counters;
+final class ObservedRaftProtocol extends CountingRaftProtocol {
   private final FactSink facts;
-  private final Watch watch;
+  private final ProtocolListener watch;
   private final VoteGuard guard;
   private final PreVoteOrder preVotes;
   private final ChangeGate gate;
@@ -78,112 +59,18 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
       RaftServerProtocol delegate,
       MessageCounters counters,
       FactSink facts,
-      Watch watch,
+      ProtocolListener watch,
       VoteGuard guard,
       PreVoteOrder preVotes,
       ChangeGate gate,
       RepeatedHeartbeats repeated) {
-    this.self = self;
-    this.delegate = delegate;
-    this.counters = counters;
+    super(self, delegate, counters);
     this.facts = facts;
     this.watch = watch;
     this.guard = guard;
     this.preVotes = preVotes;
     this.gate = gate;
     this.repeated = repeated;
-  }
-
-  /** Callbacks for messages that the node must react to, on its Raft thread or another one. */
-  interface Watch {
-    long term();
-
-    /** Called on the Raft thread before each request for a vote. */
-    void asksForVotes();
-
-    /** Called on a network thread after each response to an append request. */
-    void appendAnswered(NodeId by);
-
-    /** Called on a network thread to handle an append request, in place of the engine's handler. */
-    CompletableFuture<AppendResponse> append(AppendRequest request);
-
-    /** Called on a network thread to handle a part of a snapshot, in place of the engine. */
-    CompletableFuture<InstallResponse> install(InstallRequest part);
-
-    /** Called on the Raft thread before a part of a snapshot is sent; null when it is damaged. */
-    @Nullable InstallRequest toSend(InstallRequest part);
-
-    /** Called on a network thread to handle a request for a pre-vote, in place of the engine. */
-    CompletableFuture<PollResponse> poll(PollRequest request);
-
-    /** Called on a network thread to handle a request for a vote, in place of the engine. */
-    CompletableFuture<VoteResponse> vote(VoteRequest request);
-
-    /** Called on a network thread to handle a configuration, in place of the engine. */
-    CompletableFuture<ConfigureResponse> configure(ConfigureRequest request);
-
-    /** The guard of the node's configuration. Use it on the Raft thread. */
-    ConfigurationGuard configurations();
-
-    /** Called on a network thread with a committed configuration; completes when it is stored. */
-    CompletableFuture<Void> received(Configuration committed);
-
-    /** The term of the configuration that the node uses. */
-    long configurationTerm();
-
-    /** Called on a network thread with the term of another node. */
-    void sawTerm(long term);
-
-    /** Whether the node may send entries and ask for votes. */
-    boolean mayLead();
-
-    /**
-     * Whether a candidate with this last entry may lack entries that the node's log does not show.
-     */
-    boolean refusesCandidate(long lastIndex, long lastTerm);
-
-    /** Called on the Raft thread before entries are sent. */
-    void sendsAppend(AppendRequest request);
-
-    /** Called on the Raft thread before any response to an append request is sent. */
-    void answersAppend(AppendRequest request, AppendResponse response);
-
-    /** Called on the Raft thread before the response to any other message is sent. */
-    void answers();
-
-    /** Called before a client's command is answered, on the apply thread or another one. */
-    void answersCommand();
-
-    /**
-     * Called on a network thread when a client's read arrives. The read is answered as soon as this
-     * node may do so.
-     */
-    CompletableFuture<QueryResponse> answerRead(Supplier<CompletableFuture<QueryResponse>> answer);
-
-    /** Whether this leader is briefly refusing writes because it is transferring leadership. */
-    boolean writesWait();
-
-    /** Called on a network thread when another node asks for a leadership transfer. */
-    CompletableFuture<TransferResponse> handOver(TransferRequest request);
-
-    /** Called after the node accepted an append, install or configure request from a leader. */
-    void heardFrom(NodeId leader, long term);
-
-    /**
-     * Called after an append request that left the node with all entries that the leader reported
-     * as committed.
-     */
-    void caughtUp();
-
-    /** Whether the node recently had all entries that the leader reported as committed. */
-    boolean isCaughtUp();
-
-    /** Called after a message that may have changed the node's configuration. */
-    void configurationMayHaveChanged();
-  }
-
-  private void count(MemberId to, MessageKind kind) {
-    counters.sent(self, new NodeId(to.id()), kind);
   }
 
   private <T extends RaftResponse> CompletableFuture<T> observed(
@@ -193,7 +80,7 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
       CompletableFuture<T> answer,
       Predicate<T> granted) {
     NodeId to = new NodeId(member.id());
-    counters.sent(self, to, kind);
+    count(member, kind);
     facts.offer(self.value(), new Fact.MessageSent(self, to, kind, requestTerm));
     return answer.whenComplete(
         (response, error) ->
@@ -223,53 +110,9 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   }
 
   @Override
-  public CompletableFuture<OpenSessionResponse> openSession(
-      MemberId to, OpenSessionRequest request) {
-    count(to, MessageKind.CLIENT);
-    return delegate.openSession(to, request);
-  }
-
-  @Override
-  public CompletableFuture<CloseSessionResponse> closeSession(
-      MemberId to, CloseSessionRequest request) {
-    count(to, MessageKind.CLIENT);
-    return delegate.closeSession(to, request);
-  }
-
-  @Override
-  public CompletableFuture<KeepAliveResponse> keepAlive(MemberId to, KeepAliveRequest request) {
-    count(to, MessageKind.CLIENT);
-    return delegate.keepAlive(to, request);
-  }
-
-  @Override
-  public CompletableFuture<QueryResponse> query(MemberId to, QueryRequest request) {
-    count(to, MessageKind.CLIENT);
-    return delegate.query(to, request);
-  }
-
-  @Override
-  public CompletableFuture<CommandResponse> command(MemberId to, CommandRequest request) {
-    count(to, MessageKind.CLIENT);
-    return delegate.command(to, request);
-  }
-
-  @Override
-  public CompletableFuture<MetadataResponse> metadata(MemberId to, MetadataRequest request) {
-    count(to, MessageKind.CLIENT);
-    return delegate.metadata(to, request);
-  }
-
-  @Override
   public CompletableFuture<JoinResponse> join(MemberId to, JoinRequest request) {
     count(to, MessageKind.MEMBERSHIP);
     return delegate.join(to, request).thenCompose(this::adopted);
-  }
-
-  @Override
-  public CompletableFuture<LeaveResponse> leave(MemberId to, LeaveRequest request) {
-    count(to, MessageKind.MEMBERSHIP);
-    return delegate.leave(to, request);
   }
 
   @Override
@@ -321,12 +164,6 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   private boolean isOwnPromotion(ReconfigureRequest request) {
     return request.member().memberId().id().equals(self.value())
         && request.member().getType() == RaftMember.Type.ACTIVE;
-  }
-
-  @Override
-  public CompletableFuture<HeartbeatResponse> heartbeat(MemberId to, HeartbeatRequest request) {
-    count(to, MessageKind.CLIENT);
-    return delegate.heartbeat(to, request);
   }
 
   @Override
@@ -474,53 +311,9 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   }
 
   @Override
-  public void publish(MemberId to, PublishRequest request) {
-    count(to, MessageKind.CLIENT);
-    delegate.publish(to, request);
-  }
-
-  @Override
-  public void registerOpenSessionHandler(
-      Function<OpenSessionRequest, CompletableFuture<OpenSessionResponse>> handler) {
-    delegate.registerOpenSessionHandler(handler);
-  }
-
-  @Override
-  public void unregisterOpenSessionHandler() {
-    delegate.unregisterOpenSessionHandler();
-  }
-
-  @Override
-  public void registerCloseSessionHandler(
-      Function<CloseSessionRequest, CompletableFuture<CloseSessionResponse>> handler) {
-    delegate.registerCloseSessionHandler(handler);
-  }
-
-  @Override
-  public void unregisterCloseSessionHandler() {
-    delegate.unregisterCloseSessionHandler();
-  }
-
-  @Override
-  public void registerKeepAliveHandler(
-      Function<KeepAliveRequest, CompletableFuture<KeepAliveResponse>> handler) {
-    delegate.registerKeepAliveHandler(handler);
-  }
-
-  @Override
-  public void unregisterKeepAliveHandler() {
-    delegate.unregisterKeepAliveHandler();
-  }
-
-  @Override
   public void registerQueryHandler(
       Function<QueryRequest, CompletableFuture<QueryResponse>> handler) {
     delegate.registerQueryHandler(request -> watch.answerRead(() -> handler.apply(request)));
-  }
-
-  @Override
-  public void unregisterQueryHandler() {
-    delegate.unregisterQueryHandler();
   }
 
   @Override
@@ -545,22 +338,6 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   }
 
   @Override
-  public void unregisterCommandHandler() {
-    delegate.unregisterCommandHandler();
-  }
-
-  @Override
-  public void registerMetadataHandler(
-      Function<MetadataRequest, CompletableFuture<MetadataResponse>> handler) {
-    delegate.registerMetadataHandler(handler);
-  }
-
-  @Override
-  public void unregisterMetadataHandler() {
-    delegate.unregisterMetadataHandler();
-  }
-
-  @Override
   public void registerJoinHandler(Function<JoinRequest, CompletableFuture<JoinResponse>> handler) {
     delegate.registerJoinHandler(
         request ->
@@ -568,11 +345,6 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
                 gate.pass(
                     () -> handler.apply(request),
                     () -> JoinResponse.builder().withStatus(RaftResponse.Status.ERROR).build())));
-  }
-
-  @Override
-  public void unregisterJoinHandler() {
-    delegate.unregisterJoinHandler();
   }
 
   @Override
@@ -587,19 +359,9 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   }
 
   @Override
-  public void unregisterLeaveHandler() {
-    delegate.unregisterLeaveHandler();
-  }
-
-  @Override
   public void registerTransferHandler(
       Function<TransferRequest, CompletableFuture<TransferResponse>> handler) {
     delegate.registerTransferHandler(watch::handOver);
-  }
-
-  @Override
-  public void unregisterTransferHandler() {
-    delegate.unregisterTransferHandler();
   }
 
   @Override
@@ -616,11 +378,6 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   }
 
   @Override
-  public void unregisterConfigureHandler() {
-    delegate.unregisterConfigureHandler();
-  }
-
-  @Override
   public void registerReconfigureHandler(
       Function<ReconfigureRequest, CompletableFuture<ReconfigureResponse>> handler) {
     delegate.registerReconfigureHandler(
@@ -632,11 +389,6 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
                         ReconfigureResponse.builder()
                             .withStatus(RaftResponse.Status.ERROR)
                             .build())));
-  }
-
-  @Override
-  public void unregisterReconfigureHandler() {
-    delegate.unregisterReconfigureHandler();
   }
 
   @Override
@@ -664,11 +416,6 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   }
 
   @Override
-  public void unregisterInstallHandler() {
-    delegate.unregisterInstallHandler();
-  }
-
-  @Override
   public void registerPollHandler(Function<PollRequest, CompletableFuture<PollResponse>> handler) {
     delegate.registerPollHandler(
         request -> {
@@ -686,11 +433,6 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
   }
 
   @Override
-  public void unregisterPollHandler() {
-    delegate.unregisterPollHandler();
-  }
-
-  @Override
   public void registerVoteHandler(Function<VoteRequest, CompletableFuture<VoteResponse>> handler) {
     delegate.registerVoteHandler(
         guard.guarding(
@@ -701,11 +443,6 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
               preVotes.otherStands(new NodeId(request.candidate().id()));
               return noted(watch.vote(request));
             }));
-  }
-
-  @Override
-  public void unregisterVoteHandler() {
-    delegate.unregisterVoteHandler();
   }
 
   @Override
@@ -734,21 +471,5 @@ final class ObservedRaftProtocol implements RaftServerProtocol {
                 }
               });
         });
-  }
-
-  @Override
-  public void unregisterAppendHandler() {
-    delegate.unregisterAppendHandler();
-  }
-
-  @Override
-  public void registerResetListener(
-      SessionId sessionId, Consumer<ResetRequest> listener, Executor executor) {
-    delegate.registerResetListener(sessionId, listener, executor);
-  }
-
-  @Override
-  public void unregisterResetListener(SessionId sessionId) {
-    delegate.unregisterResetListener(sessionId);
   }
 }

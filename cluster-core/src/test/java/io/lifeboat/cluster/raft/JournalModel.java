@@ -59,6 +59,13 @@ final class JournalModel implements AutoCloseable {
     log = open();
   }
 
+  /** From now on the log is written through an {@link IndexedLog}, until it is reopened. */
+  void follow(LogListener listener) {
+    IndexedLog indexed = new IndexedLog(log, false);
+    indexed.readAndFollow(listener);
+    log = indexed;
+  }
+
   RaftLog log() {
     return log;
   }

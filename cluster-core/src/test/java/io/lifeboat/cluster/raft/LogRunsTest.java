@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.model.TermRun;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -13,48 +12,11 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
 class LogRunsTest {
-  @Property
-  void findsEveryRunAndLooksAtFewEntries(
-      @ForAll("lengths") List<Integer> lengths,
-      @ForAll @LongRange(min = 1, max = 1_000) long first) {
-    List<TermRun> runs = new ArrayList<>();
-    long next = first;
-    for (int i = 0; i < lengths.size(); i++) {
-      runs.add(new TermRun(next, 2L * i + 1));
-      next += lengths.get(i);
-    }
-    AtomicInteger looks = new AtomicInteger();
-
-    List<TermRun> found =
-        LogRuns.between(
-            first,
-            next - 1,
-            index -> {
-              looks.incrementAndGet();
-              return runs.stream()
-                  .filter(run -> run.fromIndex() <= index)
-                  .mapToLong(TermRun::term)
-                  .max()
-                  .orElseThrow();
-            });
-
-    assertThat(found).isEqualTo(runs);
-    long halvings = 64L - Long.numberOfLeadingZeros(Math.max(1, next - first));
-    assertThat(looks.get()).isLessThanOrEqualTo((int) (2 + runs.size() * (halvings + 1)));
-  }
-
-  @Provide
-  Arbitrary<List<Integer>> lengths() {
-    return Arbitraries.integers().between(1, 1_000_000).list().ofMinSize(1).ofMaxSize(20);
-  }
-
   @Test
   void anEmptyLogHasNoRuns() {
-    assertThat(LogRuns.between(1, 0, index -> Long.parseLong("nobody asks"))).isEmpty();
     assertThat(new LogRuns(4).runs()).isEmpty();
     assertThat(new LogRuns(4).lastIndex()).isZero();
   }

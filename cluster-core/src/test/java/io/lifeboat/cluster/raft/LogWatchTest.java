@@ -2,11 +2,13 @@ package io.lifeboat.cluster.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.atomix.protocols.raft.storage.log.entry.KeepAliveEntry;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.TermRun;
+import io.lifeboat.cluster.storage.RecordAccess;
+import io.lifeboat.cluster.storage.SegmentFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -96,33 +98,18 @@ class LogWatchTest {
   }
 
   @Test
-  void aLogThatCouldNotBeFollowedIsFollowedAgainOnceItCan() throws Exception {
+  void recordDamagedAfterItsAppendDoesNotChangeTheBlock() throws Exception {
     try (JournalModel journal = new JournalModel(directory)) {
       LogWatch watch = watch(journal);
-      journal.initialize(1);
-      journal.put(1, "a", "1");
-      watch.sample(0, 0);
-      journal.append(new KeepAliveEntry(2, 0, null, null, null)); // has no digest
-      facts.seen.clear();
-      for (int look = 0; look < 10; look++) {
-        watch.sample(0, 0);
+      for (int i = 0; i < LogBlocks.BLOCK; i++) {
+        journal.put(1, "key", "value " + (10 + i));
       }
-      assertThat(facts.seen).isEmpty();
+      Path file = SegmentFile.list(directory).getFirst().file();
+      RecordAccess.write(file, 1_000, ByteBuffer.allocate(200));
 
-      journal.truncate(2);
-      journal.initialize(3);
-      for (int look = 0; look < 64 && facts.seen.isEmpty(); look++) {
-        watch.sample(0, 0);
-      }
-      assertThat(facts.shapes())
-          .containsExactly(shape(1, 3, 0, new TermRun(1, 1), new TermRun(3, 3)));
-      journal.put(3, "a", "2");
-      watch.sample(0, 0);
-      journal.initialize(4);
-      watch.sample(0, 0);
-      assertThat(facts.shapes())
-          .last()
-          .isEqualTo(shape(1, 5, 0, new TermRun(1, 1), new TermRun(3, 3), new TermRun(5, 4)));
+      watch.sample(LogBlocks.BLOCK, 0);
+
+      assertThat(facts.blocks()).containsExactly(journal.block(1));
     }
   }
 
@@ -229,7 +216,9 @@ class LogWatchTest {
   }
 
   private LogWatch watch(JournalModel journal) {
-    return new LogWatch(JournalModel.NODE, journal.log(), new JournalFiles(directory), facts);
+    LogWatch watch = new LogWatch(JournalModel.NODE, facts);
+    journal.follow(watch);
+    return watch;
   }
 
   private static Fact.LogShape shape(long first, long last, long snapshot, TermRun... runs) {
