@@ -8,12 +8,9 @@ import io.lifeboat.cluster.checker.SafetyProperty;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.FailReason;
-import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
@@ -21,18 +18,15 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a scenario. It runs on the thread that calls {@link #run}. */
@@ -50,9 +44,8 @@ final class ScenarioRun {
   private final List<StepRun> steps = new ArrayList<>();
   private final PriorityBlockingQueue<Task> agenda = new PriorityBlockingQueue<>();
   private final AtomicLong taskNumber = new AtomicLong();
-  private final AtomicInteger unanswered = new AtomicInteger();
+  private final StepCommands commands;
 
-  private WorkloadSettings workload;
   private long beganNanos;
   private long beganMicros;
 
@@ -98,11 +91,11 @@ final class ScenarioRun {
     this.seed = seed;
     this.limits = limits;
     this.cluster = cluster;
-    this.workload = scenario.workload();
     this.state = new RunState(new Random(seed));
     for (Step step : scenario.steps()) {
       steps.add(new StepRun(steps.size() + 1, step));
     }
+    this.commands = new StepCommands(cluster, state, steps, scenario.workload(), this::plan);
   }
 
   void onFact(FactRecord record) {
@@ -143,6 +136,7 @@ final class ScenarioRun {
     if (!state.awaitMs(state::isLeaderReady, limits.readyMs())) {
       return "No leader was ready within " + limits.readyMs() + " ms.";
     }
+    WorkloadSettings workload = scenario.workload();
     boolean writes = workload.enabled() && workload.writePercent() > 0;
     if (writes && !state.awaitMs(state::isFirstWriteAcknowledged, limits.readyMs())) {
       return "No write was acknowledged within " + limits.readyMs() + " ms.";
@@ -235,7 +229,7 @@ final class ScenarioRun {
     if (paused || probe != null || now - nanosAt(scenario.durationMs()) < 0) {
       return false;
     }
-    boolean allDone = agenda.isEmpty() && unanswered.get() == 0;
+    boolean allDone = agenda.isEmpty() && commands.areAnswered();
     return allDone || now - nanosAt(scenario.durationMs() + limits.outcomeMs()) >= 0;
   }
 
@@ -333,7 +327,7 @@ final class ScenarioRun {
       paused = true;
       awaitRecovery(index, limitMs, now);
     } else {
-      perform(step.action(), steps.get(index));
+      commands.perform(step.action(), steps.get(index));
       planStep(index + 1);
     }
   }
@@ -398,7 +392,7 @@ final class ScenarioRun {
   }
 
   private void probe(long limitMs, Consumer<Recovery> then) {
-    RecoveryProbe started = new RecoveryProbe(state, limitMs, untilBroken, this::ask);
+    RecoveryProbe started = new RecoveryProbe(state, limitMs, untilBroken, commands::ask);
     probe = started;
     poll(started, then);
   }
@@ -414,8 +408,6 @@ final class ScenarioRun {
     }
   }
 
-  // Commands
-
   /** A step that is expected to be refused is submitted in any case. */
   private boolean isWaiting(Step step, long waitedMs) {
     boolean noLeader =
@@ -427,107 +419,11 @@ final class ScenarioRun {
     return noLeader || busy;
   }
 
-  private void perform(StepAction action, StepRun run) {
-    if (action instanceof StepAction.Revert(int step)) {
-      revert(run, steps.get(step - 1));
-      return;
-    }
-    StepOrder order = StepOrder.of(action, this::find);
-    Target nobody = order.nobody();
-    if (nobody != null) {
-      String why = "nobody was found for \"" + nobody + "\"";
-      if (nobody.mayBeEmpty()) {
-        run.idle(why);
-      } else {
-        run.withoutTarget(why);
-      }
-    } else if (action instanceof StepAction.Restart restart) {
-      run.asked(order.from(), 2 * order.from().size());
-      order.from().forEach(node -> restart(run, node, restart.pauseMs()));
-    } else {
-      run.asked(whom(action, order), order.commands().size());
-      if (order.commands().getFirst() instanceof OperatorCommand.RemoveNode) {
-        submitInTurn(run, order.commands());
-      } else {
-        order.commands().forEach(command -> submit(run, command));
-      }
-    }
-  }
-
-  /**
-   * Submits commands one after the other, because only one membership change is possible at a time.
-   */
-  private void submitInTurn(StepRun run, List<Command> commands) {
-    if (!commands.isEmpty()) {
-      run.submitted(
-          ask(
-              commands.getFirst(),
-              outcome -> {
-                run.answered(outcome);
-                plan(
-                    System.nanoTime(),
-                    () -> submitInTurn(run, commands.subList(1, commands.size())));
-              }));
-    }
-  }
-
-  private List<NodeId> find(Target target, Set<NodeId> gone) {
-    return state.resolve(targets -> targets.resolve(target, gone));
-  }
-
-  /** Resolves the sides of a step one after the other. The two sides of links may share nodes. */
-  private static List<NodeId> whom(StepAction action, StepOrder order) {
-    Stream<NodeId> all = Stream.concat(order.from().stream(), order.to().stream());
-    return action instanceof StepAction.OnLinks ? all.distinct().sorted().toList() : all.toList();
-  }
-
-  private void restart(StepRun run, NodeId node, long pauseMs) {
-    ask(
-        new OperatorCommand.StopNode(node),
-        stopped -> {
-          run.answered(stopped);
-          long at = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
-          plan(at, () -> submit(run, new OperatorCommand.StartNode(node)));
-        });
-  }
-
-  private void revert(StepRun run, StepRun earlier) {
-    List<String> faults = state.faultsOf(earlier.commands());
-    if (faults.isEmpty()) {
-      run.idle("no fault of step " + earlier.number() + " is active");
-      return;
-    }
-    run.asked(List.of(), faults.size());
-    faults.forEach(fault -> submit(run, new NemesisCommand.RevertFault(fault)));
-  }
-
-  private void submit(StepRun run, Command command) {
-    if (command instanceof OperatorCommand.SetWorkload set) {
-      workload = set.settings();
-    }
-    run.submitted(ask(command, run::answered));
-  }
-
-  private CommandId ask(Command command, Consumer<Outcome> then) {
-    unanswered.incrementAndGet();
-    Submission submission = cluster.submit(command);
-    state.submitted(submission.id(), command);
-    submission
-        .outcome()
-        .whenComplete(
-            (outcome, error) -> {
-              then.accept(
-                  error == null ? outcome : new Outcome.Info(String.valueOf(error.getMessage())));
-              unanswered.decrementAndGet();
-              state.signal();
-            });
-    return submission.id();
-  }
-
   // End
 
   /** Stops the load, and waits until all replicas have reached the same index. */
   private void settle() throws InterruptedException {
+    WorkloadSettings workload = commands.workload();
     if (workload.enabled()) {
       Command stop = new OperatorCommand.SetWorkload(workload.withEnabled(false));
       obstacle(cluster.submit(stop).outcome(), limits.outcomeMs(), "The load was not stopped");

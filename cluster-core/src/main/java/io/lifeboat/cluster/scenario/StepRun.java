@@ -117,6 +117,10 @@ final class StepRun {
             .distinct()
             .collect(Collectors.joining("; "));
     String said = other && expected != null ? detail + "; " + words(expected) : detail;
+    if (anyFail && anyOk) {
+      long failed = all.stream().filter(Outcome.Fail.class::isInstance).count();
+      said = failed + " of " + all.size() + " commands failed: " + said;
+    }
     return new StepReport(number, step.atMs(), step.word(), nodes, outcome, asExpected, said);
   }
 

@@ -151,6 +151,26 @@ class ScenarioRunnerTest {
   }
 
   @Test
+  void stepOnSeveralNodesCountsItsFailedCommands() throws Exception {
+    Outcome refused = new Outcome.Fail(FailReason.WRONG_STATE, "n3 is busy");
+    ScenarioReport report =
+        run(
+            3,
+            100,
+            "{\"atMs\": 10, \"do\": \"stop\", \"target\": [\"n2\", \"n3\"]}",
+            PATIENT,
+            c ->
+                c.answers =
+                    command ->
+                        CompletableFuture.completedFuture(
+                            command.equals(new OperatorCommand.StopNode(NodeId.of(3)))
+                                ? refused
+                                : Outcome.Ok.PLAIN));
+
+    assertThat(report.steps().getFirst().detail()).startsWith("1 of 2 commands failed: ");
+  }
+
+  @Test
   void theReportKeepsItsNames() throws Exception {
     ScenarioReport report = run(3, 100, KILL_LEADER);
     JsonNode json = JsonMapper.shared().readTree(report.toJson());
