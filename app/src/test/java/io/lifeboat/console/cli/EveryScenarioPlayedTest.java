@@ -2,13 +2,8 @@ package io.lifeboat.console.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.runtime.EmbeddedCluster;
-import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.console.application.scenario.ShippedScenarios;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.Terminal;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -21,8 +16,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(3_600)
 class EveryScenarioPlayedTest {
   private static final int TOGETHER = 3;
-
-  private record Run(String scenario, int code, String output) {}
 
   @Test
   void guardsHoldAgainstMixedFaults() {
@@ -39,32 +32,22 @@ class EveryScenarioPlayedTest {
 
   /** A run that the others kept from reaching a verdict is repeated alone. */
   private static void assertAllHold(List<String> scenarios) {
-    List<CompletableFuture<Run>> runs;
+    List<CompletableFuture<CommandRun>> runs;
     try (ExecutorService pool = Executors.newFixedThreadPool(TOGETHER)) {
       runs =
           scenarios.stream()
-              .map(scenario -> CompletableFuture.supplyAsync(() -> run(scenario), pool))
+              .map(
+                  scenario ->
+                      CompletableFuture.supplyAsync(
+                          () -> CommandRun.of("run", scenario, "--seed", "29"), pool))
               .toList();
     }
-    List<Run> ended =
+    List<CommandRun> ended =
         runs.stream()
             .map(CompletableFuture::join)
-            .map(run -> run.code() == ExitCode.NOT_KNOWN ? run(run.scenario()) : run)
+            .map(run -> run.code() == ExitCode.NOT_KNOWN ? run.again() : run)
             .toList();
 
     assertThat(ended.stream().filter(run -> run.code() != ExitCode.HOLDS)).isEmpty();
-  }
-
-  private static Run run(String scenario) {
-    StringWriter out = new StringWriter();
-    PrintWriter printer = new PrintWriter(out, true);
-    int code =
-        new LifeboatCommand(
-                options -> 7,
-                EmbeddedCluster::new,
-                RunLimits.DEFAULT,
-                new Terminal(printer, printer))
-            .execute(List.of("--lang", "en", "run", scenario, "--seed", "29"));
-    return new Run(scenario, code, out.toString());
   }
 }

@@ -9,14 +9,10 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
-import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.instructor.InitialCondition;
 import io.lifeboat.console.application.instructor.InitialConditions;
-import io.lifeboat.console.cli.common.Terminal;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,17 +117,9 @@ class SecondReleaseFilesTest {
 
   /** What a command prints; it must succeed. */
   private static String output(String... arguments) {
-    StringWriter out = new StringWriter();
-    PrintWriter printer = new PrintWriter(out, true);
-    int code =
-        new LifeboatCommand(
-                options -> 7,
-                EmbeddedCluster::new,
-                RunLimits.DEFAULT,
-                new Terminal(printer, printer))
-            .execute(Stream.concat(Stream.of("--lang", "en"), Stream.of(arguments)).toList());
-    assertThat(code).as(out.toString()).isZero();
-    return out.toString();
+    CommandRun run = CommandRun.of(arguments);
+    assertThat(run.code()).as(run.output()).isZero();
+    return run.output();
   }
 
   private String file(String name) {

@@ -36,7 +36,7 @@ final class Draft {
   private @Nullable EventKind event;
 
   /**
-   * @param damages whether replicas are damaged, which can only be repaired from a sound majority
+   * @param damages whether replicas are damaged, which can only be repaired from an intact majority
    */
   Draft(Dice dice, int nodes, boolean damages, int timeoutMs) {
     this.damages = damages;

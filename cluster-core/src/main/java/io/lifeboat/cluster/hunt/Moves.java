@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * All moves. None breaks a promise by design: none switches a guard off, damages the last sound
+ * All moves. None breaks a promise by design: none switches a guard off, damages the last intact
  * copy, or leaves the service reduced.
  */
 final class Moves {

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a node use the newest configuration in its log, or else the newest committed one
- * (dissertation §4.1; decision 25). The engine sends configurations beside the log, keeps one whose
- * entry was removed, and forgets an uncommitted one at a restart. Confined to the node's Raft
+ * (dissertation §4.1; decision 25). The engine sends configurations outside the log, keeps one
+ * whose entry was removed, and forgets an uncommitted one at a restart. Confined to the node's Raft
  * thread.
  */
 final class ConfigurationGuard implements LogListener {
@@ -96,7 +96,7 @@ final class ConfigurationGuard implements LogListener {
     follow();
   }
 
-  /** A leader has sent a configuration beside the log. */
+  /** A leader has sent a configuration outside the log. */
   void received(Configuration sent) {
     if (on.getAsBoolean()) {
       commit(copy(sent));
@@ -123,7 +123,7 @@ final class ConfigurationGuard implements LogListener {
     }
   }
 
-  /** Beside the log, a leader sends only what is committed. */
+  /** Outside the log, a leader sends only what is committed. */
   ConfigureRequest toSend(ConfigureRequest request) {
     ConfigureRequest safe = committedRequest(request.term());
     return safe == null ? request : safe;

@@ -103,7 +103,7 @@ final class LeaderLog {
     return new DefaultRaftMember(MemberId.from(node), type, Instant.ofEpochMilli(TIME));
   }
 
-  /** The request that sends the configuration at this index beside the log. */
+  /** The request that sends the configuration at this index outside the log. */
   ConfigureRequest configuration(int index) {
     return new ConfigureRequest(
         term, "n1", index, TIME, ((ConfigurationEntry) entries.get(index - 1)).members());

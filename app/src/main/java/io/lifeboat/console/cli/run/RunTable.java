@@ -84,7 +84,9 @@ final class RunTable {
                 failover.lost(),
                 failover.lostTerm())
             : messages.get(
-                CliMsg.FIGURES_FAILOVER,
+                leader.equals(failover.lost())
+                    ? CliMsg.FIGURES_FAILOVER_SAME
+                    : CliMsg.FIGURES_FAILOVER,
                 failover.number(),
                 cause,
                 failover.lost(),
