@@ -62,7 +62,7 @@ record ClientEvent(
       boolean refused,
       @Nullable Long nanos)
       throws HistoryMistakeException {
-    boolean nemesis = process.text().equals("nemesis");
+    boolean nemesis = process.text().contains("nemesis");
     return new ClientEvent(
         process.text(),
         type(type),

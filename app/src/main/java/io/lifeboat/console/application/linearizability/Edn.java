@@ -2,6 +2,7 @@ package io.lifeboat.console.application.linearizability;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ record Edn(Form kind, String text, List<Edn> items, long line, int column) {
     /** Numbers, symbols, characters, true and false. */
     WORD,
     LIST,
+    SET,
     MAP
   }
 
@@ -31,7 +33,7 @@ record Edn(Form kind, String text, List<Edn> items, long line, int column) {
   @Nullable Edn get(String key) {
     for (int at = 0; at + 1 < items.size(); at += 2) {
       Edn name = items.get(at);
-      if (name.text().equals(key) && name.kind() != Form.LIST && name.kind() != Form.MAP) {
+      if (name.text().equals(key) && name.items().isEmpty()) {
         return items.get(at + 1);
       }
     }
@@ -46,18 +48,26 @@ record Edn(Form kind, String text, List<Edn> items, long line, int column) {
     return kind == Form.LIST && items.size() == 2;
   }
 
-  /** The value as text; null for nil. Equal values have equal texts. */
+  /** The value as text, a string without its quotes; null for nil. */
   @Nullable String value() {
-    return kind == Form.NIL ? null : written();
+    return kind == Form.NIL ? null : kind == Form.STRING ? text : written();
   }
 
-  private String written() {
+  /** The value in EDN. Two values have the same text if and only if they are equal. */
+  String written() {
     return switch (kind) {
       case NIL -> "nil";
       case KEYWORD -> ":" + text;
-      case STRING, WORD -> text;
+      case WORD -> text;
+      case STRING -> '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
       case LIST -> items.stream().map(Edn::written).collect(Collectors.joining(" ", "[", "]"));
-      case MAP -> items.stream().map(Edn::written).collect(Collectors.joining(" ", "{", "}"));
+      case SET ->
+          items.stream().map(Edn::written).sorted().collect(Collectors.joining(" ", "#{", "}"));
+      case MAP ->
+          IntStream.range(0, items.size() / 2)
+              .mapToObj(at -> items.get(2 * at).written() + " " + items.get(2 * at + 1).written())
+              .sorted()
+              .collect(Collectors.joining(" ", "{", "}"));
     };
   }
 }

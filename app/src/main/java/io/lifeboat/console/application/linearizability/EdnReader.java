@@ -45,10 +45,27 @@ final class EdnReader {
     this.lineStart = lineStart;
   }
 
+  /** The value that a user typed. What is not exactly one value is taken as a string. */
+  static Edn valueOrString(String typed) {
+    Edn string = new Edn(Form.STRING, typed, List.of(), 1, 1);
+    try {
+      EdnReader reader = new EdnReader(typed);
+      Edn value = reader.next();
+      return value == null || reader.hasMoreText() ? string : value;
+    } catch (HistoryMistakeException _) {
+      return string;
+    }
+  }
+
   /** The next value, or null at the end. */
   @Nullable Edn next() throws HistoryMistakeException {
     skip();
     return at >= end ? null : value();
+  }
+
+  /** Whether more than spaces follow, be it EDN or not. */
+  boolean hasMoreText() {
+    return !text.substring(at, end).isBlank();
   }
 
   /**
@@ -68,7 +85,7 @@ final class EdnReader {
     return switch (first) {
       case '(', '[' -> collection(Form.LIST, first == '(' ? ')' : ']');
       case '{' -> collection(Form.MAP, '}');
-      case '"' -> new Edn(Form.STRING, string(), List.of(), valueLine, column);
+      case '"' -> new Edn(Form.STRING, string(false), List.of(), valueLine, column);
       case '#' -> tagged();
       case '^' -> {
         at++;
@@ -82,7 +99,7 @@ final class EdnReader {
   }
 
   /** The value that must follow here. */
-  private Edn required() throws HistoryMistakeException {
+  Edn required() throws HistoryMistakeException {
     if (++deep > MOST_DEEP) {
       throw mistake(LinearizabilityMsg.MISTAKE_TOO_DEEP);
     }
@@ -127,20 +144,33 @@ final class EdnReader {
     return new Edn(kind, "", items, openLine, openColumn);
   }
 
-  /** After {@code #}: a set, a namespaced map, or a tag with its value. */
+  /** After {@code #}: a set, a pattern, a namespaced map, or a tag with its value. */
   private Edn tagged() throws HistoryMistakeException {
     at++;
     if (at >= end) {
       throw mistake(LinearizabilityMsg.MISTAKE_ENDS_EARLY);
     }
     if (text.charAt(at) == '{') {
-      return collection(Form.LIST, '}');
+      return collection(Form.SET, '}');
+    }
+    if (text.charAt(at) == '#' || text.charAt(at) == '\'') {
+      return word(line, column()); // ##Inf, or a var
+    }
+    if (text.charAt(at) == '"') {
+      long patternLine = line;
+      int column = column();
+      return new Edn(Form.STRING, string(true), List.of(), patternLine, column);
     }
     word(line, column());
     return required();
   }
 
-  private String string() throws HistoryMistakeException {
+  /**
+   * Reads a string.
+   *
+   * @param isPattern whether it is a regular expression, which has escapes that strings lack
+   */
+  private String string(boolean isPattern) throws HistoryMistakeException {
     long openLine = line;
     int openColumn = column();
     StringBuilder out = new StringBuilder();
@@ -152,7 +182,7 @@ final class EdnReader {
       }
       if (next == '\\' && at + 1 < end) {
         at++;
-        out.append(escaped());
+        out.append(isPattern ? text.charAt(at) : escaped());
       } else {
         out.append(next);
         countLine(next, at + 1);

@@ -6,16 +6,21 @@ import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.console.application.linearizability.ClientEvent.Stage;
 import io.lifeboat.console.application.linearizability.ClientHistory.FaultBand;
+import io.lifeboat.console.application.linearizability.Edn.Form;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Pairs calls and responses into operations. */
 final class EventPairs {
   private static final String ONLY_KEY = "register";
+  private static final String INITIAL_CLIENT = "initial";
   private static final long NANOS_PER_MICRO = 1_000;
 
   private record Call(ClientEvent event, long micros) {}
@@ -28,13 +33,19 @@ final class EventPairs {
   /** Whether values are strings that are appended to, so that an empty string means no value. */
   private final boolean texts;
 
+  /** Whether strings keep their quotes, because other values could be mistaken for them. */
+  private final boolean quotesValues;
+
+  private final boolean quotesKeys;
+  private final boolean strictCas;
   private final boolean timed;
   private final Map<String, Call> open = new LinkedHashMap<>();
   private final List<ClientOperation> operations = new ArrayList<>();
   private final Map<String, Long> faultsSince = new LinkedHashMap<>();
   private final List<FaultBand> faults = new ArrayList<>();
 
-  private EventPairs(List<ClientEvent> events) {
+  private EventPairs(List<ClientEvent> events, boolean strictCas) {
+    this.strictCas = strictCas;
     this.events = events;
     List<ClientEvent> calls =
         events.stream().filter(one -> !one.isFault() && one.type() == Stage.INVOKE).toList();
@@ -44,6 +55,34 @@ final class EventPairs {
         calls.stream()
             .anyMatch(one -> one.action() == ClientAction.APPEND || one.function().equals("get"));
     this.timed = !events.isEmpty() && events.stream().allMatch(one -> one.nanos() != null);
+    // Appends join texts, whatever they are made of.
+    this.quotesValues =
+        calls.stream().noneMatch(one -> one.action() == ClientAction.APPEND)
+            && mixesStrings(events.stream().flatMap(this::values));
+    this.quotesKeys = mixesStrings(calls.stream().flatMap(one -> Stream.ofNullable(keyOf(one))));
+  }
+
+  /** The values that an event writes, expects or returns. */
+  private Stream<Edn> values(ClientEvent event) {
+    Edn value = event.value();
+    boolean counts =
+        event.action() == ClientAction.READ
+            ? event.type() == Stage.OK
+            : event.type() == Stage.INVOKE && !event.isFault();
+    if (value == null || !counts) {
+      return Stream.empty();
+    }
+    Edn plain = keyedValues && value.isPair() ? value.items().get(1) : value;
+    return event.action() == ClientAction.COMPARE_AND_SET
+        ? plain.items().stream()
+        : Stream.of(plain);
+  }
+
+  private static boolean mixesStrings(Stream<Edn> values) {
+    Set<Form> forms = EnumSet.noneOf(Form.class);
+    values.forEach(value -> forms.add(value.kind()));
+    forms.remove(Form.NIL);
+    return forms.contains(Form.STRING) && forms.size() > 1;
   }
 
   private static boolean hasKeyInValue(ClientEvent call) {
@@ -53,11 +92,41 @@ final class EventPairs {
         && (call.action() != ClientAction.COMPARE_AND_SET || value.items().get(1).isPair());
   }
 
-  static ClientHistory history(List<ClientEvent> events) throws HistoryMistakeException {
-    EventPairs pairs = new EventPairs(events);
+  static ClientHistory history(List<ClientEvent> events, HistoryOptions options)
+      throws HistoryMistakeException {
+    EventPairs pairs = new EventPairs(events, options.strictCas());
     pairs.pair();
+    String initial = options.initial();
+    if (initial != null) {
+      pairs.startWith(initial);
+    }
     return new ClientHistory(
         pairs.operations, StartingValue.ABSENT, pairs.timed, pairs.faults, false);
+  }
+
+  /** The first value of each key counts as a write that ends before all other operations. */
+  private void startWith(String initial) {
+    String value = text(EdnReader.valueOrString(initial));
+    for (String key : operations.stream().map(ClientOperation::key).distinct().toList()) {
+      operations.add(
+          new ClientOperation(
+              INITIAL_CLIENT,
+              key,
+              ClientAction.WRITE,
+              value,
+              null,
+              null,
+              OperationEnding.OK,
+              0,
+              0L,
+              null,
+              null));
+    }
+  }
+
+  /** Whether an operation only stands for the first value of its key. */
+  static boolean isInitial(ClientOperation operation) {
+    return operation.calledMicros() == 0 && operation.client().equals(INITIAL_CLIENT);
   }
 
   private void pair() throws HistoryMistakeException {
@@ -95,8 +164,8 @@ final class EventPairs {
       case FAIL -> {
         if (answer.timedOut()) {
           add(call, answer, OperationEnding.NOT_KNOWN, null);
-        } else if (!swap || !answer.refused()) {
-          // A compare-and-set that failed with an error proves nothing about the value.
+        } else if (!swap || (strictCas && !answer.refused())) {
+          // For the checker, a failed compare-and-set proves that the key held another value.
           add(call, answer, OperationEnding.FAILED, micros);
         }
       }
@@ -144,10 +213,14 @@ final class EventPairs {
             null));
   }
 
-  private String key(ClientEvent event) {
-    Edn value = event.value();
-    Edn key = keyedValues && value != null ? value.items().getFirst() : event.key();
-    return key == null ? ONLY_KEY : String.valueOf(key.value());
+  private @Nullable Edn keyOf(ClientEvent call) {
+    Edn value = call.value();
+    return keyedValues && value != null ? value.items().getFirst() : call.key();
+  }
+
+  private String key(ClientEvent call) {
+    Edn key = keyOf(call);
+    return key == null ? ONLY_KEY : quotesKeys ? key.written() : String.valueOf(key.value());
   }
 
   /** The value without its key. */
@@ -163,8 +236,13 @@ final class EventPairs {
   }
 
   private @Nullable String text(@Nullable Edn value) {
-    String text = value == null ? null : value.value();
-    return texts && text != null && text.isEmpty() ? null : text;
+    if (value == null || value.is(Form.NIL)) {
+      return null;
+    }
+    if (texts && value.is(Form.STRING) && value.text().isEmpty()) {
+      return null;
+    }
+    return quotesValues ? value.written() : value.value();
   }
 
   /**

@@ -23,11 +23,12 @@ public final class HistoryFile {
   private HistoryFile() {}
 
   /**
-   * Reads a Lifeboat recording, operations in EDN, or Jepsen's log.
+   * Reads a Lifeboat recording, operations in EDN or JSON, or Jepsen's log.
    *
    * @throws HistoryMistakeException with the position, if the file contains anything else
    */
-  public static ClientHistory read(Path file) throws IOException, HistoryMistakeException {
+  public static ClientHistory read(Path file, HistoryOptions options)
+      throws IOException, HistoryMistakeException {
     // A pipe can be read only once.
     if (Files.isRegularFile(file) && startsLikeRecording(file)) {
       return RecordedOperations.read(file);
@@ -36,7 +37,7 @@ public final class HistoryFile {
       throw new HistoryMistakeException(
           1, 1, Text.of(LinearizabilityMsg.MISTAKE_TOO_LARGE, MOST_BYTES / 1024 / 1024));
     }
-    return parse(Files.readAllBytes(file));
+    return parse(Files.readAllBytes(file), options);
   }
 
   private static boolean startsLikeRecording(Path file) throws IOException {
@@ -47,12 +48,12 @@ public final class HistoryFile {
     }
   }
 
-  static ClientHistory parse(byte[] bytes) throws HistoryMistakeException {
+  static ClientHistory parse(byte[] bytes, HistoryOptions options) throws HistoryMistakeException {
     List<ClientEvent> events = HistoryScanner.events(text(bytes));
     if (events.stream().allMatch(ClientEvent::isFault)) {
       throw new HistoryMistakeException(1, 1, Text.of(LinearizabilityMsg.MISTAKE_NONE));
     }
-    return EventPairs.history(events);
+    return EventPairs.history(events, options);
   }
 
   private static String text(byte[] bytes) throws HistoryMistakeException {

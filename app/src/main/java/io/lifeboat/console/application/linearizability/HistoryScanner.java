@@ -11,17 +11,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the calls and responses in a text, given as EDN maps or as lines of Jepsen's log. */
+/** Finds the calls and responses in a text, in EDN, in JSON or in Jepsen's log. */
 final class HistoryScanner {
   private static final Pattern LOGGED =
-      Pattern.compile("(\\S+)[ \\t]+:(?:invoke|ok|fail|info)[ \\t]+:\\S");
-  private static final Pattern HALF_LOGGED =
-      Pattern.compile("jepsen\\.util[ \\t]+(?:-[ \\t]+)?(?:\\d+|:nemesis)\\b");
-  private static final Pattern OTHER_LOG_LINE =
       Pattern.compile(
-          "^(?:\\d{4}-|\\[|INFO|WARN|ERROR|DEBUG|TRACE|\\s|Caused"
-              + " by|[\\w.$]+(?:Exception|Error)\\b|;).*");
+          "(?<!\\S)([\\w.-]++|:[\\w-]*nemesis[\\w-]*+)"
+              + "[ \\t]++:(?:invoke|ok|fail|info)[ \\t]++:\\S");
+  private static final Pattern HALF_LOGGED =
+      Pattern.compile("jepsen\\.util:?[ \\t]+(?:-[ \\t]+)?\\d+[ \\t]+:");
+  private static final Pattern TEST_STARTS =
+      Pattern.compile("jepsen\\.core:?[ \\t]+(?:-[ \\t]+)?Running test");
 
+  private static final Pattern BRACKETED_PREFIX = Pattern.compile("\\[[^\\[\\]{}]*+\\][ \\t]++\\w");
   private static final int MOST_SHARED = 100_000;
 
   private final List<ClientEvent> events = new ArrayList<>();
@@ -32,10 +33,16 @@ final class HistoryScanner {
 
   static List<ClientEvent> events(String text) throws HistoryMistakeException {
     HistoryScanner reader = new HistoryScanner();
-    if (isEdn(text)) {
+    if (JsonHistory.isJson(text)) {
+      JsonHistory.read(text, reader::add);
+    } else if (isEdn(text)) {
       new EdnReader(text).readAll(reader::add);
     } else {
-      reader.readLines(text);
+      reader.readLines(text, reader::readWords);
+      // Otherwise the maps in a log are its settings and its analysis, which quotes operations.
+      if (reader.events.isEmpty()) {
+        reader.readLines(text, reader::readMap);
+      }
     }
     return reader.events;
   }
@@ -50,10 +57,17 @@ final class HistoryScanner {
           return false;
         }
       } else if (!Character.isWhitespace(next) && next != ',' && next != '\ufeff') {
-        return "{[(#^".indexOf(next) >= 0 && !text.startsWith("[20", at);
+        return "{[(#^".indexOf(next) >= 0 && !startsWithLogLine(text, at);
       }
     }
     return false;
+  }
+
+  /** A log's lines may start with a time or a thread in brackets. */
+  private static boolean startsWithLogLine(String text, int at) {
+    int end = text.indexOf('\n', at);
+    String line = text.substring(at, end < 0 ? text.length() : end);
+    return line.startsWith("[20") || BRACKETED_PREFIX.matcher(line).lookingAt();
   }
 
   /** An operation, or a list of operations. */
@@ -74,44 +88,56 @@ final class HistoryScanner {
     }
   }
 
-  private void readLines(String text) throws HistoryMistakeException {
-    long line = 1;
-    for (int from = 0; from < text.length(); line++) {
+  private interface LineReader {
+    void read(String line, long number) throws HistoryMistakeException;
+  }
+
+  private void readLines(String text, LineReader reader) throws HistoryMistakeException {
+    long number = 1;
+    for (int from = 0; from < text.length(); number++) {
       int to = text.indexOf('\n', from);
       to = to < 0 ? text.length() : to;
-      readLine(text, from, to, line);
+      reader.read(text.substring(from, to), number);
       from = to + 1;
     }
   }
 
-  private void readLine(String text, int from, int to, long line) throws HistoryMistakeException {
-    String whole = text.substring(from, to);
-    Matcher logged = LOGGED.matcher(whole);
-    int map = whole.indexOf("{:");
-    if (logged.find()) {
-      EdnReader words = new EdnReader(text, from + logged.start(1), to, line, from);
-      List<Edn> values = new ArrayList<>();
-      for (int at = 0; at < 3; at++) {
-        Edn value = words.next();
-        if (value != null) {
-          values.add(value);
-        }
+  /** Reads process, type, function and value. All that follows is an error, in free text. */
+  private void readWords(String line, long number) throws HistoryMistakeException {
+    Matcher logged = LOGGED.matcher(line);
+    if (!logged.find()) {
+      if (HALF_LOGGED.matcher(line).find()) {
+        throw notAnOperation(number, 1); // without it the verdict could be wrong
       }
-      // The text after :info may be any message, because the call contains the operation.
-      if (values.size() == 3 && !values.get(1).text().equals("info")) {
-        for (Edn value = words.next(); value != null; value = words.next()) {
-          values.add(value);
-        }
+      if (!events.isEmpty() && TEST_STARTS.matcher(line).find()) {
+        throw new HistoryMistakeException(
+            number, 1, Text.of(LinearizabilityMsg.MISTAKE_SECOND_TEST));
       }
-      addWords(values, values.getFirst());
-    } else if (map >= 0 && whole.contains(":type")) {
-      Edn value = new EdnReader(text, from + map, to, line, from).next();
-      if (value != null) {
-        add(value);
+      return;
+    }
+    EdnReader words = new EdnReader(line, logged.start(1), line.length(), number, 0);
+    Edn process = words.required();
+    Edn type = words.required();
+    Edn function = words.required();
+    Edn value = null;
+    boolean refused = false;
+    if (type.text().equals("fail")) {
+      try {
+        value = words.next();
+        refused = words.hasMoreText();
+      } catch (HistoryMistakeException _) {
+        refused = true; // an error in place of the value, which the call contains too
       }
-    } else if (HALF_LOGGED.matcher(whole).find()
-        || !(whole.isBlank() || OTHER_LOG_LINE.matcher(whole).matches())) {
-      throw notAnOperation(line, 1);
+    } else if (!type.text().equals("info") && !process.text().contains("nemesis")) {
+      value = words.next();
+    }
+    keep(ClientEvent.of(process, type, function, null, value, refused, null));
+  }
+
+  private void readMap(String line, long number) throws HistoryMistakeException {
+    int map = line.indexOf("{:");
+    if (map >= 0 && line.contains(":type") && line.contains(":process")) {
+      add(new EdnReader(line, map, line.length(), number, 0).required());
     }
   }
 

@@ -20,11 +20,16 @@ public record JudgedHistory(String name, ClientHistory history, LinearizabilityR
     boolean holds = result.verdict() == Verdict.HOLDS && !history.isMissing();
     Verdict verdict =
         holds || result.verdict() == Verdict.BROKEN ? result.verdict() : Verdict.NOT_KNOWN;
+    long initial = history.operations().stream().filter(EventPairs::isInitial).count();
     return new JudgedHistory(
         name,
         history,
         new LinearizabilityResult(
-            verdict, result.operations(), result.keys(), result.conflict(), result.limit()));
+            verdict,
+            result.operations() - initial,
+            result.keys(),
+            result.conflict(),
+            result.limit()));
   }
 
   /** Why the verdict is not known. */

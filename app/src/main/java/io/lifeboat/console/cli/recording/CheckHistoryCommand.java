@@ -10,6 +10,7 @@ import io.lifeboat.console.application.linearizability.ConflictText;
 import io.lifeboat.console.application.linearizability.ConflictWords;
 import io.lifeboat.console.application.linearizability.HistoryFile;
 import io.lifeboat.console.application.linearizability.HistoryMistakeException;
+import io.lifeboat.console.application.linearizability.HistoryOptions;
 import io.lifeboat.console.application.linearizability.JudgedHistory;
 import io.lifeboat.console.application.linearizability.LinearizabilityMsg;
 import io.lifeboat.console.application.linearizability.LinearizabilityPage;
@@ -37,6 +38,9 @@ import picocli.CommandLine.ParseResult;
 
 /** Checks histories of client operations from Lifeboat or other tools. */
 public final class CheckHistoryCommand {
+
+  private static final String INITIAL = "--initial";
+  private static final String STRICT_CAS = "--strict-cas";
 
   private final Grammar grammar;
   private final Terminal terminal;
@@ -73,6 +77,8 @@ public final class CheckHistoryCommand {
   public CommandSpec command() {
     CommandSpec command = grammar.command("check-history", LinearizabilityMsg.ABOUT, this::run);
     grammar.parameters(command, "FILE", LinearizabilityMsg.PARAMETER);
+    grammar.value(command, INITIAL, "VALUE", LinearizabilityMsg.OPTION_INITIAL);
+    grammar.flag(command, STRICT_CAS, LinearizabilityMsg.OPTION_STRICT_CAS);
     grammar.flag(command, Grammar.JSON, LinearizabilityMsg.OPTION_JSON);
     grammar.value(command, Grammar.REPORT, "FILE", LinearizabilityMsg.OPTION_REPORT);
     grammar.common(command);
@@ -98,11 +104,13 @@ public final class CheckHistoryCommand {
       inputs.add(GivenPath.of(name));
     }
     ReportFile page = ReportFile.of(report, ReportFormat.HTML.kind(), inputs, terminal);
+    HistoryOptions options =
+        new HistoryOptions(Grammar.text(parsed, INITIAL), Grammar.isSet(parsed, STRICT_CAS));
     List<File> files = new ArrayList<>();
     List<JudgedHistory> judged = new ArrayList<>();
     for (String name : Grammar.texts(parsed)) {
       try {
-        JudgedHistory one = JudgedHistory.of(name, HistoryFile.read(GivenPath.of(name)));
+        JudgedHistory one = JudgedHistory.of(name, HistoryFile.read(GivenPath.of(name), options));
         judged.add(one);
         files.add(file(one));
         if (!json) {

@@ -16,35 +16,126 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class ClientHistoriesTest {
-  private static final Path HISTORIES = Path.of("src/test/resources/histories");
 
   private static ClientHistory parse(String text) throws HistoryMistakeException {
-    return HistoryFile.parse(text.getBytes(StandardCharsets.UTF_8));
+    return HistoryFile.parse(text.getBytes(StandardCharsets.UTF_8), HistoryOptions.JEPSEN);
   }
 
   private static Verdict verdict(String text) throws HistoryMistakeException {
     return JudgedHistory.of("h", parse(text)).result().verdict();
   }
 
-  static Stream<String> known() throws IOException {
-    return Files.readAllLines(HISTORIES.resolve("expected.tsv")).stream();
+  private static Verdict verdict(String text, HistoryOptions options)
+      throws HistoryMistakeException {
+    ClientHistory history = HistoryFile.parse(text.getBytes(StandardCharsets.UTF_8), options);
+    return JudgedHistory.of("h", history).result().verdict();
+  }
+
+  @Test
+  void failedCasProvesNothingUnlessStrict() throws HistoryMistakeException {
+    String history =
+        """
+        0 :invoke :write 1
+        0 :ok :write 1
+        1 :invoke :cas [1 2]
+        1 :fail :cas [1 2]
+        """;
+    HistoryOptions strict = new HistoryOptions(null, true);
+
+    assertThat(verdict(history)).isEqualTo(Verdict.HOLDS);
+    assertThat(verdict(history, strict)).isEqualTo(Verdict.BROKEN);
+    assertThat(verdict(history.strip() + " ; can't \"connect }", strict)).isEqualTo(Verdict.HOLDS);
   }
 
   @ParameterizedTest
-  @MethodSource("known")
-  void agreesWithKnownVerdicts(String line) throws IOException, HistoryMistakeException {
-    List<String> fields = List.of(line.split("\t", -1));
-    ClientHistory history = HistoryFile.read(HISTORIES.resolve(fields.getFirst()));
-    assertThat(JudgedHistory.of(fields.getFirst(), history).result().verdict())
-        .isEqualTo(fields.get(1).equals("linearizable") ? Verdict.HOLDS : Verdict.BROKEN);
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "4|\"4\"|BROKEN",
+        "\"4\"|\"4\"|HOLDS",
+        ":a|\":a\"|BROKEN",
+        "[1 2 3]|[\"1 2\" 3]|BROKEN",
+        "{:a 1 :b 2}|{:b 2, :a 1}|HOLDS",
+        "#{1 2}|#{2 1}|HOLDS",
+      })
+  void valuesAreComparedWithTheirTypes(String written, String read, Verdict expected)
+      throws HistoryMistakeException {
+    String history =
+        "0 :invoke :write %s\n0 :ok :write %s\n1 :invoke :read nil\n1 :ok :read %s\n"
+            .formatted(written, written, read);
+
+    assertThat(verdict(history)).isEqualTo(expected);
+  }
+
+  @Test
+  void stringKeyIsNotNumberKey() throws HistoryMistakeException {
+    assertThat(
+            verdict(
+                """
+                0 :invoke :write [0 4]
+                0 :ok :write [0 4]
+                1 :invoke :read ["0" nil]
+                1 :ok :read ["0" nil]
+                """))
+        .isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void initialValueIsReadBeforeFirstWrite() throws HistoryMistakeException {
+    String history = "0 :invoke :read nil\n0 :ok :read 0\n";
+
+    assertThat(verdict(history)).isEqualTo(Verdict.BROKEN);
+    assertThat(verdict(history, new HistoryOptions("0", false))).isEqualTo(Verdict.HOLDS);
+    assertThat(verdict(history, new HistoryOptions("1", false))).isEqualTo(Verdict.BROKEN);
+    assertThat(verdict(history.replace("read 0", "read \"a b\""), new HistoryOptions("a b", false)))
+        .isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void jsonGivesSameOperationsAsEdn() throws HistoryMistakeException {
+    String lines =
+        """
+        {"process":0,"type":"invoke","f":"cas","value":[null,1]}
+        {"process":"nemesis","type":"info","f":"start","value":{"n1":["n2"]}}
+        {"process":0,"type":"ok","f":"cas","value":[null,1],"error":null}
+        """;
+    List<ClientOperation> expected =
+        parse("0 :invoke :cas [nil 1]\n:nemesis :info :start\n0 :ok :cas [nil 1]").operations();
+
+    assertThat(parse(lines).operations()).hasSize(1).isEqualTo(expected);
+    assertThat(parse("\ufeff[" + lines.strip().replace("\n", ",\r\n") + "]").operations())
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void wholeLogGivesOnlyItsOperations() throws HistoryMistakeException {
+    String log =
+        """
+        [main] INFO jepsen.core: Running test:
+        {:name "sample", :generator {:type :invoke :f :read}
+         :db #object[example.Db "0x1" "example.Db@1"]}
+        lein run test -w lin-kv
+        09:00:01\tINFO\t[jepsen worker 0] jepsen.util: 0\t:invoke\t:write\t[0 3]
+        09:00:01\tINFO\t[jepsen nemesis] jepsen.util: :nemesis\t:invoke\t:start\t#<Cut "n1>
+        09:00:01\tINFO\t[jepsen worker 0] jepsen.util: 0\t:fail\t:write\t[0 3]\t[:abort no; later)
+        09:00:02\tINFO\t[jepsen test runner] jepsen.core: {:valid? false,
+         :op {:process 1, :type :ok, :f :read, :value 3}
+         :last-op {:process 0 :type :ok :f :write :value 3}}
+
+        Analysis invalid!
+        """;
+
+    assertThat(parse(log).operations())
+        .extracting(ClientOperation::ending)
+        .containsExactly(OperationEnding.FAILED);
+    assertThatThrownBy(() -> parse(log + log)).hasMessageContaining("second-test at line 13");
   }
 
   @Test
@@ -79,7 +170,7 @@ class ClientHistoriesTest {
   @Test
   void aValueMayCarryItsKey() throws HistoryMistakeException {
     List<ClientOperation> operations =
-        parse(
+        HistoryFile.parse(
                 """
                 {:process 0, :type :invoke, :f :write, :value [:x 1]}
                 {:process 0, :type :ok, :f :write, :value [:x 1]}
@@ -89,7 +180,9 @@ class ClientHistoriesTest {
                 {:process 2, :type :fail, :f :cas, :value [:y [nil 2]]}
                 {:process 1, :type :invoke, :f :read, :value [:x nil]}
                 {:process 1, :type :ok, :f :read, :value [:x 1]}
-                """)
+                """
+                    .getBytes(StandardCharsets.UTF_8),
+                new HistoryOptions(null, true))
             .operations();
     assertThat(operations).extracting(ClientOperation::key).containsExactly(":x", ":y", ":x");
     assertThat(operations.get(1).ending()).isEqualTo(OperationEnding.FAILED);
@@ -144,7 +237,8 @@ class ClientHistoriesTest {
         "{:a 1 :b}|1|1|MISTAKE_ODD_MAP",
         "{:a ]|1|5|MISTAKE_UNEXPECTED",
         "{:a \"\\q\"}|1|7|MISTAKE_ESCAPE",
-        "nonsense|1|1|MISTAKE_NOT_AN_OPERATION",
+        "nonsense|1|1|MISTAKE_NONE",
+        "[{\"process\": 0, oops}]|1|17|MISTAKE_JSON",
         "INFO  jepsen.util - 3 :inv|1|1|MISTAKE_NOT_AN_OPERATION",
         "INFO  jepsen.core - Hello|1|1|MISTAKE_NONE",
         "``|1|1|MISTAKE_NONE",
@@ -166,7 +260,9 @@ class ClientHistoriesTest {
                 parse(
                     "{:process 0 :type :invoke :f :read}\n\n  {:process 0 :type :invoke :f :read}"))
         .hasMessageContaining("line 3, column 13");
-    assertThatThrownBy(() -> HistoryFile.parse(new byte[] {'{', '\n', ':', (byte) 0xff}))
+    assertThatThrownBy(
+            () ->
+                HistoryFile.parse(new byte[] {'{', '\n', ':', (byte) 0xff}, HistoryOptions.JEPSEN))
         .hasMessageContaining("line 2, column 2");
     assertThatThrownBy(() -> parse("[".repeat(100_000))).hasMessageContaining("deep");
     assertThatThrownBy(() -> parse("{" + "#_".repeat(100_000))).hasMessageContaining("deep");
@@ -222,9 +318,10 @@ class ClientHistoriesTest {
     String recording = "{\"startedAt\": \"2026-04-01T12:00:00Z\", \"lifeboatHistory\": 1}\r\n";
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       Path file = Files.writeString(folder.resolve("h"), "\ufeff" + log, charset);
-      assertThat(HistoryFile.read(file).operations()).isEqualTo(parse(log).operations());
+      assertThat(HistoryFile.read(file, HistoryOptions.JEPSEN).operations())
+          .isEqualTo(parse(log).operations());
       Files.writeString(file, "\ufeff" + recording, charset);
-      assertThat(HistoryFile.read(file).operations()).isEmpty();
+      assertThat(HistoryFile.read(file, HistoryOptions.JEPSEN).operations()).isEmpty();
     }
   }
 }

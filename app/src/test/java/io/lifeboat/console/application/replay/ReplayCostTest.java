@@ -21,6 +21,7 @@ import io.lifeboat.console.application.drill.Drill;
 import io.lifeboat.console.application.drill.RecordedScore;
 import io.lifeboat.console.application.drill.ShippedDrills;
 import io.lifeboat.console.application.linearizability.HistoryFile;
+import io.lifeboat.console.application.linearizability.HistoryOptions;
 import io.lifeboat.console.application.linearizability.JudgedHistory;
 import io.lifeboat.console.application.report.RunReader;
 import io.lifeboat.console.application.report.RunReport;
@@ -82,7 +83,10 @@ class ReplayCostTest {
     measure(
         "check-history",
         () ->
-            assertThat(JudgedHistory.of("day", HistoryFile.read(file)).result().verdict())
+            assertThat(
+                    JudgedHistory.of("day", HistoryFile.read(file, HistoryOptions.JEPSEN))
+                        .result()
+                        .verdict())
                 .isEqualTo(Verdict.HOLDS));
   }
 

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.console.application.FakeCluster;
 import io.lifeboat.console.application.linearizability.HistoryFile;
+import io.lifeboat.console.application.linearizability.HistoryOptions;
 import io.lifeboat.console.application.linearizability.JudgedHistory;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.reducer.ConsoleStore;
@@ -88,7 +89,7 @@ class ShortOfSpaceTest {
   }
 
   private static Verdict verdict(Path file) throws Exception {
-    return JudgedHistory.of("a", HistoryFile.read(file)).result().verdict();
+    return JudgedHistory.of("a", HistoryFile.read(file, HistoryOptions.JEPSEN)).result().verdict();
   }
 
   private static List<MessageKey> keys(List<ClusterEvent> events) {

@@ -20,9 +20,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class CheckHistoryCommandTest {
-  private static final String HISTORIES = "src/test/resources/histories/";
-  private static final String RIGHT = HISTORIES + "etcd_002.log";
-  private static final String WRONG = HISTORIES + "etcd_000.log";
+  private static final String STALE_READ =
+      """
+      0 :invoke :write 2
+      0 :ok :write 2
+      1 :invoke :write 1
+      1 :ok :write 1
+      2 :invoke :read nil
+      2 :ok :read 2
+      """;
 
   @TempDir Path directory;
   private final StringWriter out = new StringWriter();
@@ -40,14 +46,31 @@ class CheckHistoryCommandTest {
         .execute(List.of(arguments));
   }
 
+  private String file(String name, String history) throws IOException {
+    return Files.writeString(directory.resolve(name), history).toString();
+  }
+
+  @Test
+  void optionsSetInitialValueAndMeaningOfFailedCas() throws IOException {
+    String file =
+        file("h.log", "0 :invoke :read nil\n0 :ok :read 0\n0 :invoke :cas [0 1]\n0 :fail :cas\n");
+
+    assertThat(execute("check-history", file)).isEqualTo(1);
+    assertThat(execute("check-history", "--initial", "0", file, "--lang", "en")).isZero();
+    assertThat(out.toString()).contains("linearizable (1 operation on 1 key)");
+    assertThat(execute("check-history", "--initial", "0", "--strict-cas", file)).isEqualTo(1);
+  }
+
   @Test
   void theExitCodeIsThatOfTheWorstFile() throws IOException {
-    assertThat(execute("check-history", RIGHT, "--lang", "en")).isZero();
-    assertThat(out.toString()).contains("etcd_002.log: linearizable");
-    assertThat(execute("check-history", RIGHT, WRONG, "--lang", "en")).isEqualTo(1);
-    assertThat(out.toString()).contains("read at event 85 returned 2, but 1 had been acknowledged");
+    String right = file("right.log", STALE_READ.replace(":read 2", ":read 1"));
+    String wrong = file("wrong.log", STALE_READ);
+    assertThat(execute("check-history", right, "--lang", "en")).isZero();
+    assertThat(out.toString()).contains("right.log: linearizable");
+    assertThat(execute("check-history", right, wrong, "--lang", "en")).isEqualTo(1);
+    assertThat(out.toString()).contains("read at event 5 returned 2, but 1 had been acknowledged");
     Path broken = Files.writeString(directory.resolve("broken.edn"), "{:process 0\n :type ]}");
-    assertThat(execute("check-history", WRONG, broken.toString(), "--lang", "en")).isEqualTo(2);
+    assertThat(execute("check-history", wrong, broken.toString(), "--lang", "en")).isEqualTo(2);
     assertThat(err.toString()).contains("broken.edn:2:8: Unexpected ].");
     assertThat(execute("check-history", directory.resolve("none").toString())).isEqualTo(2);
     assertThat(execute("check-history")).isEqualTo(2);
@@ -55,9 +78,10 @@ class CheckHistoryCommandTest {
 
   @Test
   void theResultIsAlsoJsonAndAPage() throws IOException {
+    String wrong = file("wrong.log", STALE_READ);
     Path page = directory.resolve("why.html");
     assertThat(
-            execute("check-history", "--json", WRONG, "--report", page.toString(), "--lang", "en"))
+            execute("check-history", "--json", wrong, "--report", page.toString(), "--lang", "en"))
         .isEqualTo(1);
     JsonNode file = JsonMapper.builder().build().readTree(out.toString()).get("files").get(0);
     assertThat(file.get("verdict").asString()).isEqualTo("broken");
