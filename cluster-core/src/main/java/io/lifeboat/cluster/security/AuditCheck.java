@@ -6,6 +6,7 @@ import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -20,32 +21,43 @@ import tools.jackson.databind.JsonNode;
 public record AuditCheck(Result result, int line, String signer) {
   private static final Logger LOG = LoggerFactory.getLogger(AuditCheck.class);
 
+  private static final Pattern LINE_END =
+      Pattern.compile("\"(?:previous\":\"[0-9a-f]*|signature\":\"[0-9a-f]+)\"}");
+
   /** The possible results of a check. */
   public enum Result {
     INTACT,
     /** A line was changed, added or removed. */
     BROKEN,
-    /** The signature is missing: the console still runs or has crashed, or the end was cut off. */
+    /** The signature is missing, so the log proves nothing: anyone can compute a chain. */
     NOT_CLOSED,
     NOT_AN_AUDIT_LOG
   }
 
   public static AuditCheck of(String text) {
-    List<String> lines = text.stripTrailing().lines().toList();
-    if (lines.stream().limit(2).noneMatch(line -> parse(line).has(AuditFile.PREVIOUS))) {
+    List<String> all = text.stripTrailing().lines().toList();
+    boolean cut = !all.isEmpty() && isCut(all.getLast());
+    if (!(cut && all.size() == 1 && all.getFirst().startsWith("{\"time\":"))
+        && all.stream().limit(2).noneMatch(line -> parse(line).has(AuditFile.PREVIOUS))) {
       return new AuditCheck(Result.NOT_AN_AUDIT_LOG, 1, "");
     }
+    List<String> lines = cut ? all.subList(0, all.size() - 1) : all;
     String previous = "";
     for (int i = 0; i < lines.size(); i++) {
       JsonNode line = parse(lines.get(i));
       if (!line.has(AuditFile.PREVIOUS)
           || !field(line, AuditFile.PREVIOUS).equals(previous)
-          || (line.has(AuditFile.SIGNATURE) && i < lines.size() - 1)) {
+          || (line.has(AuditFile.SIGNATURE) && i < all.size() - 1)) {
         return new AuditCheck(Result.BROKEN, i + 1, "");
       }
       previous = AuditFile.hash(lines.get(i));
     }
-    return signed(lines);
+    return cut ? new AuditCheck(Result.NOT_CLOSED, lines.size(), "") : signed(lines);
+  }
+
+  /** Whether this is the start of a line, without the hash or the signature that ends each. */
+  private static boolean isCut(String line) {
+    return line.startsWith("{") && parse(line).isEmpty() && !LINE_END.matcher(line).find();
   }
 
   private static AuditCheck signed(List<String> lines) {

@@ -43,7 +43,8 @@ public final class AuditFile implements AutoCloseable {
   /** Starts a new file in this folder, which also keeps the console's key. */
   public AuditFile(Path folder) throws IOException {
     Instant now = Instant.now();
-    console = new IdentityFiles(folder).open("console", 0, now);
+    // Readers compare its fingerprint with one that they have noted, and ignore its dates.
+    console = new IdentityFiles(folder).keep("console", 0, now);
     file =
         FileChannel.open(
             Files.createTempFile(folder, NAME.format(now), ".jsonl"), StandardOpenOption.WRITE);

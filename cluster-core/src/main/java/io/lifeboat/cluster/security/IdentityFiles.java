@@ -37,6 +37,12 @@ public record IdentityFiles(Path folder) {
    * read is never replaced.
    */
   public Identity open(String owner, int number, Instant now) throws IOException {
+    Identity identity = keep(owner, number, now);
+    return identity.until().isAfter(now) ? identity : renew(owner, number, now);
+  }
+
+  /** Like {@link #open}, but an identity that has expired stays. */
+  Identity keep(String owner, int number, Instant now) throws IOException {
     Path file = folder.resolve(owner + ".pem");
     if (Files.notExists(file)) {
       return renew(owner, number, now);
@@ -45,7 +51,7 @@ public record IdentityFiles(Path folder) {
       String text = TextFile.read(in, MOST_BYTES);
       Identity identity = new Identity(section(text, KEY), section(text, CERTIFICATE));
       var _ = identity.privateKey();
-      return identity.until().isAfter(now) ? identity : renew(owner, number, now);
+      return identity;
     } catch (IllegalArgumentException | NotTextException | TextTooLongException e) {
       throw new IOException(Explanation.KEY_FILE_DAMAGED.with(file), e);
     }

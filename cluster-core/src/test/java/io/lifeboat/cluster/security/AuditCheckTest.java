@@ -72,6 +72,33 @@ class AuditCheckTest {
   }
 
   @Test
+  void logThatIsCutAnywhereIsNotClosed() {
+    String text = String.join("\n", lines);
+    for (int end = 10; end < text.length(); end++) {
+      assertThat(AuditCheck.of(text.substring(0, end)).result())
+          .as("cut at %d", end)
+          .isEqualTo(AuditCheck.Result.NOT_CLOSED);
+    }
+    assertThat(AuditCheck.of(text + "\n{\"time").result()).isEqualTo(AuditCheck.Result.BROKEN);
+  }
+
+  @Test
+  void signerKeepsFingerprintAfterCertificateExpires() throws IOException {
+    Identity old =
+        new IdentityFiles(folder).renew("console", 0, Instant.parse("2020-01-01T00:00:00Z"));
+    Path later = Files.createDirectory(folder.resolve("later"));
+    Files.copy(folder.resolve("console.pem"), later.resolve("console.pem"));
+
+    new AuditFile(later).close();
+
+    try (Stream<Path> files = Files.list(later)) {
+      Path log = files.filter(file -> file.toString().endsWith(".jsonl")).findAny().orElseThrow();
+      assertThat(AuditCheck.of(Files.readString(log)))
+          .isEqualTo(new AuditCheck(AuditCheck.Result.INTACT, 2, old.fingerprint()));
+    }
+  }
+
+  @Test
   void aKeyThatCannotBeReadIsNotReplaced() throws IOException {
     Path key = Files.writeString(folder.resolve("console.pem"), "mine");
     assertThatThrownBy(() -> new AuditFile(folder))
