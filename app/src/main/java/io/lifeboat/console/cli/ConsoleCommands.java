@@ -5,7 +5,6 @@ import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Hosting;
-import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.Words;
@@ -16,8 +15,8 @@ import io.lifeboat.console.cli.common.AlgorithmOption;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleTheme;
+import io.lifeboat.console.cli.common.DataOption;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
 import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.Logging;
@@ -26,12 +25,9 @@ import io.lifeboat.console.cli.drill.DrillCommands;
 import io.lifeboat.console.cli.installation.Versions;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
 import io.lifeboat.console.cli.recording.RecordingFile;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -39,7 +35,6 @@ import picocli.CommandLine.ParseResult;
 /** The commands that open the console: the default command and {@code open}. */
 final class ConsoleCommands {
   private static final String NODES = "--nodes";
-  private static final String DATA = "--data";
   private static final String ROLE = "--role";
   private static final String ELECTION_TIMEOUT = "--election-timeout";
   private static final String HEARTBEAT = "--heartbeat";
@@ -75,7 +70,7 @@ final class ConsoleCommands {
     AlgorithmOption.addTo(command, grammar);
     HostingOptions.addTo(command, grammar);
     grammar.value(command, ROLE, "ROLE", SurroundingsMsg.OPTION_ROLE);
-    grammar.value(command, DATA, "DIR", CliMsg.OPTION_DATA);
+    grammar.value(command, DataOption.OPTION, "DIR", CliMsg.OPTION_DATA);
     grammar.value(
         command,
         ELECTION_TIMEOUT,
@@ -161,13 +156,22 @@ final class ConsoleCommands {
             electionTimeoutMs / 2,
             electionTimeoutMs / TIMEOUT_BY_HEARTBEAT);
     ToleranceLevel asked = ToleranceOptions.asked(parsed);
-    ToleranceLevel tolerance = asked == null ? ToleranceLevel.MEDIUM : asked;
-    int nodes = asked == null ? ClusterConfig.DEFAULT_SIZE : asked.nodes();
+    Hosting hosting = HostingOptions.of(parsed, Hosting.THREADS);
+    DataOption data = DataOption.of(parsed, hosting);
+    ToleranceLevel tolerance = asked == null ? data.toleranceOr(ToleranceLevel.MEDIUM) : asked;
+    int nodes =
+        Grammar.number(
+            parsed,
+            NODES,
+            1,
+            MAX_NODES,
+            asked == null ? ClusterConfig.DEFAULT_SIZE : asked.nodes());
+    Algorithm algorithm = AlgorithmOption.of(parsed, Algorithm.RAFT);
     ClusterConfig config =
         ClusterConfig.defaults(Grammar.number(parsed, Grammar.SEED, Grammar.anySeed()))
-            .withSize(Grammar.number(parsed, NODES, 1, MAX_NODES, nodes))
+            .withSize(data.nodes(nodes, Grammar.isSet(parsed, NODES)))
             .withTimeouts(electionTimeoutMs, heartbeatMs)
-            .withDataDirectory(data(parsed))
+            .withDataDirectory(data.directory())
             .withFlushOnCommit(Grammar.isSet(parsed, FLUSH))
             .withSegmentKb(
                 Grammar.number(
@@ -177,13 +181,10 @@ final class ConsoleCommands {
                     MAX_SEGMENT_KB,
                     ClusterConfig.DEFAULT_SEGMENT_KB))
             .withTolerance(tolerance)
-            .withHosting(HostingOptions.of(parsed, Hosting.THREADS))
+            .withHosting(hosting)
             .withAccess(Access.FULL.withRole(role(parsed)))
-            .withAlgorithm(AlgorithmOption.of(parsed, Algorithm.RAFT))
+            .withAlgorithm(data.algorithm(algorithm, Grammar.isSet(parsed, AlgorithmOption.OPTION)))
             .withPolicy(ToleranceOptions.policy(parsed));
-    if (config.dataDirectory() != null && config.hosting().placement() == Placement.HOSTS) {
-      throw new UserMistakeException(SurroundingsMsg.HOSTS_KEEP_NO_DATA);
-    }
     return new ConsoleOptions(
         config,
         Grammar.language(parsed),
@@ -196,18 +197,6 @@ final class ConsoleCommands {
         null,
         null,
         null);
-  }
-
-  private static @Nullable Path data(ParseResult parsed) throws UserMistakeException {
-    String directory = Grammar.text(parsed, DATA);
-    if (directory == null) {
-      return null;
-    }
-    Path path = GivenPath.of(directory);
-    if (Files.exists(path) && !Files.isDirectory(path)) {
-      throw new UserMistakeException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, directory);
-    }
-    return path;
   }
 
   private static AccessRole role(ParseResult parsed) throws UserMistakeException {

@@ -75,6 +75,7 @@ final class ClusterConductor implements AutoCloseable {
         () -> {
           try {
             parts.security.enable(config.tolerance().isSecure());
+            parts.context.data.noteTolerance(config.tolerance());
           } catch (IOException e) {
             all.completeExceptionally(e);
             return;

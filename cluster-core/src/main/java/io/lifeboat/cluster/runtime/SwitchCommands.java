@@ -14,9 +14,13 @@ import io.lifeboat.cluster.node.SecurityPolicy;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Carries out commands for the switches of the tolerance level and of degradation. */
 final class SwitchCommands {
+  private static final Logger LOG = LoggerFactory.getLogger(SwitchCommands.class);
+
   private final ClusterContext context;
   private final Set<SwitchName> switchesOn;
   private final Degradation degradation;
@@ -51,6 +55,11 @@ final class SwitchCommands {
         } catch (IOException e) {
           yield CompletableFuture.completedFuture(
               new Outcome.Fail(FailReason.UNSAFE, Outcomes.messageOf(e)));
+        }
+        try {
+          context.data.noteTolerance(level);
+        } catch (IOException e) {
+          LOG.error("The next start will not know the level {}: {}", level, e.toString());
         }
         Set<SwitchName> wanted = NotOffered.switchesOf(context.config.algorithm(), level);
         for (SwitchName name : SwitchName.values()) {

@@ -124,10 +124,15 @@ public record Scenario(
 
   /** Returns a copy with a cluster of this tolerance level and its number of nodes. */
   public Scenario at(ToleranceLevel level) {
+    return at(level, level.nodes());
+  }
+
+  /** Returns a copy with a cluster of this tolerance level and size. */
+  public Scenario at(ToleranceLevel level, int size) {
     return new Scenario(
         name,
         description,
-        level.nodes(),
+        size,
         electionTimeoutMs,
         heartbeatMs,
         flushOnCommit,

@@ -2,7 +2,10 @@ package io.lifeboat.cluster.storage;
 
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.FileVisitResult;
@@ -20,6 +23,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,9 +50,9 @@ public final class DataDirectory implements AutoCloseable {
   private static final String HISTORY = "history";
   private static final int HISTORIES_KEPT = 9;
   private static final Pattern HISTORY_NAME = Pattern.compile("run-[0-9-]+\\.jsonl");
+  private static final int MOST_NOTE_BYTES = 64 * 1024;
   private static final String MEMBERS = "members";
-  private static final String ALGORITHM = "algorithm";
-  private static final String NOTE = "lifeboat-cluster.properties";
+  static final String NOTE = "lifeboat-cluster.properties";
 
   /**
    * The directories that this process uses. The set is checked before a lock file is opened,
@@ -194,6 +199,13 @@ public final class DataDirectory implements AutoCloseable {
     return folder.resolve("run-" + name + ".jsonl");
   }
 
+  static Optional<Path> lastHistory(Path root) throws IOException {
+    Path folder = root.resolve(HISTORY);
+    try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
+      return files.filter(DataDirectory::isHistory).max(Comparator.naturalOrder());
+    }
+  }
+
   private static boolean isHistory(Path file) {
     return HISTORY_NAME.matcher(String.valueOf(file.getFileName())).matches();
   }
@@ -224,6 +236,13 @@ public final class DataDirectory implements AutoCloseable {
     store(root, properties);
   }
 
+  /** Stores the tolerance level for the next start. */
+  public void noteTolerance(ToleranceLevel level) throws IOException {
+    Properties properties = note(root);
+    properties.setProperty(StoredCluster.TOLERANCE, level.name().toLowerCase(Locale.ROOT));
+    store(root, properties);
+  }
+
   /**
    * Creates an empty folder for a server that joins.
    *
@@ -246,12 +265,14 @@ public final class DataDirectory implements AutoCloseable {
     deleteRecursively(of(node));
   }
 
-  private static Properties note(Path root) throws IOException {
+  static Properties note(Path root) throws IOException {
     Properties properties = new Properties();
     Path note = root.resolve(NOTE);
     if (Files.exists(note)) {
-      try (var in = Files.newBufferedReader(note)) {
-        properties.load(in);
+      try {
+        properties.load(new StringReader(TextFile.read(note, MOST_NOTE_BYTES)));
+      } catch (IllegalArgumentException e) {
+        throw new DataDirectoryException(note + " has an impossible value: " + e.getMessage(), e);
       }
     }
     return properties;
@@ -276,8 +297,8 @@ public final class DataDirectory implements AutoCloseable {
   private static void checkOwner(Path root, int nodes, Algorithm algorithm) throws IOException {
     Properties properties = note(root);
     if (!properties.isEmpty()) {
-      String ran = properties.getProperty(ALGORITHM, Algorithm.RAFT.word());
-      if (!ran.equals(algorithm.word())) {
+      String ran = properties.getProperty(StoredCluster.ALGORITHM, Algorithm.RAFT.word()).strip();
+      if (!ran.equalsIgnoreCase(algorithm.word())) {
         throw new DataDirectoryException(
             "the data directory "
                 + root
@@ -285,7 +306,7 @@ public final class DataDirectory implements AutoCloseable {
                 + ran
                 + " or choose another directory");
       }
-      String noted = properties.getProperty("nodes", "?");
+      String noted = properties.getProperty(StoredCluster.NODES, "?").strip();
       if (!noted.equals(Integer.toString(nodes))) {
         throw new DataDirectoryException(
             "the data directory "
@@ -300,8 +321,8 @@ public final class DataDirectory implements AutoCloseable {
       }
       return;
     }
-    properties.setProperty("nodes", Integer.toString(nodes));
-    properties.setProperty(ALGORITHM, algorithm.word());
+    properties.setProperty(StoredCluster.NODES, Integer.toString(nodes));
+    properties.setProperty(StoredCluster.ALGORITHM, algorithm.word());
     store(root, properties);
   }
 

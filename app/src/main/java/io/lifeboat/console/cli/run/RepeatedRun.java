@@ -16,6 +16,7 @@ import io.lifeboat.console.cli.common.UserMistakeException;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
 import io.lifeboat.console.cli.run.RecordedRun.Telling;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,12 +28,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class RepeatedRun {
   private final ScenarioRunner runner;
+  private final @Nullable Path data;
   private final ReportFile report;
   private final PrintWriter console;
   private final Messages messages;
   private final List<ScenarioReport> runs = new ArrayList<>();
 
-  RepeatedRun(ScenarioRunner runner, ReportFile report, Messages messages) {
+  /**
+   * @param data the directory that all runs continue with; null for a temporary one for each
+   */
+  RepeatedRun(ScenarioRunner runner, @Nullable Path data, ReportFile report, Messages messages) {
+    this.data = data;
     this.runner = runner;
     this.report = report;
     this.console = report.console();
@@ -67,7 +73,8 @@ final class RepeatedRun {
     Telling telling = everything ? Telling.EVERYTHING : Telling.NOTHING;
     String file = history == null ? null : numbered(history, seed);
     RecordedRun run = new RecordedRun(telling, console, messages, file);
-    ScenarioReport result = run.run(runner, scenario, ToleranceOptions.config(scenario, seed));
+    ScenarioReport result =
+        run.run(runner, scenario, ToleranceOptions.config(scenario, seed).withDataDirectory(data));
     runs.add(result);
     console.println(line(result, times));
     result.checks().stream()

@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli.run;
 
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioReport;
@@ -7,6 +8,7 @@ import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.DataOption;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
 import io.lifeboat.console.cli.common.Grammar;
@@ -49,6 +51,8 @@ final class RunCommand {
     if (Grammar.isSet(parsed, CHECK)) {
       return new ScenarioCheck(terminal, messages).run(asked, scenario);
     }
+    String data = Grammar.text(parsed, DataOption.OPTION);
+    Path directory = data == null ? null : GivenPath.of(data);
     int times = Grammar.number(parsed, REPEAT, 1, MAX_REPEAT, 1);
     boolean everything = Grammar.isSet(parsed, Grammar.VERBOSE);
     List<Path> used = new ArrayList<>(ScenarioFinder.files(asked));
@@ -61,8 +65,13 @@ final class RunCommand {
       return Interruption.covered(
           () ->
               times == 1
-                  ? once(scenario, seed, everything, history, report)
-                  : new RepeatedRun(runner, report, messages)
+                  ? once(
+                      scenario,
+                      ToleranceOptions.config(scenario, seed).withDataDirectory(directory),
+                      everything,
+                      history,
+                      report)
+                  : new RepeatedRun(runner, directory, report, messages)
                       .run(scenario, seed, times, everything, history));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -91,12 +100,16 @@ final class RunCommand {
   }
 
   private int once(
-      Scenario scenario, long seed, boolean everything, @Nullable String history, ReportFile report)
+      Scenario scenario,
+      ClusterConfig config,
+      boolean everything,
+      @Nullable String history,
+      ReportFile report)
       throws InterruptedException, UserMistakeException {
     PrintWriter console = report.console();
     Telling telling = everything ? Telling.EVERYTHING : Telling.OCCURRENCES;
     RecordedRun run = new RecordedRun(telling, console, messages, history);
-    ScenarioReport result = run.run(runner, scenario, ToleranceOptions.config(scenario, seed));
+    ScenarioReport result = run.run(runner, scenario, config);
     new RunTable(console, messages.about(scenario.algorithm())).print(result);
     run.tellHistory();
     report.finish(result.toJson(), messages);

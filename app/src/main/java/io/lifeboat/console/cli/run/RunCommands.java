@@ -5,6 +5,7 @@ import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.AlgorithmOption;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.DataOption;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.HostingOptions;
@@ -36,6 +37,8 @@ public final class RunCommands {
     grammar.flag(command, RunCommand.CHECK, CliMsg.OPTION_CHECK);
     AlgorithmOption.addTo(command, grammar);
     HostingOptions.addTo(command, grammar);
+    grammar.value(command, ToleranceOptions.OPTION, "LEVEL", CliMsg.OPTION_RUN_TOLERANCE);
+    grammar.value(command, DataOption.OPTION, "DIR", CliMsg.OPTION_DATA);
     grammar.value(command, Grammar.REPORT, "FILE", CliMsg.OPTION_REPORT);
     grammar.value(command, Grammar.SEED, "N", CliMsg.OPTION_RUN_SEED);
     grammar.value(

@@ -1,5 +1,8 @@
 package io.lifeboat.console.cli.run;
 
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioParser;
@@ -9,14 +12,18 @@ import io.lifeboat.console.application.scenario.ShippedScenarios;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.AlgorithmOption;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.DataOption;
 import io.lifeboat.console.cli.common.GivenPath;
+import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.Mistakes;
 import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.policy.ToleranceOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -87,10 +94,19 @@ public final class ScenarioFinder {
   static Scenario find(String asked, ParseResult parsed)
       throws UserMistakeException, BadScenarioException {
     Scenario written = find(asked);
+    Hosting hosting = HostingOptions.of(parsed, written.hosting());
+    DataOption data = DataOption.of(parsed, hosting);
+    Algorithm algorithm = AlgorithmOption.of(parsed, written.algorithm());
+    // Raft is what a scenario has if it names no algorithm.
+    boolean named = algorithm != Algorithm.RAFT || Grammar.isSet(parsed, AlgorithmOption.OPTION);
+    ToleranceLevel level = ToleranceOptions.asked(parsed);
+    if (level == null) {
+      level = Collections.max(List.of(written.tolerance(), data.toleranceOr(written.tolerance())));
+    }
     return runnable(
-        written.on(
-            AlgorithmOption.of(parsed, written.algorithm()),
-            HostingOptions.of(parsed, written.hosting())));
+        written
+            .on(data.algorithm(algorithm, named), hosting)
+            .at(level, data.nodes(written.nodes(), false)));
   }
 
   /** Refuses a scenario with a step that its cluster does not support. */

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BackupInfo;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.recovery.BackupDamagedException;
 import io.lifeboat.cluster.recovery.BackupFolder;
@@ -74,6 +75,8 @@ final class RestoreCommand {
           ClusterConfig.defaults(seed)
               .withSize(nodes)
               .withDataDirectory(directory)
+              .withTolerance(
+                  ToleranceLevel.MEDIUM) // the console's default, which the directory keeps
               .withWorkload(WorkloadSettings.DEFAULT.withEnabled(false));
       return restored(backup, config, info, data);
     } catch (BackupDamagedException e) {

@@ -1,0 +1,76 @@
+package io.lifeboat.console.cli.common;
+
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.storage.StoredCluster;
+import io.lifeboat.console.application.text.SurroundingsMsg;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * The option {@code --data}, and what the directory says about its cluster. That takes the place of
+ * defaults, and an option that contradicts it is refused.
+ *
+ * @param directory null without the option
+ * @param stored null if no cluster has used the directory
+ */
+public record DataOption(@Nullable Path directory, @Nullable StoredCluster stored) {
+  public static final String OPTION = "--data";
+
+  public static DataOption of(ParseResult parsed, Hosting hosting) throws UserMistakeException {
+    String asked = Grammar.text(parsed, OPTION);
+    if (asked == null) {
+      return new DataOption(null, null);
+    }
+    Path path = GivenPath.of(asked);
+    if (Files.exists(path) && !Files.isDirectory(path)) {
+      throw new UserMistakeException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
+    }
+    if (hosting.placement() == Placement.HOSTS) {
+      throw new UserMistakeException(SurroundingsMsg.HOSTS_KEEP_NO_DATA);
+    }
+    try {
+      return new DataOption(path, StoredCluster.in(path).orElse(null));
+    } catch (IOException e) {
+      throw UserMistakeException.unreadable(asked, e);
+    }
+  }
+
+  /**
+   * The number of nodes.
+   *
+   * @param explicit whether the user asked for this number
+   */
+  public int nodes(int wanted, boolean explicit) throws UserMistakeException {
+    if (stored != null && explicit && stored.nodes() != wanted) {
+      throw new UserMistakeException(
+          CliMsg.MISTAKE_DATA_NODES, String.valueOf(directory), stored.nodes(), wanted);
+    }
+    return stored == null ? wanted : stored.nodes();
+  }
+
+  /**
+   * The algorithm.
+   *
+   * @param explicit whether the user asked for this one
+   */
+  public Algorithm algorithm(Algorithm wanted, boolean explicit) throws UserMistakeException {
+    if (stored != null && explicit && stored.algorithm() != wanted) {
+      throw new UserMistakeException(
+          CliMsg.MISTAKE_DATA_ALGORITHM,
+          String.valueOf(directory),
+          stored.algorithm().title(),
+          wanted.title());
+    }
+    return stored == null ? wanted : stored.algorithm();
+  }
+
+  public ToleranceLevel toleranceOr(ToleranceLevel byDefault) {
+    return stored == null ? byDefault : stored.tolerance();
+  }
+}

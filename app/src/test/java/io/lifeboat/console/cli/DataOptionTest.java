@@ -1,0 +1,133 @@
+package io.lifeboat.console.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.cluster.storage.StoredCluster;
+import io.lifeboat.console.cli.common.ExitCode;
+import io.lifeboat.console.cli.common.Terminal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DataOptionTest {
+  private static final String HIGH_PAXOS = "nodes=3\nalgorithm=paxos\ntolerance=high\n";
+
+  @TempDir Path data;
+  private final List<ClusterConfig> opened = new ArrayList<>();
+  private final StringWriter printed = new StringWriter();
+
+  @Test
+  void consoleTakesNodesAlgorithmAndLevelFromDirectory() throws IOException {
+    note(HIGH_PAXOS);
+
+    open();
+    open("--tolerance", "high", "--nodes", "3", "--algorithm", "paxos");
+    open("--tolerance", "none");
+
+    assertThat(opened)
+        .map(DataOptionTest::kind)
+        .containsExactly(
+            new StoredCluster(3, Algorithm.PAXOS, ToleranceLevel.HIGH),
+            new StoredCluster(3, Algorithm.PAXOS, ToleranceLevel.HIGH),
+            new StoredCluster(3, Algorithm.PAXOS, ToleranceLevel.NONE));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--nodes, 5, cluster of 3 nodes", "--algorithm, raft, a Paxos cluster"})
+  void contradictionIsRefusedInOneLineBeforeAnyWindow(String option, String value, String words)
+      throws IOException {
+    note(HIGH_PAXOS);
+
+    assertThat(open(option, value)).isEqualTo(ExitCode.USAGE);
+
+    assertThat(opened).isEmpty();
+    assertThat(printed.toString()).contains(words).hasLineCount(1);
+  }
+
+  @Test
+  void olderDirectoryShowsItsLevelByHistoryOrKeys() throws IOException {
+    note("nodes=3\n");
+    open();
+    Files.writeString(
+        Files.createDirectory(data.resolve("history")).resolve("run-20260101-000000-000.jsonl"),
+        "{\"fact\":{\"kind\":\"tolerance-changed\",\"level\":\"LOW\"}}\n");
+    open();
+    Files.createDirectory(data.resolve("identities"));
+    open();
+
+    assertThat(opened)
+        .map(ClusterConfig::tolerance)
+        .containsExactly(ToleranceLevel.MEDIUM, ToleranceLevel.LOW, ToleranceLevel.HIGH);
+  }
+
+  @Test
+  void editedNoteIsReadOrItsMistakeNamed() throws IOException {
+    Path file = note("");
+    Files.writeString(file, "\ufeffnodes = 3 \r\ntolerance=High \r\n", StandardCharsets.UTF_16LE);
+    open();
+    assertThat(kind(opened.getFirst()))
+        .isEqualTo(new StoredCluster(3, Algorithm.RAFT, ToleranceLevel.HIGH));
+
+    note("nodes=3\ntolerance=hihg\n");
+    assertThat(open()).isEqualTo(ExitCode.USAGE);
+    assertThat(printed.toString()).contains("tolerance=hihg");
+  }
+
+  @Test
+  void runKeepsItsLevelInDirectoryForNextRun(@TempDir Path folder) throws IOException {
+    String scenario =
+        Files.writeString(
+                folder.resolve("short.json"),
+                """
+                {"name": "short", "nodes": 1, "durationMs": 1000, "steps": [],
+                 "checks": [{"name": "acknowledged-writes-readable"}, {"name": "linearizable"}]}
+                """)
+            .toString();
+
+    CommandRun first = CommandRun.of("run", scenario, "--data", "" + data, "--tolerance", "high");
+    CommandRun second = CommandRun.of("run", scenario, "--data", "" + data);
+
+    assertThat(first.code()).as(first.output()).isZero();
+    assertThat(second.code()).as(second.output()).isZero();
+    assertThat(StoredCluster.in(data))
+        .contains(new StoredCluster(1, Algorithm.RAFT, ToleranceLevel.HIGH));
+  }
+
+  private static StoredCluster kind(ClusterConfig config) {
+    return new StoredCluster(config.size(), config.algorithm(), config.tolerance());
+  }
+
+  private Path note(String text) throws IOException {
+    return Files.writeString(data.resolve("lifeboat-cluster.properties"), text);
+  }
+
+  private int open(String... options) {
+    PrintWriter printer = new PrintWriter(printed, true);
+    return new LifeboatCommand(
+            console -> {
+              opened.add(console.cluster());
+              return 0;
+            },
+            EmbeddedCluster::new,
+            RunLimits.DEFAULT,
+            new Terminal(printer, printer))
+        .execute(
+            Stream.concat(Stream.of("--lang", "en", "--data", "" + data), Stream.of(options))
+                .toList());
+  }
+}
