@@ -48,7 +48,12 @@ public final class DigestAgreement {
         latest.remove(starting.node());
         agreed = null;
       }
-      case Fact.NodeStarted started -> running.add(started.node());
+      case Fact.NodeStarted started -> {
+        members.add(started.node());
+        running.add(started.node());
+      }
+      case Fact.NodeAnswering silent when !silent.answers() -> running.remove(silent.node());
+      case Fact.NodeAnswering back -> running.add(back.node());
       case Fact.NodeUnfrozen unfrozen -> running.add(unfrozen.node());
       case Fact.NodeStopped stopped -> running.remove(stopped.node());
       case Fact.NodeKilled killed -> running.remove(killed.node());

@@ -36,7 +36,9 @@ public sealed interface LogbookCommand extends Command {
   enum AlarmAct {
     ACKNOWLEDGE,
     SHELVE,
-    UNSHELVE
+    UNSHELVE,
+    /** <em>Heal all</em> acknowledges a cleared alarm. That is no response of the operator. */
+    DISMISS
   }
 
   /**

@@ -150,6 +150,13 @@ public sealed interface Fact {
   record NodeUnfrozen(NodeId node) implements Fact {}
 
   /**
+   * A node's process has sent nothing for about two seconds, although no command has frozen it, or
+   * it answers again.
+   */
+  @JsonTypeName("node-answering")
+  record NodeAnswering(NodeId node, boolean answers) implements Fact {}
+
+  /**
    * The nodes of this run are separate processes.
    *
    * @param hosts the name of each node's machine; empty when all are on this one

@@ -7,10 +7,14 @@ import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
 import io.lifeboat.cluster.command.OperatorCommand.ReplaceNode;
 import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
 import io.lifeboat.cluster.command.OperatorCommand.RollingRestart;
+import io.lifeboat.cluster.command.OperatorCommand.StopNode;
+import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FailoverCauseCandidates(List<Suspect> list) {
   private static final int KEPT = 64;
+  private static final String CERTIFICATES = "certificates";
 
   static final FailoverCauseCandidates NONE = new FailoverCauseCandidates(List.of());
 
@@ -61,6 +66,17 @@ record FailoverCauseCandidates(List<Suspect> list) {
           changed(f, FailoverCause.SPLIT_VOTE, record.atMicros());
       case Fact.FaultChanged f when f.fault() == FaultKind.FLAP_LEADER ->
           changed(f, FailoverCause.FLAP, record.atMicros());
+      case Fact.FaultChanged f -> changed(f, FailoverCause.OTHER_FAULT, record.atMicros());
+      case Fact.Certificates f ->
+          f.refused().isEmpty()
+              ? ended(CERTIFICATES, record.atMicros())
+              : cleared(CERTIFICATES).begun(CERTIFICATES, FailoverCause.CERTIFICATE, null, false);
+      case Fact.DamageFound f -> begun(logOf(f.node()), FailoverCause.DAMAGE, f.node(), true);
+      case Fact.RepairChanged f when f.repair() == RepairKind.REBUILD ->
+          f.phase() == RepairPhase.STARTED
+              ? cleared(rebuildOf(f.node()))
+                  .begun(rebuildOf(f.node()), FailoverCause.REMOVE, f.node(), true)
+              : ended(rebuildOf(f.node()), record.atMicros());
       // A node is restarted without a command when its full disk has space again.
       case Fact.DiskSpace f ->
           f.freeBytes() < f.neededBytes()
@@ -76,6 +92,10 @@ record FailoverCauseCandidates(List<Suspect> list) {
     return "log of " + node;
   }
 
+  private static String rebuildOf(NodeId node) {
+    return "rebuild of " + node;
+  }
+
   private static String diskOf(NodeId node) {
     return "disk of " + node;
   }
@@ -87,6 +107,8 @@ record FailoverCauseCandidates(List<Suspect> list) {
       case RemoveNode(NodeId node) -> begun(key, FailoverCause.REMOVE, node, true);
       case ReplaceNode(NodeId node, NodeId _) -> begun(key, FailoverCause.REMOVE, node, true);
       case StepDown(NodeId node) -> begun(key, FailoverCause.STEP_DOWN, node, true);
+      case StopNode(NodeId node) -> begun(key, FailoverCause.STOP, node, true);
+      case TransferLeadership _ -> begun(key, FailoverCause.TRANSFER, null, true);
       case ForceElection _ -> begun(key, FailoverCause.FORCED_ELECTION, null, true);
       default -> this;
     };
@@ -107,8 +129,11 @@ record FailoverCauseCandidates(List<Suspect> list) {
     }
     List<Suspect> next = new ArrayList<>(list);
     next.add(new Suspect(key, cause, target, once, null));
-    return new FailoverCauseCandidates(
-        List.copyOf(next.subList(Math.max(0, next.size() - KEPT), next.size())));
+    if (next.size() > KEPT) {
+      next.remove(
+          next.stream().filter(one -> one.endedMicros != null).findFirst().orElse(next.getFirst()));
+    }
+    return new FailoverCauseCandidates(List.copyOf(next));
   }
 
   private FailoverCauseCandidates ended(String key, long at) {
@@ -133,13 +158,18 @@ record FailoverCauseCandidates(List<Suspect> list) {
         : this;
   }
 
+  /** The latest candidate that fits. A fault with no known way to a loss comes last. */
   @Nullable FailoverCause of(NodeId leader, long at, long settleMicros) {
+    FailoverCause other = null;
     for (Suspect suspect : list.reversed()) {
       if (suspect.fits(leader, at, settleMicros)) {
-        return suspect.cause;
+        if (suspect.cause != FailoverCause.OTHER_FAULT) {
+          return suspect.cause;
+        }
+        other = suspect.cause;
       }
     }
-    return null;
+    return other;
   }
 
   /** The cause that this command stands for when it stops a process, or null. */

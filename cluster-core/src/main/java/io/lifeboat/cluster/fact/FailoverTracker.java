@@ -100,9 +100,11 @@ public final class FailoverTracker {
   public FailoverTracker next(FactRecord record) {
     long at = record.atMicros();
     if (record.fact() instanceof Fact.Level) {
-      return record.fact() instanceof Fact.ClientTally counts
-          ? tallied(new Tally(at, counts))
-          : this;
+      return switch (record.fact()) {
+        case Fact.ClientTally counts -> tallied(new Tally(at, counts));
+        case Fact.Certificates _ -> with(suspects.next(record));
+        default -> this;
+      };
     }
     boolean stale = loss != null && loss.isStale(at, scene.settleMicros());
     FailoverTracker before = stale ? withdraw() : this;
@@ -148,6 +150,8 @@ public final class FailoverTracker {
       case Fact.NodeFrozen f -> processLost(f.node(), FailoverCause.FREEZE, at);
       case Fact.NodeStarted f -> with(scene.up(f.node())).reconsider(at);
       case Fact.NodeUnfrozen f -> with(scene.up(f.node())).reconsider(at);
+      case Fact.NodeAnswering f ->
+          f.answers() ? with(scene.up(f.node())).reconsider(at) : with(scene.down(f.node()));
       case Fact.LinkCut f -> {
         FailoverTracker cut = with(scene.cut(new Link(f.from(), f.to())));
         yield scene.isInjectedBy(record.cause()) ? cut.reconsiderCut(at) : cut;
@@ -346,9 +350,11 @@ public final class FailoverTracker {
   private FailoverTracker gaveWay(NodeId leader, boolean stepped, long at) {
     FailoverCause suspect = suspects.of(leader, at, scene.settleMicros());
     FailoverCause cause =
-        suspect != null
+        suspect != null && suspect != FailoverCause.OTHER_FAULT
             ? suspect
-            : scene.isDisturbed(leader, at) ? FailoverCause.LINK_FAULT : FailoverCause.UNKNOWN;
+            : scene.isDisturbed(leader, at)
+                ? FailoverCause.LINK_FAULT
+                : Objects.requireNonNullElse(suspect, FailoverCause.UNKNOWN);
     boolean atOnce =
         stepped
             && (cause == FailoverCause.STEP_DOWN

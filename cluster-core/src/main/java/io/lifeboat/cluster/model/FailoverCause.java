@@ -39,10 +39,16 @@ public enum FailoverCause {
   /** It was made to step down, alone or as one of several leaders. */
   @JsonProperty("flap")
   FLAP,
-  /** It found a damaged record that it had to send. */
+  /** It had damaged data: it could not send a record, or was taken out for a repair. */
   @JsonProperty("damage")
   DAMAGE,
   /** No command and no fault explains it. */
   @JsonProperty("unknown")
-  UNKNOWN
+  UNKNOWN,
+  /** Certificates were refused, so connections between members had ended. */
+  @JsonProperty("certificate")
+  CERTIFICATE,
+  /** A fault was active that does not aim at the leader, such as a burst of load. */
+  @JsonProperty("other-fault")
+  OTHER_FAULT
 }

@@ -47,6 +47,9 @@ public final class NodeSlot {
    */
   public volatile boolean tookPart;
 
+  /** Whether its host has deleted its files, so that only a rebuild brings it back. */
+  public volatile boolean filesLost;
+
   /** The operation in progress ({@link Explanation#STOPPING}), or null. */
   public @Nullable Explanation busyWith;
 

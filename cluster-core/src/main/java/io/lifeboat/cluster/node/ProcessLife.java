@@ -2,6 +2,7 @@ package io.lifeboat.cluster.node;
 
 import io.lifeboat.cluster.raft.NodeLife;
 import io.lifeboat.cluster.security.Credentials;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 public interface ProcessLife extends NodeLife {
   /** Protects its connections, or stops doing so. */
   void protect(@Nullable Credentials credentials);
+
+  /** How many messages the process has sent; empty while its machine does not answer. */
+  OptionalLong messages();
 
   void leakMemory();
 

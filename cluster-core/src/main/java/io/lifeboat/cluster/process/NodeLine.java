@@ -32,6 +32,7 @@ final class NodeLine {
   final CompletableFuture<Integer> opened = new CompletableFuture<>();
   final RemoteReplica replica =
       new RemoteReplica(this::send, () -> ask(new NodeRequest.Ping(), Void.class));
+  final AtomicLong received = new AtomicLong();
   final Machine.Started process;
   final CompletableFuture<String> exit;
   private final ClusterContext context;
@@ -108,6 +109,7 @@ final class NodeLine {
   }
 
   private void receive(FromNode message) {
+    received.incrementAndGet();
     switch (message) {
       case FromNode.Opened(int port) -> opened.complete(port);
       case FromNode.NotOpened(String reason, boolean damaged) ->

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.network.NetworkMap;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeSlot.Wipe;
 import io.lifeboat.cluster.raft.LeaderListener;
 import io.lifeboat.cluster.raft.NodeLife;
 import io.lifeboat.cluster.scan.StartCheck;
@@ -45,6 +46,7 @@ public final class ProcessNodes implements NodeFactory {
   private final Consumer<Fact.ConnectionRefused> refusals;
   private final long originNanos;
   private final Map<Host, OtherMachine> hosts = new ConcurrentHashMap<>();
+  private final Map<NodeId, Machine> filesAt = new ConcurrentHashMap<>();
   private final Map<NodeLine, Machine> lines = new ConcurrentHashMap<>();
 
   /**
@@ -113,6 +115,14 @@ public final class ProcessNodes implements NodeFactory {
       Machine machine,
       Binding binding)
       throws IOException {
+    Wipe wipe = slot.takeWipe();
+    // An agent deletes its files when its connection ends.
+    slot.filesLost =
+        slot.tookPart && wipe == null && !machine.equals(filesAt.getOrDefault(slot.node, machine));
+    if (slot.filesLost) {
+      throw new StartCheck.DamagedFilesException(Explanation.HOST_KEPT_NOTHING.with());
+    }
+    filesAt.put(slot.node, machine);
     NodeLine line = new NodeLine(slot.node, machine, context, leaders, refusals);
     RemoteLife life = RemoteLife.of(context.config.algorithm(), line, machine);
     // Without its own scan, a Paxos node would drop damage that happens while its process starts.
@@ -127,7 +137,7 @@ public final class ProcessNodes implements NodeFactory {
             originNanos + machine.aheadNanos(),
             scansItself && isOn.test(SwitchName.SCAN_BEFORE_START),
             slot.tookPart,
-            slot.takeWipe(),
+            wipe,
             cause,
             map()));
     try {

@@ -19,6 +19,7 @@ import io.lifeboat.cluster.store.StateTamper;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -122,6 +123,11 @@ abstract sealed class RemoteLife implements ProcessLife {
   @Override
   public void protect(@Nullable Credentials credentials) {
     line.send(new ToNode.Protect(credentials));
+  }
+
+  @Override
+  public OptionalLong messages() {
+    return machine.answers() ? OptionalLong.of(line.received.get()) : OptionalLong.empty();
   }
 
   @Override

@@ -352,6 +352,9 @@ public final class Repairs {
   public void startNext() {
     boolean mayBegin = underWay == null && !repairing && context.leader().isPresent();
     boolean all = isOn.test(SwitchName.AUTO_REPAIR);
+    context.slots().stream()
+        .filter(slot -> slot.filesLost)
+        .forEach(slot -> evenWithoutSwitch.add(slot.node));
     evenWithoutSwitch.removeIf(node -> context.find(node).filter(this::isToBeRepaired).isEmpty());
     if (!mayBegin || (!all && evenWithoutSwitch.isEmpty())) {
       return;

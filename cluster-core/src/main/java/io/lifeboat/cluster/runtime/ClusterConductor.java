@@ -122,6 +122,7 @@ final class ClusterConductor implements AutoCloseable {
           parts.degradation.arm(config.strategies());
           threads.every(DIGESTS_MS, parts.security::report);
           threads.every(DIGESTS_MS, parts.nodes::sample);
+          threads.every(DIGESTS_MS, parts.handlers.silent()::check);
           CompletableFuture.allOf(starting)
               .whenComplete(
                   (done, error) -> {

@@ -31,6 +31,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.SecurityPolicy;
+import io.lifeboat.cluster.node.SilentProcesses;
 import io.lifeboat.cluster.paxos.PaxosClientPort;
 import io.lifeboat.cluster.process.Engines;
 import io.lifeboat.cluster.process.ProcessNodes;
@@ -218,7 +219,8 @@ final class ClusterParts {
             stateFaults,
             new MachineFaults(context, faults, processes, processFaults),
             new IdentityFaults(context, faults, security),
-            new SwitchCommands(context, switchesOn, degradation, security));
+            new SwitchCommands(context, switchesOn, degradation, security),
+            new SilentProcesses(context));
     // Nodes of the initial configuration start as voters; added ones join again as learners.
     members.forEach(node -> context.open(node).added = !config.nodes().contains(node));
     noteWhoTookPart();

@@ -29,6 +29,7 @@ import io.lifeboat.cluster.nemesis.ProcessFaults;
 import io.lifeboat.cluster.nemesis.StateFaults;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.node.SilentProcesses;
 import io.lifeboat.cluster.recovery.Backups;
 import io.lifeboat.cluster.recovery.Repairs;
 import io.lifeboat.cluster.recovery.ReplicaComparison;
@@ -63,7 +64,8 @@ record CommandHandlers(
     StateFaults stateFaults,
     MachineFaults machines,
     IdentityFaults identities,
-    SwitchCommands switches) {
+    SwitchCommands switches,
+    SilentProcesses silent) {
 
   CompletableFuture<Outcome> handle(CommandId id, Command command) {
     Optional<Explanation> missing =
@@ -152,7 +154,10 @@ record CommandHandlers(
             case SKEW_CLOCK, EXPIRE_CERTIFICATE, REPLACE_KEY, STRANGER -> identities.inject(id, c);
           };
       case NemesisCommand.RevertFault(String fault) -> faults.revert(fault, id);
-      case NemesisCommand.HealAll(String reason) -> faults.healAll(id, reason);
+      case NemesisCommand.HealAll(String reason) -> {
+        silent.continueAll();
+        yield faults.healAll(id, reason);
+      }
       case NemesisCommand.RearmFaults() -> faults.rearm(id);
     };
   }

@@ -13,8 +13,8 @@ import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.storage.DataDirectory;
 import io.lifeboat.cluster.storage.ScanProgress;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -89,7 +89,7 @@ public final class ScanFindings {
         new Fact.DamageFound(
             node,
             occasion,
-            scan.findings().stream().limit(FINDINGS_TOLD).toList(),
+            worstFirst(scan.findings()).stream().limit(FINDINGS_TOLD).toList(),
             scan.totalFindings()));
   }
 
@@ -109,11 +109,16 @@ public final class ScanFindings {
     if (scan.findings().isEmpty()) {
       return Explanation.FILES_DAMAGED.with();
     }
-    String first =
-        words(Collections.max(scan.findings(), Comparator.comparing(each -> each.kind().weight())));
+    String first = words(worstFirst(scan.findings()).getFirst());
     return scan.totalFindings() > 1
         ? Explanation.FILES_LEFT_WITH_FINDINGS.with(first, scan.totalFindings())
         : Explanation.FILES_LEFT.with(first);
+  }
+
+  static List<Finding> worstFirst(List<Finding> findings) {
+    return findings.stream()
+        .sorted(Comparator.comparing((Finding each) -> each.kind().weight()).reversed())
+        .toList();
   }
 
   /** One finding, as part of a sentence. */

@@ -43,6 +43,8 @@ public final class ClusterPicture {
       case Fact.NodeRemoved removed -> nodes.remove(removed.node());
       case Fact.NodeFrozen frozen -> nodes.put(frozen.node(), NodeStatus.FROZEN);
       case Fact.NodeUnfrozen unfrozen -> nodes.put(unfrozen.node(), NodeStatus.RUNNING);
+      case Fact.NodeAnswering f ->
+          nodes.put(f.node(), f.answers() ? NodeStatus.RUNNING : NodeStatus.FROZEN);
       case Fact.LeaderElected won -> lead(won.node(), won.term(), false);
       case Fact.LeaderReady leads -> lead(leads.node(), leads.term(), true);
       case Fact.SteppedDown down -> {

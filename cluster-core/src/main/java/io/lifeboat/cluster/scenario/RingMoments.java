@@ -43,6 +43,11 @@ final class RingMoments {
       case Fact.NodeStarted f -> change(at, f.node(), node -> node.status = NodeStatus.RUNNING);
       case Fact.NodeUnfrozen f -> change(at, f.node(), node -> node.status = NodeStatus.RUNNING);
       case Fact.NodeFrozen f -> change(at, f.node(), node -> node.status = NodeStatus.FROZEN);
+      case Fact.NodeAnswering f ->
+          change(
+              at,
+              f.node(),
+              node -> node.status = f.answers() ? NodeStatus.RUNNING : NodeStatus.FROZEN);
       case Fact.NodeKilled f -> change(at, f.node(), node -> node.status = NodeStatus.KILLED);
       case Fact.NodeStopped f -> change(at, f.node(), node -> node.status = NodeStatus.STOPPED);
       case Fact.NodeRemoved f -> change(at, f.node(), node -> node.status = NodeStatus.REMOVED);

@@ -151,6 +151,7 @@ public final class SampleFacts {
         new Fact.CommandRequested(
             new CommandId("c91"), new NemesisCommand.CauseHazard(N1, Hazard.SKEW_CLOCK, 7_200, 0)));
     facts.add(new Fact.RecordWithheld(N1, 50));
+    facts.add(new Fact.NodeAnswering(N3, false));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -41,7 +42,14 @@ class HostsTest {
           .isInstanceOf(ConnectException.class);
       // The quorum now needs the node whose cable was out.
       run.served();
-      run.eventually(() -> new OperatorCommand.RebuildNode(second));
+      assertThat(run.outcome(new OperatorCommand.StartNode(second)).detail())
+          .contains(Explanation.HOST_KEPT_NOTHING.with());
+      Driven.until(
+          "a rebuild without a command",
+          () ->
+              run.facts.all(Fact.RepairChanged.class).stream()
+                  .anyMatch(repair -> repair.phase() == RepairPhase.COMPLETED));
+      assertThat(run.facts.all(Fact.DamageFound.class)).isEmpty();
       assertThat(run.outcome(new OperatorCommand.ScrubNode(second)).detail())
           .isEqualTo(Explanation.FILES_ELSEWHERE.with());
       assertThat(run.facts.all(Fact.HostClock.class).getLast())

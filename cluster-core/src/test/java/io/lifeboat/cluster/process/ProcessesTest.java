@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Host;
@@ -103,5 +105,22 @@ class ProcessesTest {
     clock.add(new AgentMessage.Time(0, 5_090_000, 0), 100_000, 0);
     clock.add(new AgentMessage.Time(200_000, 5_202_000, 902), 204_000, 204);
     assertThat(clock.best()).isEqualTo(new ClockEstimate.Sample(5_000_000, 700, 2_000));
+  }
+
+  @Test
+  void processStoppedFromOutsideCountsAsLostUntilHealAll() throws Exception {
+    try (Driven run = new Driven(Driven.three().withHosting(Hosting.PROCESSES))) {
+      NodeId stopped = run.follower();
+      String signal = "kill -STOP " + run.process(stopped).pid();
+      assertThat(new ProcessBuilder("sh", "-c", signal).start().waitFor()).isZero();
+
+      run.facts.await(Fact.NodeAnswering.class, f -> f.node().equals(stopped) && !f.answers());
+      assertThat(run.outcome(new OperatorCommand.TransferLeadership(stopped)))
+          .isInstanceOf(Outcome.Fail.class);
+      run.ok(new NemesisCommand.HealAll(""));
+
+      run.facts.await(Fact.NodeAnswering.class, f -> f.node().equals(stopped) && f.answers());
+      run.assertNothingIsLost();
+    }
   }
 }
