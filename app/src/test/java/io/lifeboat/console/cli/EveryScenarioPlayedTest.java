@@ -2,52 +2,115 @@ package io.lifeboat.console.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.hunt.PlanGenerator;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.console.application.headline.SentenceCheck;
 import io.lifeboat.console.application.scenario.ShippedScenarios;
 import io.lifeboat.console.cli.common.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The shipped scenarios hold on a real cluster. */
+/** The shipped scenarios hold on a real cluster, and the console says nothing false about them. */
 @Timeout(3_600)
 class EveryScenarioPlayedTest {
   private static final int TOGETHER = 3;
+  private static final long FIRST_DRAWN_SEED = 3_000;
+  private static final int DRAWN = 15;
+
+  @TempDir Path folder;
 
   @Test
-  void guardsHoldAgainstMixedFaults() {
+  void guardsHoldAgainstMixedFaults() throws IOException {
     assertAllHold(
-        List.of(
-            "unfinished-removals-guarded", "unknown-candidate-guarded", "copied-damage-guarded"));
+        run(
+            List.of(
+                "unfinished-removals-guarded",
+                "unknown-candidate-guarded",
+                "copied-damage-guarded")));
+    assertSentencesAreTrue();
   }
 
   @Test
   @Tag("slow")
-  void everyScenarioHolds() {
-    assertAllHold(ShippedScenarios.NAMES);
+  void everyScenarioHolds() throws IOException {
+    assertAllHold(run(ShippedScenarios.NAMES));
+    assertSentencesAreTrue();
+  }
+
+  /** Scenarios with steps that Paxos does not offer are refused, and leave no recording. */
+  @Test
+  @Tag("slow")
+  void sentencesAboutPaxosAreTrue() throws IOException {
+    run(ShippedScenarios.NAMES, "--algorithm", "paxos");
+    assertSentencesAreTrue();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("slow")
+  void sentencesAboutHuntedRunsAreTrue(Algorithm algorithm) throws IOException {
+    PlanGenerator generator = new PlanGenerator(algorithm, false, null);
+    List<String> files = new ArrayList<>();
+    for (long seed = FIRST_DRAWN_SEED; seed < FIRST_DRAWN_SEED + DRAWN; seed++) {
+      Path file = folder.resolve("seed-" + seed + ".json");
+      files.add(Files.writeString(file, generator.draw(seed).toJson("drawn", Map.of())).toString());
+    }
+    run(files);
+    assertSentencesAreTrue();
   }
 
   /** A run that the others kept from reaching a verdict is repeated alone. */
-  private static void assertAllHold(List<String> scenarios) {
+  private static void assertAllHold(List<CommandRun> runs) {
+    assertThat(runs)
+        .map(run -> run.code() == ExitCode.NOT_KNOWN ? run.again() : run)
+        .filteredOn(run -> run.code() != ExitCode.HOLDS)
+        .isEmpty();
+  }
+
+  private void assertSentencesAreTrue() throws IOException {
+    List<String> untrue = new ArrayList<>();
+    try (Stream<Path> files = Files.list(folder)) {
+      List<Path> recordings = files.filter(file -> file.toString().endsWith(".lifeboat")).toList();
+      assertThat(recordings).isNotEmpty();
+      for (Path recording : recordings) {
+        SentenceCheck.untrueIn(recording)
+            .forEach(claim -> untrue.add(recording.getFileName() + ": " + claim));
+      }
+    }
+    assertThat(untrue).isEmpty();
+  }
+
+  private List<CommandRun> run(List<String> scenarios, String... options) {
     List<CompletableFuture<CommandRun>> runs;
     try (ExecutorService pool = Executors.newFixedThreadPool(TOGETHER)) {
       runs =
           scenarios.stream()
-              .map(
-                  scenario ->
-                      CompletableFuture.supplyAsync(
-                          () -> CommandRun.of("run", scenario, "--seed", "29"), pool))
+              .map(name -> CompletableFuture.supplyAsync(() -> run(name, options), pool))
               .toList();
     }
-    List<CommandRun> ended =
-        runs.stream()
-            .map(CompletableFuture::join)
-            .map(run -> run.code() == ExitCode.NOT_KNOWN ? run.again() : run)
-            .toList();
+    return runs.stream().map(CompletableFuture::join).toList();
+  }
 
-    assertThat(ended.stream().filter(run -> run.code() != ExitCode.HOLDS)).isEmpty();
+  private CommandRun run(String scenario, String... options) {
+    Path recording = folder.resolve(Path.of(scenario).getFileName() + ".lifeboat");
+    return CommandRun.of(
+        Stream.concat(
+                Stream.of("run", scenario, "--seed", "29", "--history", recording.toString()),
+                Stream.of(options))
+            .toArray(String[]::new));
   }
 }

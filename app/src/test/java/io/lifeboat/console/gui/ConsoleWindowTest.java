@@ -53,7 +53,7 @@ class ConsoleWindowTest extends GuiTest {
     await("the killed node", () -> textOf("title-n1").contains("Killed"));
     await("the new leader", () -> textOf("title-n2").contains("Leader"));
     assertThat(cluster.asked()).containsExactly(new KillNode(N1, 0));
-    await("the command's outcome", () -> textOf("last-command").equals("c1 Kill n1: ok"));
+    await("the command's outcome", () -> textOf("last-command").equals("Kill n1: done"));
   }
 
   @Test

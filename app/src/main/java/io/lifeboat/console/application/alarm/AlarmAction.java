@@ -14,6 +14,7 @@ public sealed interface AlarmAction {
   default LogbookCommand.ActOnAlarm logged() {
     return switch (this) {
       case Acknowledge(var alarm) -> new ActOnAlarm(alarm.id(), AlarmAct.ACKNOWLEDGE, 0);
+      case Dismiss(var alarm) -> new ActOnAlarm(alarm.id(), AlarmAct.DISMISS, 0);
       case AcknowledgeAll() -> new ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0);
       case Shelve(var alarm, var time) ->
           new ActOnAlarm(alarm.id(), AlarmAct.SHELVE, time.minutes());
@@ -23,6 +24,9 @@ public sealed interface AlarmAction {
 
   /** Acknowledges an alarm. Has no effect on an alarm that needs no acknowledgement. */
   record Acknowledge(AlarmKey alarm) implements AlarmAction {}
+
+  /** Acknowledges a cleared alarm on behalf of <em>Heal all</em>. */
+  record Dismiss(AlarmKey alarm) implements AlarmAction {}
 
   /** Acknowledges all alarms that need it, except shelved ones. */
   record AcknowledgeAll() implements AlarmAction {}

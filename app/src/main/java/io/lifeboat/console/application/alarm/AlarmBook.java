@@ -107,6 +107,7 @@ final class AlarmBook {
   Step next(AlarmAction action, long now) {
     return switch (action) {
       case AlarmAction.Acknowledge(var alarm) -> one(alarm, new AlarmInput.Acknowledged(), now);
+      case AlarmAction.Dismiss(var alarm) -> one(alarm, new AlarmInput.Dismissed(), now);
       case AlarmAction.AcknowledgeAll _ ->
           step(alarms.keySet(), key -> new AlarmInput.Acknowledged(), signals, now);
       case AlarmAction.Shelve(var alarm, var time) -> one(alarm, new AlarmInput.Shelved(time), now);

@@ -32,6 +32,13 @@ final class AlarmCauses {
           AlarmKind.STALE_LEADER,
           QUORUM_MARGIN_ZERO);
 
+  private static final Set<AlarmKind> OVERLOAD =
+      Set.of(EMERGENCY, BREAKER_OPEN, DEGRADED, AlarmKind.SHED_RATE);
+
+  /** A policy degrades the service for as long as a replica is known to be damaged. */
+  private static final Set<AlarmKind> DAMAGE =
+      Set.of(REPLICA_DIFFERS, AlarmKind.CANNOT_TELL, AlarmKind.CORRUPTION_FOUND, QUARANTINED);
+
   /** A failure raises its client-facing alarms within this time. */
   private static final long AT_ONCE_MICROS = 15_000_000;
 
@@ -92,9 +99,16 @@ final class AlarmCauses {
   /** Whether the first alarm is a cause of the second. */
   boolean isCause(Span cause, Span of) {
     return !cause.key().equals(of.key())
-        && cause.raisedMicros() <= of.raisedMicros() + EARLIER_MICROS
+        && (cause.raisedMicros() <= of.raisedMicros() + EARLIER_MICROS || isSameOverload(cause, of))
         && cause.clearedMicros() >= of.raisedMicros() - EARLIER_MICROS
         && canCause(cause, of);
+  }
+
+  /** Under overload, the service level may fall long after the first requests were refused. */
+  private static boolean isSameOverload(Span cause, Span of) {
+    return cause.raisedMicros() <= of.clearedMicros()
+        && OVERLOAD.contains(cause.key().kind())
+        && OVERLOAD.contains(of.key().kind());
   }
 
   private boolean canCause(Span cause, Span of) {
@@ -110,7 +124,10 @@ final class AlarmCauses {
           DEGRADED,
           SHED_RATE,
           FORCE_EXPIRING ->
-          SERVICE.getOrDefault(of.key().kind(), Set.of()).contains(kind) || breaks(cause, of);
+          SERVICE.getOrDefault(of.key().kind(), Set.of()).contains(kind)
+              || breaks(cause, of)
+              || (DAMAGE.contains(kind)
+                  && (of.key().kind() == DEGRADED || of.key().kind() == AlarmKind.SHED_RATE));
       case QUORUM_MARGIN_ZERO -> !severalMissing && explainsMissing(cause.key());
       case NODE_DOWN -> kind == QUORUM_LOST || (severalMissing && kind == QUORUM_MARGIN_ZERO);
       case STALE_LEADER -> cutsOff(cause.key()) && concernsSame(cause, of);

@@ -13,6 +13,8 @@ sealed interface AlarmInput {
 
   record Acknowledged() implements AlarmInput {}
 
+  record Dismissed() implements AlarmInput {}
+
   record Shelved(ShelfTime time) implements AlarmInput {}
 
   record Unshelved() implements AlarmInput {}

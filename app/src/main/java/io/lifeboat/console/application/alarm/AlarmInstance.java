@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.alarm;
 
+import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param shelvedUntilMicros only while shelved
  * @param raises how often it was raised
  * @param lastRaises the times of the last three raises, oldest first
+ * @param title the title of its latest signal; null for that of its kind
  */
 record AlarmInstance(
     AlarmKey key,
@@ -27,7 +29,8 @@ record AlarmInstance(
     @Nullable Long clearedMicros,
     @Nullable Long acknowledgedMicros,
     int raises,
-    List<Long> lastRaises) {
+    List<Long> lastRaises,
+    @Nullable Text title) {
 
   /** This many raises within {@link #CHATTER_WINDOW_MICROS} count as chattering. */
   static final int CHATTER_RAISES = 3;
@@ -48,7 +51,19 @@ record AlarmInstance(
 
   static AlarmInstance normal(AlarmKey key) {
     return new AlarmInstance(
-        key, AlarmState.NORMAL, Condition.CLEAR, 0, null, false, 0, 0, null, null, 0, List.of());
+        key,
+        AlarmState.NORMAL,
+        Condition.CLEAR,
+        0,
+        null,
+        false,
+        0,
+        0,
+        null,
+        null,
+        0,
+        List.of(),
+        null);
   }
 
   /** The time until which the alarm counts as chattering; 0 when it was not raised often enough. */
@@ -78,6 +93,6 @@ record AlarmInstance(
         state == AlarmState.SHELVED ? shelvedUntilMicros : null,
         raises,
         isChattering(nowMicros),
-        signal == null ? null : signal.evidence());
+        signal == null || title != null ? title : signal.evidence());
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.alarm;
 
+import io.lifeboat.console.application.text.Text;
 import org.jspecify.annotations.Nullable;
 
 /** The identity of an alarm: there is one alarm of a kind for each subject. */
@@ -12,6 +13,11 @@ public record AlarmKey(AlarmKind kind, AlarmSubject subject) {
   /** A stable name, such as "replica-lagging/n3". */
   public String id() {
     return kind.id() + "/" + subject.id();
+  }
+
+  /** The title of its kind for its subject. */
+  public Text title() {
+    return kind.title(subject);
   }
 
   @Override

@@ -389,6 +389,11 @@ public enum AlarmKind {
     };
   }
 
+  /** Whether the details of such an alarm are a more exact title. */
+  public boolean hasDetailsInTitle() {
+    return this == NODE_DOWN || this == LINK_DEGRADED || this == CERTIFICATE_REFUSED;
+  }
+
   /** The condition for the alarm. */
   public Text condition() {
     return Text.of(condition);

@@ -90,10 +90,10 @@ public record AlarmLine(
   /** One sentence that names the problem and the affected nodes. */
   public Text title() {
     Text said = evidence;
-    if (key.kind() == AlarmKind.NODE_DOWN && said != null) {
+    if (key.kind().hasDetailsInTitle() && said != null) {
       return said;
     }
-    return key.kind().title(key.subject());
+    return key.title();
   }
 
   public Text cause() {

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.alarm;
 
 import io.lifeboat.console.application.alarm.AlarmInstance.Condition;
 import io.lifeboat.console.application.alarm.AlarmTransition.Reason;
+import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,8 @@ final class AlarmMachine {
         work.observe(signal, nowMicros);
         work.advance(nowMicros);
       }
-      case AlarmInput.Acknowledged _ -> work.acknowledge(nowMicros);
+      case AlarmInput.Acknowledged _ -> work.acknowledge(nowMicros, Reason.ACKNOWLEDGED);
+      case AlarmInput.Dismissed _ -> work.acknowledge(nowMicros, Reason.DISMISSED);
       case AlarmInput.Shelved(var time) -> work.shelve(time, nowMicros);
       case AlarmInput.Unshelved _ -> {
         if (work.state == AlarmState.SHELVED) {
@@ -109,6 +111,7 @@ final class AlarmMachine {
     private @Nullable Long acknowledgedMicros;
     private int raises;
     private List<Long> lastRaises;
+    private @Nullable Text title;
     private final List<AlarmTransition> transitions = new ArrayList<>();
 
     /** New information takes effect now, not in the past. */
@@ -127,6 +130,7 @@ final class AlarmMachine {
       acknowledgedMicros = alarm.acknowledgedMicros();
       raises = alarm.raises();
       lastRaises = alarm.lastRaises();
+      title = alarm.title();
     }
 
     Step step() {
@@ -143,7 +147,8 @@ final class AlarmMachine {
               clearedMicros,
               acknowledgedMicros,
               raises,
-              lastRaises);
+              lastRaises,
+              title);
       return new Step(after, transitions);
     }
 
@@ -219,6 +224,7 @@ final class AlarmMachine {
     void observe(@Nullable Signal next, long now) {
       boolean holdsNow = next != null && next.fromMicros() <= now && now < next.untilMicros();
       signal = next;
+      title = next == null ? title : next.title();
       switch (condition) {
         case RISING -> {
           if (!holdsNow) {
@@ -270,13 +276,11 @@ final class AlarmMachine {
       }
     }
 
-    void acknowledge(long at) {
+    void acknowledge(long at, Reason reason) {
       if (state.wantsAcknowledgement()) {
         acknowledgedMicros = at;
         become(
-            state == AlarmState.RETURNED ? AlarmState.NORMAL : AlarmState.ACKNOWLEDGED,
-            at,
-            Reason.ACKNOWLEDGED);
+            state == AlarmState.RETURNED ? AlarmState.NORMAL : AlarmState.ACKNOWLEDGED, at, reason);
       }
     }
 
@@ -301,7 +305,9 @@ final class AlarmMachine {
     }
 
     private void become(AlarmState next, long at, Reason reason) {
-      transitions.add(new AlarmTransition(at, before.key(), state, next, reason));
+      transitions.add(
+          new AlarmTransition(
+              at, before.key(), state, next, reason, title == null ? before.key().title() : title));
       state = next;
     }
   }

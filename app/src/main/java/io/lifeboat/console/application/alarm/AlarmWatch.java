@@ -3,10 +3,12 @@ package io.lifeboat.console.application.alarm;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.CertificateInfo;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.console.application.alarm.Situation.Phase;
 import io.lifeboat.console.application.alarm.Situation.Replica;
+import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -124,6 +126,10 @@ record AlarmWatch(
         AlarmKind.QUORUM_MARGIN_ZERO, after.margin() == 0 && after.available() < after.members());
     found.unserved(after.unservedSinceMicros());
     after.down().forEach(node -> found.down(node, after.margin()));
+    for (NodeId node : after.silent()) {
+      AlarmKey down = new AlarmKey(AlarmKind.NODE_DOWN, new AlarmSubject.Node(node));
+      found.entitle(down, Text.of(AlarmMsg.NODE_SILENT, node));
+    }
     found.until(AlarmKey.cluster(AlarmKind.LEADER_FLAPPING), nextChanges.tooManyUntilMicros());
     for (Replica replica : after.replicas()) {
       if (running.containsKey(replica.node())) {
@@ -134,12 +140,23 @@ record AlarmWatch(
     if (!isSound(nextLinks, after)) {
       nextLinks
           .degradedUntil(after, running.keySet())
-          .forEach((subject, until) -> found.until(key(subject), until));
+          .forEach(
+              (subject, until) -> {
+                found.until(key(subject), until);
+                NetworkGroups.cutTitle(subject, running.keySet(), after.cut())
+                    .ifPresent(title -> found.entitle(key(subject), title));
+              });
     }
     after.damage().enter(found);
     after.degradation().enter(found);
     after.fullDisks().forEach(found::disk);
     found.cluster(AlarmKind.CERTIFICATE_REFUSED, !after.certificates().refused().isEmpty());
+    NetworkGroups.onEveryLink(after.certificates().refused())
+        .ifPresent(
+            node ->
+                found.entitle(
+                    AlarmKey.cluster(AlarmKind.CERTIFICATE_REFUSED),
+                    Text.of(AlarmMsg.CERTIFICATE_REFUSED_AT, node)));
     for (CertificateInfo certificate : after.certificates().all()) {
       found.cluster(AlarmKind.CERTIFICATE_EXPIRING, certificate.needsRenewal());
     }

@@ -58,7 +58,7 @@ public record AlarmsView(
    */
   public List<AlarmAction> withConsequences(AlarmAction action) {
     return switch (action) {
-      case AlarmAction.AcknowledgeAll _ -> List.of(action);
+      case AlarmAction.AcknowledgeAll _, AlarmAction.Dismiss _ -> List.of(action);
       case AlarmAction.Acknowledge(var key) ->
           with(
               action,

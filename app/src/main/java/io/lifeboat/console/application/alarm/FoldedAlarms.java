@@ -57,13 +57,41 @@ final class FoldedAlarms {
     FoldedAlarms folding = new FoldedAlarms(all, keepsBrief);
     List<AlarmLine> active = folding.folded(all.active());
     int folded = all.active().size() - active.size();
-    int recent = Math.max(Math.min(active.size(), all.recent()), all.recent() - folded);
+    int recent =
+        all.flood()
+            ? folding.recentCauses()
+            : Math.max(Math.min(active.size(), all.recent()), all.recent() - folded);
     return new AlarmsView(
         active,
         folding.folded(all.shelved()),
         all.flood() && recent > AlarmsView.FLOOD_BEGINS,
         recent,
         all.history());
+  }
+
+  /** How many of the recently raised alarms were no consequence of another one. */
+  private int recentCauses() {
+    List<Span> raised = new ArrayList<>();
+    Map<AlarmKey, Integer> open = new HashMap<>();
+    for (AlarmTransition each : all.history()) {
+      if (each.reason() == AlarmTransition.Reason.RAISED) {
+        open.put(each.alarm(), raised.size());
+        raised.add(new Span(each.alarm(), each.atMicros(), Long.MAX_VALUE));
+      } else if (each.reason() == AlarmTransition.Reason.CLEARED) {
+        Integer place = open.remove(each.alarm());
+        if (place != null) {
+          raised.set(
+              place, new Span(each.alarm(), raised.get(place).raisedMicros(), each.atMicros()));
+        }
+      }
+    }
+    AlarmCauses causes = new AlarmCauses(false);
+    long consequences =
+        raised.stream()
+            .skip(Math.max(0, raised.size() - all.recent()))
+            .filter(span -> raised.stream().anyMatch(other -> causes.isCause(other, span)))
+            .count();
+    return all.recent() - (int) consequences;
   }
 
   private static boolean holds(AlarmLine line) {
@@ -117,7 +145,7 @@ final class FoldedAlarms {
         case CLEARED ->
             spans.computeIfPresent(
                 each.alarm(), (key, span) -> new Span(key, span.raisedMicros(), each.atMicros()));
-        case ACKNOWLEDGED, SHELVED, UNSHELVED, SHELF_TIME_OVER -> {}
+        case ACKNOWLEDGED, DISMISSED, SHELVED, UNSHELVED, SHELF_TIME_OVER -> {}
       }
     }
     lines.forEach(line -> spans.put(line.key(), span(line)));

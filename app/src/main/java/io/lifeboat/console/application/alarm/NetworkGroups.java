@@ -1,6 +1,8 @@
 package io.lifeboat.console.application.alarm;
 
+import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.Text;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,7 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Groups degraded links, so that a partition of five nodes is one alarm, not six. */
 final class NetworkGroups {
@@ -45,6 +50,44 @@ final class NetworkGroups {
       }
     }
     return subjects;
+  }
+
+  /** The title for a subject whose links are all cut, which is more than degraded. */
+  static Optional<Text> cutTitle(AlarmSubject subject, Set<NodeId> running, Set<Link> cut) {
+    return switch (subject) {
+      case AlarmSubject.Link(NodeId a, NodeId b) when areCut(Set.of(a), Set.of(b), cut) ->
+          Optional.of(Text.of(AlarmMsg.LINK_CUT, a, b));
+      case AlarmSubject.Node(NodeId node) when areCut(Set.of(node), running, cut) ->
+          Optional.of(Text.of(AlarmMsg.LINK_CUT_ALL, node));
+      case AlarmSubject.Group(List<NodeId> nodes) when areCut(subject.nodes(), running, cut) ->
+          Optional.of(Text.of(AlarmMsg.LINK_CUT_BETWEEN, nodes));
+      case AlarmSubject.Cluster _
+          when running.stream().allMatch(node -> areCut(Set.of(node), running, cut)) ->
+          Optional.of(Text.of(AlarmMsg.LINK_CUT_EVERYWHERE));
+      default -> Optional.empty();
+    };
+  }
+
+  /** Whether no request between these nodes and any of the others can be answered. */
+  private static boolean areCut(Set<NodeId> some, Set<NodeId> others, Set<Link> cut) {
+    return some.stream()
+        .allMatch(
+            a ->
+                others.stream()
+                    .filter(b -> !some.contains(b))
+                    .allMatch(b -> cut.contains(new Link(a, b)) || cut.contains(new Link(b, a))));
+  }
+
+  /** The one node that all these links have in common. */
+  static Optional<NodeId> onEveryLink(List<Link> links) {
+    List<NodeId> common =
+        links.stream()
+            .limit(1)
+            .flatMap(link -> Stream.of(link.from(), link.to()))
+            .filter(
+                node -> links.stream().allMatch(l -> l.from().equals(node) || l.to().equals(node)))
+            .toList();
+    return common.size() == 1 ? Optional.of(common.getFirst()) : Optional.empty();
   }
 
   /**

@@ -10,9 +10,19 @@ import org.jspecify.annotations.Nullable;
  * @param fromMicros when it starts to hold
  * @param untilMicros when it ends; {@link #NO_END} while no end is known
  * @param onDelayMicros how long it must hold before the alarm is raised
+ * @param title a more exact title than that of the alarm's kind, or null
  */
-record Signal(long fromMicros, long untilMicros, long onDelayMicros, @Nullable Text evidence) {
+record Signal(
+    long fromMicros,
+    long untilMicros,
+    long onDelayMicros,
+    @Nullable Text evidence,
+    @Nullable Text title) {
   static final long NO_END = Long.MAX_VALUE;
+
+  Signal(long fromMicros, long untilMicros, long onDelayMicros, @Nullable Text evidence) {
+    this(fromMicros, untilMicros, onDelayMicros, evidence, null);
+  }
 
   static Signal since(long fromMicros, long onDelayMicros) {
     return new Signal(fromMicros, NO_END, onDelayMicros, null);

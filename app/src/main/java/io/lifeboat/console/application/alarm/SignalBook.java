@@ -123,6 +123,14 @@ final class SignalBook {
     return new AlarmKey(kind, new AlarmSubject.Node(node));
   }
 
+  /** Gives a condition that was added a more exact title than that of its kind. */
+  void entitle(AlarmKey key, Text title) {
+    found.computeIfPresent(
+        key,
+        (_, was) ->
+            new Signal(was.fromMicros(), was.untilMicros(), was.onDelayMicros(), null, title));
+  }
+
   private void put(AlarmKey key, long from, long until, @Nullable Text evidence) {
     long delay = key.kind().onDelayMicros(electionTimeoutMs) + pauses.lostSince(from);
     // An unchanged signal stays the same object, which later comparisons see at once.
@@ -132,7 +140,8 @@ final class SignalBook {
             && last.fromMicros() == from
             && last.untilMicros() == until
             && last.onDelayMicros() == delay
-            && Objects.equals(last.evidence(), evidence);
+            && Objects.equals(last.evidence(), evidence)
+            && last.title() == null;
     found.put(key, same ? last : new Signal(from, until, delay, evidence));
   }
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param damage the known damage
  * @param degradation the known degradation
  * @param fullDisks disks without space for a node's log
+ * @param silent those of {@code down} that may run, but do not answer
  */
 public record Situation(
     Phase phase,
@@ -39,7 +40,8 @@ public record Situation(
     DamageKnown damage,
     DegradationKnown degradation,
     Set<AlarmSubject.Disk> fullDisks,
-    Fact.Certificates certificates) {
+    Fact.Certificates certificates,
+    Set<NodeId> silent) {
 
   /** The phases of a run. */
   public enum Phase {

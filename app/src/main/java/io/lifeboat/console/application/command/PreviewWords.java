@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
@@ -288,7 +289,10 @@ final class PreviewWords {
             .filter(other -> voters.contains(other.node()) && other.lastLogIndex() > last)
             .count();
     if (ahead > voters.size() - state.topology().quorum()) {
-      return sentences(what, Text.of(CommandMsg.PREVIEW_BEHIND, node, last));
+      what = sentences(what, Text.of(CommandMsg.PREVIEW_BEHIND, node, last));
+      if (state.run().algorithm() == Algorithm.RAFT) {
+        return what;
+      }
     }
     NodeId leader = state.service().leader();
     return leader == null || leader.equals(node)

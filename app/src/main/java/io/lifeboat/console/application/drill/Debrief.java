@@ -114,8 +114,7 @@ public record Debrief(
     for (AlarmTransition each : fold.seen().alarms().history()) {
       boolean within = each.atMicros() >= course.begunMicros() && each.atMicros() <= to;
       if (within && each.reason() == AlarmTransition.Reason.RAISED) {
-        Text title = each.alarm().kind().title(each.alarm().subject());
-        marks.add(new Mark(each.atMicros(), Seen.ALARM, title, null));
+        marks.add(new Mark(each.atMicros(), Seen.ALARM, each.title(), null));
       }
     }
     for (TaskState task : course.tasks()) {
@@ -137,9 +136,7 @@ public record Debrief(
                     new Mark(
                         each.atMicros(),
                         Seen.ACKNOWLEDGEMENT,
-                        Text.of(
-                            DrillMsg.MARK_ACKNOWLEDGED,
-                            each.alarm().kind().title(each.alarm().subject())),
+                        Text.of(DrillMsg.MARK_ACKNOWLEDGED, each.alarm().title()),
                         true)));
     course
         .diagnoses()

@@ -53,8 +53,8 @@ public record DrillScore(
    *
    * @param acknowledgeMicros from the first alarm after a malfunction to its acknowledgement
    * @param diagnoseMicros from the first malfunction to its correct diagnosis
-   * @param restoreMicros from the first malfunction to the last completed task that restores
-   *     something
+   * @param restoreMicros from the first malfunction until the cluster met the last completed task
+   *     that restores something
    * @param unservedMicros how long the service was unavailable
    */
   public record Times(

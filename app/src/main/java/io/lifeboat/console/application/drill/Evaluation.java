@@ -27,22 +27,24 @@ final class Evaluation {
       boolean broken = !task.stage().isOver() && isBroken(standing, course, moment.at());
       return broken ? task.missed(moment.at()) : task;
     }
-    if (task.stage() != Stage.OPEN || !(task.task().standard() instanceof Standard.Timed asked)) {
+    if (task.stage().isOver() || !(task.task().standard() instanceof Standard.Timed asked)) {
       return task;
     }
-    TaskState now = task;
+    // A trainee may restore the cluster before a task asks for it.
+    TaskState now = task.held(heldSince(task, asked, course, moment));
+    if (task.stage() == Stage.WAITING) {
+      return now;
+    }
     Long done = doneMicros(task, asked, course, moment);
-    if (done == null) {
-      Long since = heldSince(task, asked, course, moment);
-      now = task.held(since);
-      long held = heldMs(asked) * MICROS_PER_MS;
-      done = since != null && moment.at() - since >= held ? since : null;
+    Long since = asked instanceof Standard.ReplicasAgree ? null : now.heldSinceMicros();
+    if (done == null && since != null) {
+      long held = moment.at() - Math.max(since, given(task));
+      done = held >= heldMs(asked) * MICROS_PER_MS ? since : null;
     }
     if (done != null) {
       return now.done(Math.max(done, given(task)));
     }
-    boolean waits = now.heldSinceMicros() != null;
-    return moment.at() > task.closedMicros() && !waits ? now.missed(moment.at()) : now;
+    return moment.at() > task.closedMicros() && since == null ? now.missed(moment.at()) : now;
   }
 
   /** The task at the end of the drill. */
@@ -143,11 +145,10 @@ final class Evaluation {
               isServed(moment.after()) && moment.after().service().margin() >= margin.least();
           case Standard.NothingBroken _ ->
               moment.after().ledger().active().isEmpty() && course.copies().lacking().isEmpty();
-          case Standard.Acknowledge _,
-              Standard.Diagnose _,
-              Standard.Act _,
-              Standard.ReplicasAgree _ ->
-              false;
+          case Standard.ReplicasAgree _ ->
+              course.copies().lacking().isEmpty()
+                  && (task.heldSinceMicros() != null || agree(moment, firstBroken(course)));
+          case Standard.Acknowledge _, Standard.Diagnose _, Standard.Act _ -> false;
         };
     if (!holds) {
       return null;

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class Scoring {
   private static final double MICROS_PER_SECOND = 1e6;
 
+  /** No trainee responds this fast, and the time would be shown as 0.0 s. */
+  private static final double AT_ONCE_SECONDS = 0.05;
+
   private Scoring() {}
 
   /** The score of a drill so far. */
@@ -61,7 +64,11 @@ public final class Scoring {
     Text why =
         switch (task.stage()) {
           case MET ->
-              standing ? Text.of(DrillMsg.LINE_KEPT) : Text.of(DrillMsg.LINE_MET, seconds, within);
+              standing
+                  ? Text.of(DrillMsg.LINE_KEPT)
+                  : seconds < AT_ONCE_SECONDS
+                      ? Text.of(DrillMsg.LINE_MET_BEFORE)
+                      : Text.of(DrillMsg.LINE_MET, seconds, within);
           case LATE -> Text.of(DrillMsg.LINE_LATE, seconds, within);
           case MISSED ->
               standing ? Text.of(DrillMsg.LINE_NOT_KEPT) : Text.of(DrillMsg.LINE_MISSED, within);
@@ -163,7 +170,7 @@ public final class Scoring {
     return new DrillScore.Times(
         acknowledged,
         broke == null || diagnosed == null ? null : (Long) (diagnosed - broke),
-        since(broke, restoredMicros(course)),
+        broke == null ? null : since(broke, restoredMicros(course, broke)),
         course.unservedMicros(course.nowMicros()));
   }
 
@@ -171,14 +178,20 @@ public final class Scoring {
     return from == null || to == null ? null : (Long) Math.max(0, to - from);
   }
 
-  private static @Nullable Long restoredMicros(Course course) {
+  private static @Nullable Long restoredMicros(Course course, long brokeMicros) {
     return course.tasks().stream()
         .filter(task -> task.stage() == Stage.MET || task.stage() == Stage.LATE)
         .filter(task -> isRestoring(task.task().standard()))
-        .flatMap(task -> Stream.ofNullable(task.endedMicros()))
+        .flatMap(task -> Stream.ofNullable(restoredMicros(task, brokeMicros)))
         .map(Objects::requireNonNull)
         .max(Long::compare)
         .orElse(null);
+  }
+
+  /** When the cluster met the task's requirement, which may be before the task was given. */
+  private static @Nullable Long restoredMicros(TaskState task, long brokeMicros) {
+    Long since = task.heldSinceMicros();
+    return since != null && since > brokeMicros ? since : task.endedMicros();
   }
 
   private static boolean isRestoring(Standard standard) {

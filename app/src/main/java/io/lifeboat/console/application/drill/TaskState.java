@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * The progress of one task. Times are in microseconds on the fact clock.
  *
  * @param givenMicros when it was given, or null before
- * @param heldSinceMicros when a sustained requirement started to hold, or null
+ * @param heldSinceMicros since when its requirement on the cluster holds, even before it was given;
+ *     null while it does not
  * @param endedMicros when it was completed or failed; null while it is open
  * @param hints how many hints the trainee has read
  * @param pausedMicros how long the machine paused while it was open, which extends its limit
@@ -60,14 +61,14 @@ public record TaskState(
   TaskState given(long atMicros) {
     return stage != Stage.WAITING
         ? this
-        : new TaskState(task, Stage.OPEN, atMicros, null, null, hints, pausedMicros);
+        : new TaskState(task, Stage.OPEN, atMicros, heldSinceMicros, null, hints, pausedMicros);
   }
 
   /** Marks the requirement as met at this time. */
   TaskState done(long atMicros) {
     Long due = dueMicros();
     Stage next = due == null || atMicros <= due ? Stage.MET : Stage.LATE;
-    return new TaskState(task, next, givenMicros, null, atMicros, hints, pausedMicros);
+    return new TaskState(task, next, givenMicros, heldSinceMicros, atMicros, hints, pausedMicros);
   }
 
   TaskState missed(long atMicros) {

@@ -107,6 +107,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
     return switch (fact) {
       // Commands of others, and their names
       case Fact.NodeFrozen _, Fact.NodeUnfrozen _ -> null;
+      case Fact.NodeAnswering f -> f;
       case Fact.LinkCut _, Fact.LinkHealed _, Fact.LinkDisturbed _ -> null;
       case Fact.MessagesInFlight _, Fact.MessageActedOn _ -> null;
       case Fact.FaultChanged f -> ownFaults.contains(f.id()) ? f : null;

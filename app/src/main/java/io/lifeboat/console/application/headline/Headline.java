@@ -3,10 +3,12 @@ package io.lifeboat.console.application.headline;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.CompareReplicas;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.OperatorCommand.RenewCertificates;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.narration.Wording;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
@@ -15,13 +17,11 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.InjectedDamage;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.SafetyView;
-import io.lifeboat.console.application.state.ServiceStatus;
-import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.timeline.FaultSpan;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -42,28 +42,67 @@ public record Headline(
   /** The cause is sometimes reported after its first effect. */
   private static final long REPORTED_LATE_MICROS = 1_000_000;
 
-  /** The headline for this state. */
+  /** An outage that starts this long after an event has another cause. */
+  private static final long UNRELATED_MICROS = 15_000_000;
+
+  /** The headline for this state. A trainee must find the remedy, so gets no offer. */
   public static Headline of(ConsoleState state) {
     if (state.phase() == Phase.BLANK || state.phase() == Phase.STARTING) {
       return starting(state);
     }
+    Headline news = news(state);
+    if (state.ledger().hidden()) {
+      return news.offering(null);
+    }
+    boolean refused = !state.run().surroundings().certificates().refused().isEmpty();
+    return refused && news.offer == null ? news.offering(new RenewCertificates()) : news;
+  }
+
+  private Headline offering(@Nullable Command command) {
+    return new Headline(sentence, atMicros, abnormal, command);
+  }
+
+  /** The latest of all causes. A fault starts before its effects, which say more about it. */
+  private static Headline news(ConsoleState state) {
     Failover failover = state.failovers().isEmpty() ? null : state.failovers().getLast();
     InjectedDamage damage =
         state.ledger().damage().isEmpty() ? null : state.ledger().damage().getLast();
     ClusterEvent event = latest(state, failover).orElse(null);
     long eventAt = event == null ? -1 : event.atMicros();
     long failoverAt = failover == null ? -1 : failover.startedAtMicros();
-    if (damage != null && damage.atMicros() >= Math.max(failoverAt, eventAt)) {
+    long latestAt =
+        Math.max(damage == null ? -1 : damage.atMicros(), Math.max(failoverAt, eventAt));
+    List<FaultSpan> faults = state.timeline().faultsWithin(latestAt, Long.MAX_VALUE);
+    if (!faults.isEmpty() && faults.getLast().fromMicros() > latestAt) {
+      return injected(faults.getLast(), state);
+    }
+    if (damage != null && damage.atMicros() == latestAt) {
       return damaged(damage, state);
     }
     if (event != null && eventAt > failoverAt) {
       return happened(event, state);
     }
-    return failover == null ? normal(state) : lost(failover, state);
+    return failover == null ? normal(state) : FailoverSentence.of(failover, state);
+  }
+
+  private static Headline injected(FaultSpan fault, ConsoleState state) {
+    Text name = Wording.of(fault.kind(), fault.targets());
+    Long ended = fault.toMicros();
+    HeadlineMsg phase =
+        ended == null
+            ? HeadlineMsg.FAULT_ACTIVE
+            : fault.phase() == FaultPhase.FAILED
+                ? HeadlineMsg.FAULT_FAILED
+                : HeadlineMsg.FAULT_ENDED;
+    return new Headline(
+        Wording.sentences(Text.of(phase, name), ServiceSentence.effect(state)),
+        ended == null ? fault.fromMicros() : ended,
+        ended == null,
+        null);
   }
 
   private static Headline starting(ConsoleState state) {
-    int running = running(state);
+    int running = (int) state.nodes().stream().filter(NodeView::counts).count();
     if (state.nodes().isEmpty()) {
       return new Headline(Text.of(HeadlineMsg.NOTHING_YET), null, false, null);
     }
@@ -74,76 +113,9 @@ public record Headline(
     return new Headline(sentence, null, false, null);
   }
 
-  private static int running(ConsoleState state) {
-    return (int) state.nodes().stream().filter(NodeView::takesPart).count();
-  }
-
   private static Headline normal(ConsoleState state) {
-    NodeId leader = state.service().leader();
-    return leader == null
-        ? new Headline(effect(state), null, true, null)
-        : new Headline(
-            Text.of(HeadlineMsg.NORMAL, leader, running(state), state.members().voters().size()),
-            null,
-            false,
-            null);
-  }
-
-  // Failovers
-
-  private static Headline lost(Failover failover, ConsoleState state) {
-    NodeId winner = failover.leader();
-    Text how = Text.of(how(failover), failover.lost());
-    if (winner == null) {
-      return new Headline(
-          Wording.sentences(how, unled(state)), failover.startedAtMicros(), true, null);
-    }
-    Double elected = failover.electedMs();
-    Text won =
-        elected == null
-            ? Text.of(HeadlineMsg.ELECTED_UNTIMED, winner)
-            : Text.of(HeadlineMsg.ELECTED, winner, elected / 1_000);
-    return new Headline(
-        Wording.sentences(how, won, writes(state)), failover.startedAtMicros(), false, null);
-  }
-
-  private static HeadlineMsg how(Failover failover) {
-    return switch (failover.cause()) {
-      case KILL -> HeadlineMsg.LOST_KILL;
-      case STOP -> HeadlineMsg.LOST_STOP;
-      case RESTART -> HeadlineMsg.LOST_RESTART;
-      case REMOVE -> HeadlineMsg.LOST_REMOVE;
-      case FREEZE -> HeadlineMsg.LOST_FREEZE;
-      case ISOLATE -> HeadlineMsg.LOST_ISOLATE;
-      case PARTITION -> HeadlineMsg.LOST_PARTITION;
-      case LINK_FAULT -> HeadlineMsg.LOST_LINKS;
-      case TRANSFER -> HeadlineMsg.LOST_TRANSFER;
-      case STEP_DOWN, FLAP -> HeadlineMsg.LOST_STEP_DOWN;
-      case FORCED_ELECTION, SPLIT_VOTE -> HeadlineMsg.LOST_ELECTION;
-      case DAMAGE -> HeadlineMsg.LOST_DAMAGE;
-      case UNKNOWN -> HeadlineMsg.LOST_UNKNOWN;
-    };
-  }
-
-  private static Text unled(ConsoleState state) {
-    ServiceView service = state.service();
-    return service.marginKnown() && service.margin() < 0
-        ? Text.of(HeadlineMsg.NO_QUORUM, service.available(), service.voters(), service.quorum())
-        : Text.of(HeadlineMsg.ELECTING);
-  }
-
-  /** By Raft's Leader Completeness, every later leader has all committed entries. */
-  private static Text writes(ConsoleState state) {
-    SafetyView.Property proof =
-        state.run().algorithm() == Algorithm.RAFT
-            ? SafetyView.Property.LEADER_COMPLETENESS
-            : SafetyView.Property.ONE_DECREE_PER_SLOT;
-    return Text.of(
-        switch (state.safety().verdict(proof)) {
-          case HOLDS -> HeadlineMsg.WRITES_KEPT;
-          case BROKEN -> HeadlineMsg.WRITE_LOST;
-          case NOT_KNOWN -> HeadlineMsg.WRITES_NOT_KNOWN;
-        });
+    boolean abnormal = state.service().leader() == null || ServiceSentence.isUnserved(state);
+    return new Headline(ServiceSentence.leader(state), null, abnormal, null);
   }
 
   // Damage
@@ -228,6 +200,11 @@ public record Headline(
   }
 
   private static Headline happened(ClusterEvent event, ConsoleState state) {
+    Long down = state.service().downSinceMicros();
+    if (down != null && ServiceSentence.isUnserved(state) && !mayCauseOutage(event, down)) {
+      return new Headline(
+          ServiceSentence.leader(state), Math.max(down, event.atMicros()), true, null);
+    }
     Text what = event.title();
     if (what.key() == FactsMsg.NODE_STARTED) {
       if (isFirstStart(event, state)) {
@@ -242,10 +219,14 @@ public record Headline(
             ? event.nodes().stream().filter(state.detection()::isDamaged).findFirst().orElse(null)
             : null;
     return new Headline(
-        Wording.sentences(what, effect(state)),
+        Wording.sentences(what, ServiceSentence.effect(state)),
         event.atMicros(),
         event.weight() == Weight.ABNORMAL,
         damaged == null ? null : new RebuildNode(damaged));
+  }
+
+  private static boolean mayCauseOutage(ClusterEvent event, long sinceMicros) {
+    return event.weight() == Weight.ABNORMAL && sinceMicros < event.atMicros() + UNRELATED_MICROS;
   }
 
   /** Whether the node started with the cluster, and not after a failure. */
@@ -262,31 +243,17 @@ public record Headline(
   }
 
   private static Optional<Text> cutOff(ClusterEvent event, ConsoleState state) {
-    List<NodeId> alone =
+    List<NodeView> alone =
         state.nodes().stream()
-            .filter(NodeView::cutOff)
-            .map(NodeView::node)
-            .filter(event.nodes()::contains)
+            .filter(node -> node.cutOff() && event.nodes().contains(node.node()))
             .toList();
-    return alone.size() == 1
-        ? Optional.of(Text.of(HeadlineMsg.NODE_CUT_OFF, alone.getFirst()))
-        : Optional.empty();
-  }
-
-  /** The consequence for the cluster. */
-  private static Text effect(ConsoleState state) {
-    ServiceView service = state.service();
-    if (service.marginKnown() && service.margin() < 0) {
-      return unled(state);
+    if (alone.size() != 1) {
+      return Optional.empty();
     }
-    if (service.leader() == null) {
-      return Text.of(HeadlineMsg.ELECTING);
-    }
-    if (service.status() == ServiceStatus.DOWN) {
-      return Text.of(HeadlineMsg.SERVICE_DOWN);
-    }
-    return service.margin() == 0
-        ? Text.of(HeadlineMsg.GOES_ON_NO_MARGIN)
-        : Text.of(HeadlineMsg.GOES_ON, service.margin());
+    NodeView node = alone.getFirst();
+    boolean polls =
+        node.counts() && node.role() == Role.FOLLOWER && state.service().leader() != null;
+    return Optional.of(
+        Text.of(polls ? HeadlineMsg.FOLLOWER_CUT_OFF : HeadlineMsg.NODE_CUT_OFF, node.node()));
   }
 }

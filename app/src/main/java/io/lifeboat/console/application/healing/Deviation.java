@@ -33,6 +33,7 @@ record Deviation(Kind kind, String what, Command command) {
    * nodes are started first.
    */
   enum Kind {
+    SILENT,
     FAULTS,
     LOCK,
     CERTIFICATES,
@@ -52,6 +53,9 @@ record Deviation(Kind kind, String what, Command command) {
     List<Deviation> all = new ArrayList<>();
     if (!state.run().surroundings().certificates().refused().isEmpty()) {
       all.add(new Deviation(Kind.CERTIFICATES, "", new OperatorCommand.RenewCertificates()));
+    }
+    for (NodeId node : state.run().surroundings().silent()) {
+      all.add(new Deviation(Kind.SILENT, node.toString(), new HealAll(reason)));
     }
     if (!state.faults().isEmpty() || !state.cutLinks().isEmpty()) {
       all.add(new Deviation(Kind.FAULTS, "", new HealAll(reason)));
@@ -103,7 +107,7 @@ record Deviation(Kind kind, String what, Command command) {
    * A node leaves the cluster during a rebuild, so the cluster is not back to normal until it
    * rejoins.
    */
-  private static boolean isUnderRepair(NodeId node, ConsoleState state) {
+  static boolean isUnderRepair(NodeId node, ConsoleState state) {
     RepairView repair = state.detection().repairs().get(node);
     return repair != null && repair.last().phase() == RepairPhase.STARTED;
   }

@@ -1,7 +1,9 @@
 package io.lifeboat.console.application.healing;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.alarm.AlarmAction;
 import io.lifeboat.console.application.alarm.AlarmLine;
 import io.lifeboat.console.application.alarm.AlarmState;
@@ -28,6 +30,7 @@ public final class Healing {
   private final BiPredicate<Command, ConsoleState> possible;
   private final long startedMicros;
   private final int faults;
+  private final boolean wasNormal;
   private final List<Deviation> given = new ArrayList<>();
   private final List<Deviation> abandoned = new ArrayList<>();
   private List<Deviation> before = List.of();
@@ -53,6 +56,7 @@ public final class Healing {
     this.startedMicros = state.nowMicros();
     this.faults = state.faults().size();
     this.changedNanos = nowNanos;
+    this.wasNormal = isNormal(state);
   }
 
   /** The commands to submit now, usually none. */
@@ -83,7 +87,8 @@ public final class Healing {
         return List.of();
       }
     }
-    over = true;
+    // "Normal" needs a leader that serves, and every member.
+    over = late || !left.isEmpty() || HealingWords.unsettled(state).isEmpty();
     return List.of();
   }
 
@@ -121,6 +126,11 @@ public final class Healing {
   }
 
   private boolean hasFailed(Deviation each, ConsoleState state) {
+    // An automatic repair may have come first.
+    if (each.command() instanceof RebuildNode(NodeId node)
+        && Deviation.isUnderRepair(node, state)) {
+      return false;
+    }
     return state.commands().stream()
         .anyMatch(
             asked ->
@@ -135,12 +145,17 @@ public final class Healing {
     return over;
   }
 
+  /** Whether a leader serves, every member answers, and nothing is left to heal. */
+  public boolean isNormal(ConsoleState state) {
+    return left(state).isEmpty() && HealingWords.unsettled(state).isEmpty();
+  }
+
   /** The cleared alarms that only need an acknowledgement, for problems that are solved now. */
   public static List<AlarmAction> acknowledgements(ConsoleState state) {
     return state.alarms().active().stream()
         .filter(line -> line.state() == AlarmState.RETURNED)
         .map(AlarmLine::key)
-        .<AlarmAction>map(AlarmAction.Acknowledge::new)
+        .<AlarmAction>map(AlarmAction.Dismiss::new)
         .toList();
   }
 
@@ -149,6 +164,10 @@ public final class Healing {
   /** Describes what healing would do in this state. */
   public static Text plan(ConsoleState state) {
     List<Deviation> all = Deviation.of(state, "");
+    List<Text> unsettled = HealingWords.unsettled(state);
+    if (all.isEmpty() && !unsettled.isEmpty()) {
+      return Text.of(HealingMsg.PLAN_WAIT, unsettled);
+    }
     return all.isEmpty()
         ? Text.of(HealingMsg.PLAN_NOTHING)
         : Text.of(HealingMsg.PLAN, HealingWords.done(all, state.faults().size()));
@@ -158,12 +177,13 @@ public final class Healing {
   public Text report(ConsoleState state) {
     List<Deviation> left = left(state);
     List<Deviation> done = given.stream().filter(each -> !isIn(left, each)).toList();
-    if (left.isEmpty()) {
+    if (isNormal(state)) {
       return done.isEmpty()
-          ? Text.of(HealingMsg.DONE_NOTHING)
+          ? Text.of(wasNormal ? HealingMsg.DONE_NOTHING : HealingMsg.DONE_BY_ITSELF)
           : Text.of(HealingMsg.DONE, HealingWords.done(done, faults));
     }
-    List<Text> open = HealingWords.left(left);
+    List<Text> open = new ArrayList<>(HealingWords.left(left));
+    open.addAll(HealingWords.unsettled(state));
     return done.isEmpty()
         ? Text.of(HealingMsg.LEFT_ONLY, open)
         : Text.of(HealingMsg.LEFT, HealingWords.done(done, faults), open);
@@ -172,7 +192,8 @@ public final class Healing {
   /** One sentence about the current step. */
   public Text progress(ConsoleState state) {
     List<Deviation> open = left(state).stream().filter(each -> isIn(given, each)).toList();
-    return Text.of(HealingMsg.UNDER_WAY, HealingWords.left(open.isEmpty() ? left(state) : open));
+    List<Text> steps = HealingWords.left(open.isEmpty() ? left(state) : open);
+    return Text.of(HealingMsg.UNDER_WAY, steps.isEmpty() ? HealingWords.unsettled(state) : steps);
   }
 
   /** The suggested action for the first remaining problem; null when everything is normal. */

@@ -1,6 +1,11 @@
 package io.lifeboat.console.application.healing;
 
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.healing.Deviation.Kind;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -22,6 +27,7 @@ final class HealingWords {
     } else if (has(Kind.LOCK, all)) {
       parts.add(Text.of(HealingMsg.DO_UNLOCK));
     }
+    nodes(Kind.SILENT, HealingMsg.DO_CONTINUE, all, parts);
     once(Kind.CERTIFICATES, HealingMsg.DO_RENEW, all, parts);
     nodes(Kind.DOWN, HealingMsg.DO_START, all, parts);
     nodes(Kind.DAMAGE, HealingMsg.DO_REBUILD, all, parts);
@@ -38,6 +44,7 @@ final class HealingWords {
   /** Describes the remaining problems. */
   static List<Text> left(List<Deviation> all) {
     List<Text> parts = new ArrayList<>();
+    nodes(Kind.SILENT, HealingMsg.LEFT_SILENT, all, parts);
     once(Kind.FAULTS, HealingMsg.LEFT_FAULTS, all, parts);
     once(Kind.LOCK, HealingMsg.LEFT_LOCK, all, parts);
     once(Kind.CERTIFICATES, HealingMsg.LEFT_CERTIFICATES, all, parts);
@@ -45,6 +52,28 @@ final class HealingWords {
     nodes(Kind.DAMAGE, HealingMsg.LEFT_DAMAGE, all, parts);
     once(Kind.SWITCH, HealingMsg.LEFT_SWITCHES, all, parts);
     once(Kind.LEVEL, HealingMsg.LEFT_LEVEL, all, parts);
+    return parts;
+  }
+
+  /** What keeps the cluster from being normal, although no command of healing changes it. */
+  static List<Text> unsettled(ConsoleState state) {
+    List<Text> parts = new ArrayList<>();
+    ServiceView service = state.service();
+    if (service.leader() == null || !service.leaderReady()) {
+      parts.add(Text.of(HealingMsg.LEFT_NO_LEADER));
+    } else if (service.downSinceMicros() != null) {
+      parts.add(Text.of(HealingMsg.LEFT_UNSERVED));
+    }
+    for (NodeView node : state.nodes()) {
+      boolean joining = node.status() == NodeStatus.STARTING || node.role() == Role.PROMOTABLE;
+      if (node.takesPart() && node.unreachable()) {
+        if (!state.run().surroundings().silent().contains(node.node())) {
+          parts.add(Text.of(HealingMsg.LEFT_SILENT, node.node()));
+        }
+      } else if (joining && node.status().isUp()) {
+        parts.add(Text.of(HealingMsg.LEFT_JOINING, node.node()));
+      }
+    }
     return parts;
   }
 

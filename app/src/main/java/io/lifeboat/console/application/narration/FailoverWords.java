@@ -24,6 +24,8 @@ public final class FailoverWords {
       case SPLIT_VOTE -> FactsMsg.LOST_BY_SPLIT_VOTE;
       case FLAP -> FactsMsg.LOST_BY_FLAP;
       case DAMAGE -> FactsMsg.LOST_BY_DAMAGE;
+      case CERTIFICATE -> FactsMsg.LOST_BY_CERTIFICATE;
+      case OTHER_FAULT -> FactsMsg.LOST_BY_OTHER_FAULT;
       case UNKNOWN -> FactsMsg.LOST_BY_UNKNOWN;
     };
   }

@@ -34,7 +34,7 @@ final class FaultEvents {
     }
     return command(
         Weight.NORMAL,
-        Text.of(FactsMsg.COMMAND_REQUESTED, f.id(), CommandText.of(f.command()).request()),
+        Text.of(FactsMsg.COMMAND_REQUESTED, CommandText.of(f.command()).request()),
         Text.of(FactsMsg.COMMAND_REQUESTED_WHY));
   }
 
@@ -49,12 +49,12 @@ final class FaultEvents {
           case Outcome.Ok ok ->
               command(
                   Weight.NORMAL,
-                  done(id, asked, ok),
+                  done(asked, ok),
                   Text.of(FactsMsg.COMMAND_OK_WHY, detail(ok.detail())));
           case Outcome.Fail fail ->
               command(
                   Weight.NOTICE,
-                  Text.of(FactsMsg.COMMAND_FAILED, id, what),
+                  Text.of(FactsMsg.COMMAND_FAILED, what),
                   Text.of(
                       FactsMsg.COMMAND_FAILED_WHY,
                       Wording.of(fail.reason()),
@@ -62,33 +62,32 @@ final class FaultEvents {
           case Outcome.Info info when Outcome.isPartlyDone(info) ->
               command(
                   Weight.ABNORMAL,
-                  Text.of(FactsMsg.COMMAND_PARTLY_DONE, id, what),
+                  Text.of(FactsMsg.COMMAND_PARTLY_DONE, what),
                   Text.of(FactsMsg.DETAIL, Explanations.of(info.detail())));
           case Outcome.Info info ->
               command(
                   Weight.ABNORMAL,
-                  Text.of(FactsMsg.COMMAND_NOT_KNOWN, id, what),
+                  Text.of(FactsMsg.COMMAND_NOT_KNOWN, what),
                   Text.of(FactsMsg.COMMAND_NOT_KNOWN_WHY, detail(info.detail())));
         };
     return event.because(context.grounds().asked(id).consequencesOf(id));
   }
 
   /** The result of a read is its value. */
-  private static Text done(CommandId id, @Nullable Command asked, Outcome.Ok ok) {
+  private static Text done(@Nullable Command asked, Outcome.Ok ok) {
     ReadAnswer answer =
         asked instanceof OperatorCommand.ClientRead || asked instanceof OperatorCommand.LocalRead
             ? ReadAnswer.of(ok)
             : null;
     if (asked == null || answer == null) {
       Text what = asked == null ? Text.of(CommandMsg.DO_UNKNOWN) : CommandText.of(asked).request();
-      return Text.of(FactsMsg.COMMAND_OK, id, what);
+      return Text.of(FactsMsg.COMMAND_OK, what);
     }
     String value = answer.value();
     return value == null
-        ? Text.of(FactsMsg.READ_NOTHING, id, CommandText.of(asked).request())
+        ? Text.of(FactsMsg.READ_NOTHING, CommandText.of(asked).request())
         : Text.of(
             FactsMsg.READ_RETURNED,
-            id,
             CommandText.of(asked).request(),
             shortened(value),
             answer.index());

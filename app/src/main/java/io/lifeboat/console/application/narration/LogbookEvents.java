@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.LogbookCommand.GiveCue;
 import io.lifeboat.cluster.command.LogbookCommand.Housekeeping;
 import io.lifeboat.cluster.command.LogbookCommand.TakeHint;
 import io.lifeboat.cluster.command.LogbookCommand.WriteNote;
+import io.lifeboat.console.application.alarm.AlarmNames;
 import io.lifeboat.console.application.drill.DrillWords;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Weight;
@@ -46,9 +47,14 @@ public final class LogbookEvents {
     return switch (said) {
       case WriteNote c -> Text.of(c.bookmark() ? LogbookMsg.BOOKMARK : LogbookMsg.NOTE, c.text());
       case ActOnAlarm c -> {
-        Object alarm = c.alarm() == null ? Text.of(LogbookMsg.ALARMS_ALL) : c.alarm();
+        String id = c.alarm();
+        Object alarm =
+            id == null
+                ? Text.of(LogbookMsg.ALARMS_ALL)
+                : AlarmNames.title(id).map(Object.class::cast).orElse(id);
         yield switch (c.act()) {
           case ACKNOWLEDGE -> Text.of(LogbookMsg.ALARM_ACKNOWLEDGED, alarm);
+          case DISMISS -> Text.of(LogbookMsg.ALARM_DISMISSED, alarm);
           case SHELVE -> Text.of(LogbookMsg.ALARM_SHELVED, alarm, c.shelveMinutes());
           case UNSHELVE -> Text.of(LogbookMsg.ALARM_UNSHELVED, alarm);
         };

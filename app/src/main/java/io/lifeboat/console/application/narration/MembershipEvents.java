@@ -17,13 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Describes changes of the configuration, and results of reading logs. */
 final class MembershipEvents {
   private MembershipEvents() {}
 
   /** Each node applies a configuration separately, but several nodes are reported on one line. */
-  static EventText configured(NarrationContext context, Fact.ConfigurationChanged f) {
+  static @Nullable EventText configured(NarrationContext context, Fact.ConfigurationChanged f) {
     MemberConfiguration own = context.before().members().reported().get(f.node());
     if (own != null && own.index() > f.index()) {
       return EventText.of(
@@ -32,6 +33,9 @@ final class MembershipEvents {
           Text.of(FactsMsg.MEMBERS_ROLLED_BACK, f.node(), own.index()),
           Text.of(FactsMsg.MEMBERS_ROLLED_BACK_WHY),
           Set.of(f.node()));
+    }
+    if (isOldNews(context.before().members(), own, f)) {
+      return null;
     }
     Group group =
         context
@@ -65,9 +69,22 @@ final class MembershipEvents {
                 .last(Fact.ConfigurationChanged.class, c -> c.index() < f.index()));
   }
 
+  /** A node that joins starts with its contacts, and then reads all earlier changes in the log. */
+  private static boolean isOldNews(
+      MembersView members, @Nullable MemberConfiguration own, Fact.ConfigurationChanged f) {
+    boolean joins = own == null || !own.contains(f.node());
+    boolean named = f.members().stream().anyMatch(member -> member.node().equals(f.node()));
+    return joins && (!named || f.index() < members.committed().index());
+  }
+
   /** The previous configuration: the node's own, or else the cluster's. */
   private static MemberConfiguration before(NarrationContext context, Fact.ConfigurationChanged f) {
     MemberConfiguration own = context.before().members().reported().get(f.node());
+    if (own != null && !own.contains(f.node())) {
+      List<Member> others =
+          f.members().stream().filter(each -> !each.node().equals(f.node())).toList();
+      return new MemberConfiguration(own.index(), own.term(), others);
+    }
     MemberConfiguration current = context.before().members().current();
     return own != null && own.index() < f.index()
         ? own

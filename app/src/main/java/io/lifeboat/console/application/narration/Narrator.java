@@ -97,6 +97,7 @@ public final class Narrator {
               FactsMsg.NODE_FROZEN_WHY);
       case Fact.NodeDied f -> ProcessEvents.died(f);
       case Fact.NodeUnfrozen f -> ProcessEvents.unfrozen(context, f.node());
+      case Fact.NodeAnswering f -> ProcessEvents.answering(context, f);
       case Fact.RoleChanged f -> ElectionEvents.became(context, f);
       case Fact.TermAdvanced f -> ElectionEvents.term(context, f);
       case Fact.LeaderElected f -> ElectionEvents.elected(context, f);

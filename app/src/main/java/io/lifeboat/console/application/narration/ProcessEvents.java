@@ -98,6 +98,21 @@ final class ProcessEvents {
         .because(context.grounds().asked().last(Fact.NodeFrozen.class, f -> f.node().equals(node)));
   }
 
+  static EventText answering(NarrationContext context, Fact.NodeAnswering f) {
+    return f.answers()
+        ? EventText.process(
+            f.node(),
+            Weight.NOTICE,
+            Text.of(FactsMsg.NODE_ANSWERS, f.node()),
+            Text.of(FactsMsg.NODE_UNFROZEN_WHY))
+        : lost(
+            context,
+            f.node(),
+            FactsMsg.NODE_SILENT,
+            FactsMsg.NODE_SILENT,
+            FactsMsg.NODE_SILENT_WHY);
+  }
+
   /** Describes a process that has stopped, permanently or temporarily. */
   static EventText lost(
       NarrationContext context, NodeId node, FactsMsg title, FactsMsg leaderTitle, FactsMsg why) {

@@ -76,7 +76,8 @@ final class AlarmFolding {
         damage,
         degradation,
         fullDisks(state),
-        state.run().surroundings().certificates());
+        state.run().surroundings().certificates(),
+        nodes(state, node -> node.takesPart() && state.run().surroundings().isSilent(node.node())));
   }
 
   /** Members whose processes have ended, except quarantined ones, which have their own alarm. */
@@ -150,10 +151,13 @@ final class AlarmFolding {
   }
 
   private static List<Replica> replicas(ConsoleState state) {
+    Set<NodeId> silent = state.run().surroundings().silent();
     Replica[] replicas = new Replica[state.nodes().size()];
     for (int i = 0; i < replicas.length; i++) {
       NodeView node = state.nodes().get(i);
-      replicas[i] = new Replica(node.node(), node.takesPart(), node.staleLeader());
+      replicas[i] =
+          new Replica(
+              node.node(), node.takesPart() && !silent.contains(node.node()), node.staleLeader());
     }
     return List.of(replicas);
   }
@@ -175,6 +179,7 @@ final class AlarmFolding {
             key ->
                 switch (act.act()) {
                   case ACKNOWLEDGE -> new AlarmAction.Acknowledge(key);
+                  case DISMISS -> new AlarmAction.Dismiss(key);
                   case SHELVE ->
                       new AlarmAction.Shelve(key, ShelfTime.ofMinutes(act.shelveMinutes()));
                   case UNSHELVE -> new AlarmAction.Unshelve(key);
@@ -202,7 +207,7 @@ final class AlarmFolding {
   private record EventText(Weight weight, Text title, Text explanation) {}
 
   private static EventText text(AlarmTransition happened) {
-    Text title = happened.alarm().kind().title(happened.alarm().subject());
+    Text title = happened.title();
     // The event log already contains the end of the process.
     boolean isKnown = happened.alarm().kind() == AlarmKind.NODE_DOWN;
     return switch (happened.reason()) {
@@ -228,6 +233,11 @@ final class AlarmFolding {
               Weight.NORMAL,
               Text.of(AlarmMsg.ALARM_ACKNOWLEDGED, title),
               Text.of(AlarmMsg.ALARM_ACKNOWLEDGED_WHY));
+      case DISMISSED ->
+          new EventText(
+              Weight.NORMAL,
+              Text.of(AlarmMsg.ALARM_DISMISSED, title),
+              Text.of(AlarmMsg.ALARM_DISMISSED_WHY));
       case SHELVED ->
           new EventText(
               Weight.NORMAL,

@@ -151,6 +151,8 @@ public final class ReducerStep {
           draft.nodes.change(f.node(), card -> card.status = NodeStatus.FROZEN);
       case Fact.NodeUnfrozen f ->
           draft.nodes.change(f.node(), card -> card.status = NodeStatus.RUNNING);
+      case Fact.NodeAnswering f ->
+          surround(draft.run.surroundings().answering(f.node(), f.answers()));
       case Fact.RoleChanged f -> RaftReducer.roleChanged(draft, f);
       case Fact.TermAdvanced f -> draft.nodes.change(f.node(), card -> card.term = f.term());
       case Fact.LeaderElected f -> RaftReducer.leaderElected(draft, f);
@@ -408,6 +410,10 @@ public final class ReducerStep {
   private void rejudge() {
     draft.members = MembersReducer.current(draft.members, leaderKnown());
     for (NodeView node : draft.nodes.views()) {
+      if (node.status() != NodeStatus.RUNNING
+          && draft.run.surroundings().silent().contains(node.node())) {
+        surround(draft.run.surroundings().answering(node.node(), true)); // that process has ended
+      }
       boolean unreachable =
           draft.reachability.unreachable().contains(node.node())
               || draft.run.surroundings().isSilent(node.node());

@@ -59,6 +59,7 @@ public final class DataReport {
     tree.put("damage", damage(report.damage()));
     tree.put("summary", words.summary(report));
     tree.put("service", report.service());
+    tree.put("servedShare", number(report.service().servedShare()));
     tree.put("availability", number(report.service().availability()));
     tree.put("failovers", report.failovers().stream().map(DataReport::failover).toList());
     tree.put("alarms", report.alarms().stream().map(this::alarm).toList());
@@ -111,7 +112,7 @@ public final class DataReport {
         "priority",
         word(one.alarm().kind().priority()),
         "text",
-        words.format(one.alarm().kind().title(one.alarm().subject())),
+        words.format(one.title()),
         "raisedMs",
         ms(one.raisedMicros()),
         "acknowledgedMs",
@@ -214,7 +215,7 @@ public final class DataReport {
           "alarm-response",
           one.alarm().subject().id(),
           one.responseMs(),
-          words.format(one.alarm().kind().title(one.alarm().subject())));
+          words.format(one.title()));
     }
     for (Repair one : report.repairs()) {
       line(

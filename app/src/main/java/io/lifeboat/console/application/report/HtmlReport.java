@@ -217,7 +217,7 @@ public final class HtmlReport {
           3,
           ReportWords.moment(one.raisedMicros()),
           words.format(one.alarm().kind().priority().label()),
-          words.format(one.alarm().kind().title(one.alarm().subject())),
+          words.format(one.title()),
           ReportWords.moment(one.acknowledgedMicros()),
           words.seconds(one.responseMs()),
           ReportWords.moment(one.clearedMicros()));

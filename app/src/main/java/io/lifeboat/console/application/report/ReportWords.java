@@ -25,6 +25,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The texts of a report in one language, for every format. */
@@ -105,6 +107,7 @@ final class ReportWords {
           .max()
           .ifPresent(longest -> said.add(get(ReportMsg.SUMMARY_LONGEST, length(longest))));
     }
+    share(report.service()).ifPresent(said::add);
     said.add(served(report.service()));
     long answered =
         report.alarms().stream().filter(alarm -> alarm.acknowledgedMicros() != null).count();
@@ -117,6 +120,17 @@ final class ReportWords {
       said.add(get(ReportMsg.SUMMARY_SHORT_OF_SPACE));
     }
     return said;
+  }
+
+  /** This comes first, because a service that refuses most requests still answers all the time. */
+  private Optional<String> share(Service service) {
+    if (service.requests() == 0) {
+      return Optional.empty();
+    }
+    // Rounded down, so that only a run without a single miss has 100 %.
+    double percent = Math.floor(service.servedShare() * 10_000) / 100;
+    return Optional.of(
+        get(ReportMsg.SERVICE_SHARE, percent, service.acknowledged(), service.requests()));
   }
 
   private String served(Service service) {
@@ -144,20 +158,22 @@ final class ReportWords {
 
   List<String> service(Service service) {
     double availability = service.availability();
-    return List.of(
-        get(
-            ReportMsg.SERVICE_AVAILABILITY,
-            Double.isNaN(availability) ? NONE : number(availability * 100, 2) + " %",
-            duration(service.servedMs()),
-            duration(service.unavailableMs()),
-            duration(service.refusedMs())),
-        get(ReportMsg.SERVICE_UNAVAILABLE, service.unavailable(), length(service.longestMs())),
-        get(
-            ReportMsg.SERVICE_OPERATIONS,
-            service.acknowledged(),
-            service.refused(),
-            service.failed(),
-            service.notKnown()));
+    Stream<String> details =
+        Stream.of(
+            get(
+                ReportMsg.SERVICE_AVAILABILITY,
+                Double.isNaN(availability) ? NONE : number(availability * 100, 2) + " %",
+                duration(service.servedMs()),
+                duration(service.unavailableMs()),
+                duration(service.refusedMs())),
+            get(ReportMsg.SERVICE_UNAVAILABLE, service.unavailable(), length(service.longestMs())),
+            get(
+                ReportMsg.SERVICE_OPERATIONS,
+                service.acknowledged(),
+                service.refused(),
+                service.failed(),
+                service.notKnown()));
+    return Stream.concat(share(service).stream(), details).toList();
   }
 
   private static String duration(double ms) {

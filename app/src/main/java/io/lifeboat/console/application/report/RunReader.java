@@ -258,7 +258,7 @@ public final class RunReader {
       case RAISED -> {
         if (known == null || known.clearedMicros() != null) {
           raised.put(key, alarms.size());
-          alarms.add(new RaisedAlarm(key, transition.atMicros(), null, null));
+          alarms.add(new RaisedAlarm(key, transition.title(), transition.atMicros(), null, null));
         }
       }
       case ACKNOWLEDGED -> {
@@ -266,7 +266,11 @@ public final class RunReader {
           alarms.set(
               place,
               new RaisedAlarm(
-                  key, known.raisedMicros(), transition.atMicros(), known.clearedMicros()));
+                  key,
+                  known.title(),
+                  known.raisedMicros(),
+                  transition.atMicros(),
+                  known.clearedMicros()));
         }
       }
       case CLEARED -> {
@@ -274,10 +278,14 @@ public final class RunReader {
           alarms.set(
               place,
               new RaisedAlarm(
-                  key, known.raisedMicros(), known.acknowledgedMicros(), transition.atMicros()));
+                  key,
+                  known.title(),
+                  known.raisedMicros(),
+                  known.acknowledgedMicros(),
+                  transition.atMicros()));
         }
       }
-      case SHELVED, UNSHELVED, SHELF_TIME_OVER -> {}
+      case DISMISSED, SHELVED, UNSHELVED, SHELF_TIME_OVER -> {}
     }
   }
 

@@ -74,6 +74,7 @@ public record RunReport(
    */
   public record RaisedAlarm(
       AlarmKey alarm,
+      Text title,
       long raisedMicros,
       @Nullable Long acknowledgedMicros,
       @Nullable Long clearedMicros) {
@@ -126,6 +127,15 @@ public record RunReport(
       long refused,
       long failed,
       long notKnown) {
+
+    public long requests() {
+      return acknowledged + refused + failed + notKnown;
+    }
+
+    /** The share of the requests that were acknowledged; NaN without requests. */
+    public double servedShare() {
+      return requests() == 0 ? Double.NaN : (double) acknowledged / requests();
+    }
 
     /**
      * The availability: the share of the time with requests in which they were acknowledged; NaN

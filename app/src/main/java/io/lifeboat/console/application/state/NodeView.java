@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param ready whether it leads and has committed an entry of its term
  * @param cutOff whether all its links to other nodes are cut
  * @param partlyCut whether some of its links are cut
- * @param unreachable whether its process runs but does not respond, for an unknown reason; only in
- *     the state of a trainee, who does not see faults
+ * @param unreachable whether its process runs but does not respond, for an unknown reason
  * @param votesGranted the nodes that granted their vote or pre-vote in the current round
  * @param statusReason why it was not started, or null
  * @param digestIndex the log index of {@code digest}, 0 when there is none

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.CertificateInfo;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Placement;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,20 +19,23 @@ import java.util.Set;
  *
  * @param hosts the machine of each node; empty when all are on this one
  * @param clocks by the name of the machine
+ * @param silent the nodes whose processes do not answer
  */
 public record SurroundingsView(
     Placement placement,
     Map<NodeId, String> hosts,
     Map<NodeId, Fact.ProcessFigures> processes,
     Map<String, Fact.HostClock> clocks,
-    Fact.Certificates certificates) {
+    Fact.Certificates certificates,
+    Set<NodeId> silent) {
   public static final SurroundingsView NONE =
       new SurroundingsView(
           Placement.THREADS,
           Map.of(),
           Map.of(),
           Map.of(),
-          new Fact.Certificates(List.of(), List.of(), Map.of()));
+          new Fact.Certificates(List.of(), List.of(), Map.of()),
+          Set.of());
 
   public SurroundingsView with(Fact.NodesHosted f) {
     return new SurroundingsView(
@@ -39,21 +43,29 @@ public record SurroundingsView(
         f.hosts(),
         processes,
         clocks,
-        certificates);
+        certificates,
+        silent);
   }
 
   public SurroundingsView with(Fact.ProcessFigures f) {
     return new SurroundingsView(
-        placement, hosts, with(processes, f.node(), f), clocks, certificates);
+        placement, hosts, with(processes, f.node(), f), clocks, certificates, silent);
   }
 
   public SurroundingsView with(Fact.HostClock f) {
     return new SurroundingsView(
-        placement, hosts, processes, with(clocks, f.host(), f), certificates);
+        placement, hosts, processes, with(clocks, f.host(), f), certificates, silent);
   }
 
   public SurroundingsView with(Fact.Certificates f) {
-    return new SurroundingsView(placement, hosts, processes, clocks, f);
+    return new SurroundingsView(placement, hosts, processes, clocks, f, silent);
+  }
+
+  /** Returns a copy in which this node's process answers, or does not. */
+  public SurroundingsView answering(NodeId node, boolean answers) {
+    NodeSet others = NodeSet.copyOf(silent).minus(node);
+    return new SurroundingsView(
+        placement, hosts, processes, clocks, certificates, answers ? others : others.plus(node));
   }
 
   private static <K, V> Map<K, V> with(Map<K, V> before, K key, V value) {
@@ -66,9 +78,12 @@ public record SurroundingsView(
     return Optional.ofNullable(hosts.get(node)).map(clocks::get);
   }
 
-  /** Whether the node's machine does not answer, so that the node cannot be counted on. */
+  /**
+   * Whether the node's process or machine does not answer, so that the node cannot be counted on.
+   */
   public boolean isSilent(NodeId node) {
-    return !hosts.isEmpty() && clockOf(node).filter(clock -> !clock.answers()).isPresent();
+    return silent.contains(node)
+        || (!hosts.isEmpty() && clockOf(node).filter(clock -> !clock.answers()).isPresent());
   }
 
   /** The remainder of the cluster if this node's machine fails. */

@@ -23,6 +23,7 @@ public enum DrillMsg implements MessageKey {
   OVERLOAD,
   SLOW_CLIENT,
   LINE_MET,
+  LINE_MET_BEFORE,
   LINE_LATE,
   LINE_MISSED,
   LINE_OPEN,

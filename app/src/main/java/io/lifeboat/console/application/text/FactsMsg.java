@@ -109,6 +109,9 @@ public enum FactsMsg implements MessageKey {
   NODE_FROZEN_WHY,
   NODE_UNFROZEN,
   NODE_UNFROZEN_WHY,
+  NODE_SILENT,
+  NODE_SILENT_WHY,
+  NODE_ANSWERS,
 
   // Raft
   BECAME_LEADER,
@@ -452,6 +455,8 @@ public enum FactsMsg implements MessageKey {
   LOST_BY_SPLIT_VOTE,
   LOST_BY_FLAP,
   LOST_BY_DAMAGE,
+  LOST_BY_CERTIFICATE,
+  LOST_BY_OTHER_FAULT,
   LOST_BY_UNKNOWN,
 
   // Settings

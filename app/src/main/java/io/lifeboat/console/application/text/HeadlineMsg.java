@@ -23,6 +23,11 @@ public enum HeadlineMsg implements MessageKey {
   LOST_DAMAGE,
   LOST_ELECTION,
   LOST_UNKNOWN,
+  LOST_CERTIFICATE,
+  LOST_DURING,
+  LOST_DURING_A_FAULT,
+  LOST_MAJORITY,
+  HANDING_OVER,
 
   // Consequences
   ELECTED,
@@ -39,6 +44,14 @@ public enum HeadlineMsg implements MessageKey {
   GOES_ON,
   GOES_ON_NO_MARGIN,
   SERVICE_DOWN,
+  LEADS_UNSERVED,
+  NOT_READY,
+  GOES_ON_DEGRADED,
+  SAFETY_BROKEN,
+  FAULT_ACTIVE,
+  FAULT_ENDED,
+  FAULT_FAILED,
+  FOLLOWER_CUT_OFF,
 
   // Damage
   FILES_CHANGED,

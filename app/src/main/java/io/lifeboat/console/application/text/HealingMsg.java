@@ -30,7 +30,14 @@ public enum HealingMsg implements MessageKey {
   LOCK,
   LOCK_LINE,
   DO_RENEW,
-  LEFT_CERTIFICATES;
+  LEFT_CERTIFICATES,
+  DO_CONTINUE,
+  LEFT_SILENT,
+  LEFT_JOINING,
+  LEFT_NO_LEADER,
+  LEFT_UNSERVED,
+  PLAN_WAIT,
+  DONE_BY_ITSELF;
 
   @Override
   public String bundle() {

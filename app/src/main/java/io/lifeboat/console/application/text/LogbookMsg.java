@@ -27,6 +27,7 @@ public enum LogbookMsg implements MessageKey {
   ALARM_ACKNOWLEDGED,
   ALARM_SHELVED,
   ALARM_UNSHELVED,
+  ALARM_DISMISSED,
   ALARMS_ALL;
 
   @Override

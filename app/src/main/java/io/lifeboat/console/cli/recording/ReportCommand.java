@@ -62,9 +62,9 @@ public final class ReportCommand {
 
   private int run(ParseResult parsed) throws UserMistakeException {
     Grammar.language(parsed);
-    ReportFormat format = format(Grammar.text(parsed, FORMAT));
-    Path file = RecordingFile.require(parsed.matchedPositionalValue(0, ""));
     String out = Grammar.text(parsed, OUT);
+    ReportFormat format = format(Grammar.text(parsed, FORMAT), out == null ? "" : out);
+    Path file = RecordingFile.require(parsed.matchedPositionalValue(0, ""));
     ReportFile target =
         ReportFile.of(out == null ? "-" : out, format.kind(), List.of(file), terminal);
     RunReport report;
@@ -102,9 +102,14 @@ public final class ReportCommand {
     return ExitCode.NOT_KNOWN;
   }
 
-  private static ReportFormat format(@Nullable String word) throws UserMistakeException {
+  private static ReportFormat format(@Nullable String word, String out)
+      throws UserMistakeException {
     if (word == null) {
-      return ReportFormat.HTML;
+      String name = out.strip().toLowerCase(Locale.ROOT);
+      return Arrays.stream(ReportFormat.values())
+          .filter(format -> name.endsWith(format.suffix()))
+          .findFirst()
+          .orElse(ReportFormat.HTML);
     }
     for (ReportFormat format : ReportFormat.values()) {
       if (format.name().toLowerCase(Locale.ROOT).equals(Words.plain(word))) {

@@ -169,6 +169,7 @@ final class Narrative implements RunListener, AutoCloseable {
       case Fact.NodeKilled f -> true;
       case Fact.NodeFrozen f -> true;
       case Fact.NodeUnfrozen f -> true;
+      case Fact.NodeAnswering f -> true;
       case Fact.RoleChanged f -> false;
       case Fact.TermAdvanced f -> false;
       case Fact.LeaderElected f -> true;

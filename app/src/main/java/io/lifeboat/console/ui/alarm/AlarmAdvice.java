@@ -80,7 +80,7 @@ final class AlarmAdvice extends StackPane {
   /** Shows the catalogue's texts, and the alarm's current state, if it is listed. */
   void show(AlarmKey key, @Nullable AlarmLine line) {
     alarm = key;
-    Text seen = line == null || key.kind() == AlarmKind.NODE_DOWN ? null : line.evidence();
+    Text seen = line == null || key.kind().hasDetailsInTitle() ? null : line.evidence();
     showFollowing(line == null ? List.of() : line.consequences());
     AlarmKind kind = key.kind();
     cause.setText(i18n.text(kind.cause()));

@@ -101,7 +101,7 @@ final class AlarmCell extends ListCell<AlarmRow> {
         happened.to(),
         happened.atMicros(),
         Text.of(AlarmWords.happened(happened.reason())),
-        happened.alarm().kind().title(happened.alarm().subject()));
+        happened.title());
     show(repeats, "");
     show(acknowledge, "");
   }

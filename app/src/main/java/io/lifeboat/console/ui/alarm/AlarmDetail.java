@@ -121,7 +121,7 @@ final class AlarmDetail extends VBox {
             .orElse(null);
     AlarmState now = line == null ? AlarmState.NORMAL : line.state();
     mark.show(line == null ? key.kind().priority() : line.priority(), now, i18n);
-    title.setText(i18n.text(line == null ? key.kind().title(key.subject()) : line.title()));
+    title.setText(i18n.text(line == null ? key.title() : line.title()));
     state.setText(stateWords(key, line));
     showActions(now);
     advice.show(key, line);

@@ -66,7 +66,7 @@ final class AlarmWords {
     return switch (reason) {
       case RAISED -> AlarmBoardMsg.HAPPENED_RAISED;
       case CLEARED -> AlarmBoardMsg.HAPPENED_CLEARED;
-      case ACKNOWLEDGED -> AlarmBoardMsg.HAPPENED_ACKNOWLEDGED;
+      case ACKNOWLEDGED, DISMISSED -> AlarmBoardMsg.HAPPENED_ACKNOWLEDGED;
       case SHELVED -> AlarmBoardMsg.HAPPENED_SHELVED;
       case UNSHELVED -> AlarmBoardMsg.HAPPENED_UNSHELVED;
       case SHELF_TIME_OVER -> AlarmBoardMsg.HAPPENED_SHELF_OVER;

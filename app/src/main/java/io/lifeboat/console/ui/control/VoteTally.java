@@ -38,8 +38,7 @@ public final class VoteTally {
     return Text.of(
         isPreVote(round) ? LogMsg.TALLY_PRE_VOTES_BRIEF : LogMsg.TALLY_VOTES_BRIEF,
         round.granted().size(),
-        round.needed(),
-        round.refused().size() + round.unanswered().size());
+        round.needed());
   }
 
   /** "2/3", where there is no room for more. */

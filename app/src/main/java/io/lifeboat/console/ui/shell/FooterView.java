@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.narration.Explanations;
+import io.lifeboat.console.application.narration.Wording;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
@@ -73,14 +74,16 @@ final class FooterView extends HBox {
     }
     Text name = Actions.name(last.command());
     return switch (last.outcome()) {
-      case null -> Text.of(UiMsg.COMMAND_PENDING, last.id(), name);
-      case Outcome.Ok ok -> Text.of(UiMsg.COMMAND_OK, last.id(), name);
+      case null -> Text.of(UiMsg.COMMAND_PENDING, name);
+      case Outcome.Ok ok -> Text.of(UiMsg.COMMAND_OK, name);
       case Outcome.Fail fail ->
           Text.of(
-              UiMsg.COMMAND_FAILED, last.id(), name, fail.reason(), Explanations.of(fail.detail()));
+              UiMsg.COMMAND_FAILED,
+              name,
+              fail.detail().isBlank() ? Wording.of(fail.reason()) : Explanations.of(fail.detail()));
       case Outcome.Info info when Outcome.isPartlyDone(info) ->
-          Text.of(UiMsg.COMMAND_PARTLY_DONE, last.id(), name, Explanations.of(info.detail()));
-      case Outcome.Info info -> Text.of(UiMsg.COMMAND_NOT_KNOWN, last.id(), name);
+          Text.of(UiMsg.COMMAND_PARTLY_DONE, name, Explanations.of(info.detail()));
+      case Outcome.Info info -> Text.of(UiMsg.COMMAND_NOT_KNOWN, name);
     };
   }
 }

@@ -31,6 +31,7 @@ final class HealingDesk {
   private final BooleanSupplier mayLock;
   private final Set<AlarmAction> acknowledged = new HashSet<>();
   private @Nullable Healing healing;
+  private @Nullable Healing finished;
   private @Nullable Headline report;
   private long lookedNanos;
   private long clearsUntilNanos;
@@ -78,10 +79,11 @@ final class HealingDesk {
           new Headline(
               current.isOver() ? current.report(state) : current.progress(state),
               state.nowMicros(),
-              false,
+              current.isOver() && !current.isNormal(state),
               current.isOver() ? current.offer(state) : null);
       if (current.isOver()) {
         healing = null;
+        finished = current;
         clearsUntilNanos = now + CLEARING_NANOS;
       }
     } else if (clearsUntilNanos != 0) {
@@ -100,7 +102,7 @@ final class HealingDesk {
     }
   }
 
-  /** The healing report, until a newer event replaces it. */
+  /** The healing report, until a newer event replaces it or it no longer holds. */
   Headline headline(ConsoleState shown) {
     Headline latest = Headline.of(shown);
     Headline mine = report;
@@ -109,7 +111,13 @@ final class HealingDesk {
     }
     Long reported = mine.atMicros();
     Long happened = latest.atMicros();
-    if (healing == null && reported != null && happened != null && happened > reported) {
+    boolean replaced = reported != null && happened != null && happened > reported;
+    boolean outdated =
+        finished != null
+            && reported != null
+            && shown.nowMicros() >= reported
+            && finished.isNormal(shown) == mine.abnormal();
+    if (healing == null && (replaced || outdated)) {
       report = null;
       return latest;
     }

@@ -512,12 +512,12 @@ class AlarmConditionsTest {
     assertThat(told)
         .extracting(o -> english(o.title()))
         .containsExactly(
-            "Alarm: All links of n4 are degraded.",
-            "The operator acknowledges an alarm: All links of n4 are degraded.",
-            "The operator shelves an alarm: All links of n4 are degraded.",
-            "The operator unshelves an alarm: All links of n4 are degraded.",
-            "The operator shelves an alarm: All links of n4 are degraded.",
-            "An alarm returns after its shelving time: All links of n4 are degraded.");
+            "Alarm: All links of n4 are cut.",
+            "The operator acknowledges an alarm: All links of n4 are cut.",
+            "The operator shelves an alarm: All links of n4 are cut.",
+            "The operator unshelves an alarm: All links of n4 are cut.",
+            "The operator shelves an alarm: All links of n4 are cut.",
+            "An alarm returns after its shelving time: All links of n4 are cut.");
     assertThat(told).allSatisfy(o -> assertThat(o.nodes()).containsExactly(N4));
   }
 

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.reducer.ConsoleReducer;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -70,7 +73,7 @@ class CausesAndAlarmsTest {
         return served(facts.ready(3, 2)).pause(1_500).levels(3, 2, 3, 30);
       }
     },
-    ISOLATED_LEADER("The leader is isolated", "All links of n1 are degraded") {
+    ISOLATED_LEADER("The leader is isolated", "All links of n1 are cut") {
       @Override
       Facts happen() {
         Facts facts = emergency(unserved(Facts.healthy(5).pause(5_000).isolated(1, 5)));
@@ -90,6 +93,38 @@ class CausesAndAlarmsTest {
           facts.pause(249).add(Degradations.figures(20, 20));
         }
         return facts;
+      }
+    },
+    CHANGED_BIT("A bit changes in the memory of a node", "The state of n3 is wrong") {
+      @Override
+      Facts happen() {
+        List<DigestGroup> groups =
+            List.of(new DigestGroup("aa", List.of(N1, N2)), new DigestGroup("bb", List.of(N3)));
+        return Facts.healthy(3)
+            .pause(5_000)
+            .add(new Fact.ReplicasDiffer(30, groups, List.of(N3)))
+            .add(Degradations.level(ServiceLevel.REDUCED, null))
+            .pause(6_000)
+            .levels(1, 1, 1, 30);
+      }
+    },
+    OVERLOAD("The load is too high", "The service is degraded") {
+      @Override
+      Facts happen() {
+        Facts facts = Facts.healthy(5).pause(5_000);
+        for (int i = 0; i < 100; i++) {
+          facts.pause(249).add(Degradations.figures(20, 20));
+          if (i == 60) {
+            facts.add(Degradations.level(ServiceLevel.REDUCED, null));
+          }
+        }
+        return facts;
+      }
+    },
+    SILENT_PROCESS("The process of a node is stopped from outside", "n3 does not answer") {
+      @Override
+      Facts happen() {
+        return Facts.healthy(3).pause(5_000).add(new Fact.NodeAnswering(N3, false));
       }
     },
     DAMAGED_FILES("The files of a node are damaged", "n3 is quarantined") {
@@ -273,5 +308,30 @@ class CausesAndAlarmsTest {
     Facts facts = Facts.healthy(5).pause(5_000).add(new Fact.NodeFrozen(N1)).pause(500);
     facts.add(new Fact.MessageSent(N2, N3, MessageKind.POLL, 1));
     assertThat(after(facts, 4_000).state().alarms().active()).isNotEmpty();
+  }
+
+  @Test
+  void consequencesDoNotCountTowardsFlood() {
+    Facts facts = Facts.healthy(5).pause(5_000);
+    for (int term = 2; term <= 5; term++) {
+      int leader = term - 1;
+      unserved(facts.killed(leader)).pause(2_000).ready(term, term);
+      served(facts)
+          .add(new Fact.NodeStarting(NodeId.of(leader)))
+          .add(new Fact.NodeStarted(NodeId.of(leader), term, 10))
+          .pause(70_000);
+    }
+    ConsoleState state = after(facts, 0).state();
+
+    assertThat(state.alarms().flood()).as("if every alarm counted").isTrue();
+    assertThat(state.shownAlarms().flood()).isFalse();
+    assertThat(state.shownAlarms().recent()).isEqualTo(4);
+  }
+
+  @Test
+  void nameOfAlarmBecomesItsTitle() {
+    assertThat(Stream.of("quorum-margin-zero/cluster", "link-degraded/n1-n2", "node-down/n3"))
+        .map(id -> Messages.strict(Language.ENGLISH).format(AlarmNames.title(id).orElseThrow()))
+        .containsExactly("No further node may fail", "The link n1–n2 is degraded", "n3 is down");
   }
 }

@@ -18,6 +18,7 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.drill.DrillScore.Kind;
 import io.lifeboat.console.application.drill.TaskState.Stage;
+import io.lifeboat.console.application.text.DrillMsg;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -282,5 +283,28 @@ class DrillReducerTest {
             .toList();
     assertThat(lines).hasSize(1);
     return lines.getFirst().points();
+  }
+
+  @Test
+  void recoveryBeforeDiagnosisKeepsItsOwnTime() {
+    DrillScore score =
+        DrillRun.begun()
+            .pause(6_000)
+            .leaderDies()
+            .cue("diagnose")
+            .calm(10)
+            .starts(1)
+            .calm(30)
+            .diagnosis(MalfunctionKind.LEADER_KILLED, 1)
+            .cue("restore")
+            .calm(3)
+            .end(DrillEnd.DONE)
+            .score();
+
+    assertThat(score.times().restoreMicros()).isBetween(10_000_000L, 11_000_000L);
+    assertThat(score.lines())
+        .filteredOn(line -> line.subject().equals("restore"))
+        .singleElement()
+        .matches(line -> line.points() == 20 && line.why().key() == DrillMsg.LINE_MET_BEFORE);
   }
 }

@@ -4,9 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +40,8 @@ class EveryDrillPlayedTest {
   /** Of the points; what the machine takes in time may cost some. */
   private static final int LEAST_PERCENT = 80;
 
+  private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
+
   @TempDir Path directory;
 
   @ParameterizedTest
@@ -39,6 +50,36 @@ class EveryDrillPlayedTest {
   void itCanBeDone(String name) throws Exception {
     PlayedDrill played = play(ShippedDrills.shipped(name), 7);
     assertThat(played.live().percent()).isGreaterThanOrEqualTo(LEAST_PERCENT);
+  }
+
+  /** The drills mostly wait, so several are played at once. */
+  @Test
+  @Timeout(1_800)
+  void repairBeforeDiagnosisIsScoredTruly() throws Exception {
+    Map<String, Future<PlayedDrill>> plays = new TreeMap<>();
+    try (ExecutorService pool = Executors.newFixedThreadPool(3)) {
+      for (String name : NAMES) {
+        Drill drill = ShippedDrills.shipped(name);
+        Path recording = directory.resolve(name + ".jsonl");
+        plays.put(
+            name,
+            pool.submit(
+                () -> PlayedDrill.play(drill, 7, recording, ModelTrainee.Order.REPAIR_FIRST)));
+      }
+    }
+    SoftAssertions softly = new SoftAssertions();
+    for (Map.Entry<String, Future<PlayedDrill>> each : plays.entrySet()) {
+      PlayedDrill played = each.getValue().get();
+      String notes = each.getKey() + " " + played.live() + "\n" + String.join("\n", played.notes());
+      log.info("{}", notes);
+      softly.assertThat(played.live().percent()).as(notes).isGreaterThanOrEqualTo(LEAST_PERCENT);
+      softly.assertThat(played.recorded().score()).as(notes).contains(played.live());
+      softly
+          .assertThat(played.live().lines())
+          .as(notes)
+          .noneMatch(line -> ENGLISH.format(line.why()).contains(" 0.0 s"));
+    }
+    softly.assertAll();
   }
 
   /** Draws with every kind that it has among them, and a leader who dies with a link of his. */

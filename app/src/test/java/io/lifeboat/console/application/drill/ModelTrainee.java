@@ -29,7 +29,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ModelTrainee implements FactListener {
   private static final long SECOND = 1_000_000;
+
+  private static final long POSTPONED = 12 * SECOND;
 
   private final Cluster cluster;
   private final DrillSession session;
@@ -56,7 +61,21 @@ final class ModelTrainee implements FactListener {
   private Fact.@Nullable ConnectionRefused refusal;
   private @Nullable CompletableFuture<Outcome> underWay;
 
-  ModelTrainee(Cluster cluster, DrillSession session) {
+  /** Diagnoses that are not submitted yet, by the time at which they will be. */
+  private final NavigableMap<Long, Runnable> postponed = new TreeMap<>();
+
+  private final Order order;
+
+  /** The order in which a trainee works. */
+  enum Order {
+    /** Does what each task asks for, when it asks. */
+    AS_ASKED,
+    /** Repairs at once, and acknowledges and diagnoses some seconds later. */
+    REPAIR_FIRST
+  }
+
+  ModelTrainee(Cluster cluster, DrillSession session, Order order) {
+    this.order = order;
     this.cluster = cluster;
     this.session = session;
   }
@@ -132,7 +151,12 @@ final class ModelTrainee implements FactListener {
       return;
     }
     ConsoleState seen = session.fold().seen();
-    acknowledge(seen);
+    SortedMap<Long, Runnable> due = postponed.headMap(nowMicros);
+    due.values().forEach(Runnable::run);
+    due.clear();
+    if (postponed.isEmpty()) {
+      acknowledge(seen);
+    }
     look(view, seen);
     diagnose(view, seen);
     remedy(view, seen);
@@ -272,7 +296,11 @@ final class ModelTrainee implements FactListener {
   private void say(MalfunctionKind kind, List<NodeId> nodes) {
     if (said.add(kind + " " + new TreeSet<>(nodes))) {
       notes.add("%.1f s: %s %s".formatted(nowMicros / 1e6, kind.word(), nodes));
-      session.diagnose(kind, nodes);
+      if (order == Order.AS_ASKED) {
+        session.diagnose(kind, nodes);
+      } else {
+        postponed.put(nowMicros + POSTPONED + said.size(), () -> session.diagnose(kind, nodes));
+      }
     }
   }
 
@@ -296,7 +324,8 @@ final class ModelTrainee implements FactListener {
 
   private void remedy(DrillView view, ConsoleState seen) {
     boolean mayMend =
-        isOpen(view, Standard.NodesRunning.class)
+        !postponed.isEmpty()
+            || isOpen(view, Standard.NodesRunning.class)
             || isOpen(view, Standard.Margin.class)
             || isOpen(view, Standard.ReplicasAgree.class)
             || isOpen(view, Standard.NothingBroken.class);

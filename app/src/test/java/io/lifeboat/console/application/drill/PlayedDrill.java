@@ -23,12 +23,17 @@ record PlayedDrill(
     List<String> notes) {
 
   static PlayedDrill play(Drill drill, long seed, Path recording) throws Exception {
+    return play(drill, seed, recording, ModelTrainee.Order.AS_ASKED);
+  }
+
+  static PlayedDrill play(Drill drill, long seed, Path recording, ModelTrainee.Order order)
+      throws Exception {
     ClusterConfig config = DrillCluster.config(drill, seed).orElseThrow();
     HistoryWriter writer = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES);
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
       cluster.subscribe(writer);
       try (DrillSession session = DrillSession.of(cluster, drill, seed)) {
-        ModelTrainee trainee = new ModelTrainee(cluster, session);
+        ModelTrainee trainee = new ModelTrainee(cluster, session, order);
         cluster.subscribe(trainee);
         cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
         Awaitility.await()

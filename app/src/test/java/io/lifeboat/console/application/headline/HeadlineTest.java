@@ -4,23 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.OperatorCommand.RenewCertificates;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
+import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.console.application.command.QuorumForecast;
+import io.lifeboat.console.application.reducer.ConsoleReducer;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What the sentence under the ring says, from facts alone. */
@@ -61,7 +67,8 @@ class HeadlineTest {
 
   @Test
   void aLostLeaderIsOneSentenceUntilSomethingElseHappens() {
-    assertThat(said(leaderKilled())).isEqualTo("n1 died. The other nodes elect a new leader.");
+    assertThat(said(leaderKilled()))
+        .isEqualTo("n1 died. There is no leader; the nodes are electing one.");
     Facts elected =
         leaderKilled()
             .pause(600)
@@ -107,5 +114,96 @@ class HeadlineTest {
     damaged.add(
         new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "rebuilt", null));
     assertThat(damaged.fold().state().ledger().damage()).isEmpty();
+  }
+
+  @Test
+  void leaderThatLosesItsFollowersIsNotCalledDead() {
+    assertThat(said(Facts.healthy(3).pause(5_000).killed(2).pause(5_000).killed(3)))
+        .startsWith("n3 is killed. The leader n1 lost its majority. No leader can be elected");
+  }
+
+  @Test
+  void newFaultReplacesSentenceAboutRepair() {
+    Facts facts =
+        Facts.healthy(5)
+            .pause(5_000)
+            .add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null))
+            .pause(1_000)
+            .add(new Fact.ServiceUnavailable(5_500_000));
+    assertThat(said(facts)).isEqualTo("n1 leads, but clients get no answer.");
+
+    facts.fault("f1", FaultKind.LOAD_BURST, 1, FaultPhase.INJECTING, null);
+    assertThat(said(facts)).isEqualTo("Fault injected: load burst. Clients get no answer.");
+  }
+
+  @Test
+  void lossDuringFaultNamesThatFault() {
+    Facts facts =
+        Facts.healthy(5)
+            .pause(5_000)
+            .fault("f1", FaultKind.LOAD_BURST, 1, FaultPhase.INJECTING, null)
+            .pause(3_000)
+            .ready(2, 2);
+
+    assertThat(said(facts)).startsWith("n1 lost the leadership during a fault: load burst.");
+  }
+
+  @Test
+  void refusedCertificatesAreNamedAndRenewalIsOffered() {
+    List<Link> refused = List.of(new Link(N2, NodeId.of(1)), new Link(NodeId.of(3), NodeId.of(1)));
+    Facts facts =
+        Facts.healthy(3)
+            .pause(5_000)
+            .add(new Fact.Certificates(List.of(), refused, Map.of()))
+            .pause(600)
+            .ready(2, 2);
+
+    assertThat(said(facts)).startsWith("n1 lost its connections because certificates are refused.");
+    assertThat(headline(facts).offer()).isEqualTo(new RenewCertificates());
+  }
+
+  @Test
+  void isolatedFollowerCannotRaiseTerm() {
+    assertThat(said(Facts.healthy(5).pause(5_000).isolated(3, 5)))
+        .startsWith("n3 is cut off. Its pre-votes get no answer, so it cannot raise the term.");
+  }
+
+  @Test
+  void silentProcessCountsAsLost() {
+    Facts facts = Facts.healthy(3).pause(5_000).add(new Fact.NodeAnswering(N2, false));
+
+    assertThat(said(facts))
+        .isEqualTo("n2 does not answer. The cluster keeps working, but no further node may fail.");
+    assertThat(QuorumForecast.of(new KillNode(NodeId.of(3), 0), facts.state()).quorumHolds())
+        .isFalse();
+    assertThat(facts.add(new Fact.NodeAnswering(N2, true)).state().service().margin()).isOne();
+  }
+
+  @Test
+  void traineeGetsNoOffer() {
+    Facts facts = Facts.healthy(3).pause(5_000).add(new Fact.NodeQuarantined(N2, "damage"));
+    facts.add(
+        new Fact.DamageFound(
+            N2,
+            ScanOccasion.ON_DEMAND,
+            List.of(
+                new Finding(
+                    FilePart.JOURNAL,
+                    FindingKind.CORRUPT_RECORD,
+                    "raft.log",
+                    5L,
+                    64,
+                    158,
+                    "a",
+                    "b",
+                    1)),
+            1));
+    ConsoleReducer trainee = ConsoleReducer.ofTrainee();
+    for (FactRecord record : facts.records()) {
+      trainee = trainee.next(record);
+    }
+
+    assertThat(headline(facts).offer()).isEqualTo(new RebuildNode(N2));
+    assertThat(Headline.of(trainee.state()).offer()).isNull();
   }
 }

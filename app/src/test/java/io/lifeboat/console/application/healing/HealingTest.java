@@ -129,4 +129,44 @@ class HealingTest {
     assertThat(new Healing(state, "", false, (command, now) -> true, 0).next(state, 1))
         .containsExactly(new OperatorCommand.RenewCertificates());
   }
+
+  @Test
+  void clusterWithoutLeaderIsNotNormal() {
+    Facts leaderless = Facts.healthy(3).pause(5_000).add(new Fact.SteppedDown(NodeId.of(1), 1));
+    Healing healing = new Healing(leaderless.state(), "", false, (command, now) -> true, 0);
+
+    healing.next(leaderless.state(), 1);
+    assertThat(healing.isOver()).as("it waits for an election").isFalse();
+    healing.next(leaderless.state(), Healing.PATIENCE_NANOS + 2);
+
+    assertThat(healing.isOver()).isTrue();
+    assertThat(english(healing.report(leaderless.state())))
+        .isEqualTo("Not healed: no leader is ready.");
+    assertThat(english(Healing.plan(leaderless.state()))).contains("no leader is ready");
+    assertThat(english(healing.report(leaderless.ready(2, 2).state())))
+        .isEqualTo("Back to normal. The cluster recovered by itself.");
+  }
+
+  @Test
+  void silentProcessIsContinued() {
+    Facts silent = Facts.healthy(3).pause(5_000).add(new Fact.NodeAnswering(N2, false));
+    Healing healing = new Healing(silent.state(), "", false, (command, now) -> true, 0);
+
+    assertThat(healing.next(silent.state(), 1)).containsExactly(new HealAll(""));
+    healing.next(silent.add(new Fact.NodeAnswering(N2, true)).state(), 2);
+
+    assertThat(english(healing.report(silent.state()))).isEqualTo("Back to normal: n2 continued.");
+  }
+
+  @Test
+  void nodeThatIsQuarantinedAtItsStartIsRebuilt() {
+    Facts down = Facts.healthy(3).pause(5_000).killed(2);
+    Healing healing = new Healing(down.state(), "", false, (command, now) -> true, 0);
+    assertThat(healing.next(down.state(), 1)).containsExactly(new StartNode(N2));
+
+    healing.next(down.add(new Fact.NodeStarting(N2)).state(), 2);
+
+    assertThat(healing.next(down.add(new Fact.NodeQuarantined(N2, "lost")).state(), 3))
+        .containsExactly(new RebuildNode(N2));
+  }
 }

@@ -115,6 +115,8 @@ class NarrativeTest {
         .add(new Fact.NodeFrozen(N3))
         .fault("f2", FaultKind.FREEZE, 3, FaultPhase.RUNNING, null)
         .add(new Fact.NodeUnfrozen(N3))
+        .add(new Fact.NodeAnswering(NodeId.of(2), false))
+        .add(new Fact.NodeAnswering(NodeId.of(2), true))
         .fault("f2", FaultKind.FREEZE, 3, FaultPhase.FAILED, null)
         .requested(
             "c5", new NemesisCommand.PartitionNodes(Set.of(N1, NodeId.CLIENT), Set.of(N2, N3), 0))

@@ -81,7 +81,8 @@ class AlarmFoldingTest {
             DamageKnown.NONE,
             DegradationKnown.NONE,
             Set.of(),
-            SurroundingsView.NONE.certificates());
+            SurroundingsView.NONE.certificates(),
+            Set.of());
     Fact told = new Fact.ReplicaDigest(NodeId.of(1), 7, "00");
     AlarmDesk desk = AlarmDesk.BLANK.next(new FactRecord(1, 1_000, "test", null, told), bad).desk();
 

@@ -193,4 +193,25 @@ class RunReportTest {
             + lines
             + (closed ? "{\"note\":\"closed\",\"count\":" + facts.size() + "}\n" : ""));
   }
+
+  @Test
+  void acknowledgementByHealAllIsNoResponse() throws IOException {
+    Facts facts = Facts.healthy(5).pause(5_000).killed(5).pause(3_000);
+    facts.add(new Fact.NodeStarting(NodeId.of(5))).add(new Fact.NodeStarted(NodeId.of(5), 1, 10));
+    facts.pause(2_000).requested("c1", new ActOnAlarm("node-down/n5", AlarmAct.DISMISS, 0));
+    write(facts.records(), true);
+
+    RunReport report = RunReader.read(file);
+
+    assertThat(report.last().alarms().active()).isEmpty();
+    assertThat(report.alarms()).singleElement().matches(alarm -> alarm.responseMs() == null);
+  }
+
+  @Test
+  void shareOfServedRequestsComesFirst() {
+    RunReport.Service service = new RunReport.Service(9_397, 603, 0, 603, 1, 82_547, 195_007, 0, 0);
+
+    assertThat(new ReportWords(ENGLISH).service(service).getFirst())
+        .isEqualTo("29.74 % of the requests were served: 82,547 of 277,554.");
+  }
 }

@@ -62,7 +62,7 @@ class RecordingCommandsTest {
     List<String> lines = Files.readAllLines(file);
     lines.set(4, "nonsense");
     Files.write(file, lines);
-    assertThat(execute("report", file.toString(), "--lang", "en", "--format", "csv", "--out", csv))
+    assertThat(execute("report", file.toString(), "--lang", "en", "--out", csv))
         .isEqualTo(ExitCode.NOT_KNOWN);
     assertThat(err.toString()).contains("a.lifeboat is damaged in line 5");
     assertThat(Path.of(csv)).content().startsWith("\uFEFF\"at_ms\"");

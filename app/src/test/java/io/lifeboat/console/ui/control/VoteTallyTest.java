@@ -52,7 +52,7 @@ class VoteTallyTest {
             Text.of(LogMsg.TALLY_UNANSWERED, "n4"),
             Text.of(LogMsg.TALLY_AWAITED, "n5"));
     assertThat(VoteTally.outcome(round)).isEqualTo(Text.of(LogMsg.TALLY_RUNNING));
-    assertThat(VoteTally.brief(round)).isEqualTo(Text.of(LogMsg.TALLY_PRE_VOTES_BRIEF, 2, 3, 2));
+    assertThat(VoteTally.brief(round)).isEqualTo(Text.of(LogMsg.TALLY_PRE_VOTES_BRIEF, 2, 3));
   }
 
   @Test
