@@ -482,7 +482,7 @@ public final class ReducerStep {
   private Topology topology() {
     NodeSet running = NodeSet.NONE;
     for (NodeView node : draft.nodes.views()) {
-      running = node.counts() ? running.plus(node.node()) : running;
+      running = node.countsWith(draft.run.algorithm()) ? running.plus(node.node()) : running;
     }
     return new Topology(
         draft.members.voters(), running, draft.run.surroundings().unusable(draft.links.cut()));

@@ -195,7 +195,10 @@ public record ConsoleState(
   public Topology topology() {
     return new Topology(
         members.voters(),
-        nodes.stream().filter(NodeView::counts).map(NodeView::node).collect(Collectors.toSet()),
+        nodes.stream()
+            .filter(node -> node.countsWith(run.algorithm()))
+            .map(NodeView::node)
+            .collect(Collectors.toSet()),
         run.surroundings().unusable(links.cut()));
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
@@ -54,5 +55,10 @@ public record NodeView(
   /** Whether it can contribute to a majority, as far as is known. */
   public boolean counts() {
     return takesPart() && !unreachable;
+  }
+
+  /** Like {@link #counts}. A Paxos node stays a member while it recovers, but does not vote. */
+  public boolean countsWith(Algorithm algorithm) {
+    return counts() && (algorithm == Algorithm.RAFT || role != Role.PROMOTABLE);
   }
 }

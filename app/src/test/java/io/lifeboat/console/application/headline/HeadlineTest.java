@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.OperatorCommand.RenewCertificates;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -19,6 +20,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.console.application.command.QuorumForecast;
 import io.lifeboat.console.application.reducer.ConsoleReducer;
@@ -205,5 +207,19 @@ class HeadlineTest {
 
     assertThat(headline(facts).offer()).isEqualTo(new RebuildNode(N2));
     assertThat(Headline.of(trainee.state()).offer()).isNull();
+  }
+
+  @Test
+  void recoveringPaxosNodeDoesNotCountTowardsQuorum() {
+    List<NodeId> nodes = List.of(NodeId.of(1), N2, NodeId.of(3));
+    Facts facts =
+        new Facts().add(new Fact.ClusterStarting(nodes, 500, 100, false, 42, Algorithm.PAXOS));
+    nodes.forEach(node -> facts.add(new Fact.NodeStarted(node, 0, 0)));
+    facts.ready(1, 11);
+    assertThat(facts.state().service().margin()).isOne();
+
+    facts.add(new Fact.RoleChanged(N2, Role.PROMOTABLE, 0));
+
+    assertThat(facts.state().service().margin()).isZero();
   }
 }

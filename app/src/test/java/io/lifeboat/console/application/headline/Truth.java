@@ -2,6 +2,7 @@ package io.lifeboat.console.application.headline;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
@@ -29,15 +30,23 @@ final class Truth {
   private final Map<NodeId, Set<NodeId>> voters = new HashMap<>();
   private List<Link> refused = List.of();
   private Set<NodeId> first = Set.of();
+  private final Map<NodeId, Boolean> recovering = new HashMap<>();
+  private boolean paxos;
   private long term;
   @Nullable NodeId leader;
 
   void accept(FactRecord record) {
     long at = record.atMicros();
     switch (record.fact()) {
-      case Fact.ClusterStarting f -> first = Set.copyOf(f.nodes());
+      case Fact.ClusterStarting f -> {
+        first = Set.copyOf(f.nodes());
+        paxos = f.algorithm() == Algorithm.PAXOS;
+      }
       case Fact.NodeStarted f -> runs(f.node());
-      case Fact.RoleChanged f when f.role() != Role.INACTIVE -> runs(f.node());
+      case Fact.RoleChanged f when f.role() != Role.INACTIVE -> {
+        runs(f.node());
+        recovering.put(f.node(), paxos && f.role() == Role.PROMOTABLE);
+      }
       case Fact.NodeUnfrozen f -> continues(f.node());
       case Fact.NodeAnswering f when f.answers() -> continues(f.node());
       case Fact.NodeAnswering f -> pauses(record, f.node());
@@ -104,7 +113,11 @@ final class Truth {
       return null;
     }
     List<NodeId> all = List.copyOf(voters.getOrDefault(leads, first));
-    List<NodeId> up = all.stream().filter(answering::contains).toList();
+    List<NodeId> up =
+        all.stream()
+            .filter(answering::contains)
+            .filter(node -> !recovering.getOrDefault(node, false))
+            .toList();
     long best = up.contains(leads) ? up.stream().filter(node -> isLinked(leads, node)).count() : 0;
     for (int subset = 1; subset < 1 << up.size(); subset++) {
       List<NodeId> group = new ArrayList<>();
