@@ -108,7 +108,7 @@ final class FailoverSentence {
   /** The faults that were active at the loss or just before, the latest first. */
   private static Stream<FaultSpan> faults(Failover failover, ConsoleState state) {
     long start = failover.startedAtMicros();
-    long lingering = LINGERING_TIMEOUTS * state.electionTimeoutMs() * 1_000L;
+    long lingering = 1_000L * LINGERING_TIMEOUTS * state.electionTimeoutMs();
     return state.timeline().faultsWithin(start - lingering, start).reversed().stream();
   }
 
