@@ -35,6 +35,7 @@ class HostsTest {
       NodeId second = run.leader();
       Host lost = hosts.hosting().of(second).orElseThrow();
       ProcessHandle process = run.process(second);
+      ProcessHandle agent = process.parent().orElseThrow();
       run.ok(new NemesisCommand.CauseHazard(second, Hazard.LOSE_HOST, 0, 0));
       process.onExit().join();
       assertThatThrownBy(
@@ -42,8 +43,14 @@ class HostsTest {
           .isInstanceOf(ConnectException.class);
       // The quorum now needs the node whose cable was out.
       run.served();
-      assertThat(run.outcome(new OperatorCommand.StartNode(second)).detail())
-          .contains(Explanation.HOST_KEPT_NOTHING.with());
+      agent.destroy();
+      agent.onExit().join();
+      Driven.until(
+          "a start on a host without the files",
+          () ->
+              run.outcome(new OperatorCommand.StartNode(second))
+                  .detail()
+                  .contains(Explanation.HOST_KEPT_NOTHING.with()));
       Driven.until(
           "a rebuild without a command",
           () ->
