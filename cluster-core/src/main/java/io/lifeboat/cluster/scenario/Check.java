@@ -11,8 +11,10 @@ import io.lifeboat.cluster.checker.linearizability.JudgedOperations;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.RepairPhase;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** A condition at the end of a scenario. */
 public sealed interface Check {
@@ -317,5 +319,39 @@ public sealed interface Check {
 
   private static String busyMachine(RunEvidence run) {
     return ProcessorWait.tooBusy(run.threadsLateMs());
+  }
+
+  /** A node was repaired, and the last repair of no node failed. */
+  record Repaired() implements Check {
+    static final String NAME = "repaired";
+
+    @Override
+    public String name() {
+      return NAME;
+    }
+
+    @Override
+    public CheckResult evaluate(RunEvidence run) {
+      if (run.repairs().isEmpty()) {
+        return new CheckResult(NAME, Verdict.BROKEN, "No repair was started.");
+      }
+      String failed = nodes(run, RepairPhase.FAILED);
+      if (!failed.isEmpty()) {
+        return new CheckResult(NAME, Verdict.BROKEN, "The repair of " + failed + " failed.");
+      }
+      String open = nodes(run, RepairPhase.STARTED);
+      return open.isEmpty()
+          ? new CheckResult(
+              NAME, Verdict.HOLDS, "Repaired: " + nodes(run, RepairPhase.COMPLETED) + ".")
+          : new CheckResult(
+              NAME, Verdict.NOT_KNOWN, "The run ended before the repair of " + open + " did.");
+    }
+
+    private static String nodes(RunEvidence run, RepairPhase phase) {
+      return run.repairs().stream()
+          .filter(repair -> repair.phase() == phase)
+          .map(repair -> repair.node().value())
+          .collect(Collectors.joining(", "));
+    }
   }
 }

@@ -53,6 +53,7 @@ final class Checks {
     kinds.put(
         Check.Recovers.NAME,
         new Kind(List.of("ms"), fields -> new Check.Recovers(recoveryLimit(fields))));
+    kinds.put(Check.Repaired.NAME, new Kind(List.of(), fields -> new Check.Repaired()));
     return kinds;
   }
 

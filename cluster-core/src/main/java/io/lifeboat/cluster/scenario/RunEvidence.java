@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param threadsLateMs the total delay of threads on this machine
  * @param recoveries those of the steps that await one, then the one after the last fault
  * @param faultsEnded whether the recovery after the last fault was probed
+ * @param repairs the last news of each node that was repaired
  */
 public record RunEvidence(
     SafetyChecker safety,
@@ -35,10 +36,12 @@ public record RunEvidence(
     String clientHistoryMissing,
     long threadsLateMs,
     List<Recovery> recoveries,
-    boolean faultsEnded) {
+    boolean faultsEnded,
+    List<Fact.RepairChanged> repairs) {
 
   public RunEvidence {
     recoveries = List.copyOf(recoveries);
+    repairs = List.copyOf(repairs);
   }
 
   /** The data of a run in which no recovery was probed. */
@@ -67,7 +70,8 @@ public record RunEvidence(
         clientHistoryMissing,
         threadsLateMs,
         List.of(),
-        false);
+        false,
+        List.of());
   }
 
   /** The data of a run without delayed threads. */

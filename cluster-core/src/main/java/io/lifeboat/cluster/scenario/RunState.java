@@ -15,9 +15,13 @@ import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FailoverTracker;
 import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairPhase;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -39,6 +43,7 @@ final class RunState implements FactListener {
   private final DigestAgreement digests = new DigestAgreement();
   private final AvailabilityTracker availability = new AvailabilityTracker();
   private final OperationCounter operations = new OperationCounter();
+  private final Map<NodeId, Fact.RepairChanged> repairs = new TreeMap<>();
   private final LeaderlessService leaderless = new LeaderlessService();
   private final ReactionTracker reaction = new ReactionTracker();
   private final ClusterPicture picture = new ClusterPicture();
@@ -71,6 +76,10 @@ final class RunState implements FactListener {
     }
   }
 
+  List<Fact.RepairChanged> repairs() {
+    return List.copyOf(repairs.values());
+  }
+
   LeaderlessService leaderless() {
     return leaderless;
   }
@@ -92,6 +101,16 @@ final class RunState implements FactListener {
     availability.accept(record);
     operations.accept(record);
     leaderless.accept(record);
+    if (record.fact() instanceof Fact.RepairChanged repair) {
+      // A new attempt does not hide the failure of the last one.
+      repairs.merge(
+          repair.node(),
+          repair,
+          (old, next) ->
+              old.phase() == RepairPhase.FAILED && next.phase() == RepairPhase.STARTED
+                  ? old
+                  : next);
+    }
     reaction.accept(record);
     picture.accept(record);
     events.accept(record);

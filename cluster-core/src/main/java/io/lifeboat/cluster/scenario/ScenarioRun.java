@@ -479,7 +479,8 @@ final class ScenarioRun {
             clientHistoryMissing,
             threadsLateMs,
             recoveries,
-            faultsEnded);
+            faultsEnded,
+            state.repairs());
     List<CheckResult> checks = new ArrayList<>();
     scenario.checksOfAlgorithm().forEach(check -> checks.add(check.evaluate(evidence)));
     checks.add(stepsCarriedOut(stepReports));

@@ -23,6 +23,8 @@ import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.OperationEnding;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
@@ -62,7 +64,8 @@ class PlantedFaultsTest {
             writeFaults(),
             operationFaults(),
             serviceFaults(),
-            recoveryFaults())
+            recoveryFaults(),
+            repairFaults())
         .flatMap(each -> each);
   }
 
@@ -306,7 +309,32 @@ class PlantedFaultsTest {
         "",
         0,
         List.of(new Recovery(stage, "", false, 1, 0)),
-        true);
+        true,
+        List.of());
+  }
+
+  private static Stream<Planted> repairFaults() {
+    return Stream.of(
+        new Planted("no repair", repaired()),
+        new Planted("a failed repair", repaired(RepairPhase.STARTED, RepairPhase.FAILED)),
+        new Planted(
+            "a failed repair, begun again", repaired(RepairPhase.FAILED, RepairPhase.STARTED)));
+  }
+
+  @Test
+  void repairHoldsOnceItIsComplete() {
+    assertThat(repaired(RepairPhase.STARTED).verdict()).isEqualTo(Verdict.NOT_KNOWN);
+    assertThat(repaired(RepairPhase.FAILED, RepairPhase.STARTED, RepairPhase.COMPLETED).verdict())
+        .isEqualTo(Verdict.HOLDS);
+  }
+
+  private static CheckResult repaired(RepairPhase... phases) {
+    return new Check.Repaired()
+        .evaluate(
+            run(
+                Stream.of(phases)
+                    .map(phase -> new Fact.RepairChanged(N1, RepairKind.REBUILD, phase, "", null))
+                    .toArray(Fact[]::new)));
   }
 
   // Runs
@@ -332,6 +360,10 @@ class PlantedFaultsTest {
         state.leaderless(),
         state.factsMissing(),
         judged,
-        "");
+        "",
+        0,
+        List.of(),
+        false,
+        state.repairs());
   }
 }
