@@ -84,7 +84,7 @@ public final class Messages {
     try {
       MessageFormat format = formats.get(key);
       if (format == null) {
-        format = new MessageFormat(pattern(key), locale());
+        format = new MessageFormat(ShortcutKey.named(pattern(key)), locale());
         formats.put(key, format);
       }
       Object[] inThisLanguage = arguments.stream().map(this::put).toArray();

@@ -6,7 +6,6 @@ import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
@@ -93,7 +92,7 @@ public record Terminal(PrintWriter out, PrintWriter err) {
     private final RememberingOutput output;
 
     SystemWriter(RememberingOutput output, Charset charset) {
-      super(new OutputStreamWriter(output, charset), true);
+      super(new PlainSymbols(output, charset), true);
       this.output = output;
     }
 

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.ShortcutKey;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import javafx.scene.input.KeyCombination;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,7 @@ enum ShellCommand {
 
   /** The shortcut as text; empty if there is none. */
   String keys() {
-    return keys;
+    return ShortcutKey.named(keys);
   }
 
   /** The global key combination, or null for keys that depend on the focus. */

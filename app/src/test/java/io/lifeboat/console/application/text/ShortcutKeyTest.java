@@ -1,0 +1,16 @@
+package io.lifeboat.console.application.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class ShortcutKeyTest {
+  private static final String TEXT = "Ctrl+K, hold Ctrl, and Ctrl+C stops the run";
+
+  @Test
+  void macNamesTheKeyThatItBinds() {
+    assertThat(ShortcutKey.named(TEXT, "Mac OS X"))
+        .isEqualTo("Cmd+K, hold Cmd, and Ctrl+C stops the run");
+    assertThat(ShortcutKey.named(TEXT, "Windows 11")).isEqualTo(TEXT);
+  }
+}
