@@ -62,6 +62,7 @@ public enum Explanation {
   HOST_OTHER_VERSION("host {0} has another version of Lifeboat"),
   HOST_SILENT("the host of {0} does not answer"),
   HOST_KEPT_NOTHING("its host kept nothing when the connection ended, so it is rebuilt"),
+  /** Only in recordings of earlier versions. */
   NO_SIGSTOP("this operating system cannot suspend a process"),
   NO_PRLIMIT("limiting the files of a process needs Linux and the program prlimit"),
   DISK_LIMITED("the system refuses the writes of {0} to its files"),

@@ -10,10 +10,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that are unavailable with an algorithm or a node placement. The cluster, scenarios
- * and the console all use this class.
+ * The commands that are unavailable with an algorithm, a node placement or this system. The
+ * cluster, scenarios and the console all use this class.
  */
 public final class NotOffered {
+  private static final boolean IS_LINUX = System.getProperty("os.name").startsWith("Linux");
+
   private NotOffered() {}
 
   /** Why the command is not offered; empty when it is. */
@@ -32,8 +34,14 @@ public final class NotOffered {
       case NemesisCommand.CauseHazard c ->
           switch (c.hazard()) {
             case LOSE_HOST -> placement == Placement.HOSTS ? null : Explanation.NEEDS_HOSTS;
-            case EXHAUST_MEMORY, FILL_DISK ->
+            case EXHAUST_MEMORY ->
                 placement == Placement.THREADS ? Explanation.NEEDS_PROCESSES : null;
+            case FILL_DISK ->
+                switch (placement) {
+                  case THREADS -> Explanation.NEEDS_PROCESSES;
+                  case PROCESSES -> IS_LINUX ? null : Explanation.NO_PRLIMIT;
+                  case HOSTS -> null;
+                };
             case SKEW_CLOCK, EXPIRE_CERTIFICATE, REPLACE_KEY, STRANGER -> null;
           };
       default -> null;

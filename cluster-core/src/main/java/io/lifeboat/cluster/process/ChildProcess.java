@@ -49,7 +49,8 @@ public final class ChildProcess {
   }
 
   /**
-   * Starts a program. Only its lines of JSON are passed on, because login scripts may print others.
+   * Starts a program. Only its lines of JSON are passed on, because login scripts may print other
+   * text, also without a final newline.
    */
   public ChildProcess(String name, List<String> command, Consumer<String> output)
       throws IOException {
@@ -62,8 +63,9 @@ public final class ChildProcess {
             name + "-in",
             process.getInputStream(),
             line -> {
-              if (line.startsWith("{")) {
-                output.accept(line);
+              int json = line.indexOf("{\"");
+              if (json >= 0) {
+                output.accept(line.substring(json));
               }
             });
     // A shared ssh connection can keep standard error open.

@@ -57,7 +57,7 @@ final class HostedNode implements LeaderListener {
     this.console = console;
     thread.setRemoveOnCancelPolicy(true);
     ClusterConfig config = open.settings().config();
-    tcp = TcpEndpoints.open(self, open.binding());
+    tcp = TcpEndpoints.open(self, open.binding().reachable(open.seenAs()));
     network = Engines.network(config, tcp, thread, console);
     faults =
         new RemoteFaults((number, passage) -> console.send(new FromNode.MayPass(number, passage)));
@@ -112,6 +112,13 @@ final class HostedNode implements LeaderListener {
       case ToNode.EntryChanged(ChangedEntry change) -> life.probe().changed(change);
       case ToNode.ApplyWrongly _ ->
           life.applyNextPutWrongly(change -> console.send(new FromNode.AppliedWrongly(change)));
+      case ToNode.Freeze(boolean frozen) -> {
+        if (frozen) {
+          life.freeze();
+        } else {
+          life.unfreeze();
+        }
+      }
       case ToNode.LeakMemory _ -> process.leakMemory(thread);
       case ToNode.Stop _ -> {
         slot.life = null;

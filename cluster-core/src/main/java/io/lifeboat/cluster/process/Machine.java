@@ -27,8 +27,6 @@ interface Machine {
 
   boolean answers();
 
-  boolean canSuspend();
-
   /** Ends all its processes. */
   void close();
 }

@@ -158,11 +158,6 @@ final class OtherMachine implements Machine {
   }
 
   @Override
-  public boolean canSuspend() {
-    return true;
-  }
-
-  @Override
   public void close() {
     agent.join().close(Duration.ofSeconds(answers() ? 10 : 0));
   }

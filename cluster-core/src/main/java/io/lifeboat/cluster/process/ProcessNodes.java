@@ -134,6 +134,7 @@ public final class ProcessNodes implements NodeFactory {
             NodeSettings.of(context.config),
             machine.root(),
             binding,
+            binding.resolvedHost(),
             originNanos + machine.aheadNanos(),
             scansItself && isOn.test(SwitchName.SCAN_BEFORE_START),
             slot.tookPart,

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.storage.DataDirectory;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ final class Reaper {
   }
 
   static boolean isPossible() {
-    return Files.isExecutable(SHELL);
+    return File.separatorChar == '/' && Files.isExecutable(SHELL);
   }
 
   /** Replaces the list, so that the PID of an exited process is never signalled. */

@@ -92,12 +92,9 @@ abstract sealed class RemoteLife implements ProcessLife {
 
   @Override
   public Optional<String> whyNot(FaultKind fault) {
-    if (!machine.answers()) {
-      return Optional.of(Explanation.HOST_SILENT.with(lastReport().node()));
-    }
-    return fault == FaultKind.FREEZE && !machine.canSuspend()
-        ? Optional.of(Explanation.NO_SIGSTOP.with())
-        : Optional.empty();
+    return machine.answers()
+        ? Optional.empty()
+        : Optional.of(Explanation.HOST_SILENT.with(lastReport().node()));
   }
 
   @Override

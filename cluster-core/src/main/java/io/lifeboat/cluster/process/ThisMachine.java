@@ -36,7 +36,7 @@ final class ThisMachine implements Machine {
     watch();
     return new Started(
         child.input()::send,
-        signal -> signal(process, signal),
+        signal -> signal(child, signal),
         child.exit().whenComplete((exit, error) -> watch()).thenApply(ChildProcess.Exit::ofNode));
   }
 
@@ -47,11 +47,14 @@ final class ThisMachine implements Machine {
     }
   }
 
-  private void signal(ProcessHandle process, Signal signal) {
+  /** Without signals, as on Windows, a node holds its own thread. */
+  private void signal(ChildProcess child, Signal signal) {
     if (signal == Signal.KILL) {
-      process.destroyForcibly();
-    } else if (reaper != null && process.isAlive()) {
-      reaper.signal(process, signal);
+      child.handle().destroyForcibly();
+    } else if (reaper == null) {
+      child.input().send(LineJson.write(new ToNode.Freeze(signal == Signal.STOP)));
+    } else if (child.handle().isAlive()) {
+      reaper.signal(child.handle(), signal);
     }
   }
 
@@ -68,11 +71,6 @@ final class ThisMachine implements Machine {
   @Override
   public boolean answers() {
     return true;
-  }
-
-  @Override
-  public boolean canSuspend() {
-    return reaper != null;
   }
 
   @Override

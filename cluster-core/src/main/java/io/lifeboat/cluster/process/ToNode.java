@@ -16,12 +16,17 @@ import org.jspecify.annotations.Nullable;
 /** The messages from the console to a node's process. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
 sealed interface ToNode {
-  /** The first message. The origin is the start of the run on the node's monotonic clock. */
+  /**
+   * The first message. The origin is the start of the run on the node's monotonic clock.
+   *
+   * @param seenAs the address that the binding's host has for the console
+   */
   record Open(
       NodeId node,
       NodeSettings settings,
       String root,
       Binding binding,
+      String seenAs,
       long originNanos,
       boolean scanFirst,
       boolean tookPart,
@@ -58,6 +63,8 @@ sealed interface ToNode {
   record EntryChanged(ChangedEntry change) implements ToNode {}
 
   record ApplyWrongly() implements ToNode {}
+
+  record Freeze(boolean frozen) implements ToNode {}
 
   record LeakMemory() implements ToNode {}
 

@@ -30,6 +30,7 @@ public final class HostsFile {
   private static final Pattern ADDRESS = Pattern.compile("[\\w:][\\w.:-]*");
   private static final Pattern DESTINATION = Pattern.compile("\\w[\\w.:@/-]*");
   private static final Pattern PROGRAM = Pattern.compile("([^'\\\\\\p{Cntrl}]*/)?[Ll]ifeboat");
+  private static final Pattern PLAIN = Pattern.compile("[\\w./][\\w./:-]*");
   private static final List<String> NODES =
       IntStream.rangeClosed(1, MOST_NODES).mapToObj(number -> "n" + number).toList();
 
@@ -76,7 +77,9 @@ public final class HostsFile {
    */
   public static List<String> ssh(String destination, String program, String command) {
     // The remote shell starts in the home directory, and would not expand a quoted tilde.
-    String quoted = "'" + program.replaceFirst("^~/", "./").replace("'", "'\\''") + "'";
+    String path = program.replaceFirst("^~/", "./");
+    // Only where it is necessary, because the default shell of Windows keeps single quotes.
+    String quoted = PLAIN.matcher(path).matches() ? path : "'" + path.replace("'", "'\\''") + "'";
     return List.of(
         "ssh",
         "-T",
@@ -84,6 +87,8 @@ public final class HostsFile {
         "BatchMode=yes",
         "-o",
         "ConnectTimeout=10",
+        "-o",
+        "RemoteCommand=none",
         "--",
         destination,
         quoted + " " + command);

@@ -109,6 +109,7 @@ class WrongCertificatesTest {
             NodeSettings.of(Driven.three().withAlgorithm(Algorithm.PAXOS)),
             root.toString(),
             Binding.LOOPBACK,
+            Binding.LOOPBACK.host(),
             System.nanoTime(),
             false,
             false,

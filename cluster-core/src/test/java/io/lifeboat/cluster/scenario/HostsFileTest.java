@@ -26,6 +26,13 @@ class HostsFileTest {
         .endsWith("--", "me@b", "'./my $(things)/lifeboat' agent");
   }
 
+  @Test
+  void plainProgramIsNotQuotedAndOverridesTheConfiguredCommand() {
+    assertThat(HostsFile.ssh("b", "C:/tools/lifeboat", "agent"))
+        .containsSequence("-o", "RemoteCommand=none")
+        .endsWith("C:/tools/lifeboat agent");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -124,12 +124,24 @@ public final class PythonRuntime {
   /** A host for one policy. */
   PythonHost newHost(PolicySource source, String name) throws PolicyFaultException {
     refuseIfAbandoned(source);
+    if (!runsOn(System.getProperty("os.name"), System.getProperty("os.arch"))) {
+      throw engineFault(
+          source, "Python runs neither on Intel Macs nor on Windows for ARM; use Lua");
+    }
     try {
       return new PythonHost(EngineHolder.ENGINE, name, abandoned::incrementAndGet);
     } catch (LinkageError | IllegalArgumentException | IllegalStateException e) {
       throw new PolicyFaultException(
           PolicyFault.of(source, 0, PolicyFault.Kind.ENGINE, "Python is not to be had: " + e), e);
     }
+  }
+
+  /** GraalPy has no native libraries for the others (oracle/graalpython #806). */
+  static boolean runsOn(String operatingSystem, String architecture) {
+    boolean arm = architecture.equals("aarch64");
+    return operatingSystem.startsWith("Mac")
+        ? arm
+        : !(operatingSystem.startsWith("Windows") && arm);
   }
 
   private void refuseIfAbandoned(PolicySource source) throws PolicyFaultException {
