@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.command.ClusterChoice;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.FaultView;
@@ -24,7 +25,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@ExtendWith(OpenFileRules.class)
 class SessionsTest {
   private static final WorkloadSettings HEAVY =
       WorkloadSettings.DEFAULT.withOperationsPerSecond(120);

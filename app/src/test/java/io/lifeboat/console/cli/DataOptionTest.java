@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.storage.StoredCluster;
+import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Terminal;
 import java.io.IOException;
@@ -20,10 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@ExtendWith(OpenFileRules.class)
 class DataOptionTest {
   private static final String HIGH_PAXOS = "nodes=3\nalgorithm=paxos\ntolerance=high\n";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.hunt.PlanGenerator;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.headline.SentenceCheck;
 import io.lifeboat.console.application.scenario.ShippedScenarios;
 import io.lifeboat.console.cli.common.ExitCode;
@@ -20,12 +21,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The shipped scenarios hold on a real cluster, and the console says nothing false about them. */
 @Timeout(3_600)
+@ExtendWith(OpenFileRules.class)
 class EveryScenarioPlayedTest {
   private static final int TOGETHER = 3;
   private static final long FIRST_DRAWN_SEED = 3_000;

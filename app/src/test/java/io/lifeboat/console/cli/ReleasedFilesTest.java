@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.ComparisonReader;
 import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.drill.DrillFiles;
 import io.lifeboat.console.application.drill.DrillHistory;
@@ -31,10 +32,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Everything that a released version has stored opens, whole. */
 @Timeout(300)
+@ExtendWith(OpenFileRules.class)
 class ReleasedFilesTest {
   @TempDir Path directory;
   private final StringWriter out = new StringWriter();

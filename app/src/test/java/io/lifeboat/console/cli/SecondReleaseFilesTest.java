@@ -9,6 +9,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.instructor.InitialCondition;
 import io.lifeboat.console.application.instructor.InitialConditions;
@@ -24,10 +25,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Everything that version 34639ca has stored opens, whole. */
 @Timeout(300)
+@ExtendWith(OpenFileRules.class)
 class SecondReleaseFilesTest {
   private static final ClusterConfig THREE_NODES = ClusterConfig.defaults(1).withSize(3);
 

@@ -142,11 +142,14 @@ public final class PaxosDisk implements AutoCloseable {
   /** Atomically replaces all records with an equivalent set. */
   void replace(List<DiskRecord> records) throws IOException {
     byte[] content = PaxosFile.encode(node, last + 1, records);
-    DurableFile.replace(file, content);
     channel.close();
-    channel = FileChannel.open(file, StandardOpenOption.WRITE);
-    size = content.length;
-    channel.position(size);
+    try {
+      DurableFile.replace(file, content);
+    } finally {
+      channel = FileChannel.open(file, StandardOpenOption.WRITE);
+      size = channel.size();
+      channel.position(size);
+    }
     last += records.size();
     mark.has(last);
   }

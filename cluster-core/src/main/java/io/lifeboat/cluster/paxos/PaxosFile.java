@@ -1,11 +1,11 @@
 package io.lifeboat.cluster.paxos;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.FileLease;
 import io.lifeboat.cluster.storage.ScanProgress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -107,7 +107,7 @@ final class PaxosFile {
 
   /** Reads all records that can be found, also those after damage. */
   static PaxosFile read(Path file, ScanProgress progress) throws IOException {
-    PaxosFile read = new PaxosFile(Files.readAllBytes(file));
+    PaxosFile read = new PaxosFile(FileLease.readAllBytes(file));
     read.readHeader();
     if (read.owner != null) {
       read.readRecords(progress);

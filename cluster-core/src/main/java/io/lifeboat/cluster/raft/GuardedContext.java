@@ -104,7 +104,7 @@ final class GuardedContext extends RaftContext {
   @Override
   public IndexedLog getLog() {
     if (log == null) {
-      log = new IndexedLog(super.getLog(), storage.isFlushOnCommit());
+      log = new IndexedLog(super.getLog(), storage.directory().toPath(), storage.isFlushOnCommit());
     }
     return log;
   }

@@ -8,6 +8,8 @@ import io.atomix.storage.journal.Indexed;
 import io.atomix.storage.journal.JournalReader;
 import io.atomix.storage.journal.JournalSegment;
 import io.atomix.storage.journal.SegmentedJournal;
+import io.lifeboat.cluster.storage.FileLease;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class IndexedLog extends RaftLog {
   private final SegmentedJournal<RaftLogEntry> journal;
+  private final Path directory;
   private final RaftLogWriter writer;
   private final List<SeekingReader> readers = new ArrayList<>();
   private final RecordMarks marks = new RecordMarks();
@@ -49,10 +52,11 @@ final class IndexedLog extends RaftLog {
    */
   record Segment(long firstIndex, int bytes) {}
 
-  IndexedLog(RaftLog opened, boolean flushOnCommit) {
+  IndexedLog(RaftLog opened, Path directory, boolean flushOnCommit) {
     SegmentedJournal<RaftLogEntry> shared = EngineFields.journal(opened);
     super(shared, flushOnCommit);
     this.journal = shared;
+    this.directory = directory;
     this.writer = new Writer();
   }
 
@@ -180,7 +184,9 @@ final class IndexedLog extends RaftLog {
   public void compact(long index) {
     long first = journal.getCompactableIndex(index);
     readers.forEach(reader -> reader.leaveSegmentsBefore(first));
-    journal.compact(index);
+    try (var _ = FileLease.toRemoveFrom(directory)) {
+      journal.compact(index);
+    }
     tellRemoved();
   }
 
@@ -206,14 +212,18 @@ final class IndexedLog extends RaftLog {
     @Override
     public void truncate(long index) {
       keptIndex = Math.min(index, promisedIndex());
-      super.truncate(index);
+      try (var _ = FileLease.toRemoveFrom(directory)) {
+        super.truncate(index);
+      }
       lacksKeptEntries = getLastIndex() < keptIndex;
       tellRemoved();
     }
 
     @Override
     public void reset(long index) {
-      super.reset(index);
+      try (var _ = FileLease.toRemoveFrom(directory)) {
+        super.reset(index);
+      }
       keptIndex = Math.min(keptIndex, getLastIndex());
       lacksKeptEntries = false;
       tellRemoved();

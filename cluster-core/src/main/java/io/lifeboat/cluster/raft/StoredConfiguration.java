@@ -4,10 +4,10 @@ import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.FileLease;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +35,7 @@ public record StoredConfiguration(long index, long term, List<Member> members) {
    */
   public static Optional<StoredConfiguration> read(NodeId node, Path directory) throws IOException {
     try {
-      ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(directory.resolve(node + ".conf")));
+      ByteBuffer file = ByteBuffer.wrap(FileLease.readAllBytes(directory.resolve(node + ".conf")));
       if (!file.hasRemaining() || file.get() != PRESENT) {
         return Optional.empty();
       }

@@ -209,7 +209,6 @@ final class ClusterConductor implements AutoCloseable {
     threads.endCopying(CLOSE_TIMEOUT_MS);
     await(portsFree, "the network threads");
     threads.network.shutdownNow();
-    parts.data.close();
   }
 
   private static void await(CompletableFuture<?> future, String what) {

@@ -53,6 +53,7 @@ public final class EmbeddedCluster implements AuditedCluster {
   private final CompletableFuture<Void> startResult = new CompletableFuture<>();
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile @Nullable Thread starting;
+  private volatile @Nullable DataDirectory directory;
   private volatile @Nullable HistoryWriter history;
   private volatile @Nullable ClusterConductor conductor;
 
@@ -80,6 +81,7 @@ public final class EmbeddedCluster implements AuditedCluster {
     try {
       DataDirectory data =
           DataDirectory.open(config.dataDirectory(), config.size(), config.algorithm());
+      directory = data;
       keepHistory(data);
       facts.offer(
           FactRecord.CONDUCTOR,
@@ -94,12 +96,13 @@ public final class EmbeddedCluster implements AuditedCluster {
       try {
         opened = new ClusterConductor(config, facts, data);
       } catch (IOException | RuntimeException | LinkageError e) {
-        data.close();
+        closeFiles();
         throw e;
       }
       synchronized (this) {
         if (closed.get()) {
           opened.close();
+          closeFiles();
           startResult.completeExceptionally(new IllegalStateException("closed before it started"));
           return;
         }
@@ -233,12 +236,21 @@ public final class EmbeddedCluster implements AuditedCluster {
       audit.close();
       facts.offer(FactRecord.CONDUCTOR, new Fact.ClusterStopped());
       facts.close();
-      HistoryWriter writer = history;
-      if (writer != null) {
-        writer.close();
-      }
+      closeFiles();
     } finally {
       ended.countDown();
+    }
+  }
+
+  /** The directory comes last, because Windows cannot delete it while a file in it is open. */
+  private synchronized void closeFiles() {
+    if (history != null) {
+      history.close();
+      history = null;
+    }
+    if (directory != null) {
+      directory.close();
+      directory = null;
     }
   }
 

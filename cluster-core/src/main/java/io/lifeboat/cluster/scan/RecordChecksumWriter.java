@@ -9,7 +9,6 @@ import io.lifeboat.cluster.storage.RecordChecksums;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -73,15 +72,13 @@ public final class RecordChecksumWriter implements AutoCloseable {
 
   /** Removes the entries of stopped processes. */
   private void letGo() {
-    for (Iterator<Map.Entry<NodeId, Kept>> all = kept.entrySet().iterator(); all.hasNext(); ) {
-      Map.Entry<NodeId, Kept> one = all.next();
-      boolean same =
-          context.find(one.getKey()).filter(slot -> slot.life == one.getValue().life()).isPresent();
-      if (!same) {
-        close(one.getValue());
-        all.remove();
-      }
-    }
+    kept.entrySet()
+        .removeIf(
+            one ->
+                context
+                    .find(one.getKey())
+                    .filter(slot -> slot.life == one.getValue().life())
+                    .isEmpty());
   }
 
   private void note(NodeId node, AtomixNode life) {
@@ -101,21 +98,8 @@ public final class RecordChecksumWriter implements AutoCloseable {
     }
   }
 
-  private static void close(Kept one) {
-    try {
-      one.marks.close();
-    } catch (IOException e) {
-      LOG.debug("A file of checksums could not be closed", e);
-    }
-  }
-
   @Override
   public void close() {
-    thread.execute(
-        () -> {
-          kept.values().forEach(RecordChecksumWriter::close);
-          kept.clear();
-        });
     thread.shutdown();
   }
 }

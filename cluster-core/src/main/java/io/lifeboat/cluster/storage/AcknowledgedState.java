@@ -2,8 +2,8 @@ package io.lifeboat.cluster.storage;
 
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
-import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -35,7 +35,8 @@ public final class AcknowledgedState implements AutoCloseable {
   /** No term was stored yet. */
   private static final long NO_TERM = -1;
 
-  private final MappedByteBuffer bytes;
+  private final Arena arena;
+  private final ByteBuffer bytes;
   private final ByteBuffer place = ByteBuffer.allocate(PLACE);
   private final CRC32C crc = new CRC32C();
   private long sequence;
@@ -60,7 +61,8 @@ public final class AcknowledgedState implements AutoCloseable {
     }
   }
 
-  private AcknowledgedState(MappedByteBuffer bytes, long sequence, long[] kept) {
+  private AcknowledgedState(Arena arena, ByteBuffer bytes, long sequence, long[] kept) {
+    this.arena = arena;
     this.bytes = bytes;
     this.sequence = sequence;
     this.acknowledged = kept[0];
@@ -84,12 +86,16 @@ public final class AcknowledgedState implements AutoCloseable {
             StandardOpenOption.CREATE,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE)) {
-      MappedByteBuffer bytes =
-          channel.map(FileChannel.MapMode.READ_WRITE, 0, (long) PLACES * PLACE);
+      Arena arena = Arena.ofShared();
+      ByteBuffer bytes =
+          channel
+              .map(FileChannel.MapMode.READ_WRITE, 0, (long) PLACES * PLACE, arena)
+              .asByteBuffer();
       long[] newest = newest(bytes);
       return newest == null
-          ? new AcknowledgedState(bytes, 0, new long[] {0, NO_TERM, 0})
-          : new AcknowledgedState(bytes, newest[0], new long[] {newest[1], newest[2], newest[3]});
+          ? new AcknowledgedState(arena, bytes, 0, new long[] {0, NO_TERM, 0})
+          : new AcknowledgedState(
+              arena, bytes, newest[0], new long[] {newest[1], newest[2], newest[3]});
     }
   }
 
@@ -101,7 +107,7 @@ public final class AcknowledgedState implements AutoCloseable {
   public static Optional<Said> read(NodeId node, Path directory) throws IOException {
     ByteBuffer bytes;
     try {
-      bytes = ByteBuffer.wrap(Files.readAllBytes(file(node, directory)));
+      bytes = ByteBuffer.wrap(FileLease.readAllBytes(file(node, directory)));
     } catch (NoSuchFileException never) {
       return Optional.empty();
     }
@@ -223,10 +229,13 @@ public final class AcknowledgedState implements AutoCloseable {
     bytes.put((int) (sequence % PLACES) * PLACE, place, 0, CONTENT);
   }
 
-  /** Stops writing, because a new process may use the file. */
+  /** Stops writing and unmaps the file, because a new process may use or delete it. */
   @Override
   public synchronized void close() {
-    closed = true;
+    if (!closed) {
+      closed = true;
+      arena.close();
+    }
   }
 
   /** Thrown when the file of a node was damaged. */

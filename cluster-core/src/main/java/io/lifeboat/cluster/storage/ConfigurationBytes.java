@@ -4,7 +4,6 @@ import io.atomix.protocols.raft.storage.system.Configuration;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,7 @@ final class ConfigurationBytes {
   /** Why the file cannot be read; null when it can, or when there is no configuration. */
   static @Nullable String problem(Path path) throws IOException {
     try {
-      ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(path));
+      ByteBuffer file = ByteBuffer.wrap(FileLease.readAllBytes(path));
       if (!file.hasRemaining()) {
         return null;
       }

@@ -354,9 +354,9 @@ public final class DataDirectory implements AutoCloseable {
       boolean hasLockFile = Files.isRegularFile(lockFile, LinkOption.NOFOLLOW_LINKS);
       if (TemporaryClaims.exists(path)) {
         TemporaryClaims.deleteIfAbandoned(path);
-      } else if (hasLockFile) {
+      } else if (hasLockFile && !isInUse(path)) {
         // Older versions made no claims.
-        deleteIfUnlocked(path, lockFile);
+        deleteRecursively(path);
       }
     } catch (IOException e) {
       LOG.debug("{} was left behind and cannot be removed", path, e);
@@ -365,15 +365,6 @@ public final class DataDirectory implements AutoCloseable {
 
   private static Path ownFolder() {
     return Path.of(System.getProperty("user.home"));
-  }
-
-  private static void deleteIfUnlocked(Path path, Path lockFile) throws IOException {
-    try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.WRITE);
-        FileLock lock = channel.tryLock()) {
-      if (lock != null) {
-        deleteRecursively(path);
-      }
-    }
   }
 
   /**
@@ -394,14 +385,14 @@ public final class DataDirectory implements AutoCloseable {
   @Override
   public void close() {
     try {
+      if (lockChannel != null) {
+        lockChannel.close();
+      }
       if (temporary) {
         removeTemporary(root);
       } else if (isLeft) {
         // Older versions would take a directory with an unlocked file for abandoned.
         Files.deleteIfExists(root.resolve(LOCK));
-      }
-      if (lockChannel != null) {
-        lockChannel.close();
       }
       HELD.remove(root);
     } catch (IOException e) {
@@ -436,7 +427,9 @@ public final class DataDirectory implements AutoCloseable {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
               throws IOException {
-            Files.deleteIfExists(file);
+            try (var _ = FileLease.toRemoveFrom(file.resolveSibling("."))) {
+              Files.deleteIfExists(file);
+            }
             return FileVisitResult.CONTINUE;
           }
 

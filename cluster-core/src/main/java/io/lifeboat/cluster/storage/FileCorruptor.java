@@ -225,7 +225,8 @@ public final class FileCorruptor {
     for (int i = 0; i < bytes.length; i++) {
       changed += Integer.bitCount((before[i] ^ bytes[i]) & 0xFF);
     }
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+    try (var _ = FileLease.toOpen(file);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       ByteBuffer rest = ByteBuffer.wrap(bytes);
       while (rest.hasRemaining()) {
         channel.write(rest, offset + rest.position());
@@ -240,7 +241,8 @@ public final class FileCorruptor {
   public static byte[] read(Path file, long offset, long length) throws IOException {
     byte[] bytes = new byte[Math.toIntExact(length)];
     ByteBuffer into = ByteBuffer.wrap(bytes);
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+    try (var _ = FileLease.toOpen(file);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       while (into.hasRemaining()) {
         if (channel.read(into, offset + into.position()) < 0) {
           throw new IOException(file.getFileName() + " ends before byte " + (offset + length));

@@ -18,7 +18,8 @@ final class FileHash {
   static Seals.Whole of(Path file) throws IOException {
     MessageDigest digest = sha256();
     long bytes;
-    try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+    try (var _ = FileLease.toOpen(file);
+        InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
       bytes = in.transferTo(OutputStream.nullOutputStream());
     }
     return new Seals.Whole(

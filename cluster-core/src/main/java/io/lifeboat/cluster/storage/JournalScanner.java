@@ -159,15 +159,12 @@ public final class JournalScanner {
     long exactEnd = seals == null ? 0 : seals.lastIndex();
     Seals.Segment seal = piece.sealThatHolds();
     try (SegmentBytes bytes = new SegmentBytes(piece.file(), options.longestEntry())) {
-      SegmentWalk[] walking = new SegmentWalk[1];
       SegmentWalk walk =
           new SegmentWalk(
               bytes,
               new SegmentWalk.Bounds(first, following, known, exactEnd, piece.isCut()),
               seal == null ? 0 : seal.upTo(),
-              options,
-              () -> tell(walking[0]));
-      walking[0] = walk;
+              options);
       walk.walk();
       if (isFirst) {
         firstIndex = first;
@@ -193,12 +190,9 @@ public final class JournalScanner {
       Long term = walk.lastTerm();
       lastTerm = term == null ? lastTerm : term;
       bytesBefore += bytes.size();
-      options.progress().scanned(bytesBefore, ofBytes, sound);
     }
-  }
-
-  private void tell(SegmentWalk walk) {
-    options.progress().scanned(bytesBefore + walk.position(), ofBytes, sound + walk.sound());
+    // The listener may pause, which would delay a compaction while the file is open.
+    options.progress().scanned(bytesBefore, ofBytes, sound);
   }
 
   private void damageFrom(long index) {

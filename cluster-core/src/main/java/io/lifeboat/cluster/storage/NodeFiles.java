@@ -78,7 +78,8 @@ record NodeFiles(
     if (!Files.exists(segment.resolveSibling(node + ".mark"))) {
       return false;
     }
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(segment))) {
+    try (var _ = FileLease.toOpen(segment);
+        InputStream in = new BufferedInputStream(Files.newInputStream(segment))) {
       int next = in.read();
       while (next == 0) {
         next = in.read();

@@ -21,31 +21,33 @@ import org.jspecify.annotations.Nullable;
  * Stores the checksum of every record by its index, four bytes for each, in a file next to the log.
  * If a disk writes a record to the wrong place, the record's own checksum is correct but differs
  * from the stored one. Written some milliseconds after the engine, on another thread. A zero means
- * that the checksum is not known. Confined to the thread that opened it.
+ * that the checksum is not known. No file stays open between two calls, because the engine may
+ * delete it at any time. Confined to one thread.
  *
  * <p>The first four bytes hold the index that the file starts after, in units of {@value #UNIT}
  * records. It is raised when the log was compacted.
  */
-public final class RecordChecksums implements AutoCloseable {
+public final class RecordChecksums {
   private static final int MOST_AT_ONCE = 16_384;
   private static final int UNIT = 16_384;
   private static final Pattern NUMBERED = Pattern.compile("(n[1-9]-)([0-9]{1,18})\\.log");
 
   private final Path directory;
   private final Path file;
-  private FileChannel channel;
-  private long base;
-  private @Nullable SegmentFile segment;
+  private SegmentFile.@Nullable Bookmark place;
   private @Nullable Path follower;
   private long segmentEnds;
+  private long base;
   private long next;
 
   private RecordChecksums(Path directory, Path file) throws IOException {
     this.directory = directory;
     this.file = file;
-    this.channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-    this.base = base(channel);
-    this.next = base + Math.max(1, channel.size() / Integer.BYTES);
+    try (var _ = FileLease.toOpen(file);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+      this.base = base(channel);
+      this.next = base + Math.max(1, channel.size() / Integer.BYTES);
+    }
   }
 
   private static long base(FileChannel channel) throws IOException {
@@ -102,52 +104,55 @@ public final class RecordChecksums implements AutoCloseable {
       letGo(); // the remaining bytes of a full file are not a record
     }
     while (next <= upTo) {
-      int count = (int) Math.min(MOST_AT_ONCE, upTo - next + 1);
-      ByteBuffer sums = ByteBuffer.allocate(count * Integer.BYTES);
-      while (sums.hasRemaining()) {
-        SegmentFile at = segmentOf(next + sums.position() / Integer.BYTES);
-        Integer sum = at == null ? null : at.checksum(next + sums.position() / Integer.BYTES);
-        if (sum == null) {
-          break;
-        }
-        sums.putInt(sum);
-      }
-      int noted = sums.position() / Integer.BYTES;
-      sums.flip();
-      long place = (next - base) * Integer.BYTES;
-      while (sums.hasRemaining()) {
-        place += channel.write(sums, place);
-      }
-      next += noted;
-      if (noted < count) {
+      SegmentFile.Bookmark from = place != null && next <= segmentEnds ? place : findSegment();
+      if (from == null || !append(from, Math.min(upTo, segmentEnds))) {
         letGo(); // compacted or not created yet; tried again next time
         return;
       }
     }
   }
 
-  /** The segment with this index, or null if there is none, for example after a compaction. */
-  private @Nullable SegmentFile segmentOf(long index) throws IOException {
-    SegmentFile now = segment;
-    if (now != null && index <= segmentEnds) {
-      return now;
+  /** Stores the next checksums of one segment. False if it has none. */
+  private boolean append(SegmentFile.Bookmark from, long last) throws IOException {
+    long count = Math.clamp(last - next + 1, 0, MOST_AT_ONCE);
+    ByteBuffer sums = ByteBuffer.allocate((int) count * Integer.BYTES);
+    try (SegmentFile segment = SegmentFile.open(from);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      long index = next;
+      for (; sums.hasRemaining(); index++) {
+        Integer sum = segment.checksum(index);
+        if (sum == null) {
+          break;
+        }
+        sums.putInt(sum);
+      }
+      channel.position((next - base) * Integer.BYTES);
+      sums.flip();
+      while (sums.hasRemaining()) {
+        channel.write(sums);
+      }
+      next = index;
+      place = segment.bookmark(next);
+      return sums.limit() > 0;
+    } catch (NoSuchFileException compactedMeanwhile) {
+      return false;
     }
-    letGo();
+  }
+
+  /** The segment with the next record, or null if there is none, for example after a compaction. */
+  private SegmentFile.@Nullable Bookmark findSegment() throws IOException {
     List<SegmentFile.Name> names = SegmentFile.list(directory);
     if (!names.isEmpty()) {
       forgetBefore(Math.min(next, names.getFirst().firstIndex()));
+      next = Math.max(next, names.getFirst().firstIndex());
     }
     for (int i = names.size() - 1; i >= 0; i--) {
-      if (names.get(i).firstIndex() <= index) {
+      if (names.get(i).firstIndex() <= next) {
         boolean last = i + 1 == names.size();
         segmentEnds = last ? Long.MAX_VALUE : names.get(i + 1).firstIndex() - 1;
         follower = last ? follower(names.get(i).file()) : null;
-        segment = SegmentFile.open(names.get(i));
-        return segment;
+        return new SegmentFile.Bookmark(names.get(i));
       }
-    }
-    if (!names.isEmpty()) {
-      next = Math.max(next, names.getFirst().firstIndex());
     }
     return null;
   }
@@ -158,15 +163,20 @@ public final class RecordChecksums implements AutoCloseable {
       return;
     }
     long from = (raised + 1 - base) * Integer.BYTES;
-    ByteBuffer kept = read(channel, from, Math.toIntExact(Math.max(0, channel.size() - from)));
+    ByteBuffer kept;
+    try (var _ = FileLease.toOpen(file);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+      kept = read(channel, from, Math.toIntExact(Math.max(0, channel.size() - from)));
+    }
     ByteBuffer content = ByteBuffer.allocate(Integer.BYTES + kept.remaining());
     content.putInt(Math.toIntExact(raised / UNIT)).put(kept);
-    channel.close();
     try {
       DurableFile.replace(file, content.array());
     } finally {
-      channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-      base = base(channel);
+      try (var _ = FileLease.toOpen(file);
+          FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+        base = base(channel);
+      }
     }
   }
 
@@ -179,12 +189,8 @@ public final class RecordChecksums implements AutoCloseable {
   }
 
   private void letGo() {
-    SegmentFile open = segment;
-    segment = null;
+    place = null;
     follower = null;
-    if (open != null) {
-      open.close();
-    }
   }
 
   /**
@@ -201,11 +207,11 @@ public final class RecordChecksums implements AutoCloseable {
       return found;
     }
     List<SegmentFile.Name> names = SegmentFile.list(directory);
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+    try {
       for (int i = 0; i < names.size(); i++) {
         SegmentFile.Name name = names.get(i);
         long end = i + 1 < names.size() ? names.get(i + 1).firstIndex() - 1 : Long.MAX_VALUE;
-        compare(channel, name, Math.min(Math.min(end, upTo), soundUpTo(name, known)), found);
+        compare(file, name, Math.min(Math.min(end, upTo), soundUpTo(name, known)), found);
       }
     } catch (NoSuchFileException compactedMeanwhile) {
       return List.of();
@@ -226,10 +232,10 @@ public final class RecordChecksums implements AutoCloseable {
     return upTo;
   }
 
-  private static void compare(
-      FileChannel channel, SegmentFile.Name name, long last, List<Finding> found)
+  private static void compare(Path file, SegmentFile.Name name, long last, List<Finding> found)
       throws IOException {
-    try (SegmentFile segment = SegmentFile.open(name)) {
+    try (SegmentFile segment = SegmentFile.open(name);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       long base = base(channel);
       for (long from = Math.max(name.firstIndex(), base + 1); from <= last; from += MOST_AT_ONCE) {
         int count = (int) Math.min(MOST_AT_ONCE, last - from + 1);
@@ -256,11 +262,5 @@ public final class RecordChecksums implements AutoCloseable {
         }
       }
     }
-  }
-
-  @Override
-  public void close() throws IOException {
-    letGo();
-    channel.close();
   }
 }

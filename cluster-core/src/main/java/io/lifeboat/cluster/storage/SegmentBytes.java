@@ -1,14 +1,11 @@
 package io.lifeboat.cluster.storage;
 
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +28,7 @@ final class SegmentBytes implements AutoCloseable {
   /** The size of a sector, which a disk writes as a whole. */
   private static final int SECTOR = 512;
 
-  private final Arena arena = Arena.ofConfined();
+  private final MappedFile mapped;
   private final MemorySegment bytes;
   private final ByteBuffer window;
   private final long size;
@@ -40,9 +37,8 @@ final class SegmentBytes implements AutoCloseable {
 
   SegmentBytes(Path file, int longestEntry) throws IOException {
     this.longestEntry = longestEntry;
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      this.bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena);
-    }
+    this.mapped = new MappedFile(file);
+    this.bytes = mapped.bytes();
     this.window = bytes.asByteBuffer();
     this.size = bytes.byteSize();
   }
@@ -184,6 +180,6 @@ final class SegmentBytes implements AutoCloseable {
 
   @Override
   public void close() {
-    arena.close();
+    mapped.close();
   }
 }

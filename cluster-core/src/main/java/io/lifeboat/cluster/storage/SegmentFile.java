@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class SegmentFile implements AutoCloseable {
   private static final ValueLayout.OfInt INT =
       ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
+  private static final ValueLayout.OfLong LONG =
+      ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
   private static final int SEGMENT_HEADER = 64;
   private static final int FIRST_INDEX_AT = 12;
   private static final int ENTRY_HEADER = 8;
@@ -47,8 +49,9 @@ public final class SegmentFile implements AutoCloseable {
    */
   public record Name(Path file, long firstIndex) {}
 
-  private final Arena arena = Arena.ofConfined();
+  private final MappedFile mapped;
   private final MemorySegment bytes;
+  private final Name name;
   private final long firstIndex;
 
   /** The positions of the entries that were found so far. */
@@ -56,12 +59,23 @@ public final class SegmentFile implements AutoCloseable {
 
   private int found = 1;
 
-  private SegmentFile(Name name) throws IOException {
-    this.firstIndex = name.firstIndex();
-    this.positions[0] = SEGMENT_HEADER;
-    try (FileChannel channel = FileChannel.open(name.file(), StandardOpenOption.READ)) {
-      this.bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena);
+  /**
+   * The place of an entry in a file, from which a later reader goes on.
+   *
+   * @param position in bytes
+   */
+  record Bookmark(Name name, long index, int position) {
+    Bookmark(Name name) {
+      this(name, name.firstIndex(), SEGMENT_HEADER);
     }
+  }
+
+  private SegmentFile(Bookmark from) throws IOException {
+    this.name = from.name();
+    this.firstIndex = from.index();
+    this.positions[0] = from.position();
+    this.mapped = new MappedFile(name.file());
+    this.bytes = mapped.bytes();
   }
 
   /** The files of the log in this directory, in the order of their entries. */
@@ -82,7 +96,8 @@ public final class SegmentFile implements AutoCloseable {
   /** Reads the header. The result is empty if the engine has deleted the file meanwhile. */
   private static ByteBuffer header(Path file) throws IOException {
     ByteBuffer header = ByteBuffer.allocate(SEGMENT_HEADER);
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+    try (var _ = FileLease.toOpen(file);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       while (header.hasRemaining() && channel.read(header) >= 0) {
         // Reads until the header is complete or the file ends.
       }
@@ -141,7 +156,28 @@ public final class SegmentFile implements AutoCloseable {
 
   /** Maps a file. Confined to the calling thread. */
   public static SegmentFile open(Name name) throws IOException {
-    return new SegmentFile(name);
+    return new SegmentFile(new Bookmark(name));
+  }
+
+  /**
+   * Maps a file for the entries from the bookmark on.
+   *
+   * @throws NoSuchFileException also when the file has been replaced by one with other entries
+   */
+  static SegmentFile open(Bookmark from) throws IOException {
+    SegmentFile segment = new SegmentFile(from);
+    if (segment.bytes.byteSize() < SEGMENT_HEADER
+        || segment.bytes.get(LONG, FIRST_INDEX_AT) != from.name().firstIndex()) {
+      segment.close();
+      throw new NoSuchFileException(from.name().file().toString());
+    }
+    return segment;
+  }
+
+  /** The place of this entry, or of the one after the last if there are fewer. */
+  Bookmark bookmark(long index) {
+    int steps = hopTo(index - firstIndex) ? (int) (index - firstIndex) : found - 1;
+    return new Bookmark(name, firstIndex + steps, positions[steps]);
   }
 
   /** The bytes of an entry; null when it is missing or its checksum is wrong. */
@@ -217,6 +253,6 @@ public final class SegmentFile implements AutoCloseable {
 
   @Override
   public void close() {
-    arena.close();
+    mapped.close();
   }
 }

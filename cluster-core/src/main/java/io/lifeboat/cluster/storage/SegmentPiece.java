@@ -26,7 +26,8 @@ record SegmentPiece(
   static SegmentPiece read(NodeFiles.Numbered named, @Nullable Seals seals) throws IOException {
     ByteBuffer header = ByteBuffer.allocate(SegmentHeader.BYTES);
     long size;
-    try (FileChannel channel = FileChannel.open(named.file(), StandardOpenOption.READ)) {
+    try (var _ = FileLease.toOpen(named.file());
+        FileChannel channel = FileChannel.open(named.file(), StandardOpenOption.READ)) {
       size = channel.size();
       while (header.hasRemaining() && channel.read(header) >= 0) {
         // Reads until the header is complete or the file ends.

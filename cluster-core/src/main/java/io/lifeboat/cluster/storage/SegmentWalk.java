@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * again.
  */
 final class SegmentWalk {
-  private static final int PROGRESS_EVERY = 4 * 1024 * 1024;
 
   /**
    * A region without a sound record.
@@ -43,7 +42,6 @@ final class SegmentWalk {
   private final SegmentBytes bytes;
   private final Bounds bounds;
   private final ScanOptions options;
-  private final Runnable onProgress;
   private final CRC32C chain = new CRC32C();
   private final ByteBuffer heads = ByteBuffer.allocate(8 * 1024);
   private final List<Spot> spots = new ArrayList<>();
@@ -56,25 +54,17 @@ final class SegmentWalk {
   private long checked;
   private long lastSoundAt;
   private long end = SegmentHeader.BYTES;
-  private long reported;
   private @Nullable String chainAtSeal;
   private final long sealedUpTo;
 
   /**
    * @param sealedUpTo the index at which the chained checksum is needed
-   * @param onProgress called every few MiB
    */
-  SegmentWalk(
-      SegmentBytes bytes,
-      Bounds bounds,
-      long sealedUpTo,
-      ScanOptions options,
-      Runnable onProgress) {
+  SegmentWalk(SegmentBytes bytes, Bounds bounds, long sealedUpTo, ScanOptions options) {
     this.bytes = bytes;
     this.bounds = bounds;
     this.sealedUpTo = sealedUpTo;
     this.options = options;
-    this.onProgress = onProgress;
     this.index = bounds.first();
   }
 
@@ -105,10 +95,6 @@ final class SegmentWalk {
     end = at;
     index++;
     sound++;
-    if (at - reported >= PROGRESS_EVERY) {
-      reported = at;
-      onProgress.run();
-    }
   }
 
   private void drain() {
@@ -270,10 +256,6 @@ final class SegmentWalk {
   /** The end of the last record. */
   long end() {
     return end;
-  }
-
-  long position() {
-    return at;
   }
 
   /** The term of the last sound record, null when there is none or it cannot be decoded. */

@@ -205,7 +205,8 @@ final class SideFiles {
 
     /** Whether a file that is too short for a header is not marked as complete. */
     static boolean wasNeverWritten(Path file) throws IOException {
-      try (var in = Files.newInputStream(file)) {
+      try (var _ = FileLease.toOpen(file);
+          var in = Files.newInputStream(file)) {
         byte[] bytes = in.readNBytes(COMPLETE_AT + 1);
         return bytes.length <= COMPLETE_AT || bytes[COMPLETE_AT] == 0;
       } catch (NoSuchFileException compactedMeanwhile) {
@@ -214,7 +215,8 @@ final class SideFiles {
     }
 
     static @Nullable SnapshotHeader read(Path file) throws IOException {
-      try (var in = Files.newInputStream(file)) {
+      try (var _ = FileLease.toOpen(file);
+          var in = Files.newInputStream(file)) {
         byte[] bytes = in.readNBytes(BYTES + Integer.BYTES);
         if (bytes.length < BYTES + Integer.BYTES) {
           return null;

@@ -57,8 +57,9 @@ public final class SnapshotFiles implements AutoCloseable {
   }
 
   private void deleteOthers() throws IOException {
-    try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(directory, node + "-*.{snapshot,snapshot.next}")) {
+    try (var _ = FileLease.toRemoveFrom(directory);
+        DirectoryStream<Path> files =
+            Files.newDirectoryStream(directory, node + "-*.{snapshot,snapshot.next}")) {
       for (Path file : files) {
         if (!file.equals(file(index))) {
           Files.deleteIfExists(file);

@@ -2,7 +2,6 @@ package io.lifeboat.cluster.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -54,7 +53,7 @@ public final class SnapshotImage {
    * @throws IOException also when the file is shorter than its header says
    */
   public static SnapshotImage read(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
+    byte[] bytes = FileLease.readAllBytes(file);
     ByteBuffer in = ByteBuffer.wrap(bytes);
     int length = bytes.length < CONTENT_AT ? -1 : in.getInt(SideFiles.SnapshotHeader.BYTES);
     if (length < 0 || length > bytes.length - CONTENT_AT) {

@@ -43,10 +43,10 @@ final class TemporaryClaims {
 
   /** Gives up the claim of this process, if it has one. */
   static synchronized void release(Path directory) throws IOException {
-    try (FileChannel channel = HELD.remove(name(directory))) {
-      if (channel != null) {
-        Files.deleteIfExists(fileOf(directory));
-      }
+    FileChannel channel = HELD.remove(name(directory));
+    if (channel != null) {
+      channel.close();
+      Files.deleteIfExists(fileOf(directory));
     }
   }
 
@@ -62,11 +62,12 @@ final class TemporaryClaims {
     }
     try (FileChannel channel = FileChannel.open(fileOf(directory), StandardOpenOption.WRITE);
         FileLock lock = channel.tryLock()) {
-      if (lock != null && !DataDirectory.isInUse(directory)) {
-        DataDirectory.deleteRecursively(directory);
-        Files.delete(fileOf(directory));
+      if (lock == null || DataDirectory.isInUse(directory)) {
+        return;
       }
+      DataDirectory.deleteRecursively(directory);
     }
+    Files.deleteIfExists(fileOf(directory));
   }
 
   private static Path fileOf(Path directory) {

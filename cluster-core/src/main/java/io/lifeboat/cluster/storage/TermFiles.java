@@ -4,7 +4,6 @@ import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -81,7 +80,7 @@ record TermFiles(
 
   private static byte @Nullable [] bytes(Path file) throws IOException {
     try {
-      return Files.readAllBytes(file);
+      return FileLease.readAllBytes(file);
     } catch (NoSuchFileException none) {
       return null;
     }

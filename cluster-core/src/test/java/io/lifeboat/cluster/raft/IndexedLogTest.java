@@ -25,7 +25,8 @@ class IndexedLogTest {
       }
 
       assertThat(decodedToReachEnd(journal.log())).as("bare engine").isGreaterThan(4_999);
-      assertThat(decodedToReachEnd(new IndexedLog(journal.log(), false))).isBetween(1, 210);
+      assertThat(decodedToReachEnd(new IndexedLog(journal.log(), directory, false)))
+          .isBetween(1, 210);
     }
   }
 
@@ -43,7 +44,7 @@ class IndexedLogTest {
   void readerKeepsItsPlaceWhileLogChanges(long seed) throws IOException {
     Random random = new Random(seed);
     try (JournalModel journal = new JournalModel(directory)) {
-      IndexedLog log = new IndexedLog(journal.log(), false);
+      IndexedLog log = new IndexedLog(journal.log(), directory, false);
       RaftLogReader reader = log.openReader(1);
       long next = 1;
       for (int step = 0; step < 500; step++) {

@@ -61,7 +61,7 @@ final class JournalModel implements AutoCloseable {
 
   /** From now on the log is written through an {@link IndexedLog}, until it is reopened. */
   void follow(LogListener listener) {
-    IndexedLog indexed = new IndexedLog(log, false);
+    IndexedLog indexed = new IndexedLog(log, directory, false);
     indexed.readAndFollow(listener);
     log = indexed;
   }

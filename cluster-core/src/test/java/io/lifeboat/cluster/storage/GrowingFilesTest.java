@@ -28,9 +28,7 @@ class GrowingFilesTest {
     try (TestJournal journal = new TestJournal(node, 256 * 1024)) {
       for (long last = 10_000; last <= 60_000; last += 10_000) {
         journal.put(1, 10_000, 8, 8);
-        try (RecordChecksums checksums = RecordChecksums.open(N1, node)) {
-          checksums.note(Long.MAX_VALUE, last);
-        }
+        RecordChecksums.open(N1, node).note(Long.MAX_VALUE, last);
         journal.compact(last - 1_000);
       }
     }

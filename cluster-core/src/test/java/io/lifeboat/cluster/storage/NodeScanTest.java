@@ -81,11 +81,10 @@ class NodeScanTest {
     TestJournal.write(node);
     mark(LAST, 3);
     RecordChecksums.prepare(N1, node);
-    try (RecordChecksums marks = RecordChecksums.open(N1, node)) {
-      marks.note(Long.MAX_VALUE, 100);
-      marks.note(Long.MAX_VALUE, LAST);
-      marks.note(300, LAST);
-    }
+    RecordChecksums marks = RecordChecksums.open(N1, node);
+    marks.note(Long.MAX_VALUE, 100);
+    marks.note(Long.MAX_VALUE, LAST);
+    marks.note(300, LAST);
     assertThat(scan().verdict()).isEqualTo(ScanVerdict.SOUND);
     int found = 0;
     for (RecordPlaces.Place place : RecordPlaces.of(node)) {

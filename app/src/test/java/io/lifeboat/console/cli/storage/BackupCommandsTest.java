@@ -15,6 +15,7 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.store.LeafSums;
 import io.lifeboat.cluster.store.Versioned;
+import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.cli.LifeboatCommand;
 import io.lifeboat.console.cli.common.Terminal;
 import java.io.PrintWriter;
@@ -29,10 +30,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a real cluster, listed, read again and restored into another, without a display. */
 @Timeout(300)
+@ExtendWith(OpenFileRules.class)
 class BackupCommandsTest {
   @TempDir Path directory;
   private final StringWriter out = new StringWriter();
