@@ -35,7 +35,7 @@ public final class AcknowledgedState implements AutoCloseable {
   /** No term was stored yet. */
   private static final long NO_TERM = -1;
 
-  private final Arena arena;
+  private final Arena arena = Arena.ofShared();
   private final ByteBuffer bytes;
   private final ByteBuffer place = ByteBuffer.allocate(PLACE);
   private final CRC32C crc = new CRC32C();
@@ -61,13 +61,14 @@ public final class AcknowledgedState implements AutoCloseable {
     }
   }
 
-  private AcknowledgedState(Arena arena, ByteBuffer bytes, long sequence, long[] kept) {
-    this.arena = arena;
-    this.bytes = bytes;
-    this.sequence = sequence;
-    this.acknowledged = kept[0];
-    this.term = kept[1];
-    this.vote = kept[2];
+  private AcknowledgedState(FileChannel channel) throws IOException {
+    this.bytes =
+        channel.map(FileChannel.MapMode.READ_WRITE, 0, (long) PLACES * PLACE, arena).asByteBuffer();
+    long[] newest = Objects.requireNonNullElse(newest(bytes), new long[] {0, 0, NO_TERM, 0});
+    this.sequence = newest[0];
+    this.acknowledged = newest[1];
+    this.term = newest[2];
+    this.vote = newest[3];
   }
 
   private static Path file(NodeId node, Path directory) {
@@ -86,16 +87,7 @@ public final class AcknowledgedState implements AutoCloseable {
             StandardOpenOption.CREATE,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE)) {
-      Arena arena = Arena.ofShared();
-      ByteBuffer bytes =
-          channel
-              .map(FileChannel.MapMode.READ_WRITE, 0, (long) PLACES * PLACE, arena)
-              .asByteBuffer();
-      long[] newest = newest(bytes);
-      return newest == null
-          ? new AcknowledgedState(arena, bytes, 0, new long[] {0, NO_TERM, 0})
-          : new AcknowledgedState(
-              arena, bytes, newest[0], new long[] {newest[1], newest[2], newest[3]});
+      return new AcknowledgedState(channel);
     }
   }
 
