@@ -6,59 +6,62 @@ setlocal EnableExtensions DisableDelayedExpansion
 set "ROOT=%~dp0"
 set "STATE=%ROOT%target\launcher"
 set "BUILT="
-set "FOUND="
+set "SELF=%~f0"
 
-call :jdk "%JAVA_HOME%"
-for /f "delims=" %%j in ('where java 2^>nul') do call :jdk "%%~dpj.."
-for /d %%d in ("%ProgramFiles%\Eclipse Adoptium\*" "%ProgramFiles%\Java\*" "%ProgramFiles%\Microsoft\*" "%ProgramFiles%\Zulu\*" "%ProgramFiles%\BellSoft\*" "%ProgramFiles%\Amazon Corretto\*" "%USERPROFILE%\.jdks\*" "%USERPROFILE%\scoop\apps\*") do call :jdk "%%~d"
-if not defined FOUND (
-  echo lifeboat: needs a JDK 25 or newer ^(not only a JRE^); install one, for example from https://adoptium.net, or point JAVA_HOME at it 1>&2
-  exit /b 69
-)
-set "JAVA_HOME=%FOUND%"
-
-set "ASKED=%~2"
-if /i "%~1"=="test" (
-  cd /d "%ROOT%"
-  if not defined ASKED (
-    call mvnw.cmd -B verify -Poverlap -T2
-  ) else if "%ASKED%"=="--all" (
-    call mvnw.cmd -B verify -Poverlap -T2 "-Dtests.all=true"
-  ) else if "%ASKED:~0,1%"=="-" (
-    call mvnw.cmd -B verify %2 %3 %4 %5 %6 %7 %8 %9
-  ) else (
-    call mvnw.cmd -B verify "-Dtest=%ASKED%" -Dsurefire.failIfNoSpecifiedTests=false %3 %4 %5 %6 %7 %8 %9
-  )
-  exit /b
-)
-if /i "%~1"=="format" (
-  cd /d "%ROOT%"
-  call mvnw.cmd -q -N -Pformat process-sources
-  exit /b
-)
+rem No path stands unquoted in parentheses, which its own would end. Every exit names its code: PowerShell gets 0 otherwise.
+call "%ROOT%launcher\java.cmd" javac
+if errorlevel 1 exit /b 69
+if /i "%~1"=="test" goto test
+if /i "%~1"=="format" goto format
 
 call :built
-if errorlevel 1 (
-  call :build
-  if errorlevel 1 exit /b 70
-)
+if errorlevel 1 call :build
+if errorlevel 1 exit /b 70
+if "%~1"=="--make-start-cache" goto cache
 set "PURPOSE="
 set "CACHE="
+set "WINDOW="
 call :window %*
-if not errorlevel 1 (
-  set PURPOSE="@%BUILT%\window.args"
-  if not exist "%BUILT%\start.tried" call :cache
-)
+if not errorlevel 1 set "WINDOW=yes"
+if defined WINDOW set PURPOSE="@%BUILT%\window.args"
 call :replays %*
 if not errorlevel 1 set PURPOSE="@%BUILT%\replay.args"
 if exist "%BUILT%\start.aot" set CACHE="-XX:AOTCache=%BUILT%\start.aot" "-Xlog:aot*=off" "-Xlog:cds*=off"
 "%JAVA_HOME%\bin\java.exe" %CACHE% "@%BUILT%\lifeboat.args" %PURPOSE% %LIFEBOAT_JAVA_OPTS% io.lifeboat.console.Launcher %*
-exit /b
+set "CODE=%ERRORLEVEL%"
+if defined WINDOW if not exist "%BUILT%\start.tried" start "Lifeboat prepares quick starts" /min /low cmd /c call "%SELF%" --make-start-cache
+exit /b %CODE%
+
+:test
+rem The arguments are taken from the whole line, because cmd splits them at "=" and ",".
+set LINE=%*
+set REST=%LINE:~4%
+set "FIRST=%~2"
+cd /d "%ROOT%"
+if not defined FIRST goto all
+if "%FIRST%"=="--all" goto all
+if not "%FIRST:~0,1%"=="-" goto classes
+call mvnw.cmd -B verify %REST%
+exit /b %ERRORLEVEL%
+
+:all
+if defined FIRST set REST= "-Dtests.all=true"%REST:~6%
+call mvnw.cmd -B verify -Poverlap -T2 %REST%
+exit /b %ERRORLEVEL%
+
+:classes
+call mvnw.cmd -B verify -Dsurefire.failIfNoSpecifiedTests=false -Dtest=%REST:~1%
+exit /b %ERRORLEVEL%
+
+:format
+cd /d "%ROOT%"
+call mvnw.cmd -q -N -Pformat process-sources
+exit /b %ERRORLEVEL%
 
 :window
 rem Errorlevel 0 if the first argument is an option or a subcommand that opens windows.
 if "%~1"=="" exit /b 0
-for %%w in (open drill instruct join smoke bench) do if /i "%~1"=="%%w" exit /b 0
+for %%w in (open drill instruct join smoke bench gallery) do if /i "%~1"=="%%w" exit /b 0
 if /i "%~x1"==".lifeboat" exit /b 0
 for %%w in (-h --help -V --version) do if "%~1"=="%%w" exit /b 1
 set "FIRST=%~1"
@@ -76,26 +79,13 @@ exit /b 1
 
 :cache
 rem What a first run learns of its classes makes the next starts quick (JEP 483, 514); without it all works, slower.
-echo lifeboat: preparing quick starts, once ^(a few seconds^) 1>&2
+rem It runs after the first window has closed, because it would take a core from the cluster.
 type nul > "%BUILT%\start.tried"
 "%JAVA_HOME%\bin\java.exe" -XX:AOTMode=record "-XX:AOTConfiguration=%BUILT%\start.conf" "@%BUILT%\lifeboat.args" "@%BUILT%\window.args" -Dglass.platform=Headless -Dprism.order=sw io.lifeboat.console.Launcher smoke --lang en > "%STATE%\cache.log" 2>&1 < nul
 if errorlevel 1 exit /b 0
 "%JAVA_HOME%\bin\java.exe" -XX:AOTMode=create "-XX:AOTConfiguration=%BUILT%\start.conf" "-XX:AOTCache=%BUILT%\start.part" "@%BUILT%\lifeboat.args" "@%BUILT%\window.args" >> "%STATE%\cache.log" 2>&1 < nul
 if not errorlevel 1 move /y "%BUILT%\start.part" "%BUILT%\start.aot" > nul
 del /q "%BUILT%\start.conf" 2> nul
-exit /b 0
-
-:jdk
-rem Sets FOUND to the folder %1 if that holds a JDK 25 or newer and none was found yet.
-if defined FOUND exit /b 0
-if "%~1"=="" exit /b 0
-if not exist "%~1\bin\javac.exe" exit /b 0
-if not exist "%~1\release" exit /b 0
-set "VERSION="
-for /f "usebackq tokens=2 delims==" %%v in (`findstr /b "JAVA_VERSION=" "%~1\release"`) do set "VERSION=%%~v"
-for /f "delims=.-+" %%m in ("%VERSION%") do set "VERSION=%%m"
-if not defined VERSION exit /b 0
-if %VERSION% GEQ 25 set "FOUND=%~f1"
 exit /b 0
 
 :built
@@ -107,24 +97,25 @@ if not defined NAME exit /b 1
 set "BUILT=%STATE%\%NAME%"
 if not exist "%BUILT%\lifeboat.args" exit /b 1
 powershell -NoProfile -Command "$t = (Get-Item -LiteralPath ($env:STATE + '\built')).LastWriteTimeUtc; Set-Location -LiteralPath $env:ROOT; $n = Get-ChildItem -Recurse -ErrorAction SilentlyContinue pom.xml, .mvn, assets\pom.xml, assets\src, cluster-core\pom.xml, cluster-core\src\main, app\pom.xml, app\src\main | Where-Object { $_.LastWriteTimeUtc -gt $t } | Select-Object -First 1; if ($n) { exit 1 } else { exit 0 }"
-exit /b
+exit /b %ERRORLEVEL%
 
 :build
-echo lifeboat: building; the first time takes a minute or two (log: %STATE%\build.log) 1>&2
+echo lifeboat: building; the first time takes a minute or two; log: "%STATE%\build.log" 1>&2
 if not exist "%STATE%" mkdir "%STATE%"
 set "NAME=build-%RANDOM%%RANDOM%"
 > "%STATE%\building" echo %NAME%
 pushd "%ROOT%"
 call mvnw.cmd -B -Dgates=off -Dlauncher=%NAME% process-classes > "%STATE%\build.log" 2>&1 < nul
-if errorlevel 1 (
-  popd
-  echo lifeboat: the build failed; errors from %STATE%\build.log: 1>&2
-  findstr /b /c:"[ERROR]" "%STATE%\build.log" 1>&2
-  exit /b 1
-)
+set "CODE=%ERRORLEVEL%"
 popd
+if not "%CODE%"=="0" goto failed
 move /y "%STATE%\building" "%STATE%\built" > nul
 rem Folders of older builds go, but for the last one: a console may still run from it.
 for /d %%d in ("%STATE%\build-*") do if /i not "%%d"=="%STATE%\%NAME%" if /i not "%%d"=="%BUILT%" rd /s /q "%%d" 2> nul
 set "BUILT=%STATE%\%NAME%"
 exit /b 0
+
+:failed
+echo lifeboat: the build failed; errors from "%STATE%\build.log": 1>&2
+findstr /b /c:"[ERROR]" "%STATE%\build.log" 1>&2
+exit /b 1

@@ -1,9 +1,12 @@
 package io.lifeboat.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script "lifeboat" with a JDK and a Maven that only say how they were called. */
@@ -42,6 +46,7 @@ class LauncherScriptTest {
     jdk = directory.resolve("jdk");
     Files.copy(
         Path.of("..", "lifeboat"), root.resolve("lifeboat"), StandardCopyOption.COPY_ATTRIBUTES);
+    copy("launcher", root.resolve("launcher"));
     script(jdk.resolve("bin/java"), "echo \"java $LC_ALL $*\"");
     script(jdk.resolve("bin/javac"), "exit 0");
     Files.writeString(
@@ -52,6 +57,16 @@ class LauncherScriptTest {
       Files.writeString(built.resolve(file), "");
     }
     Files.writeString(root.resolve("target/launcher/built"), BUILD + "\n");
+    Files.writeString(built.resolve("start.jdk"), "JAVA_RUNTIME_VERSION=\"a\" " + jdk + "\n");
+  }
+
+  private static void copy(String folder, Path to) throws IOException {
+    Files.createDirectories(to);
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("..", folder))) {
+      for (Path file : files) {
+        Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
   }
 
   private static void script(Path file, String line) throws IOException {
@@ -104,11 +119,98 @@ class LauncherScriptTest {
   void theStartCacheIsUsedWithTheJdkThatMadeIt() throws Exception {
     Path built = root.resolve("target/launcher").resolve(BUILD);
     Files.writeString(built.resolve("start.aot"), "");
-    Files.writeString(built.resolve("start.jdk"), "JAVA_RUNTIME_VERSION=\"a\" " + jdk + "\n");
     assertThat(run(Map.of(), "scenarios").text()).contains("-XX:AOTCache=" + built);
     Files.writeString(
         jdk.resolve("release"), "JAVA_VERSION=\"25.0.2\"\nJAVA_RUNTIME_VERSION=\"b\"\n");
     assertThat(run(Map.of(), "scenarios").text()).doesNotContain("AOTCache");
+  }
+
+  @Test
+  void startCacheIsMadeAfterTheFirstWindowHasClosed() throws Exception {
+    Path tried = root.resolve("target/launcher").resolve(BUILD).resolve("start.jdk");
+    Files.delete(tried);
+    Path calls = directory.resolve("calls");
+    script(
+        jdk.resolve("bin/java"),
+        "echo \"${1%%=*}\" >>'"
+            + calls
+            + "'; [ \"${1#@}\" = \"$1\" ] || { sleep 2; echo closed >>'"
+            + calls
+            + "'; }");
+
+    assertThat(run(Map.of("LIFEBOAT_JAVA_OPTS", "-Dglass.platform=Headless")).text()).isEmpty();
+
+    await().until(() -> Files.exists(tried) && Files.size(tried) > 0);
+    assertThat(Files.readAllLines(calls).stream().skip(1))
+        .containsExactly("closed", "-XX:AOTMode", "-XX:AOTMode");
+  }
+
+  /** The stubs of macOS call the Java in JAVA_HOME, and so themselves if that is /usr. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void stubOfMacOsIsNotTakenForAJdk(boolean namedAsHome) throws Exception {
+    Path usr = directory.resolve("usr");
+    String stub =
+        """
+        [ "${JAVA_HOME:-}" != '%s' ] || { echo "the stub calls itself"; exit 99; }
+        echo '    java.home = %s' >&2; echo 'openjdk version "25.0.1"' >&2
+        """
+            .formatted(usr, jdk);
+    script(usr.resolve("bin/java"), stub);
+    script(usr.resolve("bin/javac"), stub);
+
+    Ended ended =
+        run(
+            Map.of(
+                "PATH",
+                usr.resolve("bin") + ":" + System.getenv("PATH"),
+                "JAVA_HOME",
+                namedAsHome ? usr.toString() : ""),
+            "scenarios");
+
+    assertThat(ended.text()).startsWith("java ").endsWith("Launcher scenarios\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Linux, x86_64, linux",
+    "Linux, aarch64, linux-aarch64",
+    "Darwin, x86_64, mac",
+    "Darwin, aarch64, mac-aarch64"
+  })
+  void archiveNeedsOnlyARuntimeAndTakesItsLibraries(
+      String system, String processor, String platform) throws Exception {
+    root = directory.resolve("救生艇 (1) [usb]");
+    copy("packaging/portable", root);
+    copy("launcher", root.resolve("lib"));
+    Files.delete(jdk.resolve("bin/javac"));
+    Files.writeString(
+        jdk.resolve("release"), "JAVA_VERSION=\"25\"\nOS_ARCH=\"" + processor + "\"\n");
+    script(directory.resolve("bin/uname"), "echo " + system);
+
+    Ended ended =
+        run(Map.of("PATH", directory.resolve("bin") + ":" + System.getenv("PATH")), "run", "a b");
+
+    assertThat(ended.text())
+        .contains(":" + root.resolve("lib").resolve(platform) + "/*:")
+        .endsWith("Launcher run a b\n");
+  }
+
+  @Test
+  void scriptsPassShellcheck() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/shellcheck")), "shellcheck is not installed");
+    Process check =
+        new ProcessBuilder(
+                "sh",
+                "-c",
+                "shellcheck -x lifeboat packaging/portable/lifeboat packaging/portable/*.command"
+                    + " packaging/*.sh")
+            .directory(Path.of("..").toFile())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEmpty();
+    assertThat(check.waitFor()).isZero();
   }
 
   @Test
