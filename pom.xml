@@ -63,7 +63,8 @@
       The packaged program has one set of flags for all commands. One compiler tier is faster for windows and recordings, and makes
       only the check of a very long history slower, by a fifth.
     -->
-    <jvm.flags.image>-XX:TieredStopAtLevel=1 ${jvm.flags.pages} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.image>
+    <jvm.flags.portable>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.portable>
+    <jvm.flags.image>${jvm.flags.portable} ${jvm.flags.pages}</jvm.flags.image>
     <!-- What starts programs of the build: the toolchain's java, or Maven's own where that is new enough. -->
     <java.executable>java</java.executable>
     <app.main>io.lifeboat.console.Launcher</app.main>
@@ -637,6 +638,13 @@
       </build>
     </profile>
 
+    <!-- ./mvnw -Pportable -DskipTests package: the archive for all systems, in packaging/target/dist. -->
+    <profile>
+      <id>portable</id>
+      <modules>
+        <module>packaging</module>
+      </modules>
+    </profile>
     <!-- ./mvnw -Ppackage -DskipTests package: image, package, bill of materials in packaging/target (docs/packaging.md). -->
     <profile>
       <id>package</id>

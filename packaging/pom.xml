@@ -19,7 +19,10 @@
     <dist.directory>${project.build.directory}/dist</dist.directory>
     <!-- Of what is built here, so that the tests of the licence check run whenever a package is made. -->
     <packaging.test.skip>false</packaging.test.skip>
-    <image.smoke.skip>false</image.smoke.skip>
+    <image.skip>false</image.skip>
+    <image.smoke.skip>${image.skip}</image.smoke.skip>
+    <!-- macOS accepts no version that starts with 0. -->
+    <installer.version>${revision}</installer.version>
     <deb.skip>true</deb.skip>
     <deb.message>No .deb: it needs fakeroot and dpkg-deb (apt-get install fakeroot dpkg). The image is in ${image.directory}.</deb.message>
   </properties>
@@ -151,7 +154,8 @@
         <artifactId>jpackage-maven-plugin</artifactId>
         <configuration>
           <name>lifeboat</name>
-          <appVersion>${revision}</appVersion>
+          <skip>${image.skip}</skip>
+          <appVersion>${installer.version}</appVersion>
           <vendor>The Lifeboat authors</vendor>
           <description>Console on a real Raft cluster, to break it and see it recover</description>
           <copyright>Copyright 2026 The Lifeboat authors</copyright>
@@ -231,6 +235,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${image.skip}</skip>
               <arguments>
                 <argument>-classpath</argument>
                 <classpath/>
@@ -330,6 +335,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
+                  <skip>${image.skip}</skip>
                   <arguments>
                     <argument>-classpath</argument>
                     <classpath/>
@@ -449,6 +455,8 @@
                   <type>MSI</type>
                   <appImage>${image.directory}</appImage>
                   <destination>${dist.directory}</destination>
+                  <!-- Not the default, which is the folder of the user's data: removing or upgrading deletes this folder. -->
+                  <installDir>Programs\Lifeboat</installDir>
                   <winMenu>true</winMenu>
                   <winMenuGroup>Lifeboat</winMenuGroup>
                   <winPerUserInstall>true</winPerUserInstall>
@@ -495,6 +503,75 @@
                   <destination>${dist.directory}</destination>
                   <macPackageIdentifier>io.lifeboat.console</macPackageIdentifier>
                   <macAppCategory>public.app-category.developer-tools</macAppCategory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Instead of the image: one archive for all systems, without a Java run-time. Last, because it overrides the others. -->
+    <profile>
+      <id>portable</id>
+      <properties>
+        <image.skip>true</image.skip>
+        <deb.skip>true</deb.skip>
+        <deb.message>The archive goes to ${dist.directory}.</deb.message>
+      </properties>
+      <!-- As dependencies, so that the bill of materials and the check of the licences cover them. -->
+      <dependencies>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>win</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>win</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>win</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>mac</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>mac</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>mac</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>mac-aarch64</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>mac-aarch64</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>mac-aarch64</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>linux</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>linux</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>linux</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>linux-aarch64</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>linux-aarch64</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>linux-aarch64</classifier><scope>runtime</scope></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>portable</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target combine.self="override">
+                    <property name="top" value="lifeboat-${project.version}"/>
+                    <property name="python" value="python-*.jar,truffle-*.jar,polyglot-*.jar,regex-*.jar,icu4j-*.jar"/>
+                    <echo file="${image.scratch}/lifeboat.args">${jvm.flags} ${jvm.flags.console} ${jvm.flags.portable}
+</echo>
+                    <zip destfile="${dist.directory}/${top}-portable.zip" encoding="UTF-8" level="1" duplicate="fail">
+                      <zipfileset dir="${project.basedir}/portable" prefix="${top}" includes="lifeboat,lifeboat.command" filemode="755"/>
+                      <zipfileset dir="${project.basedir}/portable" prefix="${top}" includes="lifeboat.cmd,README.txt"/>
+                      <zipfileset dir="${project.basedir}/.." prefix="${top}" includes="LICENSE,NOTICE"/>
+                      <zipfileset dir="${image.input}/legal" prefix="${top}/legal"/>
+                      <zipfileset dir="${dist.directory}" prefix="${top}/legal" includes="*.cdx.json"/>
+                      <zipfileset dir="${project.basedir}/../launcher" prefix="${top}/lib"/>
+                      <zipfileset dir="${image.scratch}" prefix="${top}/lib" includes="lifeboat.args"/>
+                      <zipfileset dir="${image.input}" prefix="${top}/lib" includes="*.jar" excludes="javafx-*.jar,${python}"/>
+                      <!-- Last on the class path: who looks for a class opens all jars before it. -->
+                      <zipfileset dir="${image.input}" prefix="${top}/lib/python" includes="${python}"/>
+                      <zipfileset dir="${image.input}" prefix="${top}/lib/win" includes="javafx-*-win.jar"/>
+                      <zipfileset dir="${image.input}" prefix="${top}/lib/mac" includes="javafx-*-mac.jar"/>
+                      <zipfileset dir="${image.input}" prefix="${top}/lib/mac-aarch64" includes="javafx-*-mac-aarch64.jar"/>
+                      <zipfileset dir="${image.input}" prefix="${top}/lib/linux" includes="javafx-*-linux.jar"/>
+                      <zipfileset dir="${image.input}" prefix="${top}/lib/linux-aarch64" includes="javafx-*-linux-aarch64.jar"/>
+                    </zip>
+                  </target>
                 </configuration>
               </execution>
             </executions>

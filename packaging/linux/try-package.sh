@@ -38,7 +38,7 @@ lifeboat doctor --json 2>/dev/null | grep -q '"start_cache" : true' || fail "the
 lifeboat smoke --lang en 2>/dev/null
 lifeboat run leader-loss.json --lang en 2>/dev/null | grep '^Verdict: holds'
 man --where lifeboat
-MANPAGER=cat man -l "$(man --where lifeboat)" 2>/dev/null | head -n 4
+MANPAGER='cat' man -l "$(man --where lifeboat)" 2>/dev/null | head -n 4
 if command -v update-mime-database >/dev/null; then
   grep -h lifeboat /usr/share/mime/globs2
 fi

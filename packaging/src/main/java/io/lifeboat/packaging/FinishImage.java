@@ -72,20 +72,26 @@ final class FinishImage {
       settings = files.filter(file -> file.toString().endsWith(".cfg")).toList();
     }
     for (Path file : settings) {
-      String text = Files.readString(file);
-      String heading = "[JavaOptions]\n";
-      if (!text.contains(heading)) {
-        throw new BuildFailure("no " + heading.strip() + " in " + file);
-      }
       Files.writeString(
-          file,
-          text.replace(
-              heading,
-              heading
-                  + "java-options=-XX:AOTCache=$APPDIR/"
-                  + image.cache().getFileName()
-                  + "\njava-options=-Xlog:aot*=off\n"));
+          file, withCache(Files.readString(file), String.valueOf(image.cache().getFileName())));
     }
+  }
+
+  /** A launcher's settings with the cache. jpackage ends its lines as the system does. */
+  static String withCache(String settings, String cache) {
+    String end = settings.contains("\r\n") ? "\r\n" : "\n";
+    String heading = "[JavaOptions]" + end;
+    if (!settings.contains(heading)) {
+      throw new BuildFailure("no " + heading.strip() + " in:\n" + settings);
+    }
+    return settings.replace(
+        heading,
+        heading
+            + "java-options=-XX:AOTCache=$APPDIR/"
+            + cache
+            + end
+            + "java-options=-Xlog:aot*=off"
+            + end);
   }
 
   /** Lists the largest files of the image and its total size. */

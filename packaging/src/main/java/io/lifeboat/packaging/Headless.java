@@ -2,6 +2,7 @@ package io.lifeboat.packaging;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -25,6 +26,10 @@ final class Headless {
       environment.put("XDG_" + name + "_HOME", home.resolve(name).toString());
     }
     environment.put("JAVA_TOOL_OPTIONS", (OPTIONS + " " + options).strip());
+    // Without these, Java on Windows takes the folder of the system for temporary files.
+    for (String name : List.of("USERPROFILE", "APPDATA", "LOCALAPPDATA", "TMP", "TEMP")) {
+      environment.put(name, home.toString());
+    }
     String systemRoot = System.getenv("SystemRoot");
     if (systemRoot != null) {
       environment.put("SystemRoot", systemRoot);

@@ -1,5 +1,6 @@
 package io.lifeboat.packaging;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -39,7 +40,7 @@ record ImageLayout(Path root, Path launcher, Path app, Path runtime) {
   }
 
   Path java() {
-    return runtime.resolve("bin").resolve("java");
+    return runtime.resolve("bin").resolve(File.separatorChar == '/' ? "java" : "java.exe");
   }
 
   Path cache() {

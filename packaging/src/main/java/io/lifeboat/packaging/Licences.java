@@ -119,7 +119,7 @@ final class Licences {
         new StringBuilder(
             """
             What Lifeboat consists of, and under which licences. Their texts are the files beside this one; what a
-            part brings of its own is in the folder of its name. The Java run-time has its own list: runtime/legal.
+            part brings of its own is in the folder of its name. A Java run-time that comes with it has its own list: runtime/legal.
 
             """);
     for (Part part : parts) {

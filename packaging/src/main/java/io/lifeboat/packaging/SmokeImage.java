@@ -32,7 +32,7 @@ final class SmokeImage {
     String console =
         run(
             image,
-            Headless.environment(home, "-Xlog:class+load:file=" + loaded),
+            Headless.environment(home, "'-Xlog:class+load:file=\"" + loaded + "\"'"),
             "smoke",
             "--lang",
             "en",
