@@ -521,21 +521,21 @@
       </properties>
       <!-- As dependencies, so that the bill of materials and the check of the licences cover them. -->
       <dependencies>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>win</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>win</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>win</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>mac</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>mac</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>mac</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>mac-aarch64</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>mac-aarch64</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>mac-aarch64</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>linux</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>linux</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>linux</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>linux-aarch64</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>linux-aarch64</classifier><scope>runtime</scope></dependency>
-        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>linux-aarch64</classifier><scope>runtime</scope></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>win</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>win</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>win</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>mac</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>mac</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>mac</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>mac-aarch64</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>mac-aarch64</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>mac-aarch64</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>linux</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>linux</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>linux</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${openjfx.version}</version><classifier>linux-aarch64</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${openjfx.version}</version><classifier>linux-aarch64</classifier></dependency>
+        <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${openjfx.version}</version><classifier>linux-aarch64</classifier></dependency>
       </dependencies>
       <build>
         <plugins>

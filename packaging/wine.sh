@@ -1,0 +1,123 @@
+#!/bin/sh
+# Tries the portable archive with a Windows JDK under Wine, which refuses to delete open files as Windows does.
+#
+#   sh packaging/wine.sh WINDOWS-JDK ARCHIVE [ARGUMENTS...]
+#
+# Without arguments: every shipped scenario on both algorithms, some with processes, lifeboat.cmd of the sources,
+# and the window if DISPLAY is set. With arguments: only that command. See docs/packaging.md.
+set -eu
+
+root=$(CDPATH='' cd "$(dirname "$0")/.." && pwd -P)
+# shellcheck source=launcher/java.sh
+. "$root/launcher/java.sh"
+[ $# -ge 2 ] || stop 2 "usage: sh packaging/wine.sh WINDOWS-JDK ARCHIVE [ARGUMENTS...]"
+command -v wine >/dev/null || stop "$EXIT_MISSING" "needs wine: apt-get install --no-install-recommends wine wine64"
+jdk=$(CDPATH='' cd "$1" && pwd -P)
+archive=$2
+shift 2
+find_java javac
+jar=$JAVA_HOME/bin/jar
+
+work=$(mktemp -d)
+trap 'wineserver -k 2>/dev/null; rm -rf "$work"' EXIT
+trap 'exit 130' INT TERM
+export WINEPREFIX="$work/wine" WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml='
+folder="$work/救生艇 (1) [usb]"
+unzip -q "$archive" -d "$work/unpacked"
+mv "$work"/unpacked/* "$folder"
+wineboot --init >/dev/null 2>&1
+wineserver --persistent 2>/dev/null || true
+
+windows() { printf 'Z:%s' "$1" | tr / '\134'; }
+
+mark_classes_as_24() { # JAR: byte 7 of a class file is its version
+  rm -rf "$work/classes"
+  unzip -q "$1" -d "$work/classes"
+  find "$work/classes" -name '*.class' -exec sh -c \
+    'for file; do printf "\104" | dd of="$file" bs=1 seek=7 conv=notrunc 2>/dev/null; done' sh {} +
+  "$jar" --create --no-compress --no-manifest --file "$1" -C "$work/classes" .
+}
+
+stand_in_for_25() { # lets a JDK 24 run this copy of the archive
+  mkdir "$work/jdk"
+  ln -s "$jdk/bin" "$jdk/conf" "$jdk/lib" "$work/jdk"
+  sed 's/^JAVA_VERSION=.*/JAVA_VERSION="25"/' "$jdk/release" >"$work/jdk/release"
+  jdk=$work/jdk
+  for name in app cluster-core; do
+    mark_classes_as_24 "$folder"/lib/"$name"-[0-9]*.jar
+  done
+  sed -i 's/-XX:+UseCompactObjectHeaders//' "$folder/lib/lifeboat.args"
+}
+
+avoid_network_interfaces() { # Wine 8 crashes when Java lists them
+  unzip -q "$jdk/lib/src.zip" java.base/java/net/NetworkInterface.java -d "$work/source"
+  source=$work/source/java.base/java/net/NetworkInterface.java
+  sed -i -E -e '/ native .* getAll\(/{N;s/native //;s/;/ { return null; }/}' \
+    -e '/ native .* boundInetAddress0\(/{N;s/native //;s/;/ { return true; }/}' "$source"
+  wine "$jdk/bin/javac.exe" -J-XX:-PrintWarnings -nowarn --patch-module "java.base=$(windows "$work/source/java.base")" \
+    -d "$(windows "$work/patch")" "$(windows "$source")"
+}
+
+! grep -q '^JAVA_VERSION="24' "$jdk/release" || stand_in_for_25
+avoid_network_interfaces
+JAVA_HOME=$(windows "$jdk")
+# Also the processes of nodes read these.
+JDK_JAVA_OPTIONS="-XX:-PrintWarnings -XX:+IgnoreUnrecognizedVMOptions --patch-module=java.base=$(windows "$work/patch")"
+export JAVA_HOME JDK_JAVA_OPTIONS
+chmod -R a-w "$folder/lib"
+trap 'wineserver -k 2>/dev/null; chmod -R u+w "$folder"; rm -rf "$work"' EXIT
+
+lifeboat() { # ARGUMENTS...: the lifeboat.cmd in "folder"
+  wine cmd /c call "$(windows "$folder")\\lifeboat.cmd" "$@" </dev/null
+}
+
+if [ $# -gt 0 ]; then
+  lifeboat "$@"
+  exit
+fi
+
+failures=0
+try() { # ARGUMENTS...: the command must hold, or be refused with its reason, and print no stack trace
+  code=0
+  lifeboat "$@" --lang en >"$work/output" 2>&1 || code=$?
+  if grep -aq 'Exception\|^[[:space:]]*at .*(' "$work/output"; then
+    code="$code, with a stack trace"
+  fi
+  if [ "$code" = 0 ]; then
+    echo "holds    $*"
+  elif [ "$code" = 2 ] && reason=$(grep -a '^lifeboat: .*cannot' "$work/output"); then
+    echo "refused  $*: $reason"
+  else
+    echo "FAILED   $*: exit code $code"
+    tail -n 25 "$work/output"
+    failures=$((failures + 1))
+  fi
+}
+
+for scenario in leader-loss leader-frozen bit-flip-and-crash paxos-bit-flip; do
+  try run "$scenario" --processes
+done
+[ -z "${DISPLAY:-}" ] || try smoke
+
+# The script of the sources, with the archive's jars in the place of a build: Maven's wrapper needs PowerShell.
+sources="$work/lifeboat (1)"
+mkdir -p "$sources/target/launcher/build-1"
+cp -R "$root/lifeboat.cmd" "$root/launcher" "$sources"
+echo build-1 >"$sources/target/launcher/built"
+ln -s "$folder/lib" "$work/lib"
+{
+  cat "$work/lib/lifeboat.args"
+  echo "-classpath \"$(find "$work/lib/" "$work/lib/win" "$work/lib/python" -maxdepth 1 -name '*.jar' -printf 'Z:%p;')\""
+} >"$sources/target/launcher/build-1/lifeboat.args"
+archived=$folder
+folder=$sources
+try run leader-loss --seed=7
+folder=$archived
+
+for file in "$root"/assets/src/main/resources/io/lifeboat/assets/scenarios/*.json; do
+  for algorithm in raft paxos; do
+    try run "$(basename "$file" .json)" --algorithm "$algorithm"
+  done
+done
+
+[ "$failures" = 0 ] || stop 1 "$failures commands failed under Wine"
