@@ -16,13 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(300)
 @ExtendWith(OpenFileRules.class)
 class OpenFilesTest {
-  private static final String SCENARIO =
-      """
-      {"name": "files", "nodes": 3, "segmentKb": 64, "durationMs": 2500,
-       "tolerance": "high", "workload": {"operationsPerSecond": 100, "writePercent": 100, "valueBytes": %d},
-       "steps": [%s],
-       "checks": [{"name": "acknowledged-writes-readable"}, {"name": "repaired"}]}
-      """;
   private static final String BOTH =
       """
       {"atMs": 2000, "do": "scrub", "target": "all"},
@@ -43,8 +36,15 @@ class OpenFilesTest {
   void noFileIsRemovedWhileItIsOpen(
       String algorithm, int valueBytes, String said, @TempDir Path folder) throws IOException {
     String steps = BOTH + (algorithm.equals("raft") ? RAFT : "");
-    Path file =
-        Files.writeString(folder.resolve("files.json"), SCENARIO.formatted(valueBytes, steps));
+    String scenario =
+        """
+        {"name": "files", "nodes": 3, "segmentKb": 64, "durationMs": 2500,
+         "tolerance": "high", "workload": {"operationsPerSecond": 100, "writePercent": 100, "valueBytes": %d},
+         "steps": [%s],
+         "checks": [{"name": "acknowledged-writes-readable"}, {"name": "repaired"}]}
+        """
+            .formatted(valueBytes, steps);
+    Path file = Files.writeString(folder.resolve("files.json"), scenario);
 
     CommandRun run = CommandRun.of("run", file.toString(), "--algorithm", algorithm, "--seed", "7");
 
