@@ -11,10 +11,12 @@ import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.alarm.AlarmKind;
 import io.lifeboat.console.application.drill.DrillReducer.Course;
 import io.lifeboat.console.application.drill.DrillView.Phase;
 import io.lifeboat.console.application.drill.TaskState.Stage;
+import io.lifeboat.console.application.scenario.ScenarioFit;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
@@ -253,7 +255,10 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
   private void await(long now) {
     boolean writes = drill.beginning().workload().enabled();
     boolean served = fold.truth().service().leaderReady() && (written || !writes);
-    if (served) {
+    obstacle = stepThatCannotRun();
+    if (obstacle != null) {
+      phase = Phase.FAILED;
+    } else if (served) {
       phase = Phase.PREPARING;
       director.prepare(now);
       restSince = now;
@@ -261,6 +266,15 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
     } else {
       failIfTooLate();
     }
+  }
+
+  /** A drill is refused before it starts, so that it does not fail half-way. */
+  private @Nullable Text stepThatCannotRun() {
+    List<Step> steps = new ArrayList<>(drill.preparation());
+    drill.drawn(seed).forEach(malfunction -> steps.addAll(malfunction.steps()));
+    return ScenarioFit.problem(
+            steps, cluster.config().algorithm(), cluster.config().hosting().placement())
+        .orElse(null);
   }
 
   /**

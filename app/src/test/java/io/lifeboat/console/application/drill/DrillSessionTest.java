@@ -11,8 +11,11 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.drill.DrillView.Phase;
 import io.lifeboat.console.application.drill.TaskState.Stage;
+import io.lifeboat.console.application.text.PaxosMsg;
+import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,6 +44,19 @@ class DrillSessionTest {
   void close() {
     session.close();
     cluster.close();
+  }
+
+  @Test
+  void drillWithAStepThatIsNotOfferedIsRefusedBeforeItStarts() throws BadScenarioException {
+    String text = session.drill().text().replace("\"do\": \"kill\"", "\"do\": \"fill-disk\"");
+    try (DrillSession refused =
+        DrillSession.of(cluster, DrillParser.parse("d.json", text), 7, nanos::get)) {
+      until("the refusal", () -> refused.view().phase() == Phase.FAILED);
+
+      assertThat(refused.view().obstacle())
+          .extracting(Text::key)
+          .isEqualTo(PaxosMsg.STEP_NOT_OFFERED);
+    }
   }
 
   private void pass(long ms) {
