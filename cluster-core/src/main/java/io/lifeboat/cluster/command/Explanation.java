@@ -113,6 +113,7 @@ public enum Explanation {
   NO_ANSWER_IN_MS("no answer in {0#} ms"),
   NO_ANSWER_IN_SECONDS("no answer in {0#} s"),
   NO_ANSWER_FROM_NODE("no answer from the node: {0?}"),
+  TIME_RAN_OUT("the time ran out"),
   NO_ANSWER_FROM_REPLICAS("no answer from the replicas in time"),
   NO_ANSWER_BY_END("no answer by the end of the run"),
   RUN_ENDED_BEFORE("the run ended before its time came"),

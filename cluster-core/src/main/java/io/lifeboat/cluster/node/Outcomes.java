@@ -104,7 +104,10 @@ public final class Outcomes {
   public static String messageOf(Throwable error) {
     Throwable cause =
         error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
-    return cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    if (cause.getMessage() != null) {
+      return cause.getMessage();
+    }
+    return isTimeout(cause) ? Explanation.TIME_RAN_OUT.with() : cause.toString();
   }
 
   /** Converts the response of a node. Without a response the result is not known. */

@@ -22,4 +22,10 @@ class OutcomesTest {
     assertThat(Outcomes.isTimeout(new TimeoutException("no answer"))).isTrue();
     assertThat(Outcomes.isTimeout(new IllegalStateException("refused"))).isFalse();
   }
+
+  @Test
+  void timeoutIsToldWithoutItsClass() {
+    assertThat(Outcomes.ofError(new CompletionException(new TimeoutException())).detail())
+        .isEqualTo("no answer from the node: the time ran out");
+  }
 }
