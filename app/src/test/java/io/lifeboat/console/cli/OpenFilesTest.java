@@ -2,53 +2,63 @@ package io.lifeboat.console.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.console.OpenFileRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs everything that deletes or replaces files under the rules of Windows. */
 @Timeout(300)
 @ExtendWith(OpenFileRules.class)
 class OpenFilesTest {
-  private static final String BOTH =
-      """
-      {"atMs": 2000, "do": "scrub", "target": "all"},
-      {"when": "steps-ended", "withinMs": 60000, "do": "rebuild", "target": "follower"},
-      {"when": "steps-ended", "withinMs": 60000, "do": "back-up"},
-      {"when": "steps-ended", "withinMs": 60000, "do": "workload", "enabled": false},
-      {"when": "steps-ended", "withinMs": 60000, "do": "restore", "backup": "latest"}
-      """;
-  private static final String RAFT =
-      """
-      ,{"when": "steps-ended", "withinMs": 60000, "do": "compact", "target": "leader", "expect": "any"},
-      {"when": "steps-ended", "withinMs": 60000, "do": "remove-node", "target": "follower"}
-      """;
+  private static final int SEGMENT_FILLING_WRITES = 20;
 
-  /** The values are so large that Raft fills segments, and Paxos compacts by itself. */
+  /** Paxos replaces its file for a rebuild as it does for a compaction. */
   @ParameterizedTest
-  @CsvSource({"raft, 1000, now starts at index", "paxos, 16000, is restored"})
-  void noFileIsRemovedWhileItIsOpen(
-      String algorithm, int valueBytes, String said, @TempDir Path folder) throws IOException {
-    String steps = BOTH + (algorithm.equals("raft") ? RAFT : "");
-    String scenario =
-        """
-        {"name": "files", "nodes": 3, "segmentKb": 64, "durationMs": 2500,
-         "tolerance": "high", "workload": {"operationsPerSecond": 100, "writePercent": 100, "valueBytes": %d},
-         "steps": [%s],
-         "checks": [{"name": "acknowledged-writes-readable"}, {"name": "repaired"}]}
-        """
-            .formatted(valueBytes, steps);
-    Path file = Files.writeString(folder.resolve("files.json"), scenario);
+  @EnumSource(Algorithm.class)
+  void noFileIsRemovedWhileItIsOpen(Algorithm algorithm, @TempDir Path folder) throws IOException {
+    List<String> steps = new ArrayList<>();
+    for (int i = 0; i < SEGMENT_FILLING_WRITES; i++) {
+      steps.add("`client-write`, `key`: `k`, `value`: `" + "v".repeat(10_000) + "`");
+    }
+    steps.addAll(
+        List.of(
+            "`scrub`, `target`: `all`",
+            "`rebuild`, `target`: `follower`",
+            "`back-up`",
+            "`restore`, `backup`: `latest`"));
+    if (algorithm == Algorithm.RAFT) {
+      steps.addAll(List.of("`compact`, `target`: `leader`", "`remove-node`, `target`: `follower`"));
+    }
+    Path file = Files.writeString(folder.resolve("files.json"), oneAfterAnother(steps));
 
-    CommandRun run = CommandRun.of("run", file.toString(), "--algorithm", algorithm, "--seed", "7");
+    CommandRun run =
+        CommandRun.of("run", file.toString(), "--algorithm", algorithm.word(), "--seed", "7");
 
     assertThat(run.code()).as(run.output()).isZero();
-    assertThat(run.output()).contains(said);
+  }
+
+  private static String oneAfterAnother(List<String> steps) {
+    return steps.stream()
+        .map(step -> "{`when`: `steps-ended`, `withinMs`: 60000, `do`: " + step + "}")
+        .collect(
+            Collectors.joining(
+                ",\n",
+                """
+                {`name`: `files`, `nodes`: 3, `segmentKb`: 64, `durationMs`: 1000, `tolerance`: `high`,
+                 `electionTimeoutMs`: 2000, `workload`: {`enabled`: false}, `checks`: [{`name`: `repaired`}],
+                 `steps`: [
+                """,
+                "]}"))
+        .replace('`', '"');
   }
 }

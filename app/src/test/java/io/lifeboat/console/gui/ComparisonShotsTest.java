@@ -35,7 +35,7 @@ class ComparisonShotsTest extends GuiTest {
     await("the last", () -> textOf("compare-status").contains("4 of 4"));
     shot("comparison-running-en-light-1900x1060");
     last.countDown();
-    await("the end", () -> textOf("compare-status").contains("over"));
+    await("the end", () -> textOf("compare-status").contains("complete"));
     shot("comparison-en-light-1900x1060");
     language(Language.CHINESE);
     theme(Theme.DARK);

@@ -4,7 +4,6 @@ import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.OperatorCommand.BackUp;
 import io.lifeboat.cluster.command.OperatorCommand.CompareReplicas;
-import io.lifeboat.cluster.command.OperatorCommand.InspectRecords;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.fact.Fact;
@@ -72,8 +71,11 @@ class DetectionShotsTest extends GuiTest {
   void pages() throws Exception {
     damaged(1440, 900);
     click("detection-page-journal");
-    cluster.submit(new InspectRecords(N2, 1_906, 20));
-    cluster.submit(new InspectRecords(N1, 1_912, 1));
+    await("its segments", () -> isThere("segment-2"));
+    click("look-1912");
+    await("read", () -> textOf("record-facts").contains("Damaged."));
+    reveal("compare-record");
+    click("compare-record");
     await("records", () -> textOf("record-facts").contains("One byte"));
     shot("detection-journal-en-light-1440x900");
     size(1900, 1060);

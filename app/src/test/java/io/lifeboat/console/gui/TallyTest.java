@@ -44,7 +44,7 @@ class TallyTest extends GuiTest {
     awaitLeader(NodeId.of(1));
     asked(3);
 
-    await("in words", () -> isThere("tally-n3") && textOf("tally-n3").startsWith("votes 2/3"));
+    await("in words", () -> isThere("tally-n3") && textOf("tally-n3").startsWith("votes: has 2"));
     shot("tally-en-light-1920x1080");
   }
 
