@@ -19,12 +19,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Fails a test on Linux for what Windows refuses: a file is deleted or replaced while this process
  * has it open or mapped, or truncated while it is mapped, or its directory is renamed.
  */
 public final class OpenFileRules implements BeforeEachCallback, AfterEachCallback {
+  private static final Logger LOG = LoggerFactory.getLogger(OpenFileRules.class);
   private static final Path PROCESS = Path.of("/proc/self");
   private static final Set<String> BROKEN = ConcurrentHashMap.newKeySet();
 
@@ -65,7 +68,7 @@ public final class OpenFileRules implements BeforeEachCallback, AfterEachCallbac
         BROKEN.add(change + " while open: " + name + callers());
       }
     } catch (IOException | UncheckedIOException goneMeanwhile) {
-      // Another thread has removed it.
+      LOG.trace("Another thread has removed {}", path, goneMeanwhile);
     }
   }
 
@@ -84,7 +87,7 @@ public final class OpenFileRules implements BeforeEachCallback, AfterEachCallbac
         try {
           names.add(Files.readSymbolicLink(descriptor).toString());
         } catch (IOException closedMeanwhile) {
-          // It is no longer open.
+          LOG.trace("{} is no longer open", descriptor, closedMeanwhile);
         }
       }
     }

@@ -48,7 +48,9 @@ final class Driven implements AutoCloseable {
   }
 
   void ok(Command command) {
-    assertThat(outcome(command)).as("%s", command).isInstanceOf(Outcome.Ok.class);
+    assertThat(outcome(command))
+        .as("%s in %s", command, cluster.report())
+        .isInstanceOf(Outcome.Ok.class);
   }
 
   /** For commands that need a leader, which a busy machine may change at any time. */

@@ -135,13 +135,19 @@ public final class SentenceCheck {
     require(service.status() != ServiceStatus.UP || leader != null, "The status is normal.");
   }
 
-  /** A promise counts only if nothing else changes the cluster while its command runs. */
+  /**
+   * A promise counts only if nothing else changes the cluster while its command runs, not even a
+   * change of members.
+   */
   private void preview(FactRecord record, ConsoleState before) {
     Promise open = promise;
     switch (record.fact()) {
       case Fact.CommandRequested f ->
           promise =
-              open == null && isForecast(f.command()) && before.service().leader() != null
+              open == null
+                      && isForecast(f.command())
+                      && before.service().leader() != null
+                      && !truth.isChangingMembers()
                   ? new Promise(
                       f.id(), f.command(), QuorumForecast.of(f.command(), before).margin())
                   : null;

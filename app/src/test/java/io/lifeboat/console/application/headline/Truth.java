@@ -106,6 +106,15 @@ final class Truth {
     return faults.values().stream().anyMatch(span -> span[0] <= atMicros && atMicros <= span[1]);
   }
 
+  /** Whether the leader has a change of members that may still be lost with it. */
+  boolean isChangingMembers() {
+    Set<NodeId> ofLeader = voters.getOrDefault(leader, first);
+    return ofLeader.stream()
+            .filter(node -> ofLeader.equals(voters.getOrDefault(node, first)))
+            .count()
+        <= ofLeader.size() / 2;
+  }
+
   /** How many more voters may fail, by the configuration of the leader; null without one. */
   @Nullable Integer margin() {
     NodeId leads = leader;

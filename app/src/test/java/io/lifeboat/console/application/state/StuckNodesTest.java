@@ -139,7 +139,7 @@ class StuckNodesTest {
             .completed("c2", new Outcome.Ok("no value, as n3 has it; may be behind"));
     assertThat(told(facts))
         .contains(
-            "c1 returns “v” (index 17): read key “k”.",
-            "c2 returns no value: read key “k” from n3’s replica.");
+            "The result is “v” (index 17): read key “k”.",
+            "There is no value: read key “k” from n3’s replica.");
   }
 }
