@@ -293,8 +293,7 @@ public final class AtomixNode implements RaftLife, LocalLife {
    */
   @Override
   public void join(Collection<NodeId> voters, @Nullable CommandId cause) {
-    thread.run(context.configurations()::start);
-    takePart(server.bootstrap(voters.stream().map(ClusterNetwork::memberId).toList()), cause);
+    takePart(server::bootstrap, voters, cause);
   }
 
   /**
@@ -309,27 +308,41 @@ public final class AtomixNode implements RaftLife, LocalLife {
   @Override
   public CompletableFuture<Void> joinAsLearner(
       Collection<NodeId> contacts, @Nullable CommandId cause) {
-    thread.run(context.configurations()::start);
-    takePart(server.join(contacts.stream().map(ClusterNetwork::memberId).toList()), cause);
+    takePart(server::join, contacts, cause);
     return watch.voter().copy();
   }
 
-  private void takePart(CompletableFuture<?> joined, @Nullable CommandId cause) {
+  /**
+   * The engine sets its first configuration on the calling thread. If that of a leader arrived on
+   * the Raft thread at the same time, it could list a member twice, and miscount every quorum.
+   */
+  private void takePart(
+      Function<Collection<MemberId>, CompletableFuture<?>> entry,
+      Collection<NodeId> voters,
+      @Nullable CommandId cause) {
+    List<MemberId> members = voters.stream().map(ClusterNetwork::memberId).toList();
     thread.run(
         () -> {
-          facts.offer(
-              self.value(),
-              cause,
-              new Fact.NodeStarted(self, context.getTerm(), context.getLogWriter().getLastIndex()));
-          watch.sample();
-          pauses.start();
+          context.configurations().start();
+          entry
+              .apply(members)
+              .whenComplete(
+                  (started, error) -> {
+                    if (error != null) {
+                      LOG.debug("{} ended before it had joined", self, error);
+                    }
+                  });
+          thread.run(() -> started(cause)); // after the engine has taken its role
         });
-    joined.whenComplete(
-        (started, error) -> {
-          if (error != null) {
-            LOG.debug("{} ended before it had joined", self, error);
-          }
-        });
+  }
+
+  private void started(@Nullable CommandId cause) {
+    facts.offer(
+        self.value(),
+        cause,
+        new Fact.NodeStarted(self, context.getTerm(), context.getLogWriter().getLastIndex()));
+    watch.sample();
+    pauses.start();
   }
 
   /**

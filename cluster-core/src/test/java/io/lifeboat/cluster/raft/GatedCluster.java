@@ -61,6 +61,10 @@ final class GatedCluster implements AutoCloseable {
   }
 
   private void start(NodeId node) throws IOException {
+    open(node).join(config.nodes(), null);
+  }
+
+  AtomixNode open(NodeId node) throws IOException {
     AtomixNode life =
         new AtomixNode(
             node,
@@ -74,7 +78,7 @@ final class GatedCluster implements AutoCloseable {
             log -> gate.before(node, log));
     lives.put(node, life);
     network.accept(node);
-    life.join(config.nodes(), null);
+    return life;
   }
 
   /** Ends a life without a word, as a kill does, and starts another on the same files. */
