@@ -11,7 +11,10 @@ set "LIB=lib"
 :start
 call "%LIB%\java.cmd" java
 if errorlevel 1 goto end
-"%JAVA_HOME%\bin\java.exe" "@%LIB%\lifeboat.args" %LIFEBOAT_JAVA_OPTS% -classpath "%LIB%\*;%LIB%\win\*;%LIB%\python\*" io.lifeboat.console.Launcher %*
+rem With one compiler tier, encryption is so slow that the clusters of a hunt starve each other.
+set "TIERS="
+if "%~1"=="hunt" set "TIERS=-XX:TieredStopAtLevel=4"
+"%JAVA_HOME%\bin\java.exe" "@%LIB%\lifeboat.args" %TIERS% %LIFEBOAT_JAVA_OPTS% -classpath "%LIB%\*;%LIB%\win\*;%LIB%\python\*" io.lifeboat.console.Launcher %*
 
 :end
 set "CODE=%ERRORLEVEL%"
