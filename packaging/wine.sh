@@ -107,6 +107,7 @@ echo build-1 >"$sources/target/launcher/built"
 ln -s "$folder/lib" "$work/lib"
 {
   cat "$work/lib/lifeboat.args"
+  echo
   echo "-classpath \"$(find "$work/lib/" "$work/lib/win" "$work/lib/python" -maxdepth 1 -name '*.jar' -printf 'Z:%p;')\""
 } >"$sources/target/launcher/build-1/lifeboat.args"
 archived=$folder
