@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.command;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Hazard;
@@ -11,6 +12,7 @@ import io.lifeboat.cluster.model.NodeId;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Faults, and the commands that revert them. A fault with a {@code durationMs} of 0 stays until it
@@ -198,9 +200,18 @@ public sealed interface NemesisCommand extends Command {
     }
   }
 
-  /** Makes one replica apply the next write incorrectly, as with a software bug. */
+  /**
+   * Makes one replica apply the next write incorrectly, as with a software bug.
+   *
+   * @param key the key whose next write is meant; null for the next write of any key
+   */
   @JsonTypeName("apply-wrongly")
-  record ApplyWrongly(NodeId node, boolean evenIfLast) implements Inject {
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record ApplyWrongly(NodeId node, boolean evenIfLast, @Nullable String key) implements Inject {
+    public ApplyWrongly(NodeId node, boolean evenIfLast) {
+      this(node, evenIfLast, null);
+    }
+
     @Override
     public long durationMs() {
       return 0;

@@ -107,7 +107,8 @@ public final class StateFaults {
     WrongApply injection = new WrongApply(slot, life, !copies.isStateDamaged(slot.node));
     copies.stateDamaged(slot.node);
     ActiveFault fault = faults.open(FaultKind.WRONG_APPLY, List.of(slot.node), id, 0, injection);
-    life.applyNextPutWrongly(change -> context.run(() -> happened(id, slot, fault, change)));
+    life.applyNextPutWrongly(
+        command.key(), change -> context.run(() -> happened(id, slot, fault, change)));
     faults.runs(fault);
     return Outcomes.ok();
   }

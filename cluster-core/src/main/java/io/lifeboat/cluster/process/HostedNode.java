@@ -110,8 +110,9 @@ final class HostedNode implements LeaderListener {
       case ToNode.Forget(long mark) -> life.probe().forget(mark);
       case ToNode.Correct(long error) -> life.probe().correct(error);
       case ToNode.EntryChanged(ChangedEntry change) -> life.probe().changed(change);
-      case ToNode.ApplyWrongly _ ->
-          life.applyNextPutWrongly(change -> console.send(new FromNode.AppliedWrongly(change)));
+      case ToNode.ApplyWrongly wrongly ->
+          life.applyNextPutWrongly(
+              wrongly.key(), change -> console.send(new FromNode.AppliedWrongly(change)));
       case ToNode.Freeze(boolean frozen) -> {
         if (frozen) {
           life.freeze();

@@ -80,9 +80,9 @@ abstract sealed class RemoteLife implements ProcessLife {
   }
 
   @Override
-  public void applyNextPutWrongly(Consumer<StateTamper.Change> then) {
+  public void applyNextPutWrongly(@Nullable String key, Consumer<StateTamper.Change> then) {
     line.onAppliedWrongly(then);
-    line.send(new ToNode.ApplyWrongly());
+    line.send(new ToNode.ApplyWrongly(key));
   }
 
   @Override

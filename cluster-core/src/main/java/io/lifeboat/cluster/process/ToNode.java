@@ -62,7 +62,7 @@ sealed interface ToNode {
 
   record EntryChanged(ChangedEntry change) implements ToNode {}
 
-  record ApplyWrongly() implements ToNode {}
+  record ApplyWrongly(@Nullable String key) implements ToNode {}
 
   record Freeze(boolean frozen) implements ToNode {}
 

@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A node that runs in this process. */
 public interface LocalLife extends NodeLife {
@@ -23,8 +24,8 @@ public interface LocalLife extends NodeLife {
   }
 
   @Override
-  default void applyNextPutWrongly(Consumer<StateTamper.Change> then) {
-    probe().tamper().applyNextPutWrongly(then);
+  default void applyNextPutWrongly(@Nullable String key, Consumer<StateTamper.Change> then) {
+    probe().tamper().applyNextPutWrongly(key, then);
   }
 
   @Override

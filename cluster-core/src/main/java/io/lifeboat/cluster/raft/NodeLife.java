@@ -47,8 +47,11 @@ public interface NodeLife {
   /** Changes a value in the replica's memory. The result is empty when there is no such key. */
   CompletableFuture<Optional<StateTamper.Change>> changeSilently(String key, long seed);
 
-  /** Makes the replica apply its next write wrongly, and reports that write. */
-  void applyNextPutWrongly(Consumer<StateTamper.Change> then);
+  /**
+   * Makes the replica apply its next write wrongly (of that key, unless it is null), and reports
+   * that write.
+   */
+  void applyNextPutWrongly(@Nullable String key, Consumer<StateTamper.Change> then);
 
   /** Cancels {@link #applyNextPutWrongly}. The result is true if no write has been affected yet. */
   CompletableFuture<Boolean> applyRightly();

@@ -47,7 +47,8 @@ final class CareSteps {
         new Kind(List.of(TARGET, "damage", "index", "bits", EVEN_IF_LAST), CareSteps::damage));
     kinds.put(
         "change-state", new Kind(List.of(TARGET, "key", EVEN_IF_LAST), CareSteps::changeState));
-    kinds.put("apply-wrongly", new Kind(List.of(TARGET, EVEN_IF_LAST), CareSteps::applyWrongly));
+    kinds.put(
+        "apply-wrongly", new Kind(List.of(TARGET, "key", EVEN_IF_LAST), CareSteps::applyWrongly));
     kinds.put("scrub", onEach(ANY, OperatorCommand.ScrubNode::new));
     kinds.put("rebuild", onEach(ANY, OperatorCommand.RebuildNode::new));
     kinds.put("repair-records", onEach(ENDED, OperatorCommand.RepairRecords::new));
@@ -101,7 +102,9 @@ final class CareSteps {
 
   private static StepAction applyWrongly(Fields step, Context context) throws BadScenarioException {
     Target target = StepKinds.target(step, context, RUNNING);
+    String key = step.has("key") ? step.text("key", "a key", MOST_CHARS) : null;
     boolean evenIfLast = step.yesOrNo(EVEN_IF_LAST, false);
-    return new StepAction.OnEach(target, node -> new NemesisCommand.ApplyWrongly(node, evenIfLast));
+    return new StepAction.OnEach(
+        target, node -> new NemesisCommand.ApplyWrongly(node, evenIfLast, key));
   }
 }

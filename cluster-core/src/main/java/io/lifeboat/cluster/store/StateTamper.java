@@ -11,7 +11,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateTamper {
   private volatile @Nullable KeyValueState state;
-  private final AtomicReference<@Nullable Consumer<Change>> nextPut = new AtomicReference<>();
+  private final AtomicReference<@Nullable WrongPut> nextPut = new AtomicReference<>();
+
+  private record WrongPut(@Nullable String key, Consumer<Change> then) {
+    boolean isFor(String written) {
+      return key == null || key.equals(written);
+    }
+  }
 
   /**
    * A changed value.
@@ -52,11 +58,12 @@ public final class StateTamper {
   /**
    * Makes the replica apply the next write with a wrong value.
    *
+   * @param key the key whose next write is meant; null for any key
    * @param then called on the state thread when it has happened
    * @return false when such a fault is already waiting
    */
-  public boolean applyNextPutWrongly(Consumer<Change> then) {
-    return nextPut.compareAndSet(null, then);
+  public boolean applyNextPutWrongly(@Nullable String key, Consumer<Change> then) {
+    return nextPut.compareAndSet(null, new WrongPut(key, then));
   }
 
   /**
@@ -69,13 +76,15 @@ public final class StateTamper {
 
   /** Every write of the replica goes through here. */
   Versioned put(KeyValueState to, String key, String value, long index) {
-    Consumer<Change> then = nextPut.get() == null ? null : nextPut.getAndSet(null);
-    if (then == null) {
+    WrongPut pending = nextPut.get();
+    if (pending == null || !pending.isFor(key) || !nextPut.compareAndSet(pending, null)) {
       return to.put(key, value, index);
     }
     Versioned wrong = to.put(key, otherThan(value), index);
     Versioned held = to.peek(key);
-    then.accept(new Change(key, value, held == null ? wrong.value() : held.value(), index));
+    pending
+        .then()
+        .accept(new Change(key, value, held == null ? wrong.value() : held.value(), index));
     return wrong;
   }
 

@@ -125,7 +125,7 @@ class ChangedMemoryTest {
   void aStateMachineThatAppliesAWriteWronglyIsNotFoundThisWay() {
     KeyValueState state = state();
     StateTamper tamper = new StateTamper();
-    assertThat(tamper.applyNextPutWrongly(change -> {})).isTrue();
+    assertThat(tamper.applyNextPutWrongly(null, change -> {})).isTrue();
     tamper.put(state, "key", "abc", 9);
     assertThat(state.get("key")).isEqualTo(new Versioned("cba", 9, 1));
     assertThat(told).isEmpty();

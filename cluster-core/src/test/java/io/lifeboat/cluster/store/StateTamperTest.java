@@ -66,18 +66,28 @@ class StateTamperTest {
   void onePutIsAppliedWronglyAndNoMore() {
     List<StateTamper.Change> told = new ArrayList<>();
     tamper.put(state, "a", "abc", 1);
-    assertThat(tamper.applyNextPutWrongly(told::add)).isTrue();
-    assertThat(tamper.applyNextPutWrongly(told::add)).as("one at a time").isFalse();
+    assertThat(tamper.applyNextPutWrongly(null, told::add)).isTrue();
+    assertThat(tamper.applyNextPutWrongly(null, told::add)).as("one at a time").isFalse();
     assertThat(tamper.put(state, "a", "abc", 2)).isEqualTo(new Versioned("cba", 2, 2));
     assertThat(told).containsExactly(new StateTamper.Change("a", "abc", "cba", 2));
     assertThat(tamper.put(state, "b", "abc", 3).value()).isEqualTo("abc");
 
-    assertThat(tamper.applyNextPutWrongly(told::add)).isTrue();
+    assertThat(tamper.applyNextPutWrongly(null, told::add)).isTrue();
     assertThat(tamper.put(state, "c", "aba", 4).value()).as("a palindrome").isEqualTo("aba?");
-    assertThat(tamper.applyNextPutWrongly(told::add)).isTrue();
+    assertThat(tamper.applyNextPutWrongly(null, told::add)).isTrue();
     assertThat(tamper.applyRightly()).isTrue();
     assertThat(tamper.applyRightly()).isFalse();
     assertThat(tamper.put(state, "d", "abc", 5).value()).isEqualTo("abc");
     assertThat(told).hasSize(2);
+  }
+
+  @Test
+  void wrongPutOfOneKeyWaitsForThatKey() {
+    List<StateTamper.Change> told = new ArrayList<>();
+    tamper.applyNextPutWrongly("ledger", told::add);
+
+    assertThat(tamper.put(state, "a", "abc", 1).value()).isEqualTo("abc");
+    assertThat(tamper.put(state, "ledger", "1250", 2).value()).isEqualTo("0521");
+    assertThat(told).containsExactly(new StateTamper.Change("ledger", "1250", "0521", 2));
   }
 }

@@ -34,6 +34,11 @@ public final class DrillFromRecording {
   private static final long MICROS_PER_MS = 1_000;
   private static final long AFTER_MS = 180_000;
   private static final long REPAIR_MS = 4_000;
+  private static final long WRITE_AFTER_MS = 200;
+
+  /** The load never writes keys that start so, so a wrong value lasts until it is repaired. */
+  private static final String LASTING_KEY = "ledger-";
+
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
           .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
@@ -186,15 +191,25 @@ public final class DrillFromRecording {
       String id, Map<String, Object> cluster, List<Broke> broken) {
     long first = broken.getFirst().atMicros();
     long last = 0;
+    List<Object> preparation = new ArrayList<>();
     List<Object> malfunctions = new ArrayList<>();
     for (Broke each : broken) {
       long at = LEAD_MS + (each.atMicros() - first) / MICROS_PER_MS;
       last = Math.max(last, at);
       Map<String, Object> step = new LinkedHashMap<>(each.step());
       step.put("atMs", at);
+      List<Object> steps = new ArrayList<>(List.of(step));
+      String key = LASTING_KEY + (malfunctions.size() + 1);
+      if (each.kind() == MalfunctionKind.SILENT_CHANGE) {
+        step.put("key", key);
+        preparation.add(write(key, 0));
+      } else if (each.kind() == MalfunctionKind.SOFTWARE_BUG) {
+        step.put("key", key);
+        steps.add(write(key, at + WRITE_AFTER_MS));
+      }
       Map<String, Object> malfunction = new LinkedHashMap<>();
       malfunction.put("kind", each.kind().word());
-      malfunction.put("steps", List.of(step));
+      malfunction.put("steps", steps);
       if (!List.of("kill", "stop", "damage-files", "change-state", "apply-wrongly", "freeze")
           .contains(step.get("do"))) {
         malfunction.put("repairedAfterMs", REPAIR_MS);
@@ -208,6 +223,9 @@ public final class DrillFromRecording {
     drill.put("title", phrase(id, id));
     drill.put("story", phrase("Keep an eye on the cluster.", "留意集群。"));
     drill.put("cluster", cluster);
+    if (!preparation.isEmpty()) {
+      drill.put("preparation", preparation);
+    }
     drill.put("malfunctions", malfunctions);
     drill.put("tasks", tasks(last));
     Set<Map<String, String>> actions = new LinkedHashSet<>();
@@ -222,6 +240,14 @@ public final class DrillFromRecording {
     rule.put("section", "Raft §5");
     drill.put("rule", rule);
     return drill;
+  }
+
+  private static Map<String, Object> write(String key, long atMs) {
+    Map<String, Object> write = begin("client-write");
+    write.put("atMs", atMs);
+    write.put("key", key);
+    write.put("value", "1250");
+    return write;
   }
 
   private static List<Object> tasks(long lastMs) {

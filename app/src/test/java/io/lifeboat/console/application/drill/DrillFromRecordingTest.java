@@ -13,6 +13,8 @@ import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class DrillFromRecordingTest {
@@ -87,6 +89,21 @@ class DrillFromRecordingTest {
             MalfunctionKind.OVERLOAD,
             MalfunctionKind.SLOW_CLIENT);
     assertThat(drill.grade()).isEqualTo(Grade.ADVANCED);
+  }
+
+  @Test
+  void wrongValuesGetKeysThatTheLoadCannotOverwrite() throws Exception {
+    Drill drill =
+        drill(
+            run(
+                new NemesisCommand.ChangeState(N2, "", false),
+                new NemesisCommand.ApplyWrongly(N3, false)));
+
+    assertThat(drill.preparation()).hasSize(1);
+    assertThat(drill.drawn(1)).extracting(each -> each.steps().size()).containsExactly(1, 2);
+    assertThat(
+            Pattern.compile("ledger-\\d").matcher(drill.text()).results().map(MatchResult::group))
+        .containsExactly("ledger-1", "ledger-1", "ledger-2", "ledger-2");
   }
 
   @Test
