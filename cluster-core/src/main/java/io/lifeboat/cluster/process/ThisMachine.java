@@ -47,7 +47,7 @@ final class ThisMachine implements Machine {
     }
   }
 
-  /** Without signals, as on Windows, a node holds its own thread. */
+  /** Without signals, as on Windows, a node holds its thread itself. */
   private void signal(ChildProcess child, Signal signal) {
     if (signal == Signal.KILL) {
       child.handle().destroyForcibly();

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.hunt.Symptom;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.cli.common.ShellWord;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -72,9 +73,10 @@ final class FindingFiles {
         messages.format(FindingWords.figures(finding)),
         messages.get(
             HuntMsg.RUN_IT,
-            quoted(folder.resolve(name + SCENARIO)),
+            ShellWord.of(folder.resolve(name + SCENARIO).toString()),
             String.valueOf(finding.plan().seed())),
-        messages.get(HuntMsg.OPEN_IT, quoted(folder.resolve(name + Recordings.SUFFIX))));
+        messages.get(
+            HuntMsg.OPEN_IT, ShellWord.of(folder.resolve(name + Recordings.SUFFIX).toString())));
   }
 
   private String name(Finding finding) {
@@ -86,11 +88,6 @@ final class FindingFiles {
     return words.format(FindingWords.sentence(finding.symptom()))
         + " "
         + words.format(FindingWords.figures(finding));
-  }
-
-  /** A path as a shell needs it: the data folder of macOS has a space in its name. */
-  private static String quoted(Path file) {
-    return file.toString().contains(" ") ? "\"" + file + "\"" : file.toString();
   }
 
   private String freeName(Finding finding) {

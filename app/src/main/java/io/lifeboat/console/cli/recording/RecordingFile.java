@@ -12,6 +12,7 @@ import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.GivenPath;
 import io.lifeboat.console.cli.common.Mistakes;
+import io.lifeboat.console.cli.common.ShellWord;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,10 +57,12 @@ public final class RecordingFile {
   public static Path toOpen(String name) throws UserMistakeException {
     Path file = GivenPath.of(name);
     if (isScenario(file)) {
-      throw new UserMistakeException(RecordingMsg.MISTAKE_OPEN_SCENARIO, name);
+      throw new UserMistakeException(
+          RecordingMsg.MISTAKE_OPEN_SCENARIO, name, ShellWord.of(file.toString()));
     }
     if (PolicyLanguage.ofFile(String.valueOf(file.getFileName())).isPresent()) {
-      throw new UserMistakeException(RecordingMsg.MISTAKE_OPEN_POLICY, name);
+      throw new UserMistakeException(
+          RecordingMsg.MISTAKE_OPEN_POLICY, name, ShellWord.of(file.toString()));
     }
     return require(name);
   }

@@ -16,6 +16,7 @@ import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
 import io.lifeboat.console.cli.common.Grammar;
+import io.lifeboat.console.cli.common.ShellWord;
 import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import java.io.IOException;
@@ -141,7 +142,13 @@ final class RestoreCommand {
         terminal
             .out()
             .println(
-                messages.get(CliMsg.RESTORED, info.name(), info.keys(), info.index(), nodes, data));
+                messages.get(
+                    CliMsg.RESTORED,
+                    info.name(),
+                    info.keys(),
+                    info.index(),
+                    nodes,
+                    ShellWord.of(data.toString())));
         yield ExitCode.HOLDS;
       }
       case Outcome.Fail fail -> {

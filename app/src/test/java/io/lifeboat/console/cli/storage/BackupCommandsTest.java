@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -87,7 +88,7 @@ class BackupCommandsTest {
     }
     String name = BackupFolder.list(data.resolve("backups")).getFirst();
     Path backup = data.resolve("backups").resolve(name);
-    Path fresh = directory.resolve("fresh");
+    Path fresh = directory.resolve("fresh one");
 
     assertThat(execute("backup", "list", data.toString(), "--lang", "en")).isZero();
     assertThat(out.toString()).contains(name + ": 2 keys at index ").contains("not read");
@@ -108,7 +109,9 @@ class BackupCommandsTest {
                 "en"))
         .as("%s", err)
         .isZero();
-    assertThat(out.toString()).contains(name + " is restored: 2 keys").contains(fresh.toString());
+    assertThat(out.toString())
+        .contains(name + " is restored: 2 keys")
+        .containsPattern("--data ['\"]" + Pattern.quote(fresh.toString()) + "['\"]");
     try (EmbeddedCluster cluster = new EmbeddedCluster(config(fresh))) {
       start(cluster);
       assertThat(ask(cluster, new OperatorCommand.ClientRead("ship")).detail())
