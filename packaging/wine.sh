@@ -67,8 +67,10 @@ export JAVA_HOME JDK_JAVA_OPTIONS
 chmod -R a-w "$folder/lib"
 trap 'wineserver -k 2>/dev/null; chmod -R u+w "$folder"; rm -rf "$work"' EXIT
 
+# Through the PATH, because Wine's "call" turns every exit code above 0 into 1. From another folder than the
+# checkout, whose lifeboat.cmd would come first.
 lifeboat() { # ARGUMENTS...: the lifeboat.cmd in "folder"
-  wine cmd /c call "$(windows "$folder")\\lifeboat.cmd" "$@" </dev/null
+  (cd "$work" && WINEPATH=$(windows "$folder") wine cmd /c lifeboat.cmd "$@" </dev/null)
 }
 
 if [ $# -gt 0 ]; then

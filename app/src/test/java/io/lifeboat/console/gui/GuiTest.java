@@ -436,10 +436,18 @@ abstract class GuiTest {
     }
   }
 
+  /** Until the window knows it too: before its first frame, a digit selects no node. */
   void awaitLeader(NodeId leader) {
     await(
         "leader " + leader,
-        () -> leader.equals(state().service().leader()) && state().service().leaderReady());
+        () -> {
+          boolean leads =
+              leader.equals(state().service().leader()) && state().service().leaderReady();
+          if (leads) {
+            root.window().drawNow();
+          }
+          return leads;
+        });
   }
 
   void language(Language language) throws Exception {
