@@ -22,6 +22,9 @@ final class FailoverSentence {
   /** How long after its end a fault may still cause an election, in election timeouts. */
   private static final int LINGERING_TIMEOUTS = 4;
 
+  /** A shorter time would read "after 0.0 s". */
+  private static final int LEAST_SHOWN_MS = 50;
+
   private FailoverSentence() {}
 
   static Headline of(Failover failover, ConsoleState state) {
@@ -37,7 +40,7 @@ final class FailoverSentence {
     }
     Double elected = failover.electedMs();
     Text won =
-        elected == null
+        elected == null || elected < LEAST_SHOWN_MS
             ? Text.of(HeadlineMsg.ELECTED_UNTIMED, winner)
             : Text.of(HeadlineMsg.ELECTED, winner, elected / 1_000);
     return new Headline(

@@ -54,7 +54,7 @@ final class ServiceSentence {
     if (service.status() == ServiceStatus.DOWN) {
       return Text.of(HeadlineMsg.SERVICE_DOWN);
     }
-    if (!service.marginKnown()) {
+    if (!service.marginKnown() || service.status() == ServiceStatus.UNKNOWN) {
       return Text.of(HeadlineMsg.ELECTED_UNTIMED, leader);
     }
     if (service.margin() == 0) {

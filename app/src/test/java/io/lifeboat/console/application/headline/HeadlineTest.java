@@ -22,6 +22,7 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.command.QuorumForecast;
 import io.lifeboat.console.application.reducer.ConsoleReducer;
 import io.lifeboat.console.application.state.Facts;
@@ -86,6 +87,27 @@ class HeadlineTest {
             .add(new Fact.NodeStarting(NodeId.of(1)))
             .add(new Fact.NodeStarted(NodeId.of(1), 2, 10));
     assertThat(said(back)).startsWith("n1 runs again. The cluster keeps working; ");
+  }
+
+  @Test
+  void aClusterThatHasNotServedYetIsNotSaidToKeepWorking() {
+    Facts facts =
+        Facts.starting(5)
+            .add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT))
+            .ready(1, 1)
+            .pause(5_000)
+            .killed(2);
+
+    assertThat(said(facts)).endsWith("n1 leads now.");
+    assertThat(said(facts.add(new Fact.FirstWriteAcknowledged(NodeId.of(1), 1))))
+        .contains("keeps working");
+  }
+
+  @Test
+  void anElectionTooShortToShowHasNoTime() {
+    Facts elected = leaderKilled().pause(10).asks(2, 3, MessageKind.VOTE, 2).ready(2, 2);
+
+    assertThat(said(elected)).startsWith("n1 died. n2 leads now. ");
   }
 
   @Test
