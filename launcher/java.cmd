@@ -34,7 +34,8 @@ if "%~1"=="" exit /b 0
 if not exist "%~1\bin\%PROGRAM%.exe" exit /b 0
 if not exist "%~1\release" exit /b 0
 set "VERSION=0"
-for /f "usebackq tokens=1,2 delims==" %%k in ("%~1\release") do if "%%k"=="JAVA_VERSION" set "VERSION=%%~l"
+rem "eol=M" skips the long line of MODULES.
+for /f "usebackq eol=M tokens=1,2 delims==" %%k in ("%~1\release") do if "%%k"=="JAVA_VERSION" set "VERSION=%%~l"
 for /f "delims=.-+" %%m in ("%VERSION%") do set "VERSION=%%m"
 if %VERSION% GEQ 25 set "FOUND=%~f1"
 exit /b 0
