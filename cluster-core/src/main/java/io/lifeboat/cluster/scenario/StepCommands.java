@@ -61,7 +61,7 @@ final class StepCommands {
     StepOrder order = StepOrder.of(action, this::find);
     Target nobody = order.nobody();
     if (nobody != null) {
-      String why = "nobody was found for \"" + nobody + "\"";
+      String why = "no node was found for \"" + nobody + "\"";
       if (nobody.mayBeEmpty()) {
         run.idle(why);
       } else {

@@ -343,7 +343,7 @@ class ScenarioRunnerTest {
 
     ScenarioReport nobody = run(3, 100, "{\"atMs\": 1, \"do\": \"start\", \"target\": \"killed\"}");
     assertThat(result(nobody, "steps-carried-out").evidence())
-        .isEqualTo("Step 1 (start): fail, NOTHING_TO_DO: nobody was found for \"killed\".");
+        .isEqualTo("Step 1 (start): fail, NOTHING_TO_DO: no node was found for \"killed\".");
   }
 
   @Test
@@ -479,7 +479,7 @@ class ScenarioRunnerTest {
                     });
 
     assertThat(result(report, "steps-carried-out").evidence())
-        .isEqualTo("Step 2 (kill): fail, NOTHING_TO_DO: nobody was found for \"leader\".");
+        .isEqualTo("Step 2 (kill): fail, NOTHING_TO_DO: no node was found for \"leader\".");
   }
 
   @Test
