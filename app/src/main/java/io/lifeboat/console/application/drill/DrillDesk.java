@@ -94,7 +94,7 @@ public final class DrillDesk {
    *
    * @param own whether the user wrote it
    * @param best the user's best score, from 0 to 100; null without one
-   * @param times how often the user has played it
+   * @param times how often the user has completed it
    */
   public record Offer(Drill drill, boolean own, @Nullable Integer best, int times) {}
 
@@ -149,7 +149,9 @@ public final class DrillDesk {
 
   private static Offer offer(Drill drill, boolean own, DrillHistory.Loaded read) {
     List<DrillHistory.Done> attempts =
-        read.done().stream().filter(each -> each.drill().equals(drill.id())).toList();
+        read.done().stream()
+            .filter(each -> each.drill().equals(drill.id()) && each.wasCompleted())
+            .toList();
     return new Offer(
         drill,
         own,

@@ -92,6 +92,11 @@ public final class DrillHistory {
       return micros == null ? null : (Double) (Math.round(micros / 1e4) / 1e2);
     }
 
+    /** Whether the drill ran to its end, and was not ended early by someone. */
+    public boolean wasCompleted() {
+      return !end.equals("given-up");
+    }
+
     /** The score from 0 to 100. */
     public int percent() {
       return of == 0 ? 0 : points * 100 / of;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The score of a drill, line by line. The score is the sum of all lines, but clamped between 0 and
  * {@code of}. It is 0 when acknowledged data was put at risk.
  *
- * @param of the points of all tasks that were given
+ * @param of the points of all tasks that count
  * @param end why the drill ended, or null while it runs; the score is then preliminary
  * @param missing how many facts are missing; if there are any, the score may be wrong
  */

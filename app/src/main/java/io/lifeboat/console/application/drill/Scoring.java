@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.drill;
 
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.console.application.drill.ActionTaken.Worth;
 import io.lifeboat.console.application.drill.Drill.Penalties;
 import io.lifeboat.console.application.drill.DrillReducer.Course;
@@ -27,7 +28,9 @@ public final class Scoring {
   /** The score of a drill so far. */
   public static DrillScore of(Course course) {
     List<Line> lines = new ArrayList<>();
-    course.tasks().stream().filter(Scoring::counts).forEach(task -> lines.add(task(task)));
+    course.tasks().stream()
+        .filter(task -> counts(task, course.end()))
+        .forEach(task -> lines.add(task(task)));
     int of = lines.stream().mapToInt(Line::of).sum();
     hints(course, lines);
     diagnoses(course, lines);
@@ -51,9 +54,11 @@ public final class Scoring {
         course.missing());
   }
 
-  /** A task that was never given does not count. */
-  private static boolean counts(TaskState task) {
-    return task.stage() != Stage.WAITING || task.task().standard() instanceof Standard.Standing;
+  /** A task that was never given counts only if the drill was ended before it could be given. */
+  private static boolean counts(TaskState task, @Nullable DrillEnd end) {
+    return task.stage() != Stage.WAITING
+        || task.task().standard() instanceof Standard.Standing
+        || end == DrillEnd.GIVEN_UP;
   }
 
   private static Line task(TaskState task) {
@@ -72,7 +77,8 @@ public final class Scoring {
           case LATE -> Text.of(DrillMsg.LINE_LATE, seconds, within);
           case MISSED ->
               standing ? Text.of(DrillMsg.LINE_NOT_KEPT) : Text.of(DrillMsg.LINE_MISSED, within);
-          case WAITING, OPEN -> Text.of(DrillMsg.LINE_OPEN);
+          case WAITING -> Text.of(DrillMsg.STAGE_WAITING);
+          case OPEN -> Text.of(DrillMsg.LINE_OPEN);
         };
     return new Line(Kind.TASK, task.task().id(), task.points(), task.task().points(), why);
   }

@@ -95,8 +95,8 @@ class DrillDeskTest {
     }
     assertThat(desk.debrief().score().end()).isEqualTo(DrillEnd.GIVEN_UP);
     assertThat(desk.done().done().getFirst().name()).isEqualTo("Ada");
-    assertThat(desk.offers().getFirst().best()).isEqualTo(100);
-    assertThat(desk.offers().getFirst().times()).isEqualTo(1);
+    assertThat(desk.offers().getFirst().best()).as("ended early").isNull();
+    assertThat(desk.offers().getFirst().times()).isZero();
     desk.repeat(true);
     assertThat(opened).containsExactly("the-leader-dies 7");
     assertThat(desk.next().orElseThrow().id()).isEqualTo(ShippedDrills.NAMES.get(1));

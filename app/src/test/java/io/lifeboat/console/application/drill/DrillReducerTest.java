@@ -103,9 +103,15 @@ class DrillReducerTest {
   }
 
   @Test
-  void whatWasNeverGivenIsNotAskedFor() {
-    DrillRun run = DrillRun.begun().end(DrillEnd.GIVEN_UP);
+  void aTaskThatNeverStartedDoesNotCountWhenTheTimeIsOver() {
+    DrillRun run = DrillRun.begun().end(DrillEnd.TIME_OVER);
     assertThat(run.score().of()).isEqualTo(20);
+  }
+
+  @Test
+  void aDrillThatIsEndedEarlyIsScoredOutOfAllItsPoints() {
+    DrillRun run = DrillRun.begun().end(DrillEnd.GIVEN_UP);
+    assertThat(run.score().of()).isEqualTo(run.course().drill().points()).isEqualTo(70);
     assertThat(run.score().points()).isEqualTo(20);
   }
 

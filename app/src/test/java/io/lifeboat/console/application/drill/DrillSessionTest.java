@@ -141,7 +141,7 @@ class DrillSessionTest {
     session.giveUp();
     until("the end", () -> session.view().phase() == Phase.OVER);
     assertThat(session.view().end()).isEqualTo(DrillEnd.GIVEN_UP);
-    assertThat(session.score().orElseThrow().of()).isEqualTo(20);
+    assertThat(session.score().orElseThrow().of()).isEqualTo(70);
   }
 
   @Test
