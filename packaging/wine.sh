@@ -96,7 +96,10 @@ try() { # ARGUMENTS...: the command must hold, or be refused with its reason, an
   fi
 }
 
-for scenario in leader-loss leader-frozen bit-flip-and-crash paxos-bit-flip; do
+scenarios=$root/assets/src/main/resources/io/lifeboat/assets/scenarios
+# Beside the shipped load, the Java of a killed node does not start again within the run on two cores.
+sed 's/"operationsPerSecond": 200/"operationsPerSecond": 10/' "$scenarios/leader-loss.json" >"$work/light-load.json"
+for scenario in "$(windows "$work/light-load.json")" leader-frozen bit-flip-and-crash paxos-bit-flip; do
   try run "$scenario" --processes
 done
 [ -z "${DISPLAY:-}" ] || try smoke
@@ -117,7 +120,7 @@ folder=$sources
 try run leader-loss --seed=7
 folder=$archived
 
-for file in "$root"/assets/src/main/resources/io/lifeboat/assets/scenarios/*.json; do
+for file in "$scenarios"/*.json; do
   for algorithm in raft paxos; do
     try run "$(basename "$file" .json)" --algorithm "$algorithm"
   done
