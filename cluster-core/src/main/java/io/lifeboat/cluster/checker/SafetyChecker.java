@@ -84,6 +84,7 @@ public final class SafetyChecker {
         || fact instanceof Fact.Suspicions
         || fact instanceof Fact.Replication
         || fact instanceof Fact.ClientTally
+        || fact instanceof Fact.WritesCounted
         || fact instanceof Fact.MessageSent
         || fact instanceof Fact.MessageAnswered
         || fact instanceof Fact.Traffic

@@ -826,6 +826,15 @@ public sealed interface Fact {
       implements Level {}
 
   /**
+   * The ledger of acknowledged writes so far, without reading the keys back.
+   *
+   * @param lost how many of them later writes have proved to be lost; null when that is not known,
+   *     because a read missed a write or a backup replaced writes
+   */
+  @JsonTypeName("writes-counted")
+  record WritesCounted(long acknowledged, @Nullable Long lost) implements Level {}
+
+  /**
    * Operations that ended without an answer in the last period. Each may or may not have taken
    * effect. Those that started before and after a {@link FirstWriteAcknowledged} are reported in
    * separate facts.

@@ -194,7 +194,7 @@ final class ClusterParts {
             settings,
             InstantSource.system());
     idleMode.onChange(() -> workload.inBatches(idleMode.isIdle()));
-    this.sampler = new ClusterSampler(context, gateway, links, faults, digests);
+    this.sampler = new ClusterSampler(context, gateway, links, faults, digests, writes);
     ProcessFaults processFaults = new ProcessFaults(context, faults, processes);
     this.handlers =
         new CommandHandlers(

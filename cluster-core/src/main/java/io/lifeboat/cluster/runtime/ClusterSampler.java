@@ -14,6 +14,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.raft.NodeLife;
 import io.lifeboat.cluster.store.ReplicaView;
+import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,14 +28,18 @@ final class ClusterSampler {
   private final LinkFaults links;
   private final FaultLifecycle faults;
   private final DigestSampler digests;
+  private final WriteLedger writes;
   private long lastTrafficMicros;
+  private Fact.WritesCounted lastCounted = new Fact.WritesCounted(0, 0L);
 
   ClusterSampler(
       ClusterContext context,
       Gateway gateway,
       LinkFaults links,
       FaultLifecycle faults,
-      DigestSampler digests) {
+      DigestSampler digests,
+      WriteLedger writes) {
+    this.writes = writes;
     this.context = context;
     this.gateway = gateway;
     this.links = links;
@@ -62,6 +67,7 @@ final class ClusterSampler {
 
   void figures() {
     gateway.report();
+    countWrites();
     long now = context.facts.nowMicros();
     List<LinkCount> counted =
         context.network.counters().drain(List.copyOf(context.network.endpoints()));
@@ -74,6 +80,14 @@ final class ClusterSampler {
     links.tellInFlight();
     faults.verify(counted, lastTrafficMicros);
     lastTrafficMicros = now;
+  }
+
+  private void countWrites() {
+    Fact.WritesCounted counted = writes.counted();
+    if (!counted.equals(lastCounted)) {
+      lastCounted = counted;
+      context.facts.offer(FactRecord.CONDUCTOR, counted);
+    }
   }
 
   void sampleDigests() {

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.workload;
 
 import io.lifeboat.cluster.checker.ReadAudit;
 import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.raft.OperationResult;
 import io.lifeboat.cluster.store.Versioned;
 import java.util.ArrayList;
@@ -45,6 +46,8 @@ public final class WriteLedger {
     final long replacedUpTo;
 
     long restoredOver;
+    long acknowledged;
+    long acknowledgedTwice;
 
     Book(Map<String, Long> firstRevisions, long replacedUpTo) {
       this.firstRevisions = firstRevisions;
@@ -65,8 +68,11 @@ public final class WriteLedger {
             return;
           }
           account.acknowledged++;
+          acknowledged++;
           if (entry != null) {
+            long before = account.acknowledgedTwice;
             account.acknowledged(ShortValue.of(value), entry);
+            acknowledgedTwice += account.acknowledgedTwice - before;
           }
         }
         case OperationResult.NotKnown unknown -> {
@@ -238,6 +244,13 @@ public final class WriteLedger {
 
   private static boolean isBehind(@Nullable Versioned entry, long floor) {
     return (entry == null ? 0 : entry.revision()) < floor;
+  }
+
+  /** What is known without reading the keys back: a revision that is given twice proves a loss. */
+  public synchronized Fact.WritesCounted counted() {
+    boolean doubtful = book.restoredOver > 0 || (wrong > 0 && book.acknowledgedTwice == 0);
+    return new Fact.WritesCounted(
+        book.restoredOver + book.acknowledged, doubtful ? null : (Long) book.acknowledgedTwice);
   }
 
   public synchronized ReadAudit reads() {

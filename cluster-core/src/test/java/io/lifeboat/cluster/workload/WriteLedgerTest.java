@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.checker.ReadAudit;
 import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.raft.OperationResult;
 import io.lifeboat.cluster.store.Versioned;
@@ -202,5 +203,29 @@ class WriteLedgerTest {
 
   private WriteAudit audit(String key, long revision) {
     return ledger.audit(Map.of(key, new ReadBack.Found(new Versioned("v", revision, revision))));
+  }
+
+  @Test
+  void aRevisionThatIsGivenTwiceCountsAsLostAtOnce() {
+    acknowledge("a", 3);
+    assertThat(ledger.counted()).isEqualTo(new Fact.WritesCounted(3, 0L));
+
+    acknowledgeAtRevision("a", 3);
+    assertThat(ledger.counted()).isEqualTo(new Fact.WritesCounted(4, 1L));
+  }
+
+  @Test
+  void afterAReadThatMissesAWriteTheLossIsNotKnown() {
+    acknowledge("a", 3);
+    ledger.noteRead(3, new OperationResult.Ok(null, NodeId.of(1), 1));
+    assertThat(ledger.counted().lost()).isNull();
+  }
+
+  @Test
+  void afterARestoreTheLossIsNotKnown() {
+    acknowledge("a", 5);
+    ledger.restoreBegins(Map.of("a", 3L), 3);
+    ledger.restoreEnded(true);
+    assertThat(ledger.counted()).isEqualTo(new Fact.WritesCounted(5, null));
   }
 }
