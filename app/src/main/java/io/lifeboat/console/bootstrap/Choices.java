@@ -23,7 +23,6 @@ import javafx.stage.Stage;
 final class Choices {
   private static final String MAIN = "main";
   private static final String UPPER = "upper";
-  private static final String LOWER = "lower";
   private static final double WIDTH = 1440;
   private static final double HEIGHT = 900;
 
@@ -55,10 +54,8 @@ final class Choices {
   /** Restores the window's position if it is still on a screen. */
   void place(Stage stage, Preferences preferences) {
     Map<String, List<Double>> dividers = preferences.dividers();
-    if (dividers.keySet().containsAll(List.of(MAIN, UPPER, LOWER))) {
-      window
-          .layout()
-          .setDividers(first(dividers, MAIN), first(dividers, UPPER), first(dividers, LOWER));
+    if (dividers.keySet().containsAll(List.of(MAIN, UPPER))) {
+      window.layout().setDividers(first(dividers, MAIN), first(dividers, UPPER));
     }
     window.layout().choosePanels(preferences.decks());
     Rectangle2D screen = Screen.getPrimary().getVisualBounds();
@@ -117,8 +114,7 @@ final class Choices {
       after = after.withDeck(chosen.getKey(), chosen.getValue());
     }
     return after
-        .withDividers(MAIN, List.of(window.layout().mainDivider()))
-        .withDividers(UPPER, List.of(window.layout().upperDivider()))
-        .withDividers(LOWER, List.of(window.layout().lowerDivider()));
+        .withDividers(MAIN, List.of(window.layout().dockDivider()))
+        .withDividers(UPPER, List.of(window.layout().sideDivider()));
   }
 }

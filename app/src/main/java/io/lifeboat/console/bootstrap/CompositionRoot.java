@@ -149,7 +149,7 @@ public final class CompositionRoot {
             files,
             (file, e) -> tell(Failure.OPEN_RECORDING, String.valueOf(e.getMessage())),
             () -> {});
-    window.setOnRecordings(() -> windows.openList(current(preferences)));
+    window.setRecordings(() -> windows.list(i18n, () -> current(preferences)));
     return windows;
   }
 

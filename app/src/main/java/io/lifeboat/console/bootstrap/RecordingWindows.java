@@ -13,7 +13,6 @@ import io.lifeboat.console.application.report.ReportFormat;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.fx.Carets;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
@@ -21,15 +20,13 @@ import io.lifeboat.console.ui.replay.RecordingReplay;
 import io.lifeboat.console.ui.replay.RecordingsView;
 import io.lifeboat.console.ui.shell.ConsoleWindow;
 import io.lifeboat.console.ui.theme.Look;
-import io.lifeboat.console.ui.theme.Themes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
-import javafx.scene.Scene;
+import java.util.function.Supplier;
 import javafx.stage.Stage;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,15 +37,12 @@ import org.slf4j.LoggerFactory;
 public final class RecordingWindows implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RecordingWindows.class);
   private static final double OFFSET = 40;
-  private static final double LIST_WIDTH = 1_120;
-  private static final double LIST_HEIGHT = 560;
 
   private final Recordings recordings;
   private final FilePicker files;
   private final BiConsumer<Path, IOException> refused;
   private final Runnable whenLastClosed;
   private final List<Opened> opened = new ArrayList<>();
-  private @Nullable Stage list;
 
   /** A recording's window and the resources that close with it. */
   public record Opened(
@@ -92,26 +86,13 @@ public final class RecordingWindows implements AutoCloseable {
         recordings, work -> Thread.ofVirtual().name("recordings").start(work), FxThread::later);
   }
 
-  /** Opens the list of recordings, or brings it to the front. */
-  public void openList(Preferences preferences) {
-    Stage known = list;
-    if (known != null) {
-      known.toFront();
-      return;
-    }
-    I18n i18n = new I18n(preferences.language());
-    Look look = new Look(Choices.theme(preferences.theme()), preferences.textScale());
-    RecordingsView view = new RecordingsView(i18n, desk(), files, file -> open(file, preferences));
-    Stage stage = new Stage();
-    Scene scene = new Scene(view, LIST_WIDTH, LIST_HEIGHT);
-    Carets.keepCalm(scene);
-    Themes.apply(scene, look.theme(), look.textScale());
-    stage.setScene(scene);
-    stage.titleProperty().bind(i18n.bind(RecordingMsg.TITLE));
-    stage.getIcons().setAll(WindowIcons.load());
-    stage.setOnHidden(e -> list = null);
-    list = stage;
-    stage.show();
+  /**
+   * Creates the list of recordings.
+   *
+   * @param preferences those of a window that the list opens
+   */
+  public RecordingsView list(I18n i18n, Supplier<Preferences> preferences) {
+    return new RecordingsView(i18n, desk(), files, file -> open(file, preferences.get()));
   }
 
   private void show(ReplayPlayer player, Preferences preferences) {
@@ -149,7 +130,7 @@ public final class RecordingWindows implements AutoCloseable {
     window.setRecording(
         new RecordingReplay(player, format -> report(reports, player.file(), format, stage, i18n)),
         name);
-    window.setOnRecordings(() -> openList(preferences));
+    window.setRecordings(() -> list(i18n, () -> preferences));
     stage.getIcons().setAll(WindowIcons.load());
     new Choices(i18n, look, display, window).place(stage, preferences);
     stage.setX(Math.max(0, stage.getX()) + OFFSET * opened.size());
@@ -197,10 +178,6 @@ public final class RecordingWindows implements AutoCloseable {
   /** Closes all windows. */
   @Override
   public void close() {
-    Stage known = list;
-    if (known != null) {
-      known.hide();
-    }
     opened().forEach(this::close);
   }
 }

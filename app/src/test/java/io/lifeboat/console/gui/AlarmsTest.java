@@ -88,7 +88,7 @@ class AlarmsTest extends GuiTest {
     cluster.calm(3);
     await("the alarm", () -> line(AlarmKind.STALE_LEADER).isPresent());
     press(KeyCode.DIGIT3);
-    tab(2);
+    click("show-load");
     await(
         "its banner",
         () -> textOf("banner-title").equals("n1 still believes it leads an old term"));

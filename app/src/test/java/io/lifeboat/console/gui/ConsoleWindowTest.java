@@ -15,6 +15,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.text.Language;
+import java.util.Map;
+import javafx.event.Event;
 import javafx.geometry.Bounds;
 import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleAttribute;
@@ -23,6 +25,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,8 +53,8 @@ class ConsoleWindowTest extends GuiTest {
 
     click("action-kill");
 
-    await("the killed node", () -> textOf("title-n1").contains("Killed"));
-    await("the new leader", () -> textOf("title-n2").contains("Leader"));
+    await("the killed node", () -> describe("n1").contains("Killed"));
+    await("the new leader", () -> describe("n2").contains("Leader"));
     assertThat(cluster.asked()).containsExactly(new KillNode(N1, 0));
     await("the command's outcome", () -> textOf("last-command").equals("Kill n1: done"));
   }
@@ -71,12 +74,12 @@ class ConsoleWindowTest extends GuiTest {
   @Test
   void theLanguageChangesWithoutARestart() {
     click("language");
-    await("Chinese words", () -> textOf("title-n1").equals("n1  领导者"));
+    await("Chinese words", () -> describe("n1").startsWith("n1  领导者"));
     assertThat(textOf("overview-caption")).contains("每秒");
     assertThat(console().i18n().language()).isEqualTo(Language.CHINESE);
 
     click("language");
-    await("English words", () -> textOf("title-n1").equals("n1  Leader"));
+    await("English words", () -> describe("n1").startsWith("n1  Leader"));
   }
 
   @Test
@@ -90,7 +93,7 @@ class ConsoleWindowTest extends GuiTest {
     await("the presentation mode", () -> console().display().presentingProperty().get());
     press(KeyCode.K);
 
-    await("the killed node", () -> textOf("title-n2").contains("Killed"));
+    await("the killed node", () -> describe("n2").contains("Killed"));
     assertThat(cluster.asked()).containsExactly(new KillNode(N2, 0));
   }
 
@@ -133,7 +136,7 @@ class ConsoleWindowTest extends GuiTest {
   @Test
   void aDetachedPanelStartsWithoutAFocusedButton() throws Exception {
     click("show-hosts");
-    click("detach-centre");
+    click("detach-page");
 
     Scene apart =
         onFx(
@@ -266,15 +269,15 @@ class ConsoleWindowTest extends GuiTest {
 
   @Test
   void aFrozenDisplayStaysAsItIsAndSaysSo() {
-    await("who leads on the screen", () -> textOf("title-n1").contains("Leader"));
+    await("who leads on the screen", () -> describe("n1").contains("Leader"));
     press(KeyCode.SPACE);
-    await("the mark", () -> isThere("frozen-mark"));
+    await("the mark", () -> isThere("past-mark"));
     cluster.submit(new KillNode(N1, 0));
     awaitLeader(N2);
-    assertThat(textOf("title-n1")).contains("Leader");
+    assertThat(describe("n1")).contains("Leader");
 
     press(KeyCode.SPACE);
-    await("what happened meanwhile", () -> textOf("title-n1").contains("Killed"));
+    await("what happened meanwhile", () -> describe("n1").contains("Killed"));
   }
 
   @Test
@@ -303,15 +306,19 @@ class ConsoleWindowTest extends GuiTest {
           return null;
         });
     await("the small window", () -> stage().getScene().getWidth() <= 1000);
-    for (String id : new String[] {"tile-faults", "heal-all", "language", "node-n3", "trends"}) {
+    for (String id :
+        new String[] {
+          "status-writes", "heal-all", "language", "node-n3", "quick-custom", "log-ends"
+        }) {
       await(id + " inside the window", () -> isInside(find(id)));
     }
-    double before = ((javafx.scene.text.Text) find("title-n1").lookup(".text")).getFont().getSize();
+    double before =
+        ((javafx.scene.text.Text) find("status-leader").lookup(".text")).getFont().getSize();
     press(KeyCode.CONTROL, KeyCode.EQUALS);
     await(
         "larger text",
         () ->
-            ((javafx.scene.text.Text) find("title-n1").lookup(".text")).getFont().getSize()
+            ((javafx.scene.text.Text) find("status-leader").lookup(".text")).getFont().getSize()
                 > before);
   }
 
@@ -390,5 +397,57 @@ class ConsoleWindowTest extends GuiTest {
   private java.util.List<?> rows() {
     Node list = find("occurrence-list");
     return ((ListView<?>) list).getItems();
+  }
+
+  @Test
+  void aDetachedPanelHasTheKeysOfTheWindow() throws Exception {
+    click("show-hosts");
+    click("detach-page");
+
+    onFx(
+        () -> {
+          Event.fireEvent(
+              find("hosts"),
+              new KeyEvent(
+                  KeyEvent.KEY_TYPED, "4", "", KeyCode.UNDEFINED, false, false, false, false));
+          return null;
+        });
+    assertThat(onFx(() -> console().display().selected())).isEqualTo(NodeId.of(4));
+  }
+
+  @Test
+  void thePanelsThatAnOlderVersionSavedAreOpened() throws Exception {
+    onFx(
+        () -> {
+          console()
+              .window()
+              .layout()
+              .choosePanels(
+                  Map.of(
+                      "centre",
+                      "links",
+                      "bottom-left",
+                      "trends",
+                      "bottom-right",
+                      "safety",
+                      "more-centre",
+                      "shown"));
+          return null;
+        });
+    assertThat(console().window().layout().chosenPanels())
+        .containsEntry("centre", "links")
+        .containsEntry("dock", "safety");
+  }
+
+  @Test
+  void otherPagesStartWithoutSideAndDockAndRememberThem() {
+    click("show-detection");
+    await("a whole page", () -> !isThere("side") && !isThere("deck-dock"));
+    click("toggle-side");
+    click("show-cluster");
+    click("toggle-dock");
+    await("the cluster without its dock", () -> isThere("side") && !isThere("deck-dock"));
+    click("show-detection");
+    await("the side", () -> isThere("side"));
   }
 }

@@ -6,7 +6,6 @@ import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.control.RoleMark;
 import io.lifeboat.console.ui.control.Switch;
-import io.lifeboat.console.ui.control.Tile;
 import io.lifeboat.console.ui.gallery.ControlGallery;
 import java.util.Set;
 import javafx.scene.Node;
@@ -17,8 +16,8 @@ class ControlGalleryTest extends GuiTest {
   void showsOurControlsInAllTheirStates() throws Exception {
     openAlone(ControlGallery::new, 1000, 900);
 
-    assertThat(all("role-mark", RoleMark.class)).isEqualTo(Mark.Shape.values().length);
-    assertThat(all("tile", Tile.class)).isEqualTo(Tile.Tone.values().length);
+    assertThat(all("role-mark", RoleMark.class))
+        .isEqualTo(Mark.Shape.values().length + Mark.Badge.values().length);
     assertThat(all("action-button", ActionButton.class)).isEqualTo(2);
     assertThat(all("toggle-switch", Switch.class)).isEqualTo(6);
     shot("gallery");

@@ -106,7 +106,7 @@ class DetectionShotsTest extends GuiTest {
   @Test
   void damageOnPurpose() throws Exception {
     damaged(1440, 900);
-    tab(1);
+    click("show-faults");
     click("family-data");
     click("target-n4");
     click("even-if-last");

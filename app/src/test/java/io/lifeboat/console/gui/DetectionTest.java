@@ -60,9 +60,9 @@ class DetectionTest extends GuiTest {
     await("all", () -> cluster.asked().contains(new ScrubNode(NodeId.of(5))));
     press(KeyCode.DIGIT1);
     awaitFrames();
-    assertThat(textOf("detection-rebuild"))
-        .as("the damaged node, not the selected one")
-        .isEqualTo("Rebuild n2");
+    assertThat(textOf("detection-rebuild")).isEqualTo("Rebuild n1");
+    assertThat(onFx(() -> find("detection-rebuild").isDisabled())).as("n1 is sound").isTrue();
+    press(KeyCode.DIGIT2);
     click("detection-rebuild");
     await("rebuilt", () -> cluster.asked().contains(new RebuildNode(N2)));
     await("sound again", () -> textOf("detection-summary").startsWith("No known damage"));
@@ -178,7 +178,8 @@ class DetectionTest extends GuiTest {
 
   @Test
   void damageOfTheLastMajorityIsAskedForTwice() throws Exception {
-    tab(1);
+    click("show-cluster");
+    click("show-faults");
     click("family-data");
     reveal("even-if-last");
     click("target-n2");

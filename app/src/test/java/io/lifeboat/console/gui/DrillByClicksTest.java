@@ -69,8 +69,7 @@ class DrillByClicksTest extends GuiTest {
   private void chooseDrill() throws Exception {
     click("show-drills");
     until("the drills", () -> isThere("drill-offer-the-leader-dies"));
-    click("drill-offer-the-leader-dies");
-    click("drill-start");
+    click("drill-start-the-leader-dies");
     until(
         "the drill",
         () ->
@@ -102,15 +101,9 @@ class DrillByClicksTest extends GuiTest {
 
   /** Who does not run, as the ring tells it. */
   private String whoIsDown() throws Exception {
-    until(
-        "somebody killed",
-        () -> NODES.stream().anyMatch(n -> textOf("title-" + n).contains("Killed")));
+    until("somebody killed", () -> NODES.stream().anyMatch(n -> describe(n).contains("Killed")));
     return onFx(
-        () ->
-            NODES.stream()
-                .filter(n -> textOf("title-" + n).contains("Killed"))
-                .findFirst()
-                .orElseThrow());
+        () -> NODES.stream().filter(n -> describe(n).contains("Killed")).findFirst().orElseThrow());
   }
 
   private void diagnose(String node) throws Exception {
@@ -144,7 +137,7 @@ class DrillByClicksTest extends GuiTest {
   private void restore(String node) throws Exception {
     until("the cue to restore", () -> isThere("drill-task-restore"));
     click("node-" + node);
-    click("tab-node");
+    click("show-node");
     await("its faceplate", () -> textOf("face-name").equals(node));
     click("action-start");
   }

@@ -31,7 +31,6 @@ import javafx.scene.Parent;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -90,8 +89,8 @@ class DrillViewsTest extends GuiTest {
   }
 
   private void chooseFirst() {
-    until("the drills", () -> !((ListView<?>) find("drill-list")).getItems().isEmpty());
-    click("drill-start");
+    until("the drills", () -> isThere("drill-start-the-leader-dies"));
+    click("drill-start-the-leader-dies");
     until("the drill", () -> isThere("drill-title"));
   }
 
@@ -149,18 +148,19 @@ class DrillViewsTest extends GuiTest {
     assertThat(textOf("debrief-total")).isEqualTo("67 of 70 points (95 %)");
     assertThat(textOf("debrief-end"))
         .isEqualTo("The drill ended because every task that was given is over.");
-    assertThat(words(find("debrief-score"))).contains("Hints for task ").contains("-3");
-    assertThat(words(find("debrief-effects"))).contains("Start n1: was needed.");
-    assertThat(textOf("debrief-rule")).startsWith("When followers have heard nothing");
+    assertThat(words(find("debrief-lessons")))
+        .contains("Cost 3 points", "Well done", "The rule behind it");
     assertThat(find("debrief-picture").getAccessibleText())
         .contains("the leader’s process has died (n1)");
+    click("show-debrief-score");
+    assertThat(words(find("debrief-score"))).contains("Hints for task ").contains("-3");
+    click("show-debrief-effects");
+    assertThat(words(find("debrief-effects"))).contains("Start n1: was needed.");
+    assertThat(textOf("debrief-rule")).startsWith("When followers have heard nothing");
     assertThat(find("debrief-other").isDisabled()).isTrue();
 
     click("drill-page-catalogue");
-    until(
-        "the best score",
-        () ->
-            words(find("drill-list")).contains("Respond to your first alarm · basic · best 95 %"));
+    until("the best score", () -> textOf("drill-facts-the-leader-dies").endsWith("best 95 %"));
     shot("drill-catalogue");
   }
 
@@ -174,10 +174,10 @@ class DrillViewsTest extends GuiTest {
     assertThat(isThere("drill-give-up-really")).isFalse();
     reveal("drill-give-up");
     click("drill-give-up");
-    reveal("drill-give-up-really");
     click("drill-give-up-really");
     until("the debrief", () -> isThere("debrief-total"));
     assertThat(textOf("debrief-end")).isEqualTo("The drill was ended early.");
+    click("show-debrief-tasks");
     assertThat(words(find("debrief-tasks"))).contains("It never started.");
     click("debrief-again");
     assertThat(opened).hasSize(2);
@@ -211,7 +211,7 @@ class DrillViewsTest extends GuiTest {
   @Test
   void aDrillIsWrittenJudgedAndSaved() throws Exception {
     openPane(900, 800);
-    until("the drills", () -> !((ListView<?>) find("drill-list")).getItems().isEmpty());
+    until("the drills", () -> isThere("drill-start-the-leader-dies"));
     click("drill-page-editor");
     until("a drill to start from", () -> !find("drill-open").isDisabled());
     click("drill-open");

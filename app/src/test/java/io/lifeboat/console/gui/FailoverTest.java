@@ -65,11 +65,12 @@ class FailoverTest extends GuiTest {
           return null;
         });
     press(KeyCode.DOWN);
+    assertThat(isThere("failover-rows")).isTrue();
+    press(KeyCode.ENTER);
     await("the timeline", () -> isThere("timeline"));
     await("no longer now", () -> !((ToggleButton) find("timeline-follow")).isSelected());
+    click("show-failovers");
     assertThat(table().getSelectionModel().getSelectedItem()).isNotNull();
-    cluster.calm(2);
-    assertThat(isThere("failover-rows")).isTrue();
   }
 
   @ParameterizedTest

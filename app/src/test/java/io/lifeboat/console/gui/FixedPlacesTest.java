@@ -3,22 +3,35 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
-import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
-import java.util.LinkedHashMap;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.state.Degradations;
+import io.lifeboat.console.ui.frame.Page;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whatever happens to the cluster, a point of the window keeps its control. */
+/** Whatever happens to the cluster, a point of the window keeps its control, verb and target. */
 class FixedPlacesTest extends GuiTest {
   private static final NodeId N1 = NodeId.of(1);
   private static final NodeId N2 = NodeId.of(2);
@@ -28,51 +41,78 @@ class FixedPlacesTest extends GuiTest {
   /** A wider word may round a place to the next pixel or two. */
   private static final double ROUNDING = 2.5;
 
-  private static final List<String> CONTROLS =
-      List.of(
-          "heal-all",
-          "language",
-          "show-detection",
-          "node-n3",
-          "headline-bar",
-          "face-preview",
-          "action-kill",
-          "action-start",
-          "action-freeze",
-          "action-isolate",
-          "action-repair",
-          "trends");
+  /** The other pages belong to the whole application. */
+  private static final Set<Page> PAGES =
+      EnumSet.complementOf(EnumSet.of(Page.DRILLS, Page.RECORDINGS));
 
-  /** The controls that are no longer where they were, with both places. */
-  private List<String> movedFrom(Map<String, Point2D> before) throws Exception {
-    Map<String, Point2D> now = places();
-    return CONTROLS.stream()
-        .filter(id -> before.get(id).distance(now.get(id)) > ROUNDING)
+  private final ScriptedCluster cluster = new ScriptedCluster(5, true);
+
+  private record Place(Point2D at, String verb) {}
+
+  private void openWindow(int width, int height) throws Exception {
+    open(cluster, width, height);
+    awaitLeader(N1);
+    await("the ring", () -> isThere("node-n3"));
+    press(KeyCode.DIGIT3);
+  }
+
+  /** Every button and node of the current page. Rows of lists come and go. */
+  private Map<String, Place> places() throws Exception {
+    awaitFrames();
+    return onFx(
+        () -> {
+          Map<String, Place> all = new TreeMap<>();
+          for (Node node : stage().getScene().getRoot().lookupAll("*")) {
+            boolean counts =
+                node instanceof ButtonBase || node.getStyleClass().contains("node-card");
+            if (counts && node.getId() != null && isShown(node) && !isInACell(node)) {
+              all.put(
+                  node.getId(),
+                  new Place(
+                      node.localToScreen(0, 0),
+                      node instanceof Labeled button ? button.getText() : ""));
+            }
+          }
+          return all;
+        });
+  }
+
+  private Map<Page, Map<String, Place>> placesOfAllPages() throws Exception {
+    Map<Page, Map<String, Place>> all = new EnumMap<>(Page.class);
+    for (Page page : PAGES) {
+      click("show-" + page.id());
+      all.put(page, places());
+    }
+    click("show-cluster");
+    return all;
+  }
+
+  private static List<String> changes(Map<String, Place> before, Map<String, Place> now) {
+    return before.keySet().stream()
+        .filter(now::containsKey)
+        .filter(
+            id ->
+                before.get(id).at.distance(now.get(id).at) > ROUNDING
+                    || !Objects.equals(before.get(id).verb, now.get(id).verb))
         .map(id -> id + " " + before.get(id) + " -> " + now.get(id))
         .toList();
   }
 
-  private Map<String, Point2D> places() throws Exception {
-    awaitFrames();
-    return onFx(
-        () -> {
-          Map<String, Point2D> all = new LinkedHashMap<>();
-          CONTROLS.forEach(id -> all.put(id, find(id).localToScreen(0, 0)));
-          return all;
-        });
+  private List<String> changesOnAllPages(Map<Page, Map<String, Place>> before) throws Exception {
+    Map<Page, Map<String, Place>> now = placesOfAllPages();
+    return PAGES.stream()
+        .flatMap(
+            page ->
+                changes(before.get(page), now.get(page)).stream()
+                    .map(change -> page + ": " + change))
+        .toList();
   }
 
   @ParameterizedTest
   @CsvSource({"1440, 900", "1000, 700"})
   void aPointMeetsTheSameControlBeforeDuringAndAfterAFault(int width, int height) throws Exception {
-    ScriptedCluster cluster = new ScriptedCluster(5, true);
-    open(cluster, width, height);
-    awaitLeader(N1);
-    await("the ring", () -> isThere("node-n3"));
-    awaitFrames();
-    press(KeyCode.DIGIT3);
-    await("n3 is selected", () -> textOf("face-name").equals("n3"));
-    Map<String, Point2D> before = places();
+    openWindow(width, height);
+    Map<Page, Map<String, Place>> before = placesOfAllPages();
     Point2D isolate = at("action-isolate", 0.5, 0.5);
     assertThat(onFx(() -> isInside(find("action-isolate")))).isTrue();
 
@@ -80,24 +120,47 @@ class FixedPlacesTest extends GuiTest {
     awaitLeader(N2);
     cluster.submit(new DamageFiles(N4, FileDamage.FLIP_BITS, 0, 1, false));
     cluster.submit(new ScrubNode(N4));
+    cluster.tell(Degradations.turned(DegradeSwitch.PAUSE_SCANS, SwitchPosition.AUTO));
+    cluster.tell(Degradations.level(ServiceLevel.REDUCED, TreatmentCause.POLICY));
     await("an alarm", () -> isThere("alarm-banner"));
-    shot("places-%d-faults".formatted(width));
-    assertThat(movedFrom(before)).as("during faults").isEmpty();
     clickAt(isolate, MouseButton.PRIMARY);
     await("the node is isolated", () -> cluster.asked().contains(new IsolateNode(N3, 0)));
     await("it says so", () -> textOf("headline").startsWith("n3 is cut off"));
-    assertThat(movedFrom(before)).as("while n3 is cut off").isEmpty();
+    assertThat(changesOnAllPages(before)).as("during faults").isEmpty();
+    click("banner-what-to-do");
+    assertThat(changes(before.get(Page.CLUSTER), places())).as("under the guidance").isEmpty();
+    press(KeyCode.ESCAPE);
 
     click("heal-all");
-    await("healing", () -> cluster.asked().contains(new HealAll("")));
     await("the report", () -> textOf("headline").startsWith("Back to normal"));
-    assertThat(movedFrom(before)).as("after healing").isEmpty();
-    shot("places-%d-healed".formatted(width));
-    press(KeyCode.DIGIT4);
-    await(
-        "n4 can be isolated",
-        () -> textOf("face-name").equals("n4") && !find("action-isolate").isDisabled());
-    clickAt(isolate, MouseButton.PRIMARY);
-    await("the same control", () -> cluster.asked().contains(new IsolateNode(N4, 0)));
+    assertThat(changesOnAllPages(before)).as("after healing").isEmpty();
+  }
+
+  @Test
+  void theActionOfTheBandKeepsItsVerbUnderThePointer() throws Exception {
+    openWindow(1440, 900);
+    cluster.submit(new DamageFiles(N4, FileDamage.FLIP_BITS, 0, 1, false));
+    await("the offer", () -> textOf("headline-offer").equals("Scan files of n4"));
+
+    click("headline-offer");
+    await("the finding", () -> isThere("alarm-banner") && find("headline-offer").isDisabled());
+    clickHere();
+    assertThat(onFx(() -> textOf("headline-offer"))).isEqualTo("Scan files of n4");
+    assertThat(cluster.asked().getLast()).isEqualTo(new ScrubNode(N4));
+
+    hover("status-state");
+    await("the next action", () -> isThere("banner-acknowledge"));
+  }
+
+  @Test
+  void aControlThatMovesIsFound() throws Exception {
+    openWindow(1440, 900);
+    Map<String, Place> before = places();
+    onFx(
+        () -> {
+          find("heal-all").setTranslateX(-48);
+          return null;
+        });
+    assertThat(changes(before, places())).singleElement().asString().startsWith("heal-all");
   }
 }

@@ -21,7 +21,7 @@ class GlossaryTest extends GuiTest {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1000, 700);
     awaitLeader(N1);
-    await("the ring", () -> isThere("title-n1"));
+    await("the ring", () -> isThere("node-n1"));
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -26,8 +27,8 @@ import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Cell;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.TabPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.Pane;
@@ -84,7 +85,7 @@ abstract class GuiTest {
             .withTheme(ThemeChoice.LIGHT)
             .withReduceMotion(false)
             .withTourSeen(!firstStart)
-            .withDeck("more-centre", firstStart ? "hidden" : "shown")
+            .withDeck("dock", firstStart ? "timeline" : "occurrences")
             .withDeck("more-node", firstStart ? "hidden" : "shown");
     onFx(
         () -> {
@@ -261,12 +262,9 @@ abstract class GuiTest {
         });
   }
 
-  void tab(int index) throws Exception {
-    onFx(
-        () -> {
-          ((TabPane) find("side")).getSelectionModel().select(index);
-          return null;
-        });
+  /** What the ring says about a node, to a screen reader. */
+  String describe(String node) {
+    return Objects.requireNonNullElse(find("node-" + node).getAccessibleText(), "");
   }
 
   void theme(io.lifeboat.console.ui.theme.Theme theme) throws Exception {
@@ -474,5 +472,14 @@ abstract class GuiTest {
         && bounds.getMinY() >= -1
         && bounds.getMaxX() <= stage.getScene().getWidth() + 1
         && bounds.getMaxY() <= stage.getScene().getHeight() + 1;
+  }
+
+  static boolean isInACell(Node node) {
+    for (Node at = node; at != null; at = at.getParent()) {
+      if (at instanceof Cell) {
+        return true;
+      }
+    }
+    return false;
   }
 }

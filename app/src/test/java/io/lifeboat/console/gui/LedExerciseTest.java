@@ -114,14 +114,10 @@ class LedExerciseTest extends GuiTest {
     until("all run", this::allRun);
   }
 
-  private String labels(String id) {
-    return find(id).lookupAll(".label").toString();
-  }
-
   private boolean allRun() {
     return Stream.of("n1", "n2", "n3")
-            .allMatch(n -> isThere("title-" + n) && textOf("title-" + n).matches(n + "  (L|F).*"))
-        && Stream.of("n1", "n2", "n3").anyMatch(n -> textOf("title-" + n).contains("Leader"));
+            .allMatch(n -> isThere("node-" + n) && describe(n).matches(n + "  (Leader|Follower).*"))
+        && Stream.of("n1", "n2", "n3").anyMatch(n -> describe(n).contains("Leader"));
   }
 
   @AfterEach
@@ -142,7 +138,7 @@ class LedExerciseTest extends GuiTest {
     shot("instructor-window");
     look(trainee());
     assertThat(isThere("trainee-mark")).isTrue();
-    assertThat(isThere("tab-faults")).isFalse();
+    assertThat(isThere("show-faults")).isFalse();
     assertThat(isThere("drill-page-catalogue")).isFalse();
     shot("trainee-window");
 
@@ -152,25 +148,25 @@ class LedExerciseTest extends GuiTest {
         onFx(
             () ->
                 Stream.of("n1", "n2", "n3")
-                    .filter(n -> textOf("title-" + n).contains("Follower"))
+                    .filter(n -> describe(n).contains("Follower"))
                     .findFirst()
                     .orElseThrow());
     click("node-" + follower);
-    click("tab-node");
+    click("show-node");
     await("its faceplate", () -> textOf("face-name").equals(follower));
     press("action-freeze");
-    until("the truth", () -> textOf("title-" + follower).contains("Frozen"));
+    until("the truth", () -> describe(follower).contains("Frozen"));
     look(trainee());
-    assertThat(textOf("title-" + follower)).doesNotContain("Frozen");
-    until("the silence counts", () -> textOf("title-" + follower).endsWith("does not answer"));
-    until("no margin", () -> labels("tile-quorum").contains("0 more may fail"));
-    assertThat(isThere("tile-faults")).as("a count of faults would be a lie").isFalse();
+    assertThat(describe(follower)).doesNotContain("Frozen");
+    until("the silence counts", () -> describe(follower).endsWith("does not answer"));
+    until("no margin", () -> textOf("status-quorum").equals("0 more may fail"));
+    assertThat(isThere("fault-strip")).as("a trainee breaks nothing").isFalse();
     assertThat(isThere("heal-all")).isFalse();
     shot("trainee-no-answer");
 
     // The trainee is held, and let go on.
     look(instructor);
-    click("tab-instructor");
+    click("show-instructor");
     press("instructor-hold");
     until("the trainee is held", () -> trainee().getScene().lookup("#held").isVisible());
     look(trainee());
@@ -208,6 +204,7 @@ class LedExerciseTest extends GuiTest {
     shot("instructor-draft");
 
     // Back, in both windows, on the copy.
+    click("show-cluster");
     press("instructor-backtrack");
     until("another run", () -> textOf("instructor-note").contains("started from a copy"));
     until("it serves", this::allRun);
@@ -227,7 +224,7 @@ class LedExerciseTest extends GuiTest {
 
     press("instructor-leave");
     until("a cluster of one's own", () -> isThere("overview") && !isThere("instructor-mark"));
-    until("it has faults again", () -> isThere("tab-faults"));
+    until("it has faults again", () -> isThere("show-faults"));
     assertThat(trainee()).isNull();
 
     // The user's own cluster throughout, the exercise, and the exercise from the copy.

@@ -32,7 +32,7 @@ class LiveScrubTest extends GuiTest {
     assertThat(isThere("replay-bar")).isFalse();
     cluster.submit(new KillNode(N1, 0));
     awaitLeader(N2);
-    await("the new leader on the screen", () -> textOf("title-n2").contains("Leader"));
+    await("the new leader on the screen", () -> describe("n2").contains("Leader"));
 
     press(KeyCode.SPACE);
     await("the bar", () -> isThere("replay-bar"));
@@ -40,16 +40,16 @@ class LiveScrubTest extends GuiTest {
     press(KeyCode.HOME);
     await("the beginning", () -> textOf("replay-position").startsWith("+00:00.000"));
     press(KeyCode.SHIFT, KeyCode.RIGHT);
-    await("the old leader", () -> textOf("title-n1").contains("Leader"));
+    await("the old leader", () -> describe("n1").contains("Leader"));
     assertThat(state().service().leader()).isEqualTo(N2);
 
     cluster.submit(new KillNode(NodeId.of(3), 0));
     await("it goes on", () -> state().commands().isEmpty() || !state().occurrences().isEmpty());
-    assertThat(textOf("title-n1")).contains("Leader");
+    assertThat(describe("n1")).contains("Leader");
 
     press(KeyCode.END);
     await("live again", () -> !isThere("replay-bar"));
-    await("what happened meanwhile", () -> textOf("title-n3").contains("Killed"));
+    await("what happened meanwhile", () -> describe("n3").contains("Killed"));
   }
 
   @Test

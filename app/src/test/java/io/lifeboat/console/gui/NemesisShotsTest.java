@@ -96,7 +96,7 @@ class NemesisShotsTest extends GuiTest {
   @Test
   void panelOfFaults() throws Exception {
     disturbed(1440, 900);
-    tab(1);
+    click("show-faults");
     click("family-links");
     shot("faults-isolate-en-light-1440x900");
     click("fault-about-button");
@@ -125,7 +125,7 @@ class NemesisShotsTest extends GuiTest {
     press(KeyCode.ESCAPE);
     press(KeyCode.ESCAPE);
     cluster.submit(new KillNode(N2, 0));
-    tab(0);
+    click("show-node");
     shot("faceplate-en-light-1440x900");
   }
 }

@@ -36,7 +36,7 @@ class NemesisViewTest extends GuiTest {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);
-    tab(1);
+    click("show-faults");
     await("the panel", () -> isThere("fault-form"));
   }
 

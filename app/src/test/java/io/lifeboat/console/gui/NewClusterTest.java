@@ -25,7 +25,6 @@ class NewClusterTest extends GuiTest {
       click("show-safety");
       await("its properties", () -> textOf("safety-summary").contains("of Paxos hold"));
       assertThat(onFx(() -> isThere("vote-guard"))).isFalse();
-      click("more-centre");
       click("show-logs");
       await("decided slots", () -> !find("slots-live").lookupAll(".slot:decided").isEmpty());
     } finally {

@@ -8,73 +8,171 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.drill.DrillDesk;
+import io.lifeboat.console.application.drill.DrillFiles;
+import io.lifeboat.console.application.drill.DrillHistory;
+import io.lifeboat.console.application.drill.ShippedDrills;
+import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.bootstrap.RunRecording;
+import io.lifeboat.console.ui.frame.Page;
+import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.theme.Theme;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
-import javafx.scene.control.Cell;
 import javafx.scene.control.Labeled;
-import javafx.scene.input.KeyCode;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Every page in the smallest window, in trouble: its words are whole in both languages; lines of
- * lists and tables may be cut.
+ * Every page, in trouble: its words are whole in both languages, and its main action is in sight.
+ * Lines of lists and tables may be cut.
  */
 class PagesFitTest extends GuiTest {
+  private static final NodeId N1 = NodeId.of(1);
   private static final NodeId N2 = NodeId.of(2);
-  private static final List<String> PAGES =
+
+  private static final List<String> PANELS =
       List.of(
-          "cluster",
-          "links",
-          "logs",
-          "timeline",
+          "faults",
+          "load",
+          "node",
+          "trends",
+          "occurrences",
           "failovers",
           "alarms",
-          "comparison",
-          "degradation",
-          "policies",
-          "detection");
+          "safety",
+          "timeline");
+
+  /** The control of each page that must be in sight without scrolling. */
+  private static final Map<Page, String> MAIN =
+      Map.ofEntries(
+          Map.entry(Page.CLUSTER, "quick-custom"),
+          Map.entry(Page.LOGS, "log-canvas"),
+          Map.entry(Page.LINKS, "catch-drop"),
+          Map.entry(Page.DETECTION, "detection-compare"),
+          Map.entry(Page.DEGRADATION, "degrade-read-only-on"),
+          Map.entry(Page.POLICIES, "policy-activate"),
+          Map.entry(Page.SECURITY, "security"),
+          Map.entry(Page.HOSTS, "hosts"),
+          Map.entry(Page.DRILLS, "drill-start-the-leader-dies"),
+          Map.entry(Page.RECORDINGS, "recording-open"),
+          Map.entry(Page.COMPARISON, "compare-run"));
+
   private static final List<String> PAGES_OF_DETECTION =
       List.of("journal", "replicas", "history", "laboratory");
-  private static final int TABS = 3;
   private static final String ELLIPSIS = "...";
 
   @ParameterizedTest
-  @EnumSource(Language.class)
-  void noTextIsCutShort(Language language) throws Exception {
-    ScriptedCluster cluster = new ScriptedCluster(5, true);
-    open(cluster, 1000, 700);
-    awaitLeader(NodeId.of(1));
-    cluster.submit(new DamageFiles(N2, FileDamage.FLIP_BITS, 1_912, 1, false));
-    cluster.submit(new ScrubNode(N2));
-    cluster.submit(new KillNode(NodeId.of(1), 30_000));
-    awaitLeader(N2);
-    cluster.submit(new IsolateNode(NodeId.of(4), 0));
+  @CsvSource({
+    "1000, 700, 5, ENGLISH, LIGHT",
+    "1000, 700, 9, CHINESE, DARK",
+    "1000, 700, 9, ENGLISH, DARK",
+    "1440, 900, 1, ENGLISH, DARK",
+    "1920, 1080, 3, CHINESE, LIGHT"
+  })
+  void everyPageFits(int width, int height, int nodes, Language language, Theme theme)
+      throws Exception {
+    ScriptedCluster cluster = new ScriptedCluster(nodes, true);
+    openWithAllPages(cluster, width, height);
+    NodeId last = NodeId.of(nodes);
+    cluster.submit(new DamageFiles(last, FileDamage.FLIP_BITS, 1_912, 1, true));
+    cluster.submit(new ScrubNode(last));
+    if (nodes > 1) {
+      cluster.submit(new KillNode(N1, 30_000));
+      awaitLeader(N2);
+    }
+    if (nodes > 3) {
+      cluster.submit(new IsolateNode(NodeId.of(4), 0));
+    }
     cluster.calm(6);
-    await("the alarm that moves all below its banner", () -> isThere("alarm-banner"));
+    await("an alarm", () -> isThere("alarm-banner"));
     language(language);
-    theme(language == Language.ENGLISH ? Theme.LIGHT : Theme.DARK);
-    press(KeyCode.DIGIT4);
-    TreeSet<String> cut = new TreeSet<>();
-    for (int i = 0; i < TABS; i++) {
-      tab(i);
-      cut.addAll(cutShort("tab " + i));
-      cut.addAll(pushedOut("tab " + i));
+    theme(theme);
+    type(String.valueOf(nodes));
+
+    String name = "fit-%d-%d-%s-".formatted(width, nodes, language);
+    TreeSet<String> problems = new TreeSet<>();
+    for (String panel : PANELS) {
+      click("show-" + panel);
+      problems.addAll(cutShort(panel));
     }
-    for (String page : PAGES) {
-      click("show-" + page);
-      cut.addAll(cutShort(page));
+    for (Page page : Page.values()) {
+      click("show-" + page.id());
+      await("its main control", () -> page != Page.DRILLS || isThere(MAIN.get(page)));
+      problems.addAll(cutShort(page.id()));
+      problems.addAll(pushedOut(page.id()));
+      if (!onFx(() -> isInSight(MAIN.get(page)))) {
+        problems.add(page.id() + ": " + MAIN.get(page) + " is out of sight");
+      }
+      shot(name + page.id());
     }
+    click("show-detection");
     for (String page : PAGES_OF_DETECTION) {
       click("detection-page-" + page);
-      cut.addAll(cutShort("detection, " + page));
+      problems.addAll(cutShort("detection, " + page));
     }
-    assertThat(cut).isEmpty();
+    assertThat(problems).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
+  void allShippedDrillsAreInSightInTheDefaultWindow(Language language) throws Exception {
+    openWithAllPages(new ScriptedCluster(5, true), 1440, 900);
+    language(language);
+    click("show-drills");
+    await("the cards", () -> isThere("drill-start-the-leader-dies"));
+    awaitFrames();
+    shot("drills-" + language);
+
+    assertThat(
+            onFx(
+                () ->
+                    ShippedDrills.NAMES.stream()
+                        .filter(id -> !isInSight("drill-offer-" + id))
+                        .toList()))
+        .isEmpty();
+  }
+
+  private void openWithAllPages(ScriptedCluster cluster, int width, int height) throws Exception {
+    recording = RunRecording.begin(new Recordings(folder.resolve("recordings")), cluster);
+    open(cluster, width, height);
+    awaitLeader(N1);
+    DrillDesk desk =
+        DrillDesk.of(
+            (drill, seed) -> {},
+            new DrillFiles(folder.resolve("drills")),
+            new DrillHistory(folder.resolve("history")),
+            FxThread::later);
+    desk.setOnLead(() -> {});
+    onFx(
+        () -> {
+          console().window().setDrills(desk, false);
+          return null;
+        });
+  }
+
+  /** Whether it lies inside the window and inside every scroll pane around it. */
+  private boolean isInSight(String id) {
+    if (!isThere(id)) {
+      return false;
+    }
+    Node node = find(id);
+    Bounds bounds = node.localToScene(node.getLayoutBounds());
+    for (Node at = node.getParent(); at != null; at = at.getParent()) {
+      if (at instanceof ScrollPane
+          && bounds.getMaxY() > at.localToScene(at.getLayoutBounds()).getMaxY() + 1) {
+        return false;
+      }
+    }
+    return isInside(node);
   }
 
   /** The search above finds what it looks for. */
@@ -83,12 +181,12 @@ class PagesFitTest extends GuiTest {
     open(new ScriptedCluster(5, true), 1000, 700);
     awaitLeader(NodeId.of(1));
     assertThat(cutShort("before")).isEmpty();
-    String button = "show-detection";
+    String button = "quick-overload";
     onFx(
         () -> {
           Labeled squeezed = (Labeled) find(button);
-          squeezed.setMinWidth(30);
-          squeezed.setMaxWidth(30);
+          squeezed.setMinWidth(60);
+          squeezed.setMaxWidth(60);
           return null;
         });
     awaitFrames();
@@ -102,6 +200,7 @@ class PagesFitTest extends GuiTest {
             stage().getScene().getRoot().lookupAll("*").stream()
                 .filter(node -> node instanceof Labeled && !isInACell(node) && isOnShow(node))
                 .map(Labeled.class::cast)
+                .filter(label -> !"banner-news".equals(label.getId())) // whole once acknowledged
                 .filter(PagesFitTest::isCut)
                 .map(
                     label ->
@@ -128,15 +227,6 @@ class PagesFitTest extends GuiTest {
                             > stage().getScene().getWidth() + 1)
                 .map(node -> page + ": " + node.getId() + " “" + ((Labeled) node).getText() + "”")
                 .toList());
-  }
-
-  private static boolean isInACell(Node node) {
-    for (Node at = node; at != null; at = at.getParent()) {
-      if (at instanceof Cell) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private boolean isOnShow(Node node) {

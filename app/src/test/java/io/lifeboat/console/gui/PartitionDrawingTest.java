@@ -64,7 +64,7 @@ class PartitionDrawingTest extends GuiTest {
 
   @Test
   void aLineThroughANodeIsRefusedInWords() throws Exception {
-    drawTo(at("overview", 0.1, 0.95), at("title-n1", -0.5, 1));
+    drawTo(at("overview", 0.1, 0.95), at("node-n1", 0.5, 0.5));
     await(
         "why not",
         () -> textOf("cut-preview").equals("The line touches n1. Draw it between the nodes."));

@@ -130,7 +130,7 @@ class PolicyEditorTest extends GuiTest {
 
   @Test
   void theEditorWorksInAWindowOfItsOwn() throws Exception {
-    click("detach-centre");
+    click("detach-page");
     await("away", () -> !stage().getScene().equals(find("policy-code").getScene()));
     // The headless platform gives the keyboard to both windows at once, so nothing is typed here.
     onFx(

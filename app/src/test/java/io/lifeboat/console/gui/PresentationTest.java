@@ -3,10 +3,17 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.console.application.demo.Demo;
+import io.lifeboat.console.application.drill.Phrase;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.theme.Theme;
+import java.util.List;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.shape.Circle;
@@ -33,24 +40,27 @@ class PresentationTest extends GuiTest {
     awaitLeader(N1);
     press(KeyCode.CONTROL, KeyCode.EQUALS);
     double scale = console().look().textScale();
-    await("the ring at rest", () -> isThere("title-n1"));
-    double main = onFx(() -> console().window().layout().mainDivider());
+    await("the ring at rest", () -> isThere("node-n1"));
+    double main = onFx(() -> console().window().layout().dockDivider());
 
     press(KeyCode.CONTROL, KeyCode.P);
     await("the caption", () -> isThere("caption"));
     assertThat(isThere("side")).isFalse();
-    assertThat(isThere("deck-bottom-left")).isFalse();
+    assertThat(isThere("deck-dock")).isFalse();
     assertThat(isThere("show-logs")).isFalse();
     assertThat(isThere("heal-all")).as("no buttons").isFalse();
-    assertThat(isThere("alarm-place")).as("no alarm bar").isFalse();
-    assertThat(isThere("tile-leader")).isTrue();
+    assertThat(isThere("fault-strip")).as("no strip").isFalse();
+    await("the figures", () -> isThere("stage-logs") && textOf("stage-lost").equals("0"));
+    await(
+        "no selection",
+        () -> stage().getScene().getRoot().lookupAll(".node-card:selected").isEmpty());
     assertThat(onFx(() -> stage().isFullScreen())).isTrue();
     assertThat(console().look().theme()).isEqualTo(Theme.LIGHT_CONTRAST);
     assertThat(console().look().textScale()).isEqualTo(1.5);
     assertThat(console().look().ordinaryTextScale()).isEqualTo(scale);
 
     press(KeyCode.ESCAPE);
-    await("the side again", () -> isThere("side") && isThere("deck-bottom-left"));
+    await("the side again", () -> isThere("side") && isThere("deck-dock"));
     assertThat(isThere("caption")).isFalse();
     assertThat(isThere("heal-all")).isTrue();
     assertThat(onFx(() -> stage().isFullScreen())).isFalse();
@@ -58,7 +68,7 @@ class PresentationTest extends GuiTest {
     assertThat(console().look().textScale()).isEqualTo(scale);
     await(
         "the dividers where they were",
-        () -> Math.abs(console().window().layout().mainDivider() - main) < 0.02);
+        () -> Math.abs(console().window().layout().dockDivider() - main) < 0.02);
   }
 
   @Test
@@ -68,15 +78,14 @@ class PresentationTest extends GuiTest {
     press(KeyCode.K);
     await("the new leader in the caption", () -> textOf("caption-title").contains("n2"));
     String last = textOf("caption-title");
-    assertThat(textOf("caption-why")).isNotBlank();
 
     press(KeyCode.PAGE_UP);
     await("the one before", () -> !textOf("caption-title").equals(last));
-    assertThat(textOf("caption-when")).startsWith("held");
+    assertThat(textOf("caption-line")).startsWith("Earlier");
     press(KeyCode.PAGE_DOWN);
     press(KeyCode.PAGE_DOWN);
     await("the last again", () -> textOf("caption-title").equals(last));
-    await("following again", () -> !textOf("caption-when").startsWith("held"));
+    await("following again", () -> textOf("caption-line").isEmpty());
   }
 
   @Test
@@ -108,18 +117,13 @@ class PresentationTest extends GuiTest {
     press(KeyCode.DIGIT1);
     press(KeyCode.K);
     await("the new leader", () -> NodeId.of(2).equals(state().service().leader()));
-    await(
-        "a caption of what happened",
-        () -> !textOf("caption-title").isEmpty() && !textOf("caption-why").isEmpty());
+    await("a caption of what happened", () -> !textOf("caption-title").isEmpty());
     for (Language language : Language.values()) {
       language(language);
       awaitFrames();
-      for (String id : new String[] {"caption-title", "caption-why", "tile-faults", "title-n1"}) {
+      for (String id :
+          new String[] {"caption-title", "stage-leaderless", "stage-logs", "node-n1"}) {
         assertThat(onFx(() -> isInside(find(id)))).as(id + " in " + language).isTrue();
-        double ring = onFx(() -> find("overview").localToScene(0, 0).getY());
-        assertThat(onFx(() -> find("title-n1").localToScene(0, 0).getY()))
-            .as("below the status bar in " + language)
-            .isGreaterThanOrEqualTo(ring);
       }
       Labeled title = (Labeled) find("caption-title");
       assertThat(onFx(() -> title.getHeight() >= title.prefHeight(title.getWidth()) - 1)).isTrue();
@@ -154,38 +158,92 @@ class PresentationTest extends GuiTest {
     await("the palette", () -> isThere("palette-field"));
     type("3-minute");
     press(KeyCode.ENTER);
-    await("the first part", () -> textOf("demo-say").contains("n1, the double ring"));
-    for (String id : new String[] {"side", "status-bar", "alarm-place", "caption", "message"}) {
+    await("the first part", () -> textOf("caption-title").contains("n1, with the crown"));
+    for (String id : new String[] {"side", "status-band", "rail", "message"}) {
       assertThat(isThere(id)).as(id).isFalse();
     }
     shot("demo-en");
     press(KeyCode.PAGE_DOWN);
     await("the leader killed", () -> cluster.asked().contains(new KillNode(N1, 0)));
     awaitLeader(NodeId.of(2));
-    await(
-        "the measured time", () -> isThere("demo-figure") && textOf("demo-figure").endsWith("ms"));
+    await("the measured time", () -> textOf("stage-leaderless").endsWith("ms"));
     press(KeyCode.RIGHT);
-    await("the third part", () -> textOf("demo-say").startsWith("n2 has taken over"));
+    await("the third part", () -> textOf("caption-title").startsWith("n2 has taken over"));
     press(KeyCode.PAGE_DOWN);
-    await("slow motion", () -> textOf("demo-place").contains("times slower"));
+    await("slow motion", () -> textOf("caption-line").contains("times slower"));
     press(KeyCode.PAGE_UP);
-    await("one part back", () -> textOf("demo-say").startsWith("n2 has taken over"));
+    await("it says so", () -> textOf("caption-line").endsWith("replay"));
+    await("one part back", () -> textOf("caption-title").startsWith("n2 has taken over"));
     press(KeyCode.PAGE_DOWN);
-    await("and on again", () -> textOf("demo-place").contains("4 of 12"));
+    await("and on again", () -> textOf("caption-line").contains("4 of 12"));
     press(KeyCode.SPACE);
-    await("held", () -> textOf("demo-place").contains("held"));
+    await("held", () -> textOf("caption-line").contains("held"));
     size(1000, 700);
     language(Language.CHINESE);
     awaitFrames();
-    for (String id : new String[] {"demo-say", "demo-place", "title-n1"}) {
+    for (String id : new String[] {"caption-title", "caption-line", "node-n1"}) {
       assertThat(onFx(() -> isInside(find(id)))).as(id).isTrue();
     }
     shot("demo-zh-1000x700");
     press(KeyCode.ESCAPE);
-    await("the window as it was", () -> isThere("side") && !isThere("demo-say"));
+    await("the window as it was", () -> isThere("side") && !isThere("caption-title"));
     await(
         "n1 started again",
         () ->
             state().nodes().getFirst().status() == NodeStatus.RUNNING && !state().faultsBlocked());
+  }
+
+  @Test
+  void theAudienceChoosesTheVictim() throws Exception {
+    present(1440, 900);
+    press(KeyCode.V);
+    await("the question", () -> textOf("caption-title").equals("Which node shall we kill?"));
+    press(KeyCode.ESCAPE);
+    click("node-n4");
+    assertThat(cluster.asked()).as("cancelled").isEmpty();
+
+    press(KeyCode.V);
+    click("node-n4");
+    await("its end", () -> describe("n4").contains("Killed"));
+    click("node-n5");
+    assertThat(cluster.asked()).containsExactly(new KillNode(NodeId.of(4), 0));
+  }
+
+  @Test
+  void aDemonstrationWaitsForTheAudienceAndEndsWithItsFigures() throws Exception {
+    cluster = new ScriptedCluster(5, true);
+    open(cluster, 1440, 900);
+    awaitLeader(N1);
+    Phrase words = new Phrase("One part.", "一个部分。");
+    Demo.Part part =
+        new Demo.Part(words, "cluster", List.of(), Demo.Until.NOTHING, 0, 600_000, null);
+    onFx(
+        () -> {
+          console()
+              .window()
+              .demonstrate(new Demo("one", words, 1, List.of(part), Algorithm.RAFT), () -> {});
+          return null;
+        });
+    await("its part", () -> textOf("caption-title").equals("One part."));
+
+    press(KeyCode.V);
+    press(KeyCode.DIGIT1);
+    await("how to go on", () -> textOf("caption-line").contains("starts n1 again"));
+    awaitLeader(NodeId.of(2));
+    cluster.tell(
+        new Fact.FaultChanged("f1", FaultKind.KILL, List.of(N1), FaultPhase.COMPLETED, null, null));
+    press(KeyCode.RIGHT);
+    await(
+        "n1 runs",
+        () -> textOf("caption-title").equals("One part.") && describe("n1").contains("Follower"));
+
+    press(KeyCode.RIGHT);
+    await("the card", () -> isThere("closing-card") && textOf("closing-failovers").equals("1"));
+    assertThat(onFx(() -> textOf("closing-longest"))).endsWith("ms");
+    shot("closing-card");
+    press(KeyCode.RIGHT);
+    assertThat(onFx(() -> isThere("closing-card"))).as("it stays").isTrue();
+    press(KeyCode.ESCAPE);
+    await("the window", () -> !isThere("closing-card") && isThere("rail"));
   }
 }

@@ -27,14 +27,14 @@ class RealClusterTest extends GuiTest {
     await("the leader's faceplate", () -> textOf("face-name").equals(first.toString()));
     click("action-kill");
 
-    await("the killed node", () -> textOf("title-" + first).contains("Killed"));
+    await("the killed node", () -> describe(first.toString()).contains("Killed"));
     await(
         "another leader on screen",
         () -> {
           NodeId now = state().service().leader();
           return now != null
               && !now.equals(first)
-              && textOf("title-" + now).equals(now + "  Leader");
+              && describe(now.toString()).startsWith(now + "  Leader");
         });
     await("a failover with all four durations", this::failoverIsComplete);
     language(Language.CHINESE);

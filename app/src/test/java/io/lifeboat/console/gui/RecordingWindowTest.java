@@ -19,9 +19,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TableView;
-import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,7 +87,7 @@ class RecordingWindowTest extends GuiTest {
     press(KeyCode.END);
     at(end);
     press(KeyCode.DIGIT2);
-    await("the leader", () -> textOf("title-n2").contains("Leader"));
+    await("the leader", () -> describe("n2").contains("Leader"));
     assertThat(find("action-kill").isDisabled()).isTrue();
     hover("action-kill");
     await("why", () -> textOf("face-preview").startsWith("This is a recording"));
@@ -109,22 +107,8 @@ class RecordingWindowTest extends GuiTest {
           scene.getRoot().layout();
           return scene.getRoot().getChildrenUnmodifiable().getFirst().getLayoutY() == 0;
         });
-    await("the whole chart", () -> inScene("trends").getMaxY() <= inScene("replay-bar").getMinY());
-  }
-
-  @Test
-  void aLowRingLeavesOutTheDigestsAndAHighOneShowsThem() throws Exception {
-    press(KeyCode.END);
-    await("the nodes", () -> isThere("digest-n1") && find("digest-n1").isVisible());
-    resize(1000, 700);
-    onFx(
-        () -> {
-          opened.look().textScaleProperty().set(1.3);
-          return null;
-        });
-    await("two lines", () -> !find("digest-n1").isVisible());
-    resize(1920, 1080);
-    await("three lines", () -> find("digest-n1").isVisible());
+    await(
+        "the whole chart", () -> inScene("deck-dock").getMaxY() <= inScene("replay-bar").getMinY());
   }
 
   private void resize(double width, double height) throws Exception {
@@ -157,10 +141,10 @@ class RecordingWindowTest extends GuiTest {
     hoverAt("replay-track", 0.5, 0.7);
     clickHere();
     await("half-way", () -> Math.abs(moment() - end / 2) < end / 20);
-    await("the new leader", () -> textOf("title-n2").contains("Leader"));
+    await("the new leader", () -> describe("n2").contains("Leader"));
     hoverAt("replay-track", 0.03, 0.7);
     clickHere();
-    await("the old leader", () -> textOf("title-n1").contains("Leader"));
+    await("the old leader", () -> describe("n1").contains("Leader"));
     await("the occurrences of then", () -> opened.player().latest().occurrences().size() < 16);
     assertThat(textOf("replay-position")).matches("\\+00:0\\d\\.\\d{3} of \\+00:5\\d\\.\\d{3}");
   }
@@ -250,16 +234,11 @@ class RecordingWindowTest extends GuiTest {
   void theListOpensNamesExportsAndDeletes() throws Exception {
     press(KeyCode.CONTROL, KeyCode.O);
     await("the list", () -> isThere("recordings-table"));
-    adopt((Stage) find("recordings-table").getScene().getWindow());
     await("the row", () -> table().getItems().size() == 1);
     assertThat(table().getItems().getFirst().leaderChanges()).isEqualTo(1);
 
-    // Headless, the keyboard stays with the first window: the title is put in otherwise.
-    onFx(
-        () -> {
-          ((TextField) find("recording-title")).setText("The night shift");
-          return null;
-        });
+    click("recording-title");
+    type("The night shift");
     click("recording-entitle");
     await("a title", () -> "The night shift".equals(table().getItems().getFirst().title()));
 

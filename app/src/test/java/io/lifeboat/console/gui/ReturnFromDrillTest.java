@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
-import javafx.scene.control.TabPane;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
@@ -72,7 +71,7 @@ class ReturnFromDrillTest extends GuiTest {
 
   private boolean hasLeader() {
     return Stream.of("n1", "n2", "n3", "n4", "n5")
-        .anyMatch(node -> textOf("title-" + node).contains("Leader"));
+        .anyMatch(node -> describe(node).contains("Leader"));
   }
 
   private void act(String node, String action) {
@@ -83,8 +82,7 @@ class ReturnFromDrillTest extends GuiTest {
 
   private void startDrill() {
     click("show-drills");
-    click("drill-offer-the-leader-dies");
-    click("drill-start");
+    click("drill-start-the-leader-dies");
   }
 
   private ListView<?> events() {
@@ -96,16 +94,17 @@ class ReturnFromDrillTest extends GuiTest {
   }
 
   private void awaitOwnCluster() {
-    await("the user's cluster", () -> isThere("tab-faults") && isThere("title-n5") && hasLeader());
+    await("the user's cluster", () -> isThere("show-faults") && isThere("node-n5") && hasLeader());
   }
 
   private void leaveDrillEarlyAndFindEverythingAgain(ClusterConfig config, String name)
       throws Exception {
     openConsole(config);
     act("n4", "action-kill");
-    await("n4 is down", () -> textOf("title-n4").contains("Killed"));
+    await("n4 is down", () -> describe("n4").contains("Killed"));
     act("n2", "action-isolate");
-    await("a leader of the rest", () -> hasLeader() && !textOf("title-n2").contains("Leader"));
+    await("a leader of the rest", () -> hasLeader() && !describe("n2").contains("Leader"));
+    click("show-occurrences");
     await(
         "the explanation of an event",
         () -> {
@@ -114,14 +113,15 @@ class ReturnFromDrillTest extends GuiTest {
           return isThere("detail-close");
         });
     String event = onFx(this::openEvent);
-    click("tab-faults");
+    click("show-faults");
     shot("before-drill-" + name);
 
     startDrill();
     await("the drill has started", () -> isThere("drill-task-serve"));
     click("node-n1");
     shot("in-drill-" + name);
-    click("show-drills");
+    click("show-detection");
+    assertThat(onFx(() -> textOf("frame-title"))).isEqualTo("Respond to your first alarm");
     hover("drill-leave");
     long left = System.nanoTime();
     clickHere();
@@ -135,14 +135,13 @@ class ReturnFromDrillTest extends GuiTest {
     assertThat(clusters).as("the user's cluster and the drill's").hasSize(2);
     assertThat(onFx(() -> stage().getScene().getWidth() <= stage().getWidth())).isTrue();
     assertThat(clusters.getFirst().report().cutLinks()).isNotEmpty();
-    assertThat(onFx(() -> textOf("title-n4"))).contains("Killed");
+    assertThat(onFx(() -> describe("n4"))).contains("Killed");
     assertThat(onFx(() -> textOf("face-name"))).isEqualTo("n2");
     assertThat(onFx(this::openEvent)).isEqualTo(event);
-    assertThat(onFx(() -> ((TabPane) find("side")).getSelectionModel().getSelectedItem().getId()))
-        .isEqualTo("tab-faults");
+    assertThat(onFx(() -> isThere("nemesis"))).as("the tab at the side").isTrue();
 
     click("heal-all");
-    await("n4 runs again", () -> !textOf("title-n4").contains("Killed"));
+    await("n4 runs again", () -> !describe("n4").contains("Killed"));
     assertThat(console.quit()).isEqualTo(ConsoleApplication.ENDED);
     assertThat(console.recordings()).hasSize(2);
     assertThat(startsAndStops(console.recordings().getFirst()))

@@ -94,9 +94,9 @@ class ScreenshotTest extends GuiTest {
   @Test
   void panelsAndOverlays() throws Exception {
     troubled(1440, 900);
-    tab(1);
+    click("show-faults");
     shot("faults-en-light");
-    tab(2);
+    click("show-load");
     shot("load-en-light");
     press(KeyCode.N);
     shot("explanation-en-light");

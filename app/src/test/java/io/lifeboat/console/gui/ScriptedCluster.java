@@ -164,6 +164,7 @@ public final class ScriptedCluster implements Cluster {
     }
     links.add(new LinkTraffic(NodeId.CLIENT, leader, Map.of(MessageKind.CLIENT, 25L), 0));
     tell(new Fact.Traffic(500, links));
+    tell(new Fact.WritesCounted(commit, 0L));
     tell(
         new Fact.ClientOperations(
             500,

@@ -28,6 +28,16 @@ final class Shots {
 
   /** Call on the JavaFX thread. */
   static Path take(String name) throws IOException {
+    return write(screen(), FOLDER.resolve(name + ".png"));
+  }
+
+  static Path write(WritableImage image, Path file) throws IOException {
+    Files.createDirectories(file.getParent());
+    return Files.write(file, png(image));
+  }
+
+  /** Call on the JavaFX thread. */
+  static WritableImage screen() {
     List<Window> windows = Window.getWindows().stream().filter(Window::isShowing).toList();
     double x0 = windows.stream().mapToDouble(Window::getX).min().orElse(0);
     double y0 = windows.stream().mapToDouble(Window::getY).min().orElse(0);
@@ -37,10 +47,7 @@ final class Shots {
     for (Window window : windows) {
       draw(window, all, x0, y0);
     }
-    Files.createDirectories(FOLDER);
-    Path file = FOLDER.resolve(name + ".png");
-    Files.write(file, png(all));
-    return file;
+    return all;
   }
 
   private static void draw(Window window, WritableImage onto, double x0, double y0) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
 /** The votes beside candidates on the ring. */
@@ -52,6 +53,8 @@ class TallyTest extends GuiTest {
   void onASmallRingFiguresCoverNoNode() throws Exception {
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
+    press(KeyCode.CONTROL, KeyCode.EQUALS);
+    press(KeyCode.CONTROL, KeyCode.EQUALS);
     asked(2, 3, 4, 5);
 
     await("in figures", () -> isThere("tally-n5") && textOf("tally-n5").equals("2/3"));
@@ -73,8 +76,9 @@ class TallyTest extends GuiTest {
   void withLargeTextFiguresWithoutRoomAreLeftOut() throws Exception {
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
-    click("text-larger");
-    click("text-larger");
+    for (int i = 0; i < 3; i++) {
+      press(KeyCode.CONTROL, KeyCode.EQUALS);
+    }
     asked(2, 3, 4, 5);
 
     await("four rounds", () -> state().elections().running().size() == 4);
@@ -100,8 +104,9 @@ class TallyTest extends GuiTest {
   private List<Node> covered() {
     Node ring = find("overview");
     List<Node> parts =
-        Stream.of(".role-mark", ".card-title", ".card-levels", ".card-digest", ".client-mark")
+        Stream.of(".role-mark", ".card-note", ".client-mark")
             .flatMap(part -> ring.lookupAll(part).stream())
+            .filter(GuiTest::isShown)
             .toList();
     return ring.lookupAll(".vote-tally").stream()
         .flatMap(tally -> parts.stream().filter(part -> boundsOf(tally).intersects(boundsOf(part))))

@@ -105,7 +105,7 @@ class TimelineTest extends GuiTest {
 
   @Test
   void whatIsChosenIsKept() {
-    assertThat(console().window().layout().chosenPanels()).containsEntry("bottom-left", "timeline");
+    assertThat(console().window().layout().chosenPanels()).containsEntry("dock", "timeline");
   }
 
   @Test

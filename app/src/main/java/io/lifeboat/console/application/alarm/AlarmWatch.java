@@ -246,6 +246,7 @@ record AlarmWatch(
         || fact instanceof Fact.ClientOperations
         || fact instanceof Fact.HealthMeasured
         || fact instanceof Fact.ClientTally
+        || fact instanceof Fact.WritesCounted
         || fact instanceof Fact.LogBlock
         || fact instanceof Fact.LogShape
         || fact instanceof Fact.Replication

@@ -25,7 +25,6 @@ public record Demo(String id, Phrase title, int minutes, List<Part> parts, Algor
    * @param atMostMs the timeout for the condition, after which the audience is notified
    * @param restMs how long it stays before the next part starts automatically
    * @param again which moment of the last failover is replayed instead of the live view, or null
-   * @param measured whether the time without a leader is shown in large figures
    */
   public record Part(
       Phrase say,
@@ -34,8 +33,7 @@ public record Demo(String id, Phrase title, int minutes, List<Part> parts, Algor
       Until until,
       long atMostMs,
       long restMs,
-      @Nullable Again again,
-      boolean measured) {
+      @Nullable Again again) {
     public Part {
       actions = List.copyOf(actions);
     }
@@ -48,7 +46,9 @@ public record Demo(String id, Phrase title, int minutes, List<Part> parts, Algor
     /** The period from the first request for votes to the new leader. */
     VOTES,
     /** The new leader serves its first clients. */
-    AFTERMATH
+    AFTERMATH,
+    /** All from the loss to the new leader. */
+    ELECTION
   }
 
   /** The conditions that a part can wait for. */

@@ -18,7 +18,7 @@ final class DemoParser {
   private static final List<String> FIELDS =
       List.of("id", "title", "minutes", "algorithm", "parts");
   private static final List<String> PART =
-      List.of("say", "show", "do", "until", "atMostMs", "restMs", "again", "measured");
+      List.of("say", "show", "do", "until", "atMostMs", "restMs", "again");
   private static final List<String> PANELS =
       List.of("cluster", "logs", "links", "detection", "degradation");
   private static final int MOST_NODES = 9;
@@ -67,8 +67,7 @@ final class DemoParser {
         part.has("until") ? part.constant("until", Until.class) : Until.NOTHING,
         part.wholeNumber("atMostMs", 0, MOST_MS, 20_000),
         part.wholeNumber("restMs", 1_000, MOST_MS, 15_000),
-        part.has("again") ? part.constant("again", Demo.Again.class) : null,
-        part.yesOrNo("measured", false));
+        part.has("again") ? part.constant("again", Demo.Again.class) : null);
   }
 
   private Phrase phrase(Fields fields, String name) throws BadScenarioException {

@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DemoPictures {
   private static final long NANOS_PER_MICRO = 1_000;
+
+  /** The motion takes this share of its part. The rest is for its last picture. */
+  private static final double MOVING_SHARE = 0.6;
+
   private static final String NOT_KNOWN = "?";
 
   private final DemoRun run;
@@ -54,7 +58,8 @@ public final class DemoPictures {
   private @Nullable SlowMotion motion(ConsoleState live) {
     Demo.Again moment = number <= 0 ? null : run.part().again();
     if (moment != null && !again.containsKey(number)) {
-      SlowMotion.of(moment, live, facts).ifPresent(found -> again.put(number, found));
+      SlowMotion.of(moment, live, facts, (long) (run.part().restMs() * 1_000 * MOVING_SHARE))
+          .ifPresent(found -> again.put(number, found));
     }
     return again.get(number);
   }
@@ -65,9 +70,9 @@ public final class DemoPictures {
   }
 
   /** The slow-motion factor; 0 outside a replay. */
-  public double slowedBy() {
+  public long slowedBy() {
     SlowMotion motion = again.get(number);
-    return motion == null ? 0 : 1 / motion.speed();
+    return motion == null ? 0 : motion.slowedBy();
   }
 
   /** The sentence of the part. */
@@ -85,19 +90,9 @@ public final class DemoPictures {
     return node == null ? NOT_KNOWN : node.toString();
   }
 
-  /**
-   * How long the displayed cluster had no leader, in microseconds. It keeps counting until the next
-   * leader is elected. Null if the part measures nothing or no leader has been lost yet.
-   */
-  public @Nullable Long leaderlessMicros() {
-    Failover last = number > 0 && run.part().measured() ? failover(shown) : null;
-    if (last == null) {
-      return null;
-    }
-    Double elected = last.electedMs();
-    return elected == null
-        ? Math.max(0, shown.nowMicros() - last.startedAtMicros())
-        : (long) (elected * 1_000);
+  /** The figures of the displayed state, since the demonstration started. */
+  public StageFigures figures() {
+    return StageFigures.of(shown, sinceMicros);
   }
 
   /** The last failover since the demonstration started. */

@@ -30,7 +30,7 @@ public final class DemoRun {
   private long restNanos;
   private long lastNanos;
 
-  /** Null during the initial healing. */
+  /** Null during the initial healing, and after an interruption. */
   private @Nullable Awaited awaited;
 
   private boolean seen;
@@ -89,6 +89,23 @@ public final class DemoRun {
 
   public boolean isOver() {
     return over;
+  }
+
+  /** Whether a fault that is not in the script would leave the next captions true. */
+  public boolean mayInterrupt(ConsoleState state) {
+    return !isWaiting()
+        && !isBack()
+        && part().again() == null
+        && state.faults().isEmpty()
+        && Awaited.isWhole(state);
+  }
+
+  /** After an interruption, waits until all nodes run again before it goes on. */
+  public void awaitRecovery() {
+    awaited = null;
+    seen = false;
+    missed = false;
+    sinceNanos = lastNanos;
   }
 
   public void pause(boolean on) {

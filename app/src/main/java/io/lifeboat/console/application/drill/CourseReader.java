@@ -115,6 +115,7 @@ final class CourseReader implements AutoCloseable {
         || fact instanceof Fact.Replication
         || fact instanceof Fact.ReplicaDigest
         || fact instanceof Fact.ClientTally
+        || fact instanceof Fact.WritesCounted
         || fact instanceof Fact.Traffic
         || fact instanceof Fact.Suspicions
         || fact instanceof Fact.OperationHistory;

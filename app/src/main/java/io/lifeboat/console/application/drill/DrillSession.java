@@ -354,9 +354,11 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
               nodes,
               obstacle,
               null,
+              0,
               null);
     } else {
       boolean over = course.end() != null;
+      DrillScore score = Scoring.of(course);
       next =
           new DrillView(
               drill.id(),
@@ -373,7 +375,8 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
               nodes,
               obstacle,
               course.end(),
-              over ? Scoring.of(course) : null);
+              score.points(),
+              over ? score : null);
     }
     view = next;
     onChange.run();

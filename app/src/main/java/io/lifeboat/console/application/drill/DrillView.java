@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param tasks the tasks that were given, and the conditions that must hold throughout
  * @param nodes the nodes that a diagnosis can name
  * @param obstacle why it could not start, or null
+ * @param points the points so far
  * @param score the score, after the end
  */
 public record DrillView(
@@ -31,6 +32,7 @@ public record DrillView(
     List<NodeId> nodes,
     @Nullable Text obstacle,
     @Nullable DrillEnd end,
+    int points,
     @Nullable DrillScore score) {
   public DrillView {
     tasks = List.copyOf(tasks);
@@ -67,6 +69,7 @@ public record DrillView(
         List.of(),
         null,
         null,
+        0,
         null);
   }
 

@@ -187,6 +187,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
           Fact.ToleranceChanged _,
           Fact.ClientOperations _,
           Fact.ClientTally _,
+          Fact.WritesCounted _,
           Fact.OperationsNotKnown _,
           Fact.OperationHistory _,
           Fact.OperationsJudged _,

@@ -211,6 +211,8 @@ public record Headline(
         return normal(state);
       }
       what = Text.of(HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
+    } else if (what.key() == DetectionMsg.DAMAGE_FOUND) {
+      what = Text.of(HeadlineMsg.DAMAGE_FOUND, what.arguments().getFirst());
     } else if (event.category() == Category.LINK && event.weight() != Weight.NORMAL) {
       what = cutOff(event, state).orElse(what);
     }

@@ -41,6 +41,7 @@ final class HiddenAnswers {
         view.nodes(),
         view.obstacle(),
         view.end(),
+        view.points(),
         null);
   }
 

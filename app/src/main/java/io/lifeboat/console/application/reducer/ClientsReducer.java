@@ -83,7 +83,8 @@ final class ClientsReducer {
         before.totalAcknowledged() + acknowledged,
         before.totalRefused() + f.refused(),
         before.totalFailed() + f.failed(),
-        before.totalNotKnown() + f.notKnown());
+        before.totalNotKnown() + f.notKnown(),
+        before.writes());
   }
 
   /** Updates the trends with these buffers. Other trends stay the same. */

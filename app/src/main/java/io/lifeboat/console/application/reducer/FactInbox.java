@@ -138,6 +138,7 @@ final class FactInbox {
       case Fact.MessagesInFlight _ -> new Subject(Fact.MessagesInFlight.class, "");
       case Fact.Traffic _ -> new Subject(Fact.Traffic.class, "");
       case Fact.ClientTally _ -> new Subject(Fact.ClientTally.class, "");
+      case Fact.WritesCounted _ -> new Subject(Fact.WritesCounted.class, "");
       case Fact.HealthMeasured _ -> new Subject(Fact.HealthMeasured.class, "");
       case Fact.GatewayFigures _ -> new Subject(Fact.GatewayFigures.class, "");
       case Fact.ClientOperations _ -> new Subject(Fact.ClientOperations.class, "");

@@ -1,8 +1,10 @@
 package io.lifeboat.console.application.reducer;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.console.application.state.ConsoleState;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A part of the run that can be replayed, forwards and backwards. Use it on one thread only. */
 public final class PastMoment {
@@ -28,6 +30,16 @@ public final class PastMoment {
       next++;
     }
     return reached.state();
+  }
+
+  /** The times of the facts of this kind, in order. */
+  public List<Long> times(Predicate<Fact> kind) {
+    return facts.stream().filter(each -> kind.test(each.fact())).map(FactRecord::atMicros).toList();
+  }
+
+  /** The first available moment. */
+  public long startMicros() {
+    return facts.isEmpty() ? endMicros() : facts.getFirst().atMicros();
   }
 
   /** The last available moment. */

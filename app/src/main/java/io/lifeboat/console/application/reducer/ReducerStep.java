@@ -61,6 +61,7 @@ public final class ReducerStep {
         || fact instanceof Fact.Replication
         || fact instanceof Fact.LogBlock
         || fact instanceof Fact.ClientTally
+        || fact instanceof Fact.WritesCounted
         || fact instanceof Fact.Traffic
         || fact instanceof Fact.ClientOperations
         || fact instanceof Fact.LogShape
@@ -126,6 +127,7 @@ public final class ReducerStep {
       case Fact.Replication f -> draft.logs = LogsReducer.replication(draft.logs, f, draft.at);
       case Fact.LogBlock _, Fact.BallotOvertaken _, Fact.NodeDied _, Fact.ConnectionRefused _ -> {}
       case Fact.ClientTally _ -> {}
+      case Fact.WritesCounted f -> draft.client = draft.client.with(f);
       case Fact.Traffic f -> draft.links = LinksReducer.traffic(draft.links, f);
       case Fact.ClientOperations f -> clientOperations(f);
       case Fact.LogShape f -> draft.logs = LogsReducer.shape(draft.logs, f);

@@ -1,9 +1,15 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.fact.Fact;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The figures of client requests in the last counting period: rates per second, and latencies in
  * milliseconds, which are NaN when nothing was acknowledged. Totals count from the start of the
  * run.
+ *
+ * @param writes the ledger of acknowledged writes; null before the first one, and in older
+ *     recordings
  */
 public record ClientView(
     double acknowledgedPerSecond,
@@ -17,7 +23,25 @@ public record ClientView(
     long totalAcknowledged,
     long totalRefused,
     long totalFailed,
-    long totalNotKnown) {
+    long totalNotKnown,
+    Fact.@Nullable WritesCounted writes) {
   public static final ClientView NONE =
-      new ClientView(0, 0, 0, 0, 0, 0, Double.NaN, Double.NaN, 0, 0, 0, 0);
+      new ClientView(0, 0, 0, 0, 0, 0, Double.NaN, Double.NaN, 0, 0, 0, 0, null);
+
+  public ClientView with(Fact.WritesCounted counted) {
+    return new ClientView(
+        acknowledgedPerSecond,
+        readsPerSecond,
+        writesPerSecond,
+        refusedPerSecond,
+        notKnownPerSecond,
+        inFlight,
+        p50Ms,
+        p99Ms,
+        totalAcknowledged,
+        totalRefused,
+        totalFailed,
+        totalNotKnown,
+        counted);
+  }
 }

@@ -55,6 +55,7 @@ public enum HeadlineMsg implements MessageKey {
 
   // Damage
   FILES_CHANGED,
+  DAMAGE_FOUND,
   MEMORY_CHANGED,
   NOT_DETECTED,
   DETECTED;

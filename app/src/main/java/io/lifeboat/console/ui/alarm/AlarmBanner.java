@@ -6,6 +6,7 @@ import io.lifeboat.console.application.alarm.AlarmLine;
 import io.lifeboat.console.application.alarm.AlarmPriority;
 import io.lifeboat.console.application.alarm.AlarmState;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.ui.control.SteadyButton;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
@@ -13,12 +14,14 @@ import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Locale;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Shows the most urgent unacknowledged alarm. It always uses the latest state, because a frozen
  * display must not hide an alarm.
  */
-public final class AlarmBanner extends VBox {
+public final class AlarmBanner extends HBox {
   /** For this long after the alarm changes, a click may have been meant for the previous one. */
   private static final long GRACE_NANOS = 500_000_000L;
 
@@ -38,8 +41,8 @@ public final class AlarmBanner extends VBox {
   private final Label title = new Label();
   private final Label since = new Label();
   private final Label flood = new Label();
+  private final Label news = new Label();
   private final Button more = new Button();
-  private final Button acknowledge = new Button();
   private final ToggleButton whatToDo = new ToggleButton();
   private final Tooltip when = new Tooltip();
   private final Tooltip whole = new Tooltip();
@@ -70,29 +73,50 @@ public final class AlarmBanner extends VBox {
     more.setId("banner-more");
     more.getStyleClass().addAll("flat", "small");
     more.setOnAction(e -> operator.openList());
-    acknowledge.setId("banner-acknowledge");
-    acknowledge.textProperty().bind(i18n.bind(AlarmBoardMsg.ACKNOWLEDGE_KEY));
-    acknowledge.setOnAction(e -> acknowledge());
     whatToDo.setId("banner-what-to-do");
     whatToDo.textProperty().bind(i18n.bind(AlarmBoardMsg.WHAT_TO_DO));
     whatToDo.setOnAction(e -> showAdvice(whatToDo.isSelected()));
     priority.setMinWidth(USE_PREF_SIZE);
     since.setMinWidth(USE_PREF_SIZE);
-    flood.setMinWidth(0);
+    flood.setMinWidth(USE_PREF_SIZE);
+    news.setId("banner-news");
+    news.getStyleClass().add("alarm-news");
+    news.setMinWidth(0);
     more.setMinWidth(USE_PREF_SIZE);
-    // Always one line high, so that the controls below never move.
-    HBox words = new HBox(10, title, since, flood, more);
-    words.setAlignment(Pos.CENTER_LEFT);
+    VBox words = new VBox(title, new HBox(8, priority, since, flood, news));
+    words.getStyleClass().add("alarm-words");
     words.setMinWidth(0);
     HBox.setHgrow(words, Priority.ALWAYS);
-    acknowledge.setMinWidth(USE_PREF_SIZE);
     whatToDo.setMinWidth(USE_PREF_SIZE);
-    HBox row = new HBox(10, mark, priority, words, acknowledge, whatToDo);
-    row.setAlignment(Pos.CENTER_LEFT);
-    getChildren().addAll(row, advice);
+    getChildren().addAll(mark, words, more, whatToDo);
+    advice.getStyleClass().add("floating");
+    advice.setMaxHeight(USE_PREF_SIZE);
+    StackPane.setAlignment(advice, Pos.TOP_CENTER);
     showAdvice(false);
     setShown(false);
     i18n.languageProperty().addListener((o, was, is) -> render());
+  }
+
+  /** The guidance, which lies on top of the page so that opening it moves nothing. */
+  public Node advice() {
+    return advice;
+  }
+
+  /** The action that answers the displayed alarm. */
+  public SteadyButton.Offer acknowledgement() {
+    String name = i18n.text(AlarmBoardMsg.ACKNOWLEDGE_KEY);
+    return new SteadyButton.Offer(
+        "banner-acknowledge",
+        AlarmBoardMsg.ACKNOWLEDGE_KEY,
+        name,
+        title.getText(),
+        true,
+        this::acknowledge);
+  }
+
+  /** Keeps the sentence that the alarm has replaced in sight, in small type. */
+  public void showNews(String sentence) {
+    news.setText(sentence);
   }
 
   /** Draws the alarms of this state. */
@@ -154,7 +178,6 @@ public final class AlarmBanner extends VBox {
       getParent().requestFocus();
     }
     setVisible(shown);
-    setManaged(shown);
   }
 
   /** Acknowledges the displayed alarm, unless it has only just replaced another. */

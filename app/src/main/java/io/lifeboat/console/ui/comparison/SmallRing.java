@@ -46,14 +46,14 @@ final class SmallRing extends VBox {
     ring.getChildren().clear();
     for (int i = 0; i < nodes.size(); i++) {
       RingCourse.Place node = nodes.get(i);
-      RoleMark mark = new RoleMark(MARK);
+      RoleMark mark = new RoleMark(node.node().toString(), MARK);
       mark.setMark(
           Mark.of(
               node.status(),
               node.role(),
               node.role() == Role.LEADER && node.term() < leading,
               node.cutOff()));
-      Label card = new Label(node.node() + " · " + node.term(), mark);
+      Label card = new Label(String.valueOf(node.term()), mark);
       card.setContentDisplay(ContentDisplay.TOP);
       card.setGraphicTextGap(0);
       double angle = 2 * Math.PI * i / nodes.size();

@@ -6,12 +6,27 @@ import io.lifeboat.console.application.state.NodeView;
 import java.util.Locale;
 
 /**
- * How a node is drawn: shape and letter together, never colour alone.
+ * How a node is drawn: by shape and size, never by colour alone.
  *
- * @param cutOff whether it has a dashed ring, which means cut off or not responding
+ * @param cutOff whether it is hollow, which means cut off or not responding
  * @param votes the votes granted, out of {@code voters}; drawn for a candidate only
  */
-public record Mark(Shape shape, String letter, boolean cutOff, int votes, int voters) {
+public record Mark(Shape shape, boolean cutOff, int votes, int voters, Badge badge) {
+
+  /** The sign at a node's edge for a problem that its shape does not show. */
+  public enum Badge {
+    NONE,
+    BEHIND,
+    NO_ANSWER,
+    /** Damage that the user has caused and the cluster has not detected. */
+    UNNOTICED,
+    DIFFERS,
+    DAMAGED;
+
+    public boolean isDamage() {
+      return compareTo(UNNOTICED) >= 0;
+    }
+  }
 
   /** One shape for each state. */
   public enum Shape {
@@ -32,31 +47,52 @@ public record Mark(Shape shape, String letter, boolean cutOff, int votes, int vo
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Whether something is wrong with the node. */
-    public boolean isAbnormal() {
-      return this == STALE_LEADER || this == KILLED || this == QUARANTINED;
+    /** Its sign where there is no room for a mark. */
+    public String letter() {
+      return switch (this) {
+        case LEADER, STALE_LEADER -> "L";
+        case CANDIDATE -> "C";
+        case FOLLOWER -> "F";
+        case PASSIVE -> "P";
+        case INACTIVE -> "I";
+        case STOPPED -> "S";
+        case KILLED -> "K";
+        case QUARANTINED -> "Q";
+        case FROZEN -> "||";
+        case STARTING -> "…";
+        case UNKNOWN -> "?";
+      };
     }
 
-    /** Whether the node is in transition or was stopped gracefully. */
-    public boolean isNotable() {
-      return this == FROZEN || this == STOPPED || this == CANDIDATE;
+    /** Whether its process does nothing. */
+    public boolean isDown() {
+      return this == KILLED || this == STOPPED || this == QUARANTINED || this == FROZEN;
     }
   }
 
-  public static final Mark NOT_KNOWN = new Mark(Shape.UNKNOWN, "?", false, 0, 0);
+  public static final Mark NOT_KNOWN = new Mark(Shape.UNKNOWN, false, 0, 0, Badge.NONE);
 
   /** The mark of a node in a cluster with this number of voters. */
   public static Mark of(NodeView node, int voters) {
     Shape shape = shape(node.status(), node.role(), node.staleLeader());
     int votes = shape == Shape.CANDIDATE ? node.votesGranted().size() : 0;
     boolean cutOff = (node.cutOff() || node.unreachable()) && node.status() == NodeStatus.RUNNING;
-    return new Mark(shape, letter(shape, node.role()), cutOff, votes, voters);
+    return new Mark(shape, cutOff, votes, voters, Badge.NONE);
   }
 
   /** A mark without votes. */
   public static Mark of(NodeStatus status, Role role, boolean staleLeader, boolean cutOff) {
     Shape shape = shape(status, role, staleLeader);
-    return new Mark(shape, letter(shape, role), cutOff && status == NodeStatus.RUNNING, 0, 0);
+    return new Mark(shape, cutOff && status == NodeStatus.RUNNING, 0, 0, Badge.NONE);
+  }
+
+  public Mark with(Badge next) {
+    return new Mark(shape, cutOff, votes, voters, next);
+  }
+
+  /** Draws a node that runs as hollow, because it reaches no majority. */
+  public Mark withoutQuorum() {
+    return new Mark(shape, !shape.isDown(), votes, voters, badge);
   }
 
   private static Shape shape(NodeStatus status, Role role, boolean staleLeader) {
@@ -80,25 +116,5 @@ public record Mark(Shape shape, String letter, boolean cutOff, int votes, int vo
       case PROMOTABLE, PASSIVE -> Shape.PASSIVE;
       case INACTIVE -> Shape.INACTIVE;
     };
-  }
-
-  private static String letter(Shape shape, Role role) {
-    return switch (shape) {
-      case LEADER, STALE_LEADER -> "L";
-      case CANDIDATE -> "C";
-      case FOLLOWER -> "F";
-      case PASSIVE -> "P";
-      case INACTIVE -> "I";
-      case STOPPED -> "S";
-      case KILLED -> "K";
-      case QUARANTINED -> "Q";
-      case FROZEN -> frozenLetter(role);
-      case STARTING -> "…";
-      case UNKNOWN -> "?";
-    };
-  }
-
-  private static String frozenLetter(Role role) {
-    return letter(byRole(role), role);
   }
 }

@@ -4,17 +4,22 @@ import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Control;
 import javafx.scene.control.Skin;
 
-/** The mark of a node: role and state by shape and letter. */
+/** The mark of a node: its name in a shape that shows role and state. */
 public final class RoleMark extends Control {
   private final ObjectProperty<Mark> mark =
       new SimpleObjectProperty<>(this, "mark", Mark.NOT_KNOWN);
   private final DoubleProperty diameter = new SimpleDoubleProperty(this, "diameter");
 
-  public RoleMark(double diameter) {
+  private final StringProperty name = new SimpleStringProperty(this, "name");
+
+  public RoleMark(String name, double diameter) {
+    this.name.set(name);
     this.diameter.set(diameter);
     getStyleClass().add("role-mark");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
@@ -30,6 +35,10 @@ public final class RoleMark extends Control {
     if (!value.equals(mark.get())) {
       mark.set(value);
     }
+  }
+
+  public StringProperty nameProperty() {
+    return name;
   }
 
   public DoubleProperty diameterProperty() {

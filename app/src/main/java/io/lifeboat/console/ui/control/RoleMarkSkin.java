@@ -1,133 +1,169 @@
 package io.lifeboat.console.ui.control;
 
-import javafx.geometry.VPos;
+import javafx.scene.Group;
 import javafx.scene.control.SkinBase;
-import javafx.scene.layout.Pane;
-import javafx.scene.paint.Color;
 import javafx.scene.shape.Circle;
+import javafx.scene.shape.Ellipse;
 import javafx.scene.shape.Line;
 import javafx.scene.shape.Polygon;
-import javafx.scene.shape.Rectangle;
+import javafx.scene.shape.SVGPath;
 import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextBoundsType;
+import javafx.scene.transform.Rotate;
+import javafx.scene.transform.Scale;
+import javafx.scene.transform.Translate;
 
-/** Draws a {@link RoleMark} from shapes; all paint comes from the style sheet. */
+/**
+ * Draws a {@link RoleMark} from shapes; all paint comes from the style sheet. The shapes are drawn
+ * for a radius of {@value #R} and then scaled, with their lines and letters.
+ */
 final class RoleMarkSkin extends SkinBase<RoleMark> {
-  private final Pane pane = new Pane();
+  private static final double R = 30;
+  private static final String CROWN = "M-11 -11 L-13 -23 L-6 -17 L0 -26 L6 -17 L13 -23 L11 -11 Z";
+  private static final String CRACK = "M0 -28 L-7 -17 L6 -7 L-6 6 L6 17 L0 28";
+  private static final double BADGE_X = 24;
+  private static final double BADGE_Y = -24;
+
+  private final Group drawing = new Group();
+  private final Scale scale = new Scale();
 
   RoleMarkSkin(RoleMark control) {
     super(control);
-    getChildren().add(pane);
+    drawing.setManaged(false);
+    drawing.getTransforms().add(scale);
+    getChildren().add(drawing);
     registerChangeListener(control.markProperty(), o -> build());
-    registerChangeListener(control.diameterProperty(), o -> build());
+    registerChangeListener(control.nameProperty(), o -> build());
+    registerChangeListener(control.diameterProperty(), o -> fit());
     build();
+    fit();
+  }
+
+  private void fit() {
+    double radius = getSkinnable().diameterProperty().get() / 2;
+    scale.setX(radius / R);
+    scale.setY(radius / R);
+    drawing.setLayoutX(radius);
+    drawing.setLayoutY(radius);
   }
 
   private void build() {
-    pane.getChildren().clear();
+    drawing.getChildren().clear();
     Mark mark = getSkinnable().markProperty().get();
-    double d = getSkinnable().diameterProperty().get();
-    double r = d / 2;
-    switch (mark.shape()) {
-      case LEADER -> {
-        body(new Circle(r, r, r * 0.88), "leader");
-        add(new Circle(r, r, r * 0.68), "inner-ring");
-      }
-      case STALE_LEADER -> {
-        body(new Circle(r, r, r * 0.88), "stale-leader");
-        add(new Circle(r, r, r * 0.68), "inner-ring", "stale");
-      }
-      case CANDIDATE ->
-          body(new Polygon(r, r * 0.02, r * 1.95, r * 1.72, r * 0.05, r * 1.72), "candidate");
-      case FOLLOWER -> body(new Circle(r, r, r * 0.80), "follower");
-      case PASSIVE -> body(new Circle(r, r, r * 0.55), "passive");
-      case INACTIVE -> body(new Circle(r, r, r * 0.80), "inactive");
-      case STOPPED -> crossedSquare(r, "stopped");
-      case KILLED -> crossedSquare(r, "killed");
-      case QUARANTINED -> brokenHexagon(r);
-      case FROZEN -> {
-        body(new Circle(r, r, r * 0.80), "frozen");
-        for (double x : new double[] {0.62, 1.38}) {
-          add(new Line(r * x, r * 0.42, r * x, r * 1.58), "bar");
-        }
-      }
-      case STARTING -> body(new Circle(r, r, r * 0.80), "starting");
-      case UNKNOWN -> body(new Circle(r, r, r * 0.80), "unknown");
-    }
-    letter(mark, r);
+    boolean leads = mark.shape() == Mark.Shape.LEADER || mark.shape() == Mark.Shape.STALE_LEADER;
+    boolean cracked = mark.badge().isDamage() && !leads && !mark.shape().isDown();
+    drawing.getStyleClass().setAll(mark.shape().styleClass());
     if (mark.cutOff()) {
-      add(new Circle(r, r, r * 1.12), "cut-off-ring");
+      drawing.getStyleClass().add("hollow");
     }
-    votes(mark, r);
-    pane.setMinSize(d, d);
-    pane.setPrefSize(d, d);
-    pane.setMaxSize(d, d);
+    if (cracked) {
+      drawing.getStyleClass().add(mark.badge() == Mark.Badge.UNNOTICED ? "unnoticed" : "damaged");
+    }
+    if (cracked) {
+      halves();
+    } else {
+      body(mark.shape());
+    }
+    if (leads) {
+      SVGPath crown = new SVGPath();
+      crown.setContent(CROWN);
+      add(crown, "crown");
+    }
+    write(getSkinnable().nameProperty().get(), 0, leads ? 5 : 0, "name");
+    votes(mark);
+    badge(mark.badge());
   }
 
-  private void crossedSquare(double r, String name) {
-    double a = r * 0.28;
-    double b = r * 1.72;
-    body(new Rectangle(a, a, b - a, b - a), name);
-    add(new Line(a, a, b, b), "cross", name);
-    add(new Line(a, b, b, a), "cross", name);
-    add(new Circle(r, r, r * 0.42), "letter-ground");
+  private void body(Mark.Shape shape) {
+    switch (shape) {
+      case CANDIDATE ->
+          add(new Polygon(0, -R * 1.15, R * 1.15, 0, 0, R * 1.15, -R * 1.15, 0), "body");
+      case KILLED, STOPPED, QUARANTINED -> {
+        add(new Circle(R - 2), "body");
+        add(new Line(-R * 0.9, R * 0.9, R * 0.9, -R * 0.9), "stroke");
+        if (shape != Mark.Shape.STOPPED) {
+          add(new Line(-R * 0.9, -R * 0.9, R * 0.9, R * 0.9), "stroke");
+        }
+        add(new Ellipse(15, 11), "name-ground");
+      }
+      case FROZEN -> {
+        add(new Circle(R - 2), "body");
+        add(new Line(-21, -R + 3, -21, R - 3), "stroke");
+        add(new Line(21, -R + 3, 21, R - 3), "stroke");
+      }
+      case PASSIVE -> add(new Circle(R * 0.75), "body");
+      case LEADER, STALE_LEADER, FOLLOWER, INACTIVE, STARTING, UNKNOWN ->
+          add(new Circle(R - 1), "body");
+    }
   }
 
-  /** A ring with a gap and a crack at the upper right. */
-  private void brokenHexagon(double r) {
-    body(
-        new Polygon(
-            r * 0.05, r, r * 0.52, r * 0.18, r * 1.2, r * 0.18, r * 1.05, r * 0.5, r * 1.5, r * 0.5,
-            r * 1.95, r, r * 1.48, r * 1.82, r * 0.52, r * 1.82),
-        "quarantined");
-    add(new Line(r * 1.2, r * 0.18, r * 1.05, r * 0.5), "crack");
+  /** A damaged node is broken in two, which can be seen from afar. */
+  private void halves() {
+    for (int side : new int[] {-1, 1}) {
+      SVGPath half = new SVGPath();
+      half.setContent(CRACK + " A28 28 0 0 " + (side < 0 ? 1 : 0) + " 0 -28 Z");
+      half.getTransforms().addAll(new Translate(side * 4, 0), new Rotate(side * 13, 0, R));
+      add(half, "body");
+    }
+    add(new Ellipse(15, 11), "name-ground");
   }
 
-  private void votes(Mark mark, double r) {
+  private void votes(Mark mark) {
     if (mark.voters() == 0 || mark.shape() != Mark.Shape.CANDIDATE) {
       return;
     }
-    double step = Math.min(r * 0.36, r * 2.2 / mark.voters());
-    double x = r - step * (mark.voters() - 1) / 2;
+    double step = Math.min(R * 0.4, R * 2.2 / mark.voters());
+    double x = -step * (mark.voters() - 1) / 2;
     for (int i = 0; i < mark.voters(); i++) {
-      Circle dot = new Circle(x + i * step, r * 2.02, step * 0.34);
-      add(dot, "vote", i < mark.votes() ? "granted" : "open");
+      add(
+          new Circle(x + i * step, R * 1.4, step * 0.36),
+          "vote",
+          i < mark.votes() ? "granted" : "open");
     }
   }
 
-  private void letter(Mark mark, double r) {
-    Text letter = new Text(mark.letter());
-    letter.getStyleClass().addAll("letter", size(r));
-    letter.setBoundsType(TextBoundsType.VISUAL);
-    letter.setTextOrigin(VPos.CENTER);
-    pane.getChildren().add(letter);
-    letter.applyCss();
-    double dy = mark.shape() == Mark.Shape.CANDIDATE ? r * 0.18 : 0;
-    letter
-        .layoutBoundsProperty()
+  private void badge(Mark.Badge badge) {
+    switch (badge) {
+      case NONE -> {}
+      case BEHIND -> round("«");
+      case NO_ANSWER -> round("?");
+      case DAMAGED -> triangle("!", "risk");
+      case UNNOTICED -> triangle("!", "caused");
+      case DIFFERS -> triangle("≠", "risk");
+    }
+  }
+
+  private void round(String sign) {
+    add(new Circle(BADGE_X, BADGE_Y, 11), "badge", "risk");
+    write(sign, BADGE_X, BADGE_Y, "sign", "risk");
+  }
+
+  private void triangle(String sign, String tone) {
+    double x = BADGE_X + 16;
+    add(new Polygon(x, BADGE_Y - 24, x + 22, BADGE_Y + 14, x - 22, BADGE_Y + 14), "badge", tone);
+    write(sign, x, BADGE_Y + 2, "sign", tone);
+  }
+
+  private void write(String words, double x, double y, String... styleClasses) {
+    Text text = new Text(words);
+    text.getStyleClass().addAll(styleClasses);
+    text.setBoundsType(TextBoundsType.VISUAL);
+    drawing.getChildren().add(text);
+    text.applyCss();
+    text.layoutBoundsProperty()
         .subscribe(
             bounds -> {
-              letter.setLayoutX(r - bounds.getMinX() - bounds.getWidth() / 2);
-              letter.setLayoutY(r + dy - bounds.getMinY() - bounds.getHeight() / 2);
+              text.setLayoutX(x - bounds.getCenterX());
+              text.setLayoutY(y - bounds.getCenterY());
             });
-  }
-
-  private static String size(double r) {
-    return r >= 20 ? "large" : r >= 14 ? "medium" : "small";
-  }
-
-  private void body(Shape shape, String name) {
-    add(shape, "body", name);
   }
 
   private void add(Shape shape, String... styleClasses) {
     shape.getStyleClass().addAll(styleClasses);
-    // Style sheets apply to a new shape only in the next frame. Until then, draw it outlined rather
-    // than black.
-    shape.setFill(null);
-    shape.setStroke(Color.GRAY);
-    pane.getChildren().add(shape);
+    drawing.getChildren().add(shape);
+    // Without this, the style sheet would reach the shape only in the next frame.
+    shape.applyCss();
   }
 
   @Override

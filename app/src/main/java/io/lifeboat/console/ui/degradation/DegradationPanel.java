@@ -1,7 +1,10 @@
 package io.lifeboat.console.ui.degradation;
 
+import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.console.application.command.SwitchForecast;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
+import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.LiveScroll;
@@ -151,8 +154,15 @@ public final class DegradationPanel extends BorderPane {
     nothing.setManaged(decides != null);
     switch (page) {
       case SWITCHBOARD -> {
-        switchboard.show(model.switches());
-        matrix.show(model.treatments());
+        Map<RequestClass, RequestRates> rates = RequestRates.of(state);
+        switchboard.show(model.switches(), state.degradation(), rates);
+        matrix.show(
+            model.treatments(),
+            rates,
+            switchboard
+                .pointedAt()
+                .map(name -> SwitchForecast.ofFlipping(name, state.degradation()))
+                .orElse(Map.of()));
       }
       case GATEWAY -> gateway.show(state);
       case DECISIONS -> trace.show(state);
@@ -167,7 +177,6 @@ public final class DegradationPanel extends BorderPane {
   private void refresh() {
     head.refresh();
     switchboard.refresh();
-    matrix.refresh();
     gateway.refresh();
     trace.refresh();
     show(display.shown());

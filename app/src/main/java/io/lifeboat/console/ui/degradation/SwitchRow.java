@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.narration.DegradationWords;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.degradation.DegradationModel.Row;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -13,10 +14,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
@@ -41,6 +44,7 @@ final class SwitchRow extends VBox {
   private final Label inForce = new Label();
   private final Label computed = new Label();
   private final Label force = new Label();
+  private final Label forecast = new Label();
   private @Nullable SwitchPosition wanted;
   private SwitchPosition position = SwitchPosition.AUTO;
   private @Nullable Row shown;
@@ -85,14 +89,24 @@ final class SwitchRow extends VBox {
     inForce.setMinWidth(USE_PREF_SIZE);
     computed.setId("computed-" + id);
     computed.getStyleClass().add("computed");
-    computed.setMinWidth(USE_PREF_SIZE);
     force.setId("force-" + id);
     force.getStyleClass().add("force-words");
     force.setWrapText(true);
     force.setMinHeight(Region.USE_PREF_SIZE);
-    FlowPane line = new FlowPane(10, 4, title, positions, inForce, computed);
-    line.setRowValignment(javafx.geometry.VPos.CENTER);
-    getChildren().addAll(line, force);
+    forecast.setId("forecast-" + id);
+    forecast.getStyleClass().add("force-words");
+    computed.setMinWidth(0);
+    HBox line = new HBox(8, title, positions, inForce, computed);
+    line.setAlignment(Pos.CENTER_LEFT);
+    getChildren().addAll(line, forecast, force);
+  }
+
+  boolean hasKeyboard() {
+    return buttons.values().stream().anyMatch(Node::isFocusVisible);
+  }
+
+  void showForecast(Text text) {
+    forecast.setText(i18n.text(text));
   }
 
   static String word(SwitchPosition position) {

@@ -3,17 +3,26 @@ package io.lifeboat.console.ui.degradation;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.command.OperatorName;
+import io.lifeboat.console.application.command.SwitchForecast;
+import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.degradation.DegradationModel.Row;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -82,11 +91,42 @@ final class Switchboard extends VBox {
     }
   }
 
-  void show(List<Row> all) {
+  /** The switch that is being set, or else the one under the pointer or with the keyboard. */
+  Optional<DegradeSwitch> pointedAt() {
+    return Optional.ofNullable(turned)
+        .or(() -> rows.values().stream().filter(Node::isHover).findFirst())
+        .or(() -> rows.values().stream().filter(SwitchRow::hasKeyboard).findFirst())
+        .map(SwitchRow::name);
+  }
+
+  void show(List<Row> all, DegradationView view, Map<RequestClass, RequestRates> rates) {
     for (Row row : all) {
-      Objects.requireNonNull(rows.get(row.name())).show(row);
+      SwitchRow shown = Objects.requireNonNull(rows.get(row.name()));
+      shown.show(row);
+      shown.showForecast(forecast(row.name(), view, rates));
     }
     form.show();
+  }
+
+  private static Text forecast(
+      DegradeSwitch name, DegradationView view, Map<RequestClass, RequestRates> rates) {
+    Text flip =
+        Text.of(view.isOn(name) ? DegradationPanelMsg.FLIP_OFF : DegradationPanelMsg.FLIP_ON);
+    Set<RequestClass> changed = SwitchForecast.ofFlipping(name, view).keySet();
+    if (changed.isEmpty()) {
+      return Text.of(
+          view.treatments().isEmpty() ? UiMsg.NOT_KNOWN : DegradationPanelMsg.FLIP_NOTHING, flip);
+    }
+    double affected =
+        rates.entrySet().stream()
+            .filter(each -> changed.contains(each.getKey()))
+            .mapToDouble(each -> each.getValue().all())
+            .sum();
+    return Text.of(
+        rates.isEmpty() ? DegradationPanelMsg.FLIP_CHANGES : DegradationPanelMsg.FLIP_RATE,
+        flip,
+        changed.size(),
+        affected);
   }
 
   void refresh() {

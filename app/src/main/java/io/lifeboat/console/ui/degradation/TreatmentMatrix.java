@@ -1,30 +1,26 @@
 package io.lifeboat.console.ui.degradation;
 
 import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.narration.DegradationWords;
+import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import javafx.geometry.VPos;
+import java.util.Map;
+import java.util.Objects;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.ColumnConstraints;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.Ikon;
-import org.kordamp.ikonli.javafx.FontIcon;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /** Shows how each request class is handled and why. Rows are kinds, columns are priorities. */
 final class TreatmentMatrix extends VBox {
@@ -32,7 +28,7 @@ final class TreatmentMatrix extends VBox {
   private final GridPane grid = new GridPane();
   private final Label unknown = new Label();
   private final Label spare = new Label();
-  private List<ClassTreatment> shown = List.of();
+  private final Map<RequestClass, TreatmentCell> cells = new HashMap<>();
 
   TreatmentMatrix(I18n i18n) {
     this.i18n = i18n;
@@ -48,12 +44,12 @@ final class TreatmentMatrix extends VBox {
     names.setMinWidth(Region.USE_PREF_SIZE);
     grid.getColumnConstraints().add(names);
     for (RequestPriority ignored : RequestPriority.values()) {
-      ColumnConstraints cells = new ColumnConstraints();
-      cells.setHgrow(Priority.ALWAYS);
-      cells.setFillWidth(true);
-      cells.setMinWidth(0);
-      cells.setPrefWidth(100);
-      grid.getColumnConstraints().add(cells);
+      ColumnConstraints column = new ColumnConstraints();
+      column.setHgrow(Priority.ALWAYS);
+      column.setFillWidth(true);
+      column.setMinWidth(0);
+      column.setPrefWidth(100);
+      grid.getColumnConstraints().add(column);
     }
     unknown.setId("treatments-unknown");
     unknown.textProperty().bind(i18n.bind(DegradationPanelMsg.MATRIX_UNKNOWN));
@@ -66,89 +62,46 @@ final class TreatmentMatrix extends VBox {
     spare.setMinHeight(USE_PREF_SIZE);
     spare.managedProperty().bind(spare.visibleProperty());
     getChildren().addAll(heading, unknown, grid, spare);
-    render();
-  }
-
-  void show(List<ClassTreatment> next) {
-    if (!next.equals(shown)) {
-      shown = next;
-      render();
-    }
-  }
-
-  void refresh() {
-    render();
-  }
-
-  private void render() {
-    boolean known = !shown.isEmpty();
-    unknown.setVisible(!known);
-    unknown.setManaged(!known);
-    grid.setVisible(known);
-    grid.setManaged(known);
-    spare.setVisible(shown.stream().anyMatch(TreatmentMatrix::isDegradedByPolicy));
-    grid.getChildren().clear();
     for (RequestPriority priority : RequestPriority.values()) {
-      Label head = new Label(i18n.text(DegradationWords.of(priority)));
-      head.getStyleClass().add("column-head");
-      grid.add(head, 1 + priority.ordinal(), 0);
+      grid.add(head(DegradationWords.of(priority), "column-head"), 1 + priority.ordinal(), 0);
     }
     for (RequestKind kind : RequestKind.values()) {
-      Label name = new Label(i18n.text(DegradationWords.of(kind)));
-      name.getStyleClass().add("row-label");
-      grid.add(name, 0, 1 + kind.ordinal());
+      grid.add(head(DegradationWords.of(kind), "row-label"), 0, 1 + kind.ordinal());
     }
-    for (ClassTreatment cell : shown) {
-      grid.add(cell(cell), 1 + cell.priority().ordinal(), 1 + cell.kind().ordinal());
+    for (RequestClass request : RequestClass.values()) {
+      TreatmentCell cell = new TreatmentCell(request, i18n);
+      cells.put(request, cell);
+      grid.add(cell, 1 + request.priority().ordinal(), 1 + request.kind().ordinal());
+    }
+  }
+
+  private Label head(Text text, String styleClass) {
+    Label label = new Label();
+    label.textProperty().bind(i18n.bind(text.key()));
+    label.getStyleClass().add(styleClass);
+    return label;
+  }
+
+  /**
+   * Updates the cells.
+   *
+   * @param would the changes that the switch under the pointer would make
+   */
+  void show(
+      List<ClassTreatment> all,
+      Map<RequestClass, RequestRates> rates,
+      Map<RequestClass, Treatment> would) {
+    unknown.setVisible(all.isEmpty());
+    unknown.setManaged(all.isEmpty());
+    grid.setVisible(!all.isEmpty());
+    spare.setVisible(all.stream().anyMatch(TreatmentMatrix::isDegradedByPolicy));
+    for (ClassTreatment each : all) {
+      RequestClass request = new RequestClass(each.kind(), each.priority());
+      Objects.requireNonNull(cells.get(request)).show(each, rates.get(request), would.get(request));
     }
   }
 
   private static boolean isDegradedByPolicy(ClassTreatment cell) {
     return cell.cause() == TreatmentCause.POLICY && cell.treatment() != Treatment.FULL;
-  }
-
-  private Region cell(ClassTreatment of) {
-    String what = i18n.text(DegradationWords.of(of.treatment()));
-    String why = i18n.text(DegradationWords.of(of.cause()));
-    Label word = new Label(what, new FontIcon(sign(of.treatment())));
-    word.setId("treatment-" + id(of.kind()) + "-" + id(of.priority()));
-    word.getStyleClass().add("treatment-word");
-    boolean plain =
-        of.treatment() == Treatment.FULL
-            && (of.cause() == TreatmentCause.POLICY || of.cause() == TreatmentCause.ADMIN);
-    Label cause = new Label(plain ? "" : why);
-    cause.setVisible(!plain);
-    cause.setManaged(!plain);
-    cause.setId("cause-" + id(of.kind()) + "-" + id(of.priority()));
-    cause.getStyleClass().add("treatment-cause");
-    word.setMinWidth(USE_PREF_SIZE);
-    FlowPane box = new FlowPane(6, 0, word, cause);
-    box.setPrefWrapLength(0);
-    box.setRowValignment(VPos.BASELINE);
-    box.getStyleClass().addAll("treatment", id(of.treatment()));
-    box.setMaxWidth(Double.MAX_VALUE);
-    String said =
-        i18n.text(
-            DegradationPanelMsg.CELL,
-            DegradationWords.of(of.kind(), of.priority()),
-            DegradationWords.of(of.treatment()),
-            DegradationWords.of(of.cause()));
-    word.setAccessibleText(said);
-    Tooltip.install(box, new Tooltip(said));
-    return box;
-  }
-
-  private static Ikon sign(Treatment treatment) {
-    return switch (treatment) {
-      case FULL -> MaterialDesignC.CHECK;
-      case STALE_READ -> MaterialDesignH.HISTORY;
-      case QUEUED -> MaterialDesignT.TIMER_SAND;
-      case READ_ONLY -> MaterialDesignP.PENCIL_OFF;
-      case SHED -> MaterialDesignC.CANCEL;
-    };
-  }
-
-  private static String id(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

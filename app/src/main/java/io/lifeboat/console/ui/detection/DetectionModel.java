@@ -88,10 +88,10 @@ record DetectionModel(List<Row> rows, Text summary, boolean trouble, Set<SwitchN
         : List.of(FilePart.values());
   }
 
-  /** The node to repair: the selected one, unless only others are damaged. */
-  NodeId toRepair(NodeId selected) {
+  /** A damaged node, if this one is not damaged itself. */
+  Optional<NodeId> damagedInsteadOf(NodeId node) {
     List<NodeId> damaged = nodes(rows.stream().filter(Row::damaged).toList());
-    return damaged.isEmpty() || damaged.contains(selected) ? selected : damaged.getFirst();
+    return damaged.contains(node) ? Optional.empty() : damaged.stream().findFirst();
   }
 
   // Rows

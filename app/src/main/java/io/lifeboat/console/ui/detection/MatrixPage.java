@@ -85,21 +85,12 @@ final class MatrixPage extends VBox {
     items.stream()
         .filter(item -> item.id().equals(id))
         .findFirst()
-        .ifPresent(item -> submit(item.command()));
-  }
-
-  private void submit(Command command) {
-    // Otherwise the button under the pointer would name a healthy node after the repair.
-    switch (command) {
-      case RebuildNode rebuild -> display.selectedProperty().set(rebuild.node());
-      case RepairRecords repair -> display.selectedProperty().set(repair.node());
-      default -> {}
-    }
-    actions.submit(command);
+        .ifPresent(item -> actions.submit(item.command()));
   }
 
   void show(DetectionModel model, ConsoleState state) {
-    matrix.show(model.rows(), DetectionModel.parts(state), display.selected());
+    NodeId marked = display.presentingProperty().get() ? null : display.selected();
+    matrix.show(model.rows(), DetectionModel.parts(state), marked);
     switches.show(model.switches(), state.run().algorithm());
     ActionButton repairRecords = Objects.requireNonNull(buttons.get("repair-records"));
     repairRecords.setVisible(DetectionModel.hasRecordAccess(state));
@@ -112,8 +103,8 @@ final class MatrixPage extends VBox {
     List<ActionItem> next = new ArrayList<>();
     if (node != null) {
       next.add(actions.item("scrub", new ScrubNode(node)));
-      next.add(actions.item("rebuild", new RebuildNode(model.toRepair(node))));
-      next.add(actions.item("repair-records", new RepairRecords(model.toRepair(node))));
+      next.add(actions.item("rebuild", new RebuildNode(node)));
+      next.add(actions.item("repair-records", new RepairRecords(node)));
     }
 
     next.add(actions.item("back-up", new BackUp()));
@@ -121,6 +112,9 @@ final class MatrixPage extends VBox {
       show(item.id(), i18n.text(item.name()), i18n.text(item.line()), item.isPossible());
     }
     items = List.copyOf(next);
+    if (node != null) {
+      model.damagedInsteadOf(node).ifPresent(damaged -> refuseRepairs(node, damaged));
+    }
     List<Command> all = new ArrayList<>();
     state.nodes().stream()
         .filter(each -> each.status() != NodeStatus.REMOVED)
@@ -135,6 +129,14 @@ final class MatrixPage extends VBox {
       show(ALL, i18n.text(DetectionPanelMsg.SCRUB_ALL), line, group.isPossible());
     }
     showPreview();
+  }
+
+  /** Repairing the wrong node would take a sound copy away while another is damaged. */
+  private void refuseRepairs(NodeId selected, NodeId damaged) {
+    String line = i18n.text(DetectionPanelMsg.SELECT_THE_DAMAGED, selected, damaged);
+    items.stream()
+        .filter(item -> item.id().equals("rebuild") || item.id().equals("repair-records"))
+        .forEach(item -> show(item.id(), i18n.text(item.name()), line, false));
   }
 
   private void show(String id, String name, String line, boolean possible) {

@@ -1,7 +1,11 @@
 package io.lifeboat.console.ui.display;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.LongProperty;
 import javafx.beans.property.ObjectProperty;
@@ -24,6 +28,9 @@ public final class Display {
       new SimpleBooleanProperty(this, "absoluteTime", true);
   private final LongProperty faultDurationMs = new SimpleLongProperty(this, "faultDurationMs", 0);
   private final ObjectProperty<@Nullable Long> moment = new SimpleObjectProperty<>(this, "moment");
+  private final ObjectProperty<@Nullable Command> previewed =
+      new SimpleObjectProperty<>(this, "previewed");
+  private final List<Consumer<NodeId>> onPick = new ArrayList<>();
   private ConsoleState latest;
   private ConsoleState shown;
   private boolean past;
@@ -78,6 +85,21 @@ public final class Display {
 
   public @Nullable NodeId selected() {
     return selected.get();
+  }
+
+  /** Selects a node that the user has clicked or named by key, even if it is selected already. */
+  public void pick(NodeId node) {
+    selected.set(node);
+    onPick.forEach(listener -> listener.accept(node));
+  }
+
+  public void addOnPick(Consumer<NodeId> listener) {
+    onPick.add(listener);
+  }
+
+  /** The command that the user points at, whose effect the picture previews; or null. */
+  public ObjectProperty<@Nullable Command> previewedProperty() {
+    return previewed;
   }
 
   public BooleanProperty frozenProperty() {

@@ -5,45 +5,50 @@ import io.lifeboat.console.application.drill.Drill;
 import io.lifeboat.console.application.drill.DrillDesk;
 import io.lifeboat.console.application.drill.DrillScore;
 import io.lifeboat.console.application.drill.DrillWords;
+import io.lifeboat.console.application.drill.Lesson;
 import io.lifeboat.console.application.drill.TaskState;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.TabGroup;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Look;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The debrief of a finished drill: the score with its reasons, a timeline, the effect of each
- * action, the lesson and next steps.
+ * The debrief of a finished drill on one page: the score, three lessons and the timeline. The
+ * reasons for the score, the tasks and the actions are tabs next to the timeline.
  */
 public final class DebriefView extends BorderPane {
   private final DrillDesk desk;
   private final I18n i18n;
-  private final Label title = DrillPanelWords.styled("", "panel-heading");
+  private final Label title = DrillPanelWords.styled("", "page-title");
   private final Label end = DrillPanelWords.plain("");
   private final Label total = DrillPanelWords.styled("", "drill-total");
   private final GridPane score = new GridPane();
   private final VBox times = new VBox();
   private final VBox tasks = new VBox();
   private final VBox effects = new VBox();
-  private final Label rule = DrillPanelWords.plain("");
-  private final Label section = DrillPanelWords.styled("", "muted");
+  private final HBox lessons = new HBox();
   private final Label empty;
   private final VBox content;
   private final DebriefCanvas picture;
   private final ActionButton again;
   private final ActionButton other;
   private final ActionButton next;
-  private final FlowPane tools;
+  private final HBox tools;
   private @Nullable Debrief shown;
 
   /** Creates the view for the most recent drill. */
@@ -51,7 +56,6 @@ public final class DebriefView extends BorderPane {
     this.desk = desk;
     this.i18n = i18n;
     setId("debrief");
-    getStyleClass().add("drill-panel");
     setMinSize(280, 150);
     title.setId("debrief-title");
     end.setId("debrief-end");
@@ -62,7 +66,7 @@ public final class DebriefView extends BorderPane {
     tasks.getStyleClass().add("drill-tasks");
     effects.setId("debrief-effects");
     effects.getStyleClass().add("drill-tasks");
-    rule.setId("debrief-rule");
+    lessons.setId("debrief-lessons");
     empty = DrillPanelWords.bound(i18n.bind(DrillMsg.DEBRIEF_EMPTY), "empty-words");
     empty.setId("debrief-empty");
     picture = new DebriefCanvas(i18n, look);
@@ -72,37 +76,38 @@ public final class DebriefView extends BorderPane {
         new ActionButton(
             "debrief-next",
             () -> desk.next().ifPresent(drill -> desk.start(drill, DrillDesk.anySeed())));
-    tools = new FlowPane(again, other, next);
-    tools.getStyleClass().add("drill-tools");
-    content =
-        new VBox(
-            title,
-            end,
-            total,
-            tools,
-            picture,
-            heading(DrillMsg.DEBRIEF_SCORE),
-            score,
-            times,
-            heading(DrillMsg.DEBRIEF_TASKS),
-            tasks,
-            heading(DrillMsg.DEBRIEF_EFFECTS),
-            effects,
-            heading(DrillMsg.DEBRIEF_RULE),
-            rule,
-            section);
-    content.getStyleClass().add("drill-content");
-    ScrollPane scroll = new ScrollPane(new VBox(empty, content));
-    scroll.setId("debrief-scroll");
-    scroll.setFitToWidth(true);
-    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-    setCenter(scroll);
+    tools = new HBox(6, again, other, next);
+    tools.setAlignment(Pos.CENTER_RIGHT);
+    tools.setMinWidth(USE_PREF_SIZE);
+    total.setMinWidth(USE_PREF_SIZE);
+    VBox words = new VBox(title, end);
+    words.setMinWidth(0);
+    HBox.setHgrow(words, Priority.ALWAYS);
+    HBox head = new HBox(words, total, tools);
+    head.getStyleClass().add("page-head");
+    head.setMinHeight(USE_PREF_SIZE);
+    lessons.setMinHeight(USE_PREF_SIZE);
+    TabGroup details = new TabGroup("debrief");
+    details.add("debrief-timeline", i18n.bind(DrillMsg.TAB_TIMELINE), scrolled(picture, times));
+    details.add("debrief-score", i18n.bind(DrillMsg.TAB_SCORE), scrolled(score));
+    details.add("debrief-tasks", i18n.bind(DrillMsg.TAB_TASKS), scrolled(tasks));
+    details.add("debrief-effects", i18n.bind(DrillMsg.TAB_EFFECTS), scrolled(effects));
+    details.setMinHeight(0);
+    VBox.setVgrow(details, Priority.ALWAYS);
+    content = new VBox(head, lessons, details);
+    content.setMinSize(0, 0);
+    setCenter(new StackPane(empty, content));
     i18n.languageProperty().addListener((o, was, is) -> render());
     render();
   }
 
-  private Label heading(DrillMsg words) {
-    return DrillPanelWords.bound(i18n.bind(words), "column-head");
+  private static ScrollPane scrolled(Node... parts) {
+    VBox box = new VBox(parts);
+    box.getStyleClass().add("drill-content");
+    ScrollPane scroll = new ScrollPane(box);
+    scroll.setFitToWidth(true);
+    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    return scroll;
   }
 
   /** In an exercise the instructor decides what comes next. */
@@ -141,8 +146,9 @@ public final class DebriefView extends BorderPane {
       did.add(DrillPanelWords.plain(i18n.text(DrillMsg.DEBRIEF_NO_ACTIONS)));
     }
     effects.getChildren().setAll(did);
-    rule.setText(debrief.drill().rule().words().in(i18n.language()));
-    section.setText(debrief.drill().rule().section());
+    lessons
+        .getChildren()
+        .setAll(Lesson.of(debrief).stream().map(each -> lesson(each, debrief.drill())).toList());
     again.show(i18n.text(DrillMsg.AGAIN), i18n.text(DrillMsg.AGAIN_MEANS), true);
     boolean drawn = debrief.drill().isDrawn();
     other.show(
@@ -156,6 +162,22 @@ public final class DebriefView extends BorderPane {
             .map(drill -> drill.title().in(i18n.language()))
             .orElse(i18n.text(DrillMsg.NEXT_NONE)),
         more);
+  }
+
+  private Node lesson(Lesson lesson, Drill drill) {
+    boolean isRule = lesson.kind() == Lesson.Kind.RULE;
+    Label words = DrillPanelWords.plain(i18n.text(lesson.words().apply(i18n.language())));
+    VBox card =
+        new VBox(DrillPanelWords.styled(i18n.text(lesson.heading()), "lesson-heading"), words);
+    if (isRule) {
+      words.setId("debrief-rule");
+      card.getChildren().add(DrillPanelWords.styled(drill.rule().section(), "muted"));
+    }
+    card.getStyleClass().addAll("lesson", lesson.kind().name().toLowerCase(Locale.ROOT));
+    card.setMinWidth(0);
+    card.setPrefWidth(isRule ? 1_500 : 1_000);
+    HBox.setHgrow(card, Priority.ALWAYS);
+    return card;
   }
 
   private void showScore(DrillScore sum, Drill drill) {

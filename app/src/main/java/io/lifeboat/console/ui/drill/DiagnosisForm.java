@@ -8,6 +8,7 @@ import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
@@ -104,6 +105,18 @@ final class DiagnosisForm extends VBox {
       nodes.getChildren().add(button);
     }
     judge();
+  }
+
+  /**
+   * Takes a node that was clicked on the ring. Before the kind is chosen, the trainee may only be
+   * looking at nodes, so each click replaces the last. After that, it adds or removes the node.
+   */
+  void pick(NodeId node) {
+    for (Node each : nodes.getChildren()) {
+      ToggleButton button = (ToggleButton) each;
+      boolean clicked = button.getText().equals(node.value());
+      button.setSelected(kinds.getValue() == null ? clicked : clicked != button.isSelected());
+    }
   }
 
   private List<NodeId> chosen() {

@@ -12,11 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
 import org.controlsfx.control.SegmentedButton;
 
 /** The Drills panel: catalogue, current drill, debrief and editor. */
@@ -27,7 +25,6 @@ public final class DrillPane extends BorderPane {
   private final DebriefView debrief;
   private final DrillEditor editor;
   private final Map<Page, ToggleButton> buttons = new EnumMap<>(Page.class);
-  private final Button leave = new Button();
   private Page page = Page.CATALOGUE;
   private boolean wasRunning;
   private boolean hadDebrief;
@@ -65,26 +62,11 @@ public final class DrillPane extends BorderPane {
       buttons.put(each, button);
       pages.getButtons().add(button);
     }
-    leave.setId("drill-leave");
-    leave.getStyleClass().add("small");
-    leave.textProperty().bind(i18n.bind(DrillMsg.LEAVE));
-    Tooltip means = new Tooltip();
-    means.textProperty().bind(i18n.bind(DrillMsg.LEAVE_MEANS));
-    leave.setTooltip(means);
-    leave.setOnAction(e -> desk.leave());
-    leave.setVisible(false);
-    leave.setManaged(false);
-    FlowPane head = new FlowPane(10, 4, pages, leave);
-    head.getStyleClass().add("policy-head");
+    HBox head = new HBox(pages);
+    head.getStyleClass().add("deck-header");
     setTop(head);
     desk.setOnChange(this::show);
     openPage(Page.CATALOGUE);
-  }
-
-  /** Offers a return to the user's own cluster during a drill. */
-  public void setLeavable() {
-    leave.setVisible(true);
-    leave.setManaged(true);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.drill;
 
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.drill.Diagnosis;
 import io.lifeboat.console.application.drill.DrillDesk;
 import io.lifeboat.console.application.drill.DrillView;
@@ -71,6 +72,7 @@ public final class DrillPanel extends BorderPane {
     given.setId("drill-diagnoses");
     giveUp = new ActionButton("drill-give-up", () -> asks(true));
     really = new ActionButton("drill-give-up-really", this::giveUp);
+    really.button().getStyleClass().add("destructive");
     goOn = new ActionButton("drill-go-on", () -> asks(false));
     ask.getStyleClass().add("drill-tools");
     ask.getChildren()
@@ -107,6 +109,9 @@ public final class DrillPanel extends BorderPane {
     asking = wants;
     show();
     if (wants) {
+      scroll.applyCss();
+      scroll.layout();
+      scroll.setVvalue(1);
       goOn.button().requestFocus();
     }
   }
@@ -157,7 +162,7 @@ public final class DrillPanel extends BorderPane {
     goOn.show(i18n.text(DrillMsg.GO_ON), i18n.text(DrillMsg.GO_ON_MEANS), true);
   }
 
-  private static Text state(DrillView view) {
+  static Text state(DrillView view) {
     Text obstacle = view.obstacle();
     Long left = view.leftMicros();
     return switch (view.phase()) {
@@ -237,6 +242,11 @@ public final class DrillPanel extends BorderPane {
     return DrillPanelWords.styled(
         i18n.text(said.right() ? DrillMsg.SAID_RIGHT : DrillMsg.SAID_WRONG, what),
         said.right() ? "drill-right" : "drill-wrong");
+  }
+
+  /** Takes a node that the trainee has clicked for the diagnosis. */
+  public void pick(NodeId node) {
+    diagnosis.pick(node);
   }
 
   /** Focuses the drill's controls. */

@@ -22,6 +22,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.Clipboard;
@@ -55,7 +56,6 @@ public final class FailoverView extends BorderPane {
   private ColumnWidths widths = ColumnWidths.NONE;
   private FailoverTable table = FailoverTable.of(ConsoleState.BLANK);
   private long seen = -1;
-  private boolean updating;
 
   /**
    * Creates an empty table.
@@ -109,14 +109,20 @@ public final class FailoverView extends BorderPane {
     column(FailoverMsg.COLUMN_GAP, FailoverMsg.GAP_LONG, texts::gap, texts::gapExplained)
         .getStyleClass()
         .add("figures-column");
-    view.getSelectionModel()
-        .selectedItemProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (is != null && !updating) {
-                onSelect.accept(is);
-              }
-            });
+    // Not on selection: the timeline replaces this table, which the arrow keys must not do.
+    view.setRowFactory(
+        table -> {
+          TableRow<FailoverRow> row = new TableRow<>();
+          row.setOnMouseClicked(e -> open(row.getItem()));
+          return row;
+        });
+    view.addEventFilter(
+        KeyEvent.KEY_PRESSED,
+        e -> {
+          if (e.getCode() == KeyCode.ENTER) {
+            open(view.getSelectionModel().getSelectedItem());
+          }
+        });
     view.addEventFilter(
         KeyEvent.KEY_PRESSED,
         e -> {
@@ -245,23 +251,24 @@ public final class FailoverView extends BorderPane {
     }
   }
 
+  private void open(@Nullable FailoverRow row) {
+    if (row != null) {
+      onSelect.accept(row);
+    }
+  }
+
   private void update(boolean sameScale) {
     FailoverRow selected = view.getSelectionModel().getSelectedItem();
-    updating = true;
-    try {
-      if (rows.size() == table.rows().size()) {
-        for (int i = 0; i < rows.size(); i++) {
-          if (!rows.get(i).equals(table.rows().get(i))) {
-            rows.set(i, table.rows().get(i));
-          }
+    if (rows.size() == table.rows().size()) {
+      for (int i = 0; i < rows.size(); i++) {
+        if (!rows.get(i).equals(table.rows().get(i))) {
+          rows.set(i, table.rows().get(i));
         }
-      } else {
-        rows.setAll(table.rows());
       }
-      reselect(selected);
-    } finally {
-      updating = false;
+    } else {
+      rows.setAll(table.rows());
     }
+    reselect(selected);
     if (!sameScale) {
       view.refresh();
     }

@@ -4,7 +4,6 @@ import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.control.RoleMark;
 import io.lifeboat.console.ui.control.Switch;
-import io.lifeboat.console.ui.control.Tile;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -59,7 +58,7 @@ public final class ControlGallery extends ScrollPane {
 
   public ControlGallery() {
     setId("control-gallery");
-    VBox all = new VBox(GAP * 2, controls(), actions(), tiles(), marks());
+    VBox all = new VBox(GAP * 2, controls(), actions(), marks());
     all.setPadding(new Insets(GAP));
     setContent(all);
     setFitToWidth(true);
@@ -115,27 +114,27 @@ public final class ControlGallery extends ScrollPane {
     return row(possible, impossible);
   }
 
-  private static FlowPane tiles() {
+  private static FlowPane marks() {
     FlowPane row = row();
-    for (Tile.Tone tone : Tile.Tone.values()) {
-      Tile tile = new Tile("gallery-tile-" + word(tone));
-      tile.show(word(tone), "3 of 5", tone);
-      row.getChildren().add(tile);
+    for (Mark.Shape shape : Mark.Shape.values()) {
+      row.getChildren().add(named(new Mark(shape, false, 1, 3, Mark.Badge.NONE), shape));
+    }
+    for (Mark.Badge badge : Mark.Badge.values()) {
+      row.getChildren()
+          .add(
+              named(
+                  new Mark(Mark.Shape.FOLLOWER, badge == Mark.Badge.NO_ANSWER, 0, 0, badge),
+                  badge));
     }
     return row;
   }
 
-  private static FlowPane marks() {
-    FlowPane row = row();
-    for (Mark.Shape shape : Mark.Shape.values()) {
-      RoleMark mark = new RoleMark(MARK);
-      boolean cutOff = shape == Mark.Shape.PASSIVE;
-      mark.setMark(new Mark(shape, shape.name().substring(0, 1), cutOff, 1, 3));
-      VBox named = new VBox(mark, new Label(word(shape)));
-      named.setAlignment(Pos.CENTER);
-      row.getChildren().add(named);
-    }
-    return row;
+  private static VBox named(Mark mark, Enum<?> name) {
+    RoleMark drawn = new RoleMark("n1", MARK);
+    drawn.setMark(mark);
+    VBox named = new VBox(GAP, drawn, new Label(word(name)));
+    named.setAlignment(Pos.CENTER);
+    return named;
   }
 
   private static FlowPane row(Node... nodes) {

@@ -15,7 +15,6 @@ public enum AlarmBoardMsg implements MessageKey {
 
   // Banner
   BANNER_SINCE,
-  BANNER_CALM,
   BANNER_GONE,
   BANNER_MORE,
   BANNER_FLOOD,

@@ -46,6 +46,7 @@ public enum DetectionPanelMsg implements MessageKey {
   SCRUB_ALL,
   SCRUB_ALL_LINE,
   PREVIEW_HINT,
+  SELECT_THE_DAMAGED,
   LEGEND,
   SWITCH_SCAN,
   SWITCH_SCRUBBING,

@@ -193,7 +193,7 @@ final class LogPainter {
     boolean stale = row.mark().shape() == Mark.Shape.STALE_LEADER;
     g.setFont(normal);
     g.setTextAlign(TextAlignment.CENTER);
-    g.fillText(row.mark().letter(), x, y);
+    g.fillText(row.mark().shape().letter(), x, y);
     if (stale || row.mark().cutOff()) {
       double r = layout.px() * 0.72;
       g.setStroke(stale ? palette.alarm() : palette.line());

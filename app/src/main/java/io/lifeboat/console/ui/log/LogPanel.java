@@ -68,6 +68,8 @@ public final class LogPanel extends BorderPane {
     // The details keep a minimum height. A short panel scrolls as a whole.
     details.setMinHeight(110);
     details.setPrefHeight(120);
+    details.visibleProperty().bind(bar.visibleProperty());
+    details.managedProperty().bind(bar.visibleProperty());
     VBox.setVgrow(details, Priority.ALWAYS);
     ScrollPane body = new LiveScroll(new VBox(canvas, key(), details));
     body.setId("log-body");
@@ -80,6 +82,7 @@ public final class LogPanel extends BorderPane {
     canvas.setOnChosen(this::chosen);
     canvas.choose(null, 0);
     display.selectedProperty().addListener((o, was, is) -> follow(is));
+    display.presentingProperty().addListener((o, was, is) -> follow(display.selected()));
     i18n.languageProperty().addListener((o, was, is) -> refresh());
     look.themeProperty().addListener((o, was, is) -> canvas.paint());
     look.textScaleProperty().addListener((o, was, is) -> canvas.requestLayout());
@@ -198,7 +201,9 @@ public final class LogPanel extends BorderPane {
 
   /** Marks the row of a node that was selected elsewhere, and keeps the selected index. */
   private void follow(@Nullable NodeId node) {
-    if (node != null && !node.equals(canvas.chosen())) {
+    if (display.presentingProperty().get()) {
+      canvas.choose(null, 0);
+    } else if (node != null && !node.equals(canvas.chosen())) {
       canvas.choose(node, 0);
     }
   }

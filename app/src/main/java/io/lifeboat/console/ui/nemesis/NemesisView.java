@@ -87,6 +87,12 @@ public final class NemesisView extends BorderPane {
     form.focusType();
   }
 
+  /** Opens and focuses the fault form as the user left it. */
+  public void showForm() {
+    openPage(form);
+    form.focusType();
+  }
+
   /** Sets the handler of Heal all, and whether faults can be locked. */
   public void setHealing(Consumer<String> heal, BooleanSupplier mayLock) {
     ledger.setHealing(heal, mayLock);

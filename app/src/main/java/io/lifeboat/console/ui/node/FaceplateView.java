@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.node;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Language;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.css.PseudoClass;
@@ -61,11 +63,14 @@ public final class FaceplateView extends VBox {
           "replace",
           "remove");
 
+  private static final Set<String> DESTRUCTIVE =
+      Set.of("kill", "freeze", "isolate", "stop", "replace", "remove");
+
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
   private final Label empty = new Label();
-  private final RoleMark mark = new RoleMark(44);
+  private final RoleMark mark = new RoleMark("", 40);
   private final Label name = new Label();
   private final Label role = new Label();
   private final GridPane comparison = new GridPane();
@@ -177,6 +182,12 @@ public final class FaceplateView extends VBox {
   private ActionButton button(String id) {
     ActionButton button = new ActionButton("action-" + id, () -> act(id));
     button.setOnLook(() -> previewAction(id));
+    button
+        .hoverProperty()
+        .subscribe((was, is) -> display.previewedProperty().set(is ? command(id) : null));
+    if (DESTRUCTIVE.contains(id)) {
+      button.button().getStyleClass().add("destructive");
+    }
     byId.put(id, button);
     return button;
   }
@@ -203,7 +214,17 @@ public final class FaceplateView extends VBox {
     onSetUp = listener;
   }
 
+  /** The action's command, or null while it is not possible. */
+  private @Nullable Command command(String id) {
+    return items.stream()
+        .filter(item -> item.id().equals(id) && item.isPossible())
+        .map(ActionItem::command)
+        .findFirst()
+        .orElse(null);
+  }
+
   private void act(String id) {
+    display.previewedProperty().set(null);
     items.stream()
         .filter(item -> item.id().equals(id))
         .findFirst()
@@ -235,6 +256,7 @@ public final class FaceplateView extends VBox {
       return;
     }
     mark.setMark(model.mark());
+    mark.nameProperty().set(model.node().toString());
     name.setText(model.node().toString());
     role.setText(i18n.text(model.role()));
     optional(disagreement, model.disagreement() == null ? null : i18n.text(model.disagreement()));

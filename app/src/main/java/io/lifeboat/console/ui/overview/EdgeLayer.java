@@ -18,9 +18,9 @@ import javafx.scene.text.Text;
 import javafx.scene.text.TextBoundsType;
 
 /**
- * Draws the links. Each fault has a letter and a dash pattern, and an arrow if it is one-way.
- * Anti-aliased lines are expensive, so they are cached in a group, whose bounds are minimal, and
- * redrawn only on change.
+ * Draws the links that carry something or have a fault. Each fault has a letter and a dash pattern,
+ * and an arrow if it is one-way. Anti-aliased lines are expensive, so they are cached in a group,
+ * whose bounds are minimal, and redrawn only on change.
  */
 final class EdgeLayer extends Group {
   private static final double MIDDLE = 0.5;
@@ -42,12 +42,12 @@ final class EdgeLayer extends Group {
     getChildren().clear();
     // Marks come last, so that no line runs over a letter.
     for (Edge edge : edges) {
-      if (layout.knows(edge.a()) && layout.knows(edge.b())) {
+      if (edge.isDrawn() && layout.knows(edge.a()) && layout.knows(edge.b())) {
         lines(edge, layout);
       }
     }
     for (Edge edge : edges) {
-      if (layout.knows(edge.a()) && layout.knows(edge.b())) {
+      if (edge.isDrawn() && layout.knows(edge.a()) && layout.knows(edge.b())) {
         marks(edge, layout);
       }
     }
@@ -106,8 +106,8 @@ final class EdgeLayer extends Group {
     if (edge.a().isClient()) {
       line.getStyleClass().add("client-edge");
     }
-    if (!edge.alive()) {
-      line.getStyleClass().add("dead");
+    if (edge.use() == OverviewViewModel.Use.REPLICATION) {
+      line.getStyleClass().add("replication");
     }
     marks.stream()
         .sorted()

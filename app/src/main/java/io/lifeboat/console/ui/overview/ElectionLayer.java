@@ -130,7 +130,7 @@ final class ElectionLayer extends Group {
   private void draw(Timer timer) {
     double x = layout.x(timer.node());
     double y = layout.y(timer.node());
-    double r = layout.mark() / 2 + 8;
+    double r = layout.mark() * 0.62;
     Arc track = new Arc(x, y, r, r, 0, 360);
     // The first frame may come before the styles.
     track.setFill(null);

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.overview;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
@@ -9,7 +10,6 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.nemesis.FaultForm;
-import io.lifeboat.console.ui.overview.OverviewViewModel.Card;
 import io.lifeboat.console.ui.overview.OverviewViewModel.Edge;
 import io.lifeboat.console.ui.overview.RingLayout.Place;
 import io.lifeboat.console.ui.theme.Palette;
@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.event.EventTarget;
 import javafx.geometry.BoundingBox;
@@ -39,12 +40,14 @@ import org.jspecify.annotations.Nullable;
  * node keeps its place permanently.
  */
 public final class OverviewView extends Region {
+  /** On the stage, a node that the speaker has picked keeps its halo for this long. */
+  private static final long PICKED_NANOS = 3_000_000_000L;
+
   private final Display display;
   private final I18n i18n;
   private final EdgeLayer edgeLayer = new EdgeLayer();
   private final ParticleLayer particleLayer = new ParticleLayer();
   private final ElectionLayer electionLayer;
-  private final Label timers = new Label();
   private final Pane cardLayer = new Pane();
   private final Label client = new Label();
   private final Label caption = new Label();
@@ -53,6 +56,8 @@ public final class OverviewView extends Region {
   private final Map<NodeId, NodeCardView> cards = new LinkedHashMap<>();
   private final ParticleField field = new ParticleField(7);
   private final CutLayer cutLayer = new CutLayer();
+  private final SideLayer sideLayer;
+  private final PreviewLayer previewLayer;
   private final PartitionDrawing drawing;
   private final LinkHover hover;
   private final RingMenus menus;
@@ -66,6 +71,9 @@ public final class OverviewView extends Region {
   private List<Edge> edges = List.of();
   private @Nullable OverviewViewModel last;
   private boolean resting;
+  private long pickedNanos;
+  private List<Object> drawnSides = List.of();
+  private List<Object> drawnPreview = List.of();
 
   public OverviewView(Display display, Actions actions, I18n i18n, Palette palette) {
     this.display = display;
@@ -75,6 +83,8 @@ public final class OverviewView extends Region {
     this.hover = new LinkHover(i18n, display::shown);
     this.menus = new RingMenus(display, actions, i18n);
     this.electionLayer = new ElectionLayer(i18n);
+    sideLayer = new SideLayer("side", i18n);
+    previewLayer = new PreviewLayer(i18n);
     setId("overview");
     getStyleClass().add("overview");
     cardLayer.setPickOnBounds(false);
@@ -91,25 +101,31 @@ public final class OverviewView extends Region {
     legend.setId("overview-legend");
     legend.getStyleClass().add("caption");
     legend.textProperty().bind(i18n.bind(UiMsg.OVERVIEW_LEGEND));
-    timers.setId("overview-timers");
-    timers.getStyleClass().add("caption");
-    timers.textProperty().bind(i18n.bind(LogMsg.TIMER_ESTIMATE));
-    timers.setVisible(false);
-    timers.setWrapText(true);
     notice.setId("overview-notice");
     notice.getStyleClass().add("notice-line");
     notice.setWrapText(true);
     client.setCache(true);
     caption.setCache(true);
     legend.setCache(true);
-    getChildren().addAll(edgeLayer, particleLayer, cardLayer, client, caption, legend, notice);
-    getChildren().addFirst(cutLayer.ground());
+    getChildren()
+        .addAll(
+            sideLayer, previewLayer.ground(), cutLayer.ground(), edgeLayer, particleLayer, client);
+    getChildren().addAll(cardLayer, electionLayer, previewLayer, caption, legend, notice);
     getChildren().addAll(cutLayer, hover);
-    getChildren().add(getChildren().indexOf(cardLayer) + 1, electionLayer);
-    getChildren().add(timers);
+    caption.visibleProperty().bind(display.presentingProperty().not());
     wireDrawing();
     wireLinks();
-    display.selectedProperty().addListener((o, was, is) -> markSelection());
+    display
+        .selectedProperty()
+        .addListener(
+            (o, was, is) -> {
+              pickedNanos = System.nanoTime();
+              markSelection();
+            });
+    display.previewedProperty().addListener((o, was, is) -> requestLayout());
+    display
+        .presentingProperty()
+        .addListener((o, was, is) -> pickedNanos = System.nanoTime() - PICKED_NANOS);
     setMinSize(320, 210);
   }
 
@@ -195,6 +211,9 @@ public final class OverviewView extends Region {
   }
 
   private void takeTraffic(ConsoleState state) {
+    if (field.leaveIfElsewhere(state)) {
+      hasNewMarks = true;
+    }
     if (!resting && !display.reduceMotionProperty().get() && !display.frozenProperty().get()) {
       field.take(state.traffic());
       field.follow(state);
@@ -205,8 +224,9 @@ public final class OverviewView extends Region {
   /** Updates the view; does nothing when nothing changed. */
   public void show(ConsoleState state) {
     takeTraffic(state);
+    markSelection();
     electionLayer.show(state);
-    timers.setVisible(electionLayer.hasTimers());
+    showCaption();
     OverviewViewModel model = OverviewViewModel.of(state);
     if (!model.equals(last)) {
       render(model);
@@ -216,6 +236,7 @@ public final class OverviewView extends Region {
   /** Draws everything again, in another language or another look. */
   public void refresh() {
     electionLayer.draw();
+    drawnSides = List.of();
     if (last != null) {
       render(last);
       requestLayout();
@@ -228,7 +249,7 @@ public final class OverviewView extends Region {
     if (!sameNodes) {
       rebuildCards(model);
     }
-    boolean fits = sameNodes && Objects.equals(notice(model), notice(last));
+    boolean fits = sameNodes && last != null && model.looksLike(last);
     for (Card card : model.cards()) {
       fits &= Objects.requireNonNull(cards.get(card.node())).show(card, i18n);
     }
@@ -248,10 +269,6 @@ public final class OverviewView extends Region {
     }
   }
 
-  private static @Nullable Text notice(@Nullable OverviewViewModel model) {
-    return model == null ? null : model.notice();
-  }
-
   private void rebuildCards(OverviewViewModel model) {
     cards.clear();
     cardLayer.getChildren().clear();
@@ -259,7 +276,7 @@ public final class OverviewView extends Region {
       NodeCardView view = new NodeCardView(card.node());
       wire(view);
       cards.put(card.node(), view);
-      cardLayer.getChildren().add(view);
+      cardLayer.getChildren().addAll(view, view.note());
     }
     markSelection();
   }
@@ -269,7 +286,7 @@ public final class OverviewView extends Region {
     card.setOnMousePressed(
         e -> {
           card.requestFocus();
-          display.selectedProperty().set(card.node());
+          display.pick(card.node());
           if (e.getButton() == MouseButton.PRIMARY) {
             menu.hide();
           }
@@ -304,13 +321,15 @@ public final class OverviewView extends Region {
       menus.fill(menu, card.node());
       menu.show(card, Side.BOTTOM, 0, 0);
     } else {
-      display.selectedProperty().set(card.node());
+      display.pick(card.node());
     }
   }
 
   private void markSelection() {
+    boolean shown =
+        !display.presentingProperty().get() || System.nanoTime() - pickedNanos < PICKED_NANOS;
     for (NodeCardView card : cards.values()) {
-      card.setSelected(card.node().equals(display.selected()));
+      card.setSelected(shown && card.node().equals(display.selected()));
     }
   }
 
@@ -346,7 +365,9 @@ public final class OverviewView extends Region {
     if (model == null) {
       return;
     }
-    String words = i18n.text(model.caption(resting));
+    String words =
+        i18n.text(
+            electionLayer.hasTimers() ? Text.of(LogMsg.TIMER_ESTIMATE) : model.caption(resting));
     // Moves the legend aside for long labels, but not for a change of one digit.
     boolean longer = Math.abs(words.length() - caption.getText().length()) > 4;
     caption.setText(words);
@@ -360,38 +381,18 @@ public final class OverviewView extends Region {
     double width = getWidth();
     double height = getHeight();
     double captionHeight = caption.prefHeight(width - 24);
-    double noticeHeight = notice.isVisible() ? notice.prefHeight(width - 24) + 8 : 0;
     caption.resizeRelocate(12, height - captionHeight - 6, width - 24, captionHeight);
-    placeTimers(width, noticeHeight);
     double legendWidth = legend.prefWidth(-1);
-    legend.setVisible(caption.prefWidth(-1) + legendWidth + 48 < width);
+    legend.setVisible(caption.isVisible() && caption.prefWidth(-1) + legendWidth + 48 < width);
     legend.resizeRelocate(
         width - legendWidth - 12, height - captionHeight - 6, legendWidth, captionHeight);
     notice.resizeRelocate(12, 8, width - 24, notice.prefHeight(width - 24));
-    double top = noticeHeight + 8;
-    double bottom = captionHeight + 12;
-    double room = Math.max(120, height - top - bottom);
-    layOutRing(width, room, top, height);
+    layOutRing(
+        width, Math.max(120, height - (caption.isVisible() ? captionHeight + 6 : 0)), height);
   }
 
-  /** In the corner next to the node at twelve o'clock, where no other node stands. */
-  private void placeTimers(double width, double noticeHeight) {
-    double room = Math.min(timers.prefWidth(-1), Math.max(140, width * 0.27));
-    timers.resizeRelocate(12, 8 + noticeHeight, room, timers.prefHeight(room));
-  }
-
-  private void layOutRing(double width, double room, double top, double height) {
-    double wordsWidth = 0;
-    double wordsHeight = 0;
-    for (NodeCardView card : cards.values()) {
-      card.fitRing(room);
-      wordsWidth = Math.max(wordsWidth, card.wordsWidth());
-      wordsHeight = Math.max(wordsHeight, card.wordsHeight());
-    }
-    // Rounded up generously: a growing index must not move the ring.
-    wordsWidth = Math.ceil(wordsWidth / 40) * 40 + 12;
-    RingLayout next = RingLayout.of(places(), width, room, wordsWidth, wordsHeight + 8);
-    next = shifted(next, top);
+  private void layOutRing(double width, double room, double height) {
+    RingLayout next = RingLayout.of(places(), width, room, client.getFont().getSize());
     cardLayer.resizeRelocate(0, 0, width, height);
     cutLayer.resizeRelocate(0, 0, width, height);
     hover.resizeRelocate(0, 0, width, height);
@@ -405,7 +406,7 @@ public final class OverviewView extends Region {
     for (Place place : layout.places()) {
       NodeCardView card = cards.get(place.node());
       if (card != null) {
-        card.place(place, layout.mark());
+        card.place(place, layout.mark(), width);
         taken.addAll(card.parts());
       }
     }
@@ -414,21 +415,30 @@ public final class OverviewView extends Region {
     double h = client.prefHeight(-1);
     client.resizeRelocate(layout.centreX() - w / 2, layout.centreY() - h / 2, w, h);
     taken.add(client.getBoundsInParent());
-    electionLayer.place(layout, new BoundingBox(0, top, width, room), taken);
+    Bounds area = new BoundingBox(0, 0, width, room);
+    drawRegions(area, taken);
+    electionLayer.place(layout, area, taken);
+  }
+
+  /** Regions are large, so they are drawn again only when they change. */
+  private void drawRegions(Bounds area, List<Bounds> taken) {
+    Sides sides = last == null ? Sides.NONE : last.sides();
+    List<Object> wanted = List.of(sides, layout, area);
+    if (!wanted.equals(drawnSides)) {
+      drawnSides = wanted;
+      sideLayer.draw(sides, layout, area, taken);
+    }
+    Command previewed = display.previewedProperty().get();
+    wanted = List.of(Optional.ofNullable(previewed), wanted);
+    if (!wanted.equals(drawnPreview)) {
+      drawnPreview = wanted;
+      previewLayer.draw(previewed, display.shown(), layout, area, taken);
+      sideLayer.setVisible(!previewLayer.hasSides());
+    }
   }
 
   /** The highest node number. A removed node leaves a gap, so the others do not move. */
   private int places() {
     return cards.keySet().stream().mapToInt(NodeId::number).max().orElse(0);
-  }
-
-  private static RingLayout shifted(RingLayout layout, double dy) {
-    return new RingLayout(
-        layout.places().stream()
-            .map(p -> new Place(p.node(), p.x(), p.y() + dy, p.side()))
-            .toList(),
-        layout.centreX(),
-        layout.centreY() + dy,
-        layout.mark());
   }
 }

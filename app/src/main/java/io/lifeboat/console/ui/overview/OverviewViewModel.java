@@ -4,12 +4,9 @@ import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DigestMatch;
+import io.lifeboat.console.application.state.LinkView;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.SurroundingsRows;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.control.Mark;
-import io.lifeboat.console.ui.control.NodeWords;
 import io.lifeboat.console.ui.i18n.NemesisMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.links.LinkMark;
@@ -28,28 +25,36 @@ import org.jspecify.annotations.Nullable;
  * @param notice the message shown when no cluster is running, or null
  */
 record OverviewViewModel(
-    List<Card> cards, List<Edge> edges, Optional<Long> messagesPerSecond, @Nullable Text notice) {
+    List<Card> cards,
+    List<Edge> edges,
+    Sides sides,
+    Optional<Long> messagesPerSecond,
+    @Nullable Text notice) {
 
-  /** One node: its mark, two lines of words, and the digest's mark. */
-  record Card(
-      NodeId node,
-      Mark mark,
-      Text title,
-      Text levels,
-      Text digest,
-      DigestMatch verdict,
-      boolean abnormal) {}
+  /** What a link carries. */
+  enum Use {
+    IDLE,
+    MESSAGES,
+    /** The log, from the leader to a node that follows it. */
+    REPLICATION,
+    /** Nothing, because it crosses the border of a partition. */
+    SEPARATED
+  }
 
   /**
    * A link between two endpoints, drawn once for both directions.
    *
    * @param forth what is wrong on the way from a to b
    * @param back what is wrong on the way from b to a
-   * @param alive both ends can send and receive
    */
-  record Edge(NodeId a, NodeId b, Set<LinkMark> forth, Set<LinkMark> back, boolean alive) {
+  record Edge(NodeId a, NodeId b, Set<LinkMark> forth, Set<LinkMark> back, Use use) {
     boolean isWhole() {
       return forth.isEmpty() && back.isEmpty();
+    }
+
+    /** The regions of a partition replace its many cut links. */
+    boolean isDrawn() {
+      return use != Use.SEPARATED && (use != Use.IDLE || !isWhole());
     }
   }
 
@@ -61,6 +66,7 @@ record OverviewViewModel(
   Text caption(boolean resting) {
     List<Text> marks =
         edges.stream()
+            .filter(Edge::isDrawn)
             .flatMap(edge -> Stream.concat(edge.forth().stream(), edge.back().stream()))
             .distinct()
             .sorted()
@@ -83,6 +89,7 @@ record OverviewViewModel(
   /** Whether marks, links and notice are the same, whatever the figures. */
   boolean looksLike(OverviewViewModel other) {
     return edges.equals(other.edges)
+        && sides.equals(other.sides)
         && Objects.equals(notice, other.notice)
         && cards.stream()
             .map(Card::mark)
@@ -91,43 +98,53 @@ record OverviewViewModel(
   }
 
   static OverviewViewModel of(ConsoleState state) {
-    int members = state.topology().members().size();
-    int voters = members == 0 ? state.nodes().size() : members;
-    List<Card> cards = state.nodes().stream().map(node -> card(state, node, voters)).toList();
-    return new OverviewViewModel(cards, edges(state), messagesPerSecond(state), notice(state));
+    Sides sides = Sides.of(state);
+    List<Card> cards = state.nodes().stream().map(node -> Card.of(state, node, sides)).toList();
+    return new OverviewViewModel(
+        cards, edges(state, sides), sides, messagesPerSecond(state), notice(state));
   }
 
-  private static Card card(ConsoleState state, NodeView node, int voters) {
-    Mark mark = Mark.of(node, voters);
-    return new Card(
-        node.node(),
-        mark,
-        Text.of(UiMsg.CARD_TITLE, SurroundingsRows.name(state, node.node()), NodeWords.role(node)),
-        node.status() == NodeStatus.NEW || node.status() == NodeStatus.STARTING
-            ? Text.of(UiMsg.CARD_NOTHING_KNOWN)
-            : Text.of(UiMsg.CARD_LEVELS, node.term(), node.commitIndex()),
-        NodeWords.digest(node),
-        node.digestVerdict(),
-        mark.shape().isAbnormal() || mark.cutOff());
-  }
-
-  private static List<Edge> edges(ConsoleState state) {
+  private static List<Edge> edges(ConsoleState state, Sides sides) {
+    List<NodeId> endpoints = new ArrayList<>(List.of(NodeId.CLIENT));
+    state.nodes().stream()
+        .filter(node -> node.status() != NodeStatus.REMOVED)
+        .forEach(node -> endpoints.add(node.node()));
     List<Edge> edges = new ArrayList<>();
-    List<NodeView> nodes =
-        state.nodes().stream().filter(node -> node.status() != NodeStatus.REMOVED).toList();
-    for (int i = 0; i < nodes.size(); i++) {
-      for (int j = i + 1; j < nodes.size(); j++) {
-        boolean alive = nodes.get(i).status().isUp() && nodes.get(j).status().isUp();
-        edges.add(edge(nodes.get(i).node(), nodes.get(j).node(), state, alive));
+    for (int i = 0; i < endpoints.size(); i++) {
+      for (NodeId b : endpoints.subList(i + 1, endpoints.size())) {
+        NodeId a = endpoints.get(i);
+        LinkView forth = state.links().link(a, b);
+        LinkView back = state.links().link(b, a);
+        Use use =
+            forth.cut() && back.cut() && sides.separates(a, b) ? Use.SEPARATED : use(a, b, state);
+        edges.add(new Edge(a, b, LinkMark.of(forth), LinkMark.of(back), use));
       }
-      edges.add(edge(NodeId.CLIENT, nodes.get(i).node(), state, nodes.get(i).status().isUp()));
     }
     return List.copyOf(edges);
   }
 
-  private static Edge edge(NodeId a, NodeId b, ConsoleState state, boolean alive) {
-    return new Edge(
-        a, b, LinkMark.of(state.links().link(a, b)), LinkMark.of(state.links().link(b, a)), alive);
+  private static Use use(NodeId a, NodeId b, ConsoleState state) {
+    if (!answers(a, state) || !answers(b, state)) {
+      return Use.IDLE;
+    }
+    NodeId leader = state.service().leader();
+    if (a.isClient()) {
+      // Sessions also send a message to other nodes now and then, which would make lines flicker.
+      return b.equals(leader) && state.workload().enabled() ? Use.MESSAGES : Use.IDLE;
+    }
+    if ((a.equals(leader) && follows(b, a, state)) || (b.equals(leader) && follows(a, b, state))) {
+      return Use.REPLICATION;
+    }
+    boolean asks = state.elections().roundOf(a) != null || state.elections().roundOf(b) != null;
+    return asks || a.equals(leader) || b.equals(leader) ? Use.MESSAGES : Use.IDLE;
+  }
+
+  private static boolean answers(NodeId endpoint, ConsoleState state) {
+    return endpoint.isClient() || state.node(endpoint).filter(NodeView::counts).isPresent();
+  }
+
+  private static boolean follows(NodeId node, NodeId leader, ConsoleState state) {
+    return state.node(node).filter(view -> leader.equals(view.leaderBelief())).isPresent();
   }
 
   private static Optional<Long> messagesPerSecond(ConsoleState state) {
@@ -146,7 +163,7 @@ record OverviewViewModel(
   private static @Nullable Text notice(ConsoleState state) {
     return switch (state.phase()) {
       case BLANK -> Text.of(UiMsg.OVERVIEW_BLANK);
-      // The sentence under the ring reports the start. A notice would move the ring when it goes.
+      // The status band reports the start.
       case STARTING, RUNNING -> null;
       case STOPPED -> Text.of(UiMsg.OVERVIEW_STOPPED);
     };

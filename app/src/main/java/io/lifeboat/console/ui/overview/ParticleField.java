@@ -22,6 +22,7 @@ final class ParticleField {
 
   private static final double TRAVEL_SECONDS = 0.55;
   private static final double SLOWEST_RESPONSE = 0.4;
+  private static final long JUMP_MICROS = 2_000_000;
   private static final int MOST_PER_LINK_AND_KIND = 6;
 
   /** One mark; {@code progress} below 0 has not left yet, 1 has arrived. */
@@ -54,6 +55,22 @@ final class ParticleField {
 
   ParticleField(long seed) {
     this.random = new SplittableRandom(seed);
+  }
+
+  /**
+   * Removes all marks if this state does not continue the last one, as when a replay starts or
+   * ends. Returns whether it did.
+   */
+  boolean leaveIfElsewhere(ConsoleState state) {
+    ConsoleState before = last;
+    long step = before == null ? 0 : state.nowMicros() - before.nowMicros();
+    if (step >= 0 && step < JUMP_MICROS) {
+      return false;
+    }
+    particles.clear();
+    lastNumber = state.traffic().number();
+    last = state;
+    return true;
   }
 
   /** Adds marks for a counting period that has not been drawn yet. */
@@ -93,10 +110,13 @@ final class ParticleField {
       }
     }
     last = state;
-    // Marks lag behind their counts, so a dead leader would seem to keep sending.
+    // Marks lag behind their counts, so a dead node would seem to keep sending and receiving.
     state.nodes().stream()
         .filter(node -> node.status() != NodeStatus.RUNNING)
-        .forEach(node -> particles.removeIf(mark -> mark.from.equals(node.node())));
+        .forEach(
+            node ->
+                particles.removeIf(
+                    mark -> mark.from.equals(node.node()) || mark.to.equals(node.node())));
   }
 
   private void add(LinkTraffic link, MessageKind kind, boolean lost, double spread) {

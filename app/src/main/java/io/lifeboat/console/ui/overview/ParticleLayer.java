@@ -65,7 +65,7 @@ final class ParticleLayer extends Canvas {
     if (p.response && p.kind == MessageKind.APPEND) {
       g.setFill(palette.plot());
       g.fillOval(x - 4, y - 4, 8, 8);
-      g.setStroke(palette.line());
+      g.setStroke(palette.leader());
       g.setLineWidth(1.5);
       g.strokeOval(x - 4, y - 4, 8, 8);
       return;
@@ -73,16 +73,16 @@ final class ParticleLayer extends Canvas {
     switch (p.kind) {
       case POLL, VOTE -> triangle(g, x, y, palette, p.kind == MessageKind.VOTE);
       case HEARTBEAT -> {
-        g.setFill(palette.muted());
-        g.fillOval(x - 2, y - 2, 4, 4);
+        g.setFill(palette.leader());
+        g.fillOval(x - 2.5, y - 2.5, 5, 5);
       }
       case CLIENT -> {
         g.setFill(palette.line());
         g.fillRect(x - 2.5, y - 2.5, 5, 5);
       }
       case APPEND -> {
-        g.setFill(palette.line());
-        g.fillOval(x - 3, y - 3, 6, 6);
+        g.setFill(palette.leader());
+        g.fillOval(x - 4.5, y - 4.5, 9, 9);
       }
       case INSTALL, CONFIGURE, MEMBERSHIP, TRANSFER -> {
         g.setStroke(palette.line());
@@ -96,10 +96,10 @@ final class ParticleLayer extends Canvas {
       GraphicsContext g, double x, double y, Palette palette, boolean filled) {
     double[] xs = {x, x + 7, x - 7};
     double[] ys = {y - 7, y + 5, y + 5};
-    g.setStroke(palette.notice());
+    g.setStroke(palette.line());
     g.setLineWidth(2);
     if (filled) {
-      g.setFill(palette.notice());
+      g.setFill(palette.line());
       g.fillPolygon(xs, ys, 3);
     }
     g.strokePolygon(xs, ys, 3);

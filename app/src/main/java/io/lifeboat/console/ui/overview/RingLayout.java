@@ -3,12 +3,13 @@ package io.lifeboat.console.ui.overview;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import javafx.geometry.Point2D;
 
 /**
  * Where each endpoint stands: nodes on an ellipse at fixed clock positions, n1 at twelve, the
  * client in the middle. A node's place depends on its number and the cluster's size only.
  *
- * @param mark the diameter of a node's mark
+ * @param mark the diameter of a follower's mark
  */
 record RingLayout(List<Place> places, double centreX, double centreY, double mark) {
 
@@ -16,8 +17,6 @@ record RingLayout(List<Place> places, double centreX, double centreY, double mar
   enum Side {
     LEFT,
     RIGHT,
-    /** At twelve o'clock: right of the mark, but lifted clear of the links that leave it. */
-    LIFTED,
     ABOVE
   }
 
@@ -28,33 +27,40 @@ record RingLayout(List<Place> places, double centreX, double centreY, double mar
     places = List.copyOf(places);
   }
 
+  /** The leader's mark is this much larger than the others. */
+  static final double LEADER_SCALE = 1.5;
+
+  /** The width of a node's note, in units of the text size. */
+  static final double NOTE_EMS = 8.5;
+
   /**
-   * @param wordsWidth room that a node's words need next to its mark
-   * @param wordsHeight room that they need above it
+   * Leaves room for a note and for the leader's mark at every place, so that no place depends on
+   * the cluster's state.
+   *
+   * @param em the text size in pixels
    */
-  static RingLayout of(
-      int nodes, double width, double height, double wordsWidth, double wordsHeight) {
-    double mark = Math.clamp(Math.min(width, height) / (nodes > 6 ? 9.0 : 7.5), 40, 76);
-    boolean wordsAbove = nodes > 6;
-    // Words next to the mark at twelve o'clock start above it when they are large.
-    double top = wordsAbove ? wordsHeight : Math.max(0, NodeCardView.above(wordsHeight, mark));
-    double centreX = width / 2;
-    double radiusX = Math.max(mark, width / 2 - wordsWidth - mark * 0.9);
-    double room = height - top - mark * 1.5;
-    double radiusY = Math.max(mark, room / 2);
-    // A low ring uses more of the width, so that its nodes stay apart.
-    radiusX = Math.min(radiusX, Math.max(radiusY * 1.9, mark * 4));
+  static RingLayout of(int nodes, double width, double height, double em) {
+    boolean crowded = nodes > 6;
+    double mark = Math.clamp(Math.min(width * 0.7, height) / (crowded ? 8.5 : 6.2), 32, 140);
+    double reach = mark * (LEADER_SCALE / 2 + 0.12);
+    double top = reach + (crowded ? em : 0);
+    double room = Math.max(mark, height - top - reach);
     // An odd number of nodes leaves six o'clock empty, so the ring can sit lower.
-    double lowest = nodes % 2 == 0 || nodes == 1 ? 1 : Math.cos(Math.PI / nodes);
-    radiusY = Math.max(mark, room / (1 + lowest));
-    double centreY = top + mark * 0.75 + radiusY;
+    double lowest = nodes % 2 == 0 ? 1 : nodes == 1 ? 0.4 : Math.cos(Math.PI / nodes);
+    double radiusY = room / (1 + lowest);
+    // A low ring uses more of the width, so that its nodes stay apart.
+    double radiusX =
+        Math.min(
+            Math.max(mark * 2, width / 2 - NOTE_EMS * em - reach), radiusY * (crowded ? 2 : 1.55));
+    double centreX = width / 2;
+    double centreY = top + radiusY;
     List<Place> places = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
       double angle = 2 * Math.PI * i / nodes;
       double sine = Math.sin(angle);
       Side side = sine < -0.1 ? Side.LEFT : Side.RIGHT;
-      if (i == 0) {
-        side = wordsAbove ? Side.ABOVE : Side.LIFTED;
+      if (i == 0 && crowded) {
+        side = Side.ABOVE;
       }
       places.add(
           new Place(
@@ -72,6 +78,10 @@ record RingLayout(List<Place> places, double centreX, double centreY, double mar
 
   double y(NodeId endpoint) {
     return endpoint.isClient() ? centreY : places.get(endpoint.number() - 1).y();
+  }
+
+  Point2D point(NodeId endpoint) {
+    return new Point2D(x(endpoint), y(endpoint));
   }
 
   boolean knows(NodeId endpoint) {

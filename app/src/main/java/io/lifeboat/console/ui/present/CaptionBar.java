@@ -1,78 +1,51 @@
 package io.lifeboat.console.ui.present;
 
-import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
-import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.ui.display.Clock;
-import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.PresentMsg;
+import io.lifeboat.console.ui.theme.Fonts;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
+import javafx.scene.text.Text;
+import javafx.scene.text.TextBoundsType;
 
-/** Shows the latest event and its cause in large type. */
-public final class CaptionBar extends VBox {
-  private static final PseudoClass ABNORMAL = PseudoClass.getPseudoClass("abnormal");
+/** One caption in large type, and a small line below it. Its height never changes. */
+final class CaptionBar extends VBox {
+  private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
 
-  private final I18n i18n;
-  private final Captions captions = new Captions();
+  /** The size of a caption relative to the small line, as in the style sheet. */
+  private static final double FULL_SIZE = 1.6;
+
   private final Label title = new Label();
-  private final Label when = new Label();
-  private final Label why = new Label();
+  private final Label line = new Label();
 
-  public CaptionBar(I18n i18n) {
-    this.i18n = i18n;
+  CaptionBar() {
     setId("caption");
     getStyleClass().add("caption-bar");
     title.setId("caption-title");
-    title.getStyleClass().add("caption-title");
     title.setWrapText(true);
-    title.setMinWidth(0);
-    title.setMaxWidth(Double.MAX_VALUE);
-    HBox.setHgrow(title, Priority.ALWAYS);
-    when.setId("caption-when");
-    when.getStyleClass().add("muted");
-    when.setMinWidth(USE_PREF_SIZE);
-    why.setId("caption-why");
-    why.getStyleClass().add("caption-why");
-    why.setWrapText(true);
-    why.setMinWidth(0);
-    HBox line = new HBox(title, when);
-    line.setAlignment(Pos.BASELINE_LEFT);
-    line.getStyleClass().add("caption-line");
-    getChildren().addAll(line, why);
+    title.setMinSize(0, 0);
+    title.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
+    title.setPrefHeight(0);
+    VBox.setVgrow(title, Priority.ALWAYS);
+    line.setId("caption-line");
+    line.setWrapText(true);
+    line.setMinSize(0, USE_PREF_SIZE);
+    getChildren().addAll(title, line);
+    title.textProperty().subscribe(this::fit);
+    title.widthProperty().subscribe(this::fit);
+    title.heightProperty().subscribe(this::fit);
   }
 
-  /** Shows the caption of this moment. */
-  public void show(ConsoleState state, long nowNanos) {
-    ClusterEvent caption = captions.at(state, nowNanos);
-    title.setText(
-        caption == null ? i18n.text(PresentMsg.CAPTION_NONE) : i18n.text(caption.title()));
-    why.setText(caption == null ? "" : i18n.text(caption.explanation()));
-    when.setText(caption == null ? "" : time(caption));
-    title.pseudoClassStateChanged(ABNORMAL, caption != null && caption.weight() == Weight.ABNORMAL);
+  void show(String caption, String small) {
+    title.setText(caption);
+    line.setText(small);
   }
 
-  private String time(ClusterEvent caption) {
-    String time = Clock.absolute(caption.atMicros());
-    return captions.isPinned() ? i18n.text(PresentMsg.CAPTION_PINNED, time) : time;
-  }
-
-  /**
-   * Steps to the previous or next caption. After the last one, the bar follows new events again.
-   */
-  public void step(@Nullable ConsoleState state, int by) {
-    if (state != null) {
-      captions.step(state, by);
-    }
-  }
-
-  /** Resumes following new events. */
-  public void follow() {
-    captions.follow();
+  private void fit() {
+    Text measure = new Text(title.getText());
+    measure.setWrappingWidth(title.getWidth());
+    measure.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER);
+    measure.setFont(Fonts.bold(line.getFont().getSize() * FULL_SIZE));
+    title.pseudoClassStateChanged(LONG, measure.getLayoutBounds().getHeight() > title.getHeight());
   }
 }

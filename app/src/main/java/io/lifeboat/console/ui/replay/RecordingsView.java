@@ -82,19 +82,20 @@ public final class RecordingsView extends BorderPane {
     addEventFilter(KeyEvent.KEY_PRESSED, this::back);
     desk.setOnChange(this::show);
     i18n.languageProperty().addListener((o, was, is) -> show());
-    desk.refresh();
+    sceneProperty()
+        .subscribe(
+            scene -> {
+              if (scene != null) {
+                desk.refresh();
+              }
+            });
   }
 
-  /** Esc cancels a pending deletion, or else closes the window. */
+  /** Esc cancels a pending deletion. */
   private void back(KeyEvent e) {
-    if (e.getCode() != KeyCode.ESCAPE) {
-      return;
-    }
-    e.consume();
-    if (asking.isVisible()) {
+    if (e.getCode() == KeyCode.ESCAPE && asking.isVisible()) {
+      e.consume();
       ask(null);
-    } else if (getScene() != null) {
-      getScene().getWindow().hide();
     }
   }
 

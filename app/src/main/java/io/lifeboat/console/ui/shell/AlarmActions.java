@@ -12,6 +12,7 @@ import io.lifeboat.console.ui.alarm.AlarmOperator;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.palette.PaletteEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -69,12 +70,12 @@ final class AlarmActions implements AlarmOperator {
     reveal.accept(
         switch (helpful) {
           case OVERVIEW -> "cluster";
-          case NODE -> "tab-node";
+          case NODE -> SideTabs.NODE;
           case LINKS -> "links";
           case LOGS -> "logs";
           case TIMELINE -> "timeline";
-          case FAULTS -> "tab-faults";
-          case LOAD -> "tab-load";
+          case FAULTS -> SideTabs.FAULTS;
+          case LOAD -> SideTabs.LOAD;
           case DETECTION -> "detection";
           case DEGRADATION -> "degradation";
           case SECURITY -> "security";

@@ -6,19 +6,27 @@ import io.lifeboat.console.application.alarm.AlarmAction;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.frame.Arrangement;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.keys.ShellCommand;
+import io.lifeboat.console.ui.keys.WindowKeys;
+import io.lifeboat.console.ui.present.Presentation;
+import io.lifeboat.console.ui.status.HealingDesk;
 import io.lifeboat.console.ui.theme.Look;
+import java.util.Set;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 
 /** Runs the window commands that come from keys, buttons and the palette. */
 final class CommandDispatcher {
+  private static final Set<ShellCommand> OVERLAYS =
+      Set.of(ShellCommand.PALETTE, ShellCommand.HELP, ShellCommand.GLOSSARY);
+
   private final Parts parts;
-  private final WindowKeys keys;
   private int writes;
 
   /** The targets of a window's commands. */
@@ -41,19 +49,24 @@ final class CommandDispatcher {
   /** Listens to the keys of the window. */
   CommandDispatcher(Parts parts) {
     this.parts = parts;
-    keys =
+    WindowKeys keys =
         new WindowKeys(
-            parts.scene,
             parts.display,
-            parts.overlays.palette(),
+            parts.overlays.palette()::isOpen,
             parts.overlays.tour()::enter,
             this::run,
             this::injectByKey,
             this::back,
             parts.presentation::step);
+    keys.listenTo(parts.scene);
+    parts.panels.all().setOnDetach(keys::listenTo);
   }
 
   void run(ShellCommand command) {
+    if (OVERLAYS.contains(command) && parts.scene.getWindow() instanceof Stage stage) {
+      // The key may have been pressed in the window of a detached panel.
+      stage.requestFocus();
+    }
     switch (command) {
       case FREEZE -> {
         if (!parts.presentation.hold()) {
@@ -80,6 +93,8 @@ final class CommandDispatcher {
       case HEAL_ALL -> parts.healing.begin("");
       case PRESENTATION -> toggle(parts.display.presentingProperty());
       case LASER -> parts.presentation.toggleLaser();
+      case AUDIENCE -> parts.presentation.askAudience();
+      case REPLAY_SLOWLY -> parts.presentation.replaySlowly();
       case FULL_SCREEN -> {
         if (parts.scene.getWindow() instanceof Stage stage) {
           stage.setFullScreen(!stage.isFullScreen());
@@ -94,7 +109,7 @@ final class CommandDispatcher {
       case ABSOLUTE_TIME -> toggle(parts.display.absoluteTimeProperty());
       case RECORDINGS -> parts.user.openRecordings();
       case TOGGLE_SIDE -> parts.arrangement.toggleSide();
-      case TOGGLE_BOTTOM -> parts.arrangement.toggleBottom();
+      case TOGGLE_BOTTOM -> parts.arrangement.toggleDock();
     }
   }
 
@@ -113,7 +128,7 @@ final class CommandDispatcher {
 
   /** Whether another control has the keyboard, so that keys must not reach the replay bar. */
   boolean isKeyElsewhere() {
-    return keys.isTyping()
+    return WindowKeys.isTyping(parts.scene)
         || parts.overlays.palette().isOpen()
         || parts.overlays.isHelpShown()
         || parts.display.presentingProperty().get();
@@ -121,12 +136,14 @@ final class CommandDispatcher {
 
   /** Closes the topmost overlay or leaves the current mode. */
   private void back() {
-    if (parts.panels.overview().cancelDrawing() || parts.overlays.close()) {
+    if (parts.panels.overview().cancelDrawing()
+        || parts.overlays.close()
+        || parts.presentation.cancel()) {
       return;
     }
     if (parts.display.presentingProperty().get()) {
       parts.display.presentingProperty().set(false);
-    } else if (keys.isTyping()) {
+    } else if (WindowKeys.isTyping(parts.scene)) {
       boolean ring = parts.panels.all().isOnScreen(ConsolePanels.CLUSTER);
       (ring ? parts.panels.overview() : parts.arrangement.pane()).requestFocus();
     } else if (!parts.panels.closeDetail() && !parts.banner.closeAdvice()) {

@@ -10,12 +10,15 @@ import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.alarm.AlarmListView;
 import io.lifeboat.console.ui.comparison.ComparisonPanel;
+import io.lifeboat.console.ui.control.Deck;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.control.TabGroup;
 import io.lifeboat.console.ui.degradation.DegradationPanel;
 import io.lifeboat.console.ui.detection.DetectionPanel;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.failover.FailoverView;
+import io.lifeboat.console.ui.frame.Panels;
+import io.lifeboat.console.ui.frame.WindowLayout;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
@@ -29,7 +32,9 @@ import io.lifeboat.console.ui.links.LinksPane;
 import io.lifeboat.console.ui.log.LogsPage;
 import io.lifeboat.console.ui.nemesis.FaultForm;
 import io.lifeboat.console.ui.occurrence.EventLogView;
+import io.lifeboat.console.ui.overview.ClusterPage;
 import io.lifeboat.console.ui.overview.OverviewView;
+import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.policy.PolicyPanel;
 import io.lifeboat.console.ui.safety.SafetyPanel;
@@ -56,16 +61,12 @@ final class ConsolePanels {
   private static final String DEGRADATION = "degradation";
   private static final String TIMELINE = "timeline";
 
-  /** The advanced panels in the centre. */
-  private static final Set<String> EXPERTS =
-      Set.of("logs", "links", "policies", "comparison", "hosts", "security");
-
   private final Display display;
   private final I18n i18n;
   private final Panels panels;
-  private final TabGroup centre;
-  private final TabGroup bottomLeft;
-  private final TabGroup bottomRight;
+  private final Deck centre;
+  private final ClusterPage cluster;
+  private final TabGroup dock;
   private final OverviewView overview;
   private final EventLogView events;
   private final TrendChart trends;
@@ -78,9 +79,9 @@ final class ConsolePanels {
    * Registers all panels.
    *
    * @param setUpFault opens the Faults panel with a form
-   * @param reveal shows a hidden tab group
    */
   ConsolePanels(
+      Panels panels,
       Display display,
       Actions actions,
       I18n i18n,
@@ -90,17 +91,18 @@ final class ConsolePanels {
       ComparisonDesk comparisonDesk,
       FilePicker files,
       Consumer<FaultForm> setUpFault,
-      Consumer<TabGroup> reveal) {
+      ClusterPage.Handlers handlers) {
     this.display = display;
     this.i18n = i18n;
     this.policyDesk = policyDesk;
-    panels = new Panels(i18n, look, reveal);
-    centre = panels.tabGroup("centre");
-    bottomLeft = panels.tabGroup("bottom-left");
-    bottomRight = panels.tabGroup("bottom-right");
+    this.panels = panels;
+    centre = panels.deck(WindowLayout.PAGES, new Deck());
+    centre.setId("page");
+    dock = panels.deck(WindowLayout.DOCK, new TabGroup(WindowLayout.DOCK));
 
     overview = new OverviewView(display, actions, i18n, look.theme().palette());
     overview.setOnSetUp(setUpFault);
+    cluster = new ClusterPage(overview, display, actions, i18n, handlers);
     Lazy<LogsPage> logs = new Lazy<>(() -> new LogsPage(display, actions, i18n, look));
     Lazy<LinksPane> links = new Lazy<>(() -> new LinksPane(display, actions, i18n, setUpFault));
     Lazy<DetectionPanel> detection =
@@ -109,7 +111,7 @@ final class ConsolePanels {
     Lazy<PolicyPanel> policies = new Lazy<>(() -> new PolicyPanel(policyDesk, i18n, files));
     Lazy<ComparisonPanel> comparison =
         new Lazy<>(() -> new ComparisonPanel(comparisonDesk, i18n, look, files));
-    panels.add(centre, CLUSTER, UiMsg.PANEL_CLUSTER, overview, (s, now) -> overview.show(s));
+    panels.add(centre, CLUSTER, UiMsg.PANEL_CLUSTER, cluster, (s, now) -> cluster.show(s));
     panels.add(centre, "logs", LogMsg.PANEL_LOGS, logs, (s, now) -> logs.get().show(s));
     panels.add(centre, "links", UiMsg.PANEL_LINKS, links, (s, now) -> links.get().show(s));
     panels.add(
@@ -132,39 +134,30 @@ final class ConsolePanels {
             () -> new SurroundingsPanel(SurroundingsPanel.Topic.SECURITY, display, actions, i18n));
     panels.add(
         centre, "security", SurroundingsMsg.SECURITY, security, (s, now) -> security.get().show(s));
-    centre.putAside(EXPERTS, i18n.bind(UiMsg.MORE_PANELS));
 
     trends = new TrendChart(i18n, look);
     timeline = new Lazy<>(() -> new TimelineChart(display, i18n, look, this::openEvent));
-    panels.add(bottomLeft, "trends", UiMsg.PANEL_TRENDS, trends, trends::show);
     panels.add(
-        bottomLeft,
-        TIMELINE,
-        TimelineMsg.PANEL_TIMELINE,
-        timeline,
-        (s, now) -> timeline.get().show(s));
+        dock, TIMELINE, TimelineMsg.PANEL_TIMELINE, timeline, (s, now) -> timeline.get().show(s));
 
+    panels.add(dock, "trends", UiMsg.PANEL_TRENDS, trends, trends::show);
     events = new EventLogView(display, i18n);
     Lazy<FailoverView> failovers =
         new Lazy<>(() -> new FailoverView(i18n, look, this::openFailover));
     alarmList = new Lazy<>(() -> new AlarmListView(display, alarms, i18n));
     Lazy<SafetyPanel> safety =
         new Lazy<>(() -> new SafetyPanel(display, actions, i18n, this::openEvent));
-    panels.add(bottomRight, EVENTS, UiMsg.PANEL_OCCURRENCES, events, (s, now) -> events.show(s));
+    panels.add(dock, EVENTS, UiMsg.PANEL_OCCURRENCES, events, (s, now) -> events.show(s));
     panels.add(
-        bottomRight,
-        "failovers",
-        FailoverMsg.PANEL,
-        failovers,
-        (s, now) -> failovers.get().show(s));
+        dock, "failovers", FailoverMsg.PANEL, failovers, (s, now) -> failovers.get().show(s));
     panels.add(
-        bottomRight,
+        dock,
         AlarmActions.LIST,
         AlarmBoardMsg.PANEL_ALARMS,
         alarmList,
         (s, now) -> alarmList.get().show(display.latest(), now));
-    panels.add(
-        bottomRight, "safety", SafetyPanelMsg.PANEL, safety, (s, now) -> safety.get().show(s));
+    panels.add(dock, "safety", SafetyPanelMsg.PANEL, safety, (s, now) -> safety.get().show(s));
+    dock.setBadge(AlarmActions.LIST, "");
     pages = new PageEntries(panels, i18n, detection, degradation, policies, comparison);
   }
 
@@ -181,16 +174,16 @@ final class ConsolePanels {
     return panels;
   }
 
-  TabGroup centre() {
+  Deck centre() {
     return centre;
   }
 
-  TabGroup bottomLeft() {
-    return bottomLeft;
+  ClusterPage cluster() {
+    return cluster;
   }
 
-  TabGroup bottomRight() {
-    return bottomRight;
+  TabGroup dock() {
+    return dock;
   }
 
   OverviewView overview() {
@@ -214,7 +207,7 @@ final class ConsolePanels {
    */
   void show(ConsoleState shown, long nowNanos, boolean eventful, boolean skipsCostly) {
     ConsoleState latest = display.latest();
-    badge(bottomRight, AlarmActions.LIST, latest.shownAlarms().active().size());
+    badge(dock, AlarmActions.LIST, latest.shownAlarms().active().size());
     badge(centre, DETECTION, DetectionPanel.damaged(latest));
     // Before the first leader, the policy turns on switches that need no attention.
     badge(centre, DEGRADATION, latest.run().isComingUp() ? 0 : DegradationPanel.on(latest));
@@ -223,7 +216,7 @@ final class ConsolePanels {
     panels.show(shown, nowNanos, skipsCostly ? COSTLY : Set.of());
   }
 
-  private void badge(TabGroup group, String panel, long count) {
+  private void badge(Deck group, String panel, long count) {
     group.setBadge(panel, count == 0 ? "" : i18n.number((double) count, 0));
   }
 

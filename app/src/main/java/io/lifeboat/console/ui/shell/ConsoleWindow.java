@@ -7,6 +7,7 @@ import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.comparison.ComparisonDesk;
 import io.lifeboat.console.application.demo.Demo;
 import io.lifeboat.console.application.drill.DrillDesk;
+import io.lifeboat.console.application.headline.Headline;
 import io.lifeboat.console.application.instructor.InstructorDesk;
 import io.lifeboat.console.application.policy.PolicyDesk;
 import io.lifeboat.console.application.reducer.RecentFacts;
@@ -16,13 +17,27 @@ import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.action.Actions.Refused;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.frame.Arrangement;
+import io.lifeboat.console.ui.frame.FooterView;
+import io.lifeboat.console.ui.frame.MessageLine;
+import io.lifeboat.console.ui.frame.Panels;
+import io.lifeboat.console.ui.frame.Rail;
+import io.lifeboat.console.ui.frame.WindowLayout;
 import io.lifeboat.console.ui.fx.Carets;
-import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.keys.ShellCommand;
+import io.lifeboat.console.ui.overview.ClusterPage;
+import io.lifeboat.console.ui.palette.FaultEntries;
+import io.lifeboat.console.ui.palette.PaletteEntries;
+import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.policy.FilePicker;
+import io.lifeboat.console.ui.present.Presentation;
 import io.lifeboat.console.ui.replay.LiveReplay;
 import io.lifeboat.console.ui.replay.RecordingReplay;
+import io.lifeboat.console.ui.replay.RecordingsView;
+import io.lifeboat.console.ui.status.HealingDesk;
+import io.lifeboat.console.ui.status.StatusBand;
 import io.lifeboat.console.ui.theme.LiveStyles;
 import io.lifeboat.console.ui.theme.Look;
 import io.lifeboat.console.ui.theme.Themes;
@@ -32,13 +47,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.scene.Scene;
-import javafx.scene.control.Label;
 import javafx.scene.input.KeyCombination;
-import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignO;
 
 /**
  * Assembles the window. {@link ConsolePanels} holds the panels, {@link CommandDispatcher} handles
@@ -51,14 +66,10 @@ public final class ConsoleWindow {
   private final Display display;
   private final Actions actions;
   private final MessageLine message = new MessageLine();
-  private final AlarmBanner alarmBanner;
-  private final StatusBarView status;
+  private final StatusBand status;
   private final FooterView footer;
-  private final HeadlineView headline;
   private final HealingDesk healing;
   private final Presentation presentation;
-  private final BorderPane body = new BorderPane();
-  private final VBox foot = new VBox();
   private final ReplayPlace replay;
   private final ConsolePanels panels;
   private final SideTabs side;
@@ -87,21 +98,27 @@ public final class ConsoleWindow {
     this.display = display;
     actions = new Actions(commandService, display::latest);
     actions.setOnRefused(this::refused);
-    status = new StatusBarView(actions, display, i18n, look, this::run);
     footer = new FooterView(i18n);
-    headline = new HeadlineView(actions, i18n);
-    foot.getChildren().add(footer);
+    VBox foot = new VBox();
     replay = new ReplayPlace(scene, foot, display, i18n, look, this::say, this::isKeyElsewhere);
     AlarmActions alarmActions =
         new AlarmActions(
             display, i18n, action -> replay.isOver() || alarms.test(action), this::open, this::say);
-    alarmBanner = new AlarmBanner(display, alarmActions, i18n);
+    AlarmBanner alarmBanner = new AlarmBanner(display, alarmActions, i18n);
+    status = new StatusBand(actions, display, i18n, alarmBanner, () -> run(ShellCommand.HEAL_ALL));
     healing = new HealingDesk(display, actions, alarmActions::submit, this::mayLock);
+    Panels all = new Panels(i18n, look, deck -> arrangement().reveal(deck));
     side =
-        new SideTabs(
-            display, actions, i18n, this::say, this::showSide, healing::begin, this::mayLock);
+        new SideTabs(all, display, actions, i18n, look, this::say, healing::begin, this::mayLock);
+    ClusterPage.Handlers handlers =
+        new ClusterPage.Handlers(
+            side::showForm,
+            side::showLedger,
+            () -> run(ShellCommand.REPLAY_SLOWLY),
+            this::mayReplay);
     panels =
         new ConsolePanels(
+            all,
             display,
             actions,
             i18n,
@@ -111,25 +128,20 @@ public final class ConsoleWindow {
             comparisonDesk,
             files,
             side::setUpFault,
-            group -> arrangement().reveal(group));
-    BorderPane upper = new BorderPane(panels.centre());
-    upper.setBottom(headline);
-    arrangement = new Arrangement(upper, side.pane(), panels.bottomLeft(), panels.bottomRight());
+            handlers);
+    arrangement = new Arrangement(panels.centre(), side.pane(), panels.dock());
+    Rail rail = new Rail(panels.centre(), i18n, this::run);
+    WindowBody body =
+        new WindowBody(
+            new WindowBody.Parts(rail, status, alarmBanner.advice(), arrangement, foot, footer),
+            all,
+            display,
+            look);
     presentation =
         new Presentation(
-            scene,
-            display,
-            i18n,
-            look,
-            panels.all(),
-            panels.centre(),
-            arrangement,
-            foot,
-            actions::submit,
-            this::say,
-            on -> stage.setFullScreen(on),
-            () -> healing.begin(""));
-    user = new WindowUser(i18n, look, panels, side.pane(), status, this::say);
+            scene, display, i18n, look, body, actions::submit, this::say, () -> healing.begin(""));
+    user =
+        new WindowUser(i18n, look, panels, side, status, display, body::showAbovePage, this::say);
     overlays =
         new Overlays(
             scene,
@@ -168,8 +180,13 @@ public final class ConsoleWindow {
             presentation,
             this::isSeen,
             this::draw);
-    layOut();
+    root.getChildren().add(body);
+    root.getChildren().add(presentation.closingCard());
+    root.getChildren().addAll(overlays.nodes());
+    root.getChildren().add(presentation.pointer());
+    addLayoutTools();
     display.presentingProperty().addListener((o, was, is) -> panels.overview().requestFocus());
+    display.presentingProperty().subscribe(message::setPresenting);
     followLook();
   }
 
@@ -195,39 +212,19 @@ public final class ConsoleWindow {
             alarmActions::entries));
   }
 
-  private void layOut() {
-    headline.visibleProperty().bind(display.presentingProperty().not());
-    headline.managedProperty().bind(headline.visibleProperty());
-    Label calm = new Label();
-    calm.setId("alarm-calm");
-    calm.getStyleClass().add("alarm-calm");
-    calm.setMaxWidth(Double.MAX_VALUE);
-    calm.textProperty().bind(i18n.bind(AlarmBoardMsg.BANNER_CALM));
-    // The placeholder reserves the banner's space, so that an alarm does not shift the layout.
-    calm.visibleProperty().bind(alarmBanner.visibleProperty().not());
-    StackPane alarmPlace = new StackPane(calm, alarmBanner);
-    alarmPlace.setId("alarm-place");
-    alarmPlace.visibleProperty().bind(display.presentingProperty().not());
-    alarmPlace.managedProperty().bind(alarmPlace.visibleProperty());
-    status.visibleProperty().bind(presentation.demonstratingProperty().not());
-    status.managedProperty().bind(status.visibleProperty());
-    body.setTop(new VBox(status, alarmPlace));
-    body.setCenter(arrangement.pane());
-    body.setBottom(foot);
-    body.setId("console");
-    body.getStyleClass().add("console");
-    display
-        .frozenProperty()
-        .addListener(
-            (o, was, is) -> {
-              body.getStyleClass().remove("frozen");
-              if (is) {
-                body.getStyleClass().add("frozen");
-              }
-            });
-    root.getChildren().add(body);
-    root.getChildren().addAll(overlays.nodes());
-    root.getChildren().add(presentation.pointer());
+  private void addLayoutTools() {
+    footer.addTool(
+        "toggle-dock",
+        MaterialDesignD.DOCK_BOTTOM,
+        UiMsg.CMD_TOGGLE_BOTTOM,
+        arrangement::toggleDock);
+    footer.addTool(
+        "toggle-side", MaterialDesignD.DOCK_RIGHT, UiMsg.CMD_TOGGLE_SIDE, arrangement::toggleSide);
+    footer.addTool(
+        "detach-page",
+        MaterialDesignO.OPEN_IN_NEW,
+        UiMsg.DETACH,
+        () -> panels.all().toggleDetached(panels.centre().selected()));
   }
 
   private void followLook() {
@@ -269,7 +266,7 @@ public final class ConsoleWindow {
     replay.setRecording(controller);
   }
 
-  /** Sets the source of a demonstration's slow-motion replays. */
+  /** Sets the source of slow-motion replays. */
   public void setRecentFacts(RecentFacts facts) {
     presentation.setRecentFacts(facts);
   }
@@ -343,9 +340,9 @@ public final class ConsoleWindow {
     display.presentingProperty().addListener((o, was, is) -> afterwards.run());
   }
 
-  /** Sets the handler that opens the list of recordings. */
-  public void setOnRecordings(Runnable open) {
-    user.setOnRecordings(open);
+  /** Adds the page of recordings, which is created when it is first shown. */
+  public void setRecordings(Supplier<RecordingsView> list) {
+    user.setRecordings(list);
   }
 
   /** Whether faults can be locked, which only instructors and presenters may do. */
@@ -390,7 +387,7 @@ public final class ConsoleWindow {
 
   /** The user's layout of this window. */
   public WindowLayout layout() {
-    return new WindowLayout(arrangement, panels.all(), panels.centre(), side.moreActionsShown());
+    return new WindowLayout(arrangement, panels.all(), side.moreActionsShown());
   }
 
   /** What the user has selected. */
@@ -402,7 +399,6 @@ public final class ConsoleWindow {
         display.selected(),
         panels.events().openSequence(),
         chosen,
-        side.pane().chosen(),
         display.faultDurationMsProperty().get(),
         display.absoluteTimeProperty().get());
   }
@@ -413,7 +409,6 @@ public final class ConsoleWindow {
     display.faultDurationMsProperty().set(selection.faultDurationMs());
     display.absoluteTimeProperty().set(selection.absoluteTime());
     panels.all().choose(selection.panels());
-    side.pane().choose(selection.sideTab());
     Long event = selection.event();
     if (event != null) {
       // The explanation is written before the first frame has chosen the algorithm's terms.
@@ -460,11 +455,10 @@ public final class ConsoleWindow {
   private void draw(ConsoleState shown, long now) {
     i18n.speakOf(shown.run().algorithm());
     selectSomething(shown);
-    status.show(shown);
-    alarmBanner.show(display.latest(), now);
-    presentation.show(shown, now);
+    Headline headline = healing.headline(shown);
+    status.show(shown, headline, presentation.replayMark(), now);
+    presentation.show(shown, headline, now);
     footer.show(shown);
-    headline.show(healing.headline(shown), shown);
     overlays.tour().show(display.latest(), display.selected());
     side.show(shown);
     user.show();
@@ -503,18 +497,13 @@ public final class ConsoleWindow {
         }
         open(SideTabs.NODE);
       }
-      case WATCH, WHY -> {
-        open(ConsolePanels.CLUSTER);
-        open(ConsolePanels.EVENTS);
-      }
+      case WATCH, WHY -> open(ConsolePanels.CLUSTER);
     }
   }
 
   /** Opens a panel or a tab at the side, by its id. */
   private void open(String id) {
-    if (!side.open(id)) {
-      panels.all().select(panels.all().has(id) ? id : ConsolePanels.CLUSTER);
-    }
+    panels.all().select(panels.all().has(id) ? id : ConsolePanels.CLUSTER);
   }
 
   // Callbacks for components that are created before their targets
@@ -527,8 +516,8 @@ public final class ConsoleWindow {
     return commands.isKeyElsewhere();
   }
 
-  private void showSide() {
-    arrangement.showSide();
+  private boolean mayReplay() {
+    return presentation.mayReplay();
   }
 
   private Arrangement arrangement() {

@@ -3,49 +3,42 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.console.application.drill.DrillDesk;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
-import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.Deck;
 import io.lifeboat.console.ui.control.Lazy;
-import io.lifeboat.console.ui.control.TabGroup;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.drill.DrillFrame;
 import io.lifeboat.console.ui.drill.DrillPane;
 import io.lifeboat.console.ui.drill.DrillPanel;
+import io.lifeboat.console.ui.frame.Panels;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.theme.Look;
 import java.util.ArrayList;
 import java.util.List;
+import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 
 /** Manages the Drills panel and, during a drill, the task tab and the debrief. */
 final class DrillPlace {
   static final String PANEL = "drills";
-  private static final String TAB = "tab-drill";
+  private static final String TAB = "drill";
 
   private final DrillDesk desk;
   private final Panels panels;
-  private final SidePanel side;
   private final I18n i18n;
   private final WindowRole role;
   private final Lazy<DrillPane> pane;
-  private final @Nullable DrillPanel tasks;
+  private @Nullable DrillFrame frame;
   private boolean shown;
   private boolean debriefed;
 
   /**
-   * @param centre the tab group of the panel
+   * @param centre the deck of pages
    * @param role the user's role
-   * @param instead the tab that the tasks replace in a trainee's window
    */
-  DrillPlace(
-      DrillDesk desk,
-      Panels panels,
-      TabGroup centre,
-      SidePanel side,
-      I18n i18n,
-      Look look,
-      WindowRole role,
-      String instead) {
+  DrillPlace(DrillDesk desk, Panels panels, Deck centre, I18n i18n, Look look, WindowRole role) {
     this.desk = desk;
     this.panels = panels;
-    this.side = side;
     this.role = role;
     this.i18n = i18n;
     // The desk outlives the window, so an old panel must not receive the next drill's updates.
@@ -56,29 +49,40 @@ final class DrillPlace {
     }
     pane = new Lazy<>(() -> pane(desk, role, i18n, look));
     panels.add(centre, PANEL, DrillMsg.PANEL, pane, (s, now) -> pane.get().show());
-    tasks = role == WindowRole.TRAINEE || role == WindowRole.LED ? tasks(role, i18n) : null;
-    if (tasks != null) {
-      MessageKey name = role == WindowRole.LED ? InstructorMsg.EXERCISE : DrillMsg.MARK_DRILL;
-      side.replace(instead, TAB, name, tasks);
-    }
   }
 
   private static DrillPane pane(DrillDesk desk, WindowRole role, I18n i18n, Look look) {
     DrillPane made = new DrillPane(desk, i18n, look);
     switch (role) {
-      case TRAINEE -> made.setLeavable();
       case LED -> made.setLed(InstructorMsg.WAITING);
       case INSTRUCTOR -> made.setWatching();
-      case OPERATOR, RECORDING -> {}
+      case OPERATOR, RECORDING, TRAINEE -> {}
     }
     return made;
   }
 
-  private DrillPanel tasks(WindowRole role, I18n i18n) {
-    DrillPanel made = new DrillPanel(desk, i18n);
-    if (role == WindowRole.LED) {
-      made.setWaiting(InstructorMsg.WAITING);
+  /** Adds the trainee's tasks to the side, and returns the frame that belongs above every page. */
+  Node addTasks(Deck side, Display display) {
+    boolean led = role == WindowRole.LED;
+    DrillPanel tasks = new DrillPanel(desk, i18n);
+    if (led) {
+      tasks.setWaiting(InstructorMsg.WAITING);
     }
+    display.addOnPick(tasks::pick);
+    panels.add(
+        side,
+        TAB,
+        led ? InstructorMsg.EXERCISE : DrillMsg.MARK_DRILL,
+        tasks,
+        (s, now) -> tasks.show());
+    side.select(TAB);
+    Runnable open =
+        () -> {
+          panels.select(ConsolePanels.CLUSTER);
+          panels.select(TAB);
+        };
+    DrillFrame made = new DrillFrame(desk, i18n, open, !led);
+    frame = made;
     return made;
   }
 
@@ -104,6 +108,11 @@ final class DrillPlace {
                 true,
                 () -> desk.start(offer.drill(), DrillDesk.anySeed())));
       }
+    }
+    if (role == WindowRole.TRAINEE) {
+      all.add(
+          new PaletteEntry(
+              i18n.text(DrillMsg.LEAVE), i18n.text(DrillMsg.LEAVE_MEANS), "", true, desk::leave));
     }
     if (desk.canLead()) {
       all.add(
@@ -139,18 +148,16 @@ final class DrillPlace {
     pane.get().editor().edit(text);
   }
 
-  /** Updates the tasks, and the debrief once there is one. Called ten times a second. */
+  /** Updates the frame, and opens the debrief once there is one. Called ten times a second. */
   void show() {
     if (!shown && role != WindowRole.OPERATOR) {
       shown = true;
       panels.select("cluster");
     }
-    if (tasks == null) {
+    if (frame == null) {
       return;
     }
-    if (side.isChosen(TAB)) {
-      tasks.show();
-    }
+    frame.show();
     if (desk.debrief() != null && !debriefed) {
       debriefed = true;
       open(DrillPane.Page.DEBRIEF);

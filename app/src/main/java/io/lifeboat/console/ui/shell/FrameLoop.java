@@ -2,7 +2,10 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.frame.Panels;
 import io.lifeboat.console.ui.fx.FrameClock;
+import io.lifeboat.console.ui.present.Presentation;
+import io.lifeboat.console.ui.status.HealingDesk;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javafx.scene.Scene;

@@ -2,9 +2,13 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.tour.Tour;
+import io.lifeboat.console.ui.frame.MessageLine;
 import io.lifeboat.console.ui.glossary.GlossaryView;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.keys.HelpView;
+import io.lifeboat.console.ui.palette.PaletteEntry;
+import io.lifeboat.console.ui.palette.PaletteView;
 import io.lifeboat.console.ui.tour.TourView;
 import java.util.List;
 import java.util.function.Consumer;

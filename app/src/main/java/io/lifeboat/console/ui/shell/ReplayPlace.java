@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.replay.LiveReplay;
 import io.lifeboat.console.ui.replay.RecordingReplay;
 import io.lifeboat.console.ui.replay.ReplayBar;

@@ -3,67 +3,134 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Lazy;
+import io.lifeboat.console.ui.control.LiveScroll;
+import io.lifeboat.console.ui.control.TabGroup;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.frame.Page;
+import io.lifeboat.console.ui.frame.Panels;
+import io.lifeboat.console.ui.frame.WindowLayout;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.PictureMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.log.LogEndsView;
 import io.lifeboat.console.ui.nemesis.DurationChooser;
 import io.lifeboat.console.ui.nemesis.FaultForm;
 import io.lifeboat.console.ui.nemesis.NemesisView;
 import io.lifeboat.console.ui.node.FaceplateView;
+import io.lifeboat.console.ui.theme.Look;
 import io.lifeboat.console.ui.workload.WorkloadView;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
+import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
-/** The tabs at the side of the window: the selected node, faults and the load. */
+/** The side of the window: tabs for the selected node, faults and the load, above the logs. */
 final class SideTabs {
-  static final String NODE = "tab-node";
-  static final String FAULTS = "tab-faults";
-  private static final String LOAD = "tab-load";
+  static final String NODE = "node";
+  static final String FAULTS = "faults";
+  static final String LOAD = "load";
 
+  private final Panels panels;
   private final I18n i18n;
   private final Consumer<String> say;
-  private final Runnable reveal;
-  private final SidePanel pane;
+  private final TabGroup tabs;
   private final FaceplateView faceplate;
-  private final NemesisView nemesis;
-  private final WorkloadView workload;
+  private final Lazy<NemesisView> nemesis;
+  private final LogEndsView logEnds;
+  private final VBox pane;
 
   /**
    * Creates the tabs.
    *
    * @param say shows a line
-   * @param reveal shows the side panel if it is hidden
    * @param healAll starts Heal all
    * @param mayLock whether faults can be locked in this window
    */
   SideTabs(
+      Panels panels,
       Display display,
       Actions actions,
       I18n i18n,
+      Look look,
       Consumer<String> say,
-      Runnable reveal,
       Consumer<String> healAll,
       BooleanSupplier mayLock) {
+    this.panels = panels;
     this.i18n = i18n;
     this.say = say;
-    this.reveal = reveal;
     faceplate =
         new FaceplateView(
             display, actions, i18n, new DurationChooser("face-duration", display, i18n));
-    nemesis = new NemesisView(display, actions, i18n);
-    workload = new WorkloadView(actions, i18n);
     faceplate.setOnSetUp(node -> setUpFault(FaultForm.on(node)));
-    nemesis.setHealing(healAll, mayLock);
-    workload.setOnSetUp(this::setUpFault);
-    pane = new SidePanel(i18n);
-    pane.addScrolled(NODE, UiMsg.PANEL_NODE, faceplate);
-    pane.add(FAULTS, UiMsg.PANEL_FAULTS, nemesis);
-    pane.addScrolled(LOAD, UiMsg.PANEL_LOAD, workload);
+    nemesis =
+        new Lazy<>(
+            () -> {
+              NemesisView view = new NemesisView(display, actions, i18n);
+              view.setHealing(healAll, mayLock);
+              return view;
+            });
+    Lazy<WorkloadView> workload =
+        new Lazy<>(
+            () -> {
+              WorkloadView view = new WorkloadView(actions, i18n);
+              view.setOnSetUp(this::setUpFault);
+              return view;
+            });
+    tabs = panels.deck(WindowLayout.SIDE, new TabGroup(WindowLayout.SIDE));
+    panels.add(tabs, NODE, UiMsg.PANEL_NODE, scrolled(faceplate), (s, now) -> faceplate.show(s));
+    panels.add(tabs, FAULTS, UiMsg.PANEL_FAULTS, nemesis, (s, now) -> nemesis.get().show(s));
+    panels.add(
+        tabs,
+        LOAD,
+        UiMsg.PANEL_LOAD,
+        new Lazy<>(() -> scrolled(workload.get())),
+        (s, now) -> workload.get().show(s));
+    tabs.setMinSize(0, 0);
+    tabs.setPrefHeight(0);
+    VBox.setVgrow(tabs, Priority.ALWAYS);
+    logEnds = new LogEndsView("log-ends", i18n, look);
+    pane = new VBox(tabs, logs());
+    pane.setId("side");
+    pane.setMinSize(330, 0);
   }
 
-  SidePanel pane() {
+  private static ScrollPane scrolled(Node content) {
+    ScrollPane scroll = new LiveScroll(content);
+    scroll.setFitToWidth(true);
+    scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    return scroll;
+  }
+
+  private VBox logs() {
+    Hyperlink open = new Hyperlink();
+    open.setId("log-ends-open");
+    open.textProperty().bind(i18n.bind(PictureMsg.LOGS));
+    open.accessibleHelpProperty().bind(i18n.bind(PictureMsg.LOGS_OPEN));
+    open.setOnAction(e -> panels.select(Page.LOGS.id()));
+    logEnds.setOnMouseClicked(e -> open.fire());
+    Label checksum = new Label();
+    checksum.textProperty().bind(i18n.bind(PictureMsg.LOGS_CHECKSUM));
+    checksum.getStyleClass().add("column-head");
+    VBox box = new VBox(new BorderPane(null, null, checksum, null, open), logEnds);
+    box.getStyleClass().add("log-ends");
+    box.setMinHeight(Region.USE_PREF_SIZE);
+    return box;
+  }
+
+  Region pane() {
     return pane;
+  }
+
+  TabGroup tabs() {
+    return tabs;
   }
 
   /** Whether the advanced actions are shown. */
@@ -72,37 +139,39 @@ final class SideTabs {
   }
 
   void show(ConsoleState shown) {
-    faceplate.show(shown);
-    if (pane.isChosen(FAULTS)) {
-      nemesis.show(shown);
-    }
-    if (pane.isChosen(LOAD)) {
-      workload.show(shown);
+    if (pane.getScene() != null) {
+      logEnds.show(shown);
     }
   }
 
-  /** Opens a tab; false when the window has no tab with this id. */
-  boolean open(String id) {
-    if (!pane.has(id)) {
-      return false;
+  /** Opens the tab of faults; false in a window that has none. */
+  private boolean openFaults() {
+    if (panels.has(FAULTS)) {
+      panels.select(FAULTS);
+    } else {
+      say.accept(i18n.text(DrillMsg.FAULTS_NOT_YOURS));
     }
-    reveal.run();
-    pane.choose(id);
-    return true;
+    return panels.has(FAULTS);
   }
 
   /** Opens and focuses the fault form with these contents. */
   void setUpFault(FaultForm form) {
-    if (open(FAULTS)) {
-      nemesis.setUp(form);
-    } else {
-      say.accept(i18n.text(DrillMsg.FAULTS_NOT_YOURS));
+    if (openFaults()) {
+      nemesis.get().setUp(form);
+    }
+  }
+
+  /** Opens the fault form as the user left it. */
+  void showForm() {
+    if (openFaults()) {
+      nemesis.get().showForm();
     }
   }
 
   /** Shows the list of active faults. */
   void showLedger() {
-    open(FAULTS);
-    nemesis.showLedger();
+    if (openFaults()) {
+      nemesis.get().showLedger();
+    }
   }
 }

@@ -4,53 +4,67 @@ import io.lifeboat.console.application.drill.DrillDesk;
 import io.lifeboat.console.application.instructor.InstructorDesk;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.ui.control.Lazy;
+import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.drill.DrillPane;
 import io.lifeboat.console.ui.drill.InstructorPanel;
+import io.lifeboat.console.ui.frame.Page;
+import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.palette.PaletteEntry;
+import io.lifeboat.console.ui.replay.RecordingsView;
+import io.lifeboat.console.ui.status.StatusBand;
 import io.lifeboat.console.ui.theme.Look;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 
 /** Adapts the title, marks and drill panels to the user's role. */
 final class WindowUser {
-  private static final String INSTRUCTOR = "tab-instructor";
+  private static final String INSTRUCTOR = "instructor";
 
   private final I18n i18n;
   private final Look look;
   private final ConsolePanels panels;
-  private final SidePanel side;
-  private final StatusBarView status;
+  private final SideTabs side;
+  private final StatusBand status;
+  private final Display display;
+  private final Consumer<Node> showAbovePage;
   private final Consumer<String> say;
   private WindowRole role = WindowRole.OPERATOR;
   private Supplier<String> title = () -> "Lifeboat";
-  private Runnable openRecordings;
+  private MessageKey withoutRecordings = ReplayMsg.NOT_RECORDED;
   private @Nullable DrillPlace drills;
-  private @Nullable InstructorPanel instructor;
 
   /**
    * Starts in the operator's role.
    *
+   * @param showAbovePage shows a control on every page
    * @param say shows a line
    */
   WindowUser(
       I18n i18n,
       Look look,
       ConsolePanels panels,
-      SidePanel side,
-      StatusBarView status,
+      SideTabs side,
+      StatusBand status,
+      Display display,
+      Consumer<Node> showAbovePage,
       Consumer<String> say) {
     this.i18n = i18n;
     this.look = look;
     this.panels = panels;
     this.side = side;
     this.status = status;
+    this.display = display;
+    this.showAbovePage = showAbovePage;
     this.say = say;
-    openRecordings = () -> say.accept(i18n.text(ReplayMsg.NOT_RECORDED));
   }
 
   WindowRole role() {
@@ -61,12 +75,20 @@ final class WindowUser {
     return title.get();
   }
 
-  void setOnRecordings(Runnable open) {
-    openRecordings = open;
+  /** Adds the page of recordings. */
+  void setRecordings(Supplier<RecordingsView> list) {
+    Lazy<RecordingsView> view = new Lazy<>(list);
+    panels
+        .all()
+        .add(panels.centre(), Page.RECORDINGS.id(), FrameMsg.RECORDINGS, view, (s, now) -> {});
   }
 
   void openRecordings() {
-    openRecordings.run();
+    if (panels.all().has(Page.RECORDINGS.id())) {
+      panels.all().select(Page.RECORDINGS.id());
+    } else {
+      say.accept(i18n.text(withoutRecordings));
+    }
   }
 
   /** Switches to viewing the named recording. */
@@ -76,6 +98,8 @@ final class WindowUser {
     panels.all().remove("policies");
     panels.all().remove("comparison");
     status.markRecording();
+    panels.cluster().hideStrip();
+    panels.cluster().hideReplay();
   }
 
   /**
@@ -85,11 +109,14 @@ final class WindowUser {
    */
   DrillPlace setDrills(DrillDesk desk, WindowRole who) {
     role = who;
-    DrillPlace place =
-        new DrillPlace(desk, panels.all(), panels.centre(), side, i18n, look, who, SideTabs.FAULTS);
+    DrillPlace place = new DrillPlace(desk, panels.all(), panels.centre(), i18n, look, who);
     drills = place;
     if (who == WindowRole.TRAINEE || who == WindowRole.LED) {
-      openRecordings = () -> say.accept(i18n.text(DrillMsg.RECORDINGS_LATER));
+      showAbovePage.accept(place.addTasks(side.tabs(), display));
+      panels.cluster().hideStrip();
+      panels.all().remove(SideTabs.FAULTS);
+      panels.all().remove(Page.RECORDINGS.id());
+      withoutRecordings = DrillMsg.RECORDINGS_LATER;
     }
     return place;
   }
@@ -109,9 +136,8 @@ final class WindowUser {
     InstructorPanel panel =
         new InstructorPanel(
             desk, drillDesk, i18n, () -> place.open(DrillPane.Page.CATALOGUE), place::edit);
-    instructor = panel;
-    side.add(INSTRUCTOR, InstructorMsg.TAB, panel);
-    side.choose(INSTRUCTOR);
+    panels.all().add(side.tabs(), INSTRUCTOR, InstructorMsg.TAB, panel, (s, now) -> panel.show());
+    side.tabs().select(INSTRUCTOR);
     return place;
   }
 
@@ -119,9 +145,6 @@ final class WindowUser {
   void show() {
     if (drills != null) {
       drills.show();
-    }
-    if (instructor != null && side.isChosen(INSTRUCTOR)) {
-      instructor.show();
     }
   }
 

@@ -31,6 +31,7 @@ import javafx.scene.layout.VBox;
  */
 public final class SurroundingsPanel extends ScrollPane {
   private static final int COLUMNS = 3;
+  private static final String RENEW = "renew-certificates";
   private static final String EXPIRE_ALL = "expire-all";
   private final Topic topic;
   private final Display display;
@@ -58,6 +59,7 @@ public final class SurroundingsPanel extends ScrollPane {
     table = new NodeTable(display, i18n);
     setId(topic.name().toLowerCase(Locale.ROOT));
     summary.setId(getId() + "-summary");
+    summary.getStyleClass().add("surroundings-summary");
     preview.getStyleClass().add("surroundings-preview");
     role.getStyleClass().add("muted");
     for (Label label : List.of(preview, summary, role)) {
@@ -70,7 +72,7 @@ public final class SurroundingsPanel extends ScrollPane {
       column.setPercentWidth(100.0 / COLUMNS);
       grid.getColumnConstraints().add(column);
     }
-    VBox body = new VBox(6, grid, preview, summary, table, role);
+    VBox body = new VBox(10, summary, grid, preview, table, role);
     body.getStyleClass().add("surroundings");
     getStyleClass().add("detection-scroll");
     setContent(body);
@@ -121,7 +123,7 @@ public final class SurroundingsPanel extends ScrollPane {
     }
     ActionItem expire = actions.hazard(Hazard.EXPIRE_CERTIFICATE, node);
     return List.of(
-        actions.item("renew-certificates", new OperatorCommand.RenewCertificates()),
+        actions.item(RENEW, new OperatorCommand.RenewCertificates()),
         expire,
         new ActionItem(
             EXPIRE_ALL,
@@ -153,6 +155,9 @@ public final class SurroundingsPanel extends ScrollPane {
           lookedAt = id;
           showButtons();
         });
+    if (!id.equals(RENEW)) {
+      button.button().getStyleClass().add("destructive");
+    }
     int place = grid.getChildren().size();
     grid.add(button, place % COLUMNS, place / COLUMNS);
     return button;

@@ -3,8 +3,15 @@ package io.lifeboat.console.ui.theme;
 import javafx.scene.paint.Color;
 
 /**
- * The theme's colours for canvases. Grey is normal. The only saturated colours are {@code alarm}
- * for abnormal and {@code notice} for in progress (Okabe-Ito).
+ * The theme's colours for canvases, with the same values and meanings as the tokens of its style
+ * sheet.
+ *
+ * @param alarm down or destructive
+ * @param notice caused by the user
+ * @param leader the leader and its term
+ * @param risk at risk, for lines and marks
+ * @param riskText at risk, for text
+ * @param node a follower, and earlier terms
  */
 public record Palette(
     Color ground,
@@ -14,49 +21,69 @@ public record Palette(
     Color line,
     Color faint,
     Color alarm,
-    Color notice) {
+    Color notice,
+    Color leader,
+    Color risk,
+    Color riskText,
+    Color node) {
 
   static final Palette LIGHT =
       new Palette(
-          Color.web("#e6e6e6"),
-          Color.web("#f4f4f4"),
-          Color.web("#1c1c1c"),
-          Color.web("#4d4d4d"),
-          Color.web("#3a3a3a"),
-          Color.web("#c4c4c4"),
-          Color.web("#d55e00"),
-          Color.web("#0072b2"));
+          Color.web("#eef1f4"),
+          Color.web("#ffffff"),
+          Color.web("#161b22"),
+          Color.web("#4b5563"),
+          Color.web("#27303b"),
+          Color.web("#d3d9e0"),
+          Color.web("#c9302c"),
+          Color.web("#1668c4"),
+          Color.web("#00756a"),
+          Color.web("#a36600"),
+          Color.web("#7d4e00"),
+          Color.web("#ccd4de"));
 
   static final Palette DARK =
       new Palette(
-          Color.web("#1f2123"),
-          Color.web("#17181a"),
-          Color.web("#ececec"),
-          Color.web("#b4b8bc"),
-          Color.web("#c9cdd1"),
-          Color.web("#404448"),
-          Color.web("#f07c20"),
-          Color.web("#56b4e9"));
+          Color.web("#12161c"),
+          Color.web("#0e1116"),
+          Color.web("#edf0f4"),
+          Color.web("#a5afbc"),
+          Color.web("#d5dbe3"),
+          Color.web("#2f3844"),
+          Color.web("#ff6b5e"),
+          Color.web("#5eaaff"),
+          Color.web("#2fc7a9"),
+          Color.web("#f2b233"),
+          Color.web("#f5bf52"),
+          Color.web("#48566b"));
 
   static final Palette LIGHT_CONTRAST =
       new Palette(
-          Color.WHITE,
-          Color.WHITE,
-          Color.BLACK,
+          Color.web("#ffffff"),
+          Color.web("#ffffff"),
+          Color.web("#000000"),
           Color.web("#262626"),
-          Color.BLACK,
+          Color.web("#000000"),
           Color.web("#8c8c8c"),
-          Color.web("#d55e00"),
-          Color.web("#005b91"));
+          Color.web("#c9302c"),
+          Color.web("#0f55a5"),
+          Color.web("#005f56"),
+          Color.web("#7d4e00"),
+          Color.web("#7d4e00"),
+          Color.web("#ccd4de"));
 
   static final Palette DARK_CONTRAST =
       new Palette(
-          Color.BLACK,
-          Color.BLACK,
-          Color.WHITE,
+          Color.web("#000000"),
+          Color.web("#000000"),
+          Color.web("#ffffff"),
           Color.web("#e2e2e2"),
-          Color.WHITE,
+          Color.web("#ffffff"),
           Color.web("#7a7a7a"),
-          Color.web("#ff9440"),
-          Color.web("#7cc8f5"));
+          Color.web("#ff7d71"),
+          Color.web("#7cbaff"),
+          Color.web("#3fe0c0"),
+          Color.web("#f2b233"),
+          Color.web("#f5bf52"),
+          Color.web("#48566b"));
 }

@@ -12,6 +12,10 @@ import javafx.scene.Scene;
 public final class Themes {
   private static final double BASE_PX = 13;
 
+  /** The sheets that are the same in every theme. */
+  private static final List<String> STRUCTURE =
+      List.of("lifeboat", "frame", "picture", "degradation", "drills", "stage");
+
   private Themes() {}
 
   /**
@@ -24,7 +28,7 @@ public final class Themes {
     List<String> sheets = new ArrayList<>();
     sheets.add(sheet("bridge"));
     theme.sheets().forEach(name -> sheets.add(sheet(name)));
-    sheets.add(sheet("lifeboat"));
+    STRUCTURE.forEach(name -> sheets.add(sheet(name)));
     sheets.add(rootSheet(scale));
     scene.getStylesheets().setAll(sheets);
   }

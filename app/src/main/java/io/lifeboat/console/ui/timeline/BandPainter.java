@@ -23,9 +23,9 @@ import java.util.function.BiConsumer;
 import javafx.scene.paint.Color;
 
 /**
- * Paints the bands of lanes. A leader has a double line and an L, a candidate a frame and a C, a
- * follower a single line and an F. Abnormal and transitional states have a colour, a pattern and a
- * word.
+ * Paints the bands of lanes. A leader has a band in its hue and an L, a candidate a frame and a C,
+ * a follower a single line and an F. Abnormal and transitional states have a colour, a pattern and
+ * a word.
  */
 final class BandPainter {
   private static final double SOFT = 0.20;
@@ -98,14 +98,13 @@ final class BandPainter {
   }
 
   private void leader(Box box, RoleBand band) {
-    Color line = pen.palette().line();
+    Color line = pen.palette().leader();
     pen.fill(box.x0, box.x1, box.y, box.height, soft(line, band.ready() ? SOFT : SOFT / 2));
     double[] dashes = band.ready() ? new double[0] : new double[] {4, 3};
     pen.horizontal(box.x0, box.x1, Pen.snap(box.y), line, 1, dashes);
     pen.horizontal(box.x0, box.x1, Pen.snap(box.bottom() - 1), line, 1.4, dashes);
-    pen.horizontal(box.x0, box.x1, Pen.snap(box.bottom() - 4), line, 1, dashes);
     begin(box, line);
-    term(box, -1.5, TimelineMsg.LETTER_LEADER, band.term());
+    term(box, TimelineMsg.LETTER_LEADER, band.term());
   }
 
   private void stale(Box box, RoleBand band) {
@@ -113,16 +112,15 @@ final class BandPainter {
     pen.fill(box.x0, box.x1, box.y, box.height, soft(alarm, SOFT));
     pen.horizontal(box.x0, box.x1, Pen.snap(box.y), alarm, 1.4, 6, 4);
     pen.horizontal(box.x0, box.x1, Pen.snap(box.bottom() - 1), alarm, 1.6, 6, 4);
-    pen.horizontal(box.x0, box.x1, Pen.snap(box.bottom() - 4), alarm, 1.2, 6, 4);
     begin(box, alarm);
-    term(box, -1.5, TimelineMsg.LETTER_LEADER, band.term());
+    term(box, TimelineMsg.LETTER_LEADER, band.term());
   }
 
   private void candidate(Box box, RoleBand band) {
     Color notice = pen.palette().notice();
     pen.fill(box.x0, box.x1, box.y, box.height, soft(notice, SOFT));
     pen.outline(box.x0, box.x1, box.y, box.height, notice, 1.5);
-    term(box, 0, TimelineMsg.LETTER_CANDIDATE, band.term());
+    term(box, TimelineMsg.LETTER_CANDIDATE, band.term());
   }
 
   private void follower(Box box, RoleBand band, TimelineMsg letter) {
@@ -148,12 +146,12 @@ final class BandPainter {
     }
   }
 
-  private void term(Box box, double dy, TimelineMsg letter, long term) {
+  private void term(Box box, TimelineMsg letter, long term) {
     String mark = i18n.text(letter);
     pen.label(
         box.x0,
         box.x1,
-        box.middle() + dy,
+        box.middle(),
         pen.palette().text(),
         true,
         i18n.text(TimelineMsg.BAND_ROLE_LONG, mark, term),
@@ -235,14 +233,14 @@ final class BandPainter {
           nobody);
       return;
     }
-    Color color = value.ready() ? pen.palette().line() : pen.palette().notice();
-    pen.fill(box.x0, box.x1, box.y, box.height, soft(color, SOFT / 2));
-    pen.outline(box.x0, box.x1, box.y, box.height, color, value.ready() ? 1 : 1.5);
+    Color color = pen.palette().leader();
+    pen.fill(box.x0, box.x1, box.y, box.height, value.ready() ? color : soft(color, SOFT / 2));
+    pen.outline(box.x0, box.x1, box.y, box.height, color, 1);
     pen.label(
         box.x0,
         box.x1,
         box.middle(),
-        pen.palette().text(),
+        value.ready() ? pen.palette().plot() : pen.palette().text(),
         true,
         i18n.text(TimelineMsg.BAND_LEADER_LONG, leader, value.term()),
         i18n.text(TimelineMsg.BAND_LEADER, leader, value.term()),
@@ -275,7 +273,7 @@ final class BandPainter {
             box.x0,
             box.x1,
             box.middle(),
-            Color.BLACK,
+            pen.palette().plot(),
             true,
             words + " " + length(band),
             words,

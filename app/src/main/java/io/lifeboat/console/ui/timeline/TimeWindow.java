@@ -27,10 +27,10 @@ record TimeWindow(double fromMicros, double spanMicros, boolean following) {
     return (double) micros >= fromMicros && (double) micros <= toMicros();
   }
 
-  /** Advances the range if it follows the present. */
+  /** Advances the range if it follows the present. A young run fills it from the left. */
   TimeWindow at(long nowMicros) {
     return following
-        ? new TimeWindow(nowMicros - spanMicros * (1 - MARGIN), spanMicros, true)
+        ? new TimeWindow(Math.max(0, nowMicros - spanMicros * (1 - MARGIN)), spanMicros, true)
         : this;
   }
 

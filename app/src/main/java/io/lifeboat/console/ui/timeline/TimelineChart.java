@@ -79,7 +79,7 @@ public final class TimelineChart extends Region {
     getStyleClass().add("timeline");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setFocusTraversable(true);
-    setMinSize(240, 150);
+    setMinSize(240, 90);
     crosshair.getStyleClass().add("crosshair");
     crosshair.setMouseTransparent(true);
     crosshair.setVisible(false);

@@ -244,11 +244,11 @@ public final class TourView extends Pane {
     NodeId leader = state.service().leader();
     return switch (now.step()) {
       case WELCOME, DONE -> null;
-      case QUESTIONS -> "status-bar";
-      case SELECT_LEADER -> leader == null ? "tile-leader" : "node-" + leader;
+      case QUESTIONS -> "status-band";
+      case SELECT_LEADER -> leader == null ? "status-leader" : "node-" + leader;
       case KILL -> "action-kill";
       case WATCH -> "overview";
-      case WHY -> "headline-bar";
+      case WHY -> "status-sentence";
       // The button starts the selected node, so point to the killed node until it is selected.
       case RESTORE ->
           now.killed() == null || now.killed().equals(selected)
@@ -266,9 +266,9 @@ public final class TourView extends Pane {
     frame.setVisible(target != null);
     double width = Math.min(WIDTH * scale(), getWidth() - 2 * GAP);
     double height = callout.prefHeight(width);
-    // In this corner it covers neither the ring nor a node's actions, and Next never moves.
-    callout.resizeRelocate(
-        getWidth() - width - GAP, Math.max(0, getHeight() - height - GAP), width, height);
+    // In this corner it covers neither the ring, the logs nor a node's actions, and Next never
+    // moves.
+    callout.resizeRelocate(GAP, Math.max(0, getHeight() - height - GAP), width, height);
     if (target == null) {
       return;
     }

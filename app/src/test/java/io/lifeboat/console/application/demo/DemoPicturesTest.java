@@ -58,20 +58,20 @@ class DemoPicturesTest {
   }
 
   @Test
-  void theMomentRunsAgainAtAQuarterOfItsSpeedAndCountsTheTimeWithoutALeader() {
+  void aReplayShowsWhatItsCaptionSaysAndCountsTheTimeWithoutALeader() {
     Facts facts = Facts.healthy(5).pause(1_500);
     ConsoleReducer before = recent.fold(facts);
     goTo(1, before.state());
     assertThat(look(before.state(), 0.1)).as("the cluster as it is").isNull();
-    assertThat(pictures.sentence(Language.ENGLISH)).contains("n1, the double ring");
+    assertThat(pictures.sentence(Language.ENGLISH)).contains("n1, with the crown");
 
     ConsoleState after = recent.fold(killed(facts)).state();
     goTo(4, after);
     assertThat(run.part().again()).isEqualTo(Demo.Again.SILENCE);
     assertThat(first(pictures.at(after, now)))
-        .as("before it was killed")
-        .isEqualTo(NodeStatus.RUNNING);
-    assertThat(pictures.leaderlessMicros()).isNull();
+        .as("the caption says that it is dead")
+        .isEqualTo(NodeStatus.KILLED);
+    assertThat(pictures.figures().leaderlessMicros()).isZero();
     ConsoleState later = look(after, 4.5);
     assertThat(first(later)).isEqualTo(NodeStatus.KILLED);
     assertThat(pictures.slowedBy()).isGreaterThanOrEqualTo(4);
@@ -82,13 +82,13 @@ class DemoPicturesTest {
     ConsoleState won = look(after, 12);
     assertThat(won).isNotNull();
     assertThat(won.service().leader()).isEqualTo(NodeId.of(2));
-    assertThat(pictures.leaderlessMicros()).isBetween(600_000L, 620_000L);
+    assertThat(pictures.figures().leaderlessMicros()).isBetween(600_000L, 620_000L);
     assertThat(pictures.pace()).as("it stays at its end").isZero();
 
     run.goBack();
     assertThat(first(pictures.at(after, now)))
         .as("again from its start")
-        .isEqualTo(NodeStatus.RUNNING);
+        .isEqualTo(NodeStatus.KILLED);
     run.goBack();
     run.goBack();
     run.goBack();
@@ -99,8 +99,7 @@ class DemoPicturesTest {
 
   @Test
   void withoutKeptFactsTheClusterIsShownAsItIs() {
-    recent.facts().keep(false);
-    ConsoleState after = recent.fold(killed(Facts.healthy(5))).state();
+    ConsoleState after = killed(Facts.healthy(5)).state();
     goTo(4, after);
     assertThat(pictures.at(after, now)).isNull();
     assertThat(pictures.slowedBy()).isZero();

@@ -9,10 +9,6 @@ public final class RecentFactsFixture {
   private ConsoleReducer reached = ConsoleReducer.blank();
   private int taken;
 
-  public RecentFactsFixture() {
-    facts.keep(true);
-  }
-
   public RecentFacts facts() {
     return facts;
   }

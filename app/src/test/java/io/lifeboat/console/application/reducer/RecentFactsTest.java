@@ -3,6 +3,7 @@ package io.lifeboat.console.application.reducer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ class RecentFactsTest {
     Facts facts = Facts.healthy(3).pause(1_200).killed(1).pause(1_200).ready(2, 2).pause(900);
     recent.fold(facts);
     FactRecord middle = facts.records().get(facts.records().size() - 4);
-    PastMoment moment = recent.facts().since(middle.atMicros()).orElseThrow();
+    PastMoment moment = recent.facts().around(facts.state().failovers().getLast()).orElseThrow();
     ConsoleReducer again = ConsoleReducer.blank();
     for (FactRecord each : facts.records()) {
       again = again.next(each);
@@ -30,17 +31,24 @@ class RecentFactsTest {
   }
 
   @Test
-  void onlyTheLastMinuteIsKeptAndNothingUntilItIsWanted() {
-    Facts facts = Facts.healthy(3);
-    for (int i = 0; i < 100; i++) {
-      facts.pause(1_000).killed(1);
+  void theLastElectionIsKeptLongAfterAllOtherFacts() {
+    Facts facts = Facts.healthy(3).killed(1).pause(600).ready(2, 2);
+    Failover first = facts.state().failovers().getLast();
+    passAnHour(facts);
+
+    PastMoment moment = recent.facts().around(first).orElseThrow();
+    assertThat(moment.at(first.startedAtMicros()).service().leader()).isNull();
+    assertThat(moment.endMicros() - moment.startMicros()).isLessThan(2 * RecentFacts.KEPT_MICROS);
+
+    passAnHour(facts.killed(2).pause(600).ready(3, 3));
+    assertThat(recent.facts().around(first)).as("only the last one").isEmpty();
+    assertThat(recent.facts().has(facts.state().failovers().getLast())).isTrue();
+  }
+
+  private void passAnHour(Facts facts) {
+    for (int i = 0; i < 3_600; i++) {
+      facts.pause(1_000).digest(3, i, "3fa9");
     }
     recent.fold(facts);
-    long end = facts.records().getLast().atMicros();
-    assertThat(recent.facts().since(end - RecentFacts.KEPT_MICROS / 2)).isPresent();
-    assertThat(recent.facts().since(end - 2 * RecentFacts.KEPT_MICROS)).isEmpty();
-    recent.facts().keep(false);
-    recent.fold(facts.pause(10).killed(2));
-    assertThat(recent.facts().since(end)).isEmpty();
   }
 }

@@ -22,7 +22,7 @@ class LinkPickTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4, 5, 6, 9})
   void everyLinkCanBePointedAtSomewhereAlongIt(int nodes) {
-    RingLayout layout = RingLayout.of(nodes, 900, 500, 150, 60);
+    RingLayout layout = RingLayout.of(nodes, 900, 500, 13);
     List<Edge> edges = edges(nodes);
 
     for (Edge edge : edges) {
@@ -39,7 +39,7 @@ class LinkPickTest {
   @ParameterizedTest
   @CsvSource({"0, true", "5, true", "9, false", "40, false"})
   void aLinkIsSomePixelsThick(double beside, boolean picked) {
-    RingLayout layout = RingLayout.of(2, 900, 500, 150, 60);
+    RingLayout layout = RingLayout.of(2, 900, 500, 13);
     List<Edge> edges = edges(2).stream().filter(edge -> edge.a().isClient()).toList();
     NodeId n2 = NodeId.of(2);
     double x = layout.pointX(NodeId.CLIENT, n2, 0.5) + beside;
@@ -51,7 +51,7 @@ class LinkPickTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
   void onAMarkTheNodeIsMeant(int node) {
-    RingLayout layout = RingLayout.of(5, 900, 500, 150, 60);
+    RingLayout layout = RingLayout.of(5, 900, 500, 13);
     NodeId id = NodeId.of(node);
 
     assertThat(LinkPick.at(layout, edges(5), layout.x(id) + 5, layout.y(id) - 5)).isEmpty();

@@ -4,19 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.LinkTraffic;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DigestMatch;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.links.LinkMark;
-import io.lifeboat.console.ui.overview.OverviewViewModel.Card;
 import io.lifeboat.console.ui.overview.OverviewViewModel.Edge;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** What the ring shows of a picture. */
@@ -52,11 +55,11 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void theLeaderHasItsOwnShapeAndLetter() {
+  void theLeaderHasItsOwnShapeAndAHealthyNodeNoNote() {
     ConsoleState state = Facts.healthy(5).state();
 
     assertThat(card(state, 1).mark().shape()).isEqualTo(Mark.Shape.LEADER);
-    assertThat(card(state, 1).mark().letter()).isEqualTo("L");
+    assertThat(OverviewViewModel.of(state).cards()).allMatch(card -> card.note() == null);
     assertThat(card(state, 2).mark().shape()).isEqualTo(Mark.Shape.FOLLOWER);
     assertThat(OverviewViewModel.of(state).notice()).isNull();
   }
@@ -66,7 +69,8 @@ class OverviewViewModelTest {
     ConsoleState state = Facts.healthy(5).killed(1).ready(2, 2).state();
 
     assertThat(card(state, 1).mark().shape()).isEqualTo(Mark.Shape.KILLED);
-    assertThat(card(state, 1).abnormal()).isTrue();
+    assertThat(note(state, 1)).isEqualTo("Killed");
+    assertThat(edge(state, NodeId.of(1), NodeId.of(2)).isDrawn()).isFalse();
     assertThat(card(state, 2).mark().shape()).isEqualTo(Mark.Shape.LEADER);
   }
 
@@ -107,8 +111,7 @@ class OverviewViewModelTest {
   void anUnknownDigestIsNotShownAsEqual() {
     Card card = card(Facts.healthy(3).state(), 1);
 
-    assertThat(card.verdict()).isEqualTo(DigestMatch.NOT_KNOWN);
-    assertThat(card.digest().key()).isEqualTo(UiMsg.DIGEST_NONE);
+    assertThat(card.details().getLast().key()).isEqualTo(UiMsg.DIGEST_NONE);
   }
 
   @Test
@@ -122,5 +125,74 @@ class OverviewViewModelTest {
     ConsoleState state = Facts.healthy(3).add(new Fact.Traffic(250, List.of(link))).state();
 
     assertThat(OverviewViewModel.of(state).messagesPerSecond()).contains(40L);
+  }
+
+  private static String note(ConsoleState state, int node) {
+    return Messages.strict(Language.ENGLISH)
+        .format(Objects.requireNonNull(card(state, node).note()));
+  }
+
+  private static Facts split(Facts facts, List<Integer> one, List<Integer> other) {
+    for (int a : one) {
+      other.forEach(b -> facts.cut(NodeId.of(a), NodeId.of(b)).cut(NodeId.of(b), NodeId.of(a)));
+    }
+    return facts;
+  }
+
+  @Test
+  void onlyTheLinksOfTheLeaderAreDrawnInAHealthyCluster() {
+    assertThat(OverviewViewModel.of(Facts.healthy(5).state()).edges())
+        .filteredOn(Edge::isDrawn)
+        .hasSize(5)
+        .allMatch(edge -> edge.a().equals(NodeId.of(1)) || edge.b().equals(NodeId.of(1)));
+  }
+
+  @Test
+  void aPartitionIsTwoRegionsAndOnlyItsLosersAreHollow() {
+    ConsoleState state = split(Facts.healthy(5), List.of(4, 5), List.of(1, 2, 3)).state();
+    OverviewViewModel model = OverviewViewModel.of(state);
+
+    assertThat(model.sides().groups())
+        .map(group -> Messages.strict(Language.ENGLISH).format(model.sides().name(group)))
+        .containsExactly("Majority: 3 of 5", "No quorum: 2 of 5");
+    assertThat(model.cards())
+        .map(card -> card.mark().cutOff())
+        .containsExactly(false, false, false, true, true);
+    assertThat(edge(state, NodeId.of(1), NodeId.of(4)).isDrawn()).isFalse();
+  }
+
+  @Test
+  void aBridgeIsNoPartitionAndShowsItsCutLinks() {
+    ConsoleState state = split(Facts.healthy(5), List.of(4, 5), List.of(1, 2)).state();
+    assertThat(OverviewViewModel.of(state).sides()).isEqualTo(Sides.NONE);
+    assertThat(edge(state, NodeId.of(2), NodeId.of(4)).isDrawn()).isTrue();
+  }
+
+  @Test
+  void aLostQuorumIsOneRegion() {
+    Sides sides =
+        OverviewViewModel.of(Facts.healthy(5).killed(2).killed(3).killed(4).state()).sides();
+    assertThat(sides.groups())
+        .singleElement()
+        .matches(group -> !group.hasQuorum() && group.running() == 2);
+  }
+
+  @Test
+  void aNodeIsBehindOnlyByMoreThanReportsDiffer() {
+    Facts facts = Facts.healthy(3).levels(1, 1, 1, 200).levels(2, 1, 1, 195).levels(3, 1, 1, 24);
+    assertThat(card(facts.state(), 2).note()).isNull();
+    assertThat(note(facts.state(), 3)).isEqualTo("176 behind");
+    assertThat(card(facts.state(), 3).mark().badge()).isEqualTo(Mark.Badge.BEHIND);
+  }
+
+  @Test
+  void damageHasAMarkBeforeItIsDetected() {
+    ConsoleState state =
+        Facts.healthy(3)
+            .fault("f1", FaultKind.FILES, 2, FaultPhase.VERIFIED, null, "1 bit", "c1")
+            .fault("f1", FaultKind.FILES, 2, FaultPhase.COMPLETED, null)
+            .state();
+    assertThat(card(state, 2).mark().badge()).isEqualTo(Mark.Badge.UNNOTICED);
+    assertThat(note(state, 2)).isEqualTo("damaged, not detected");
   }
 }

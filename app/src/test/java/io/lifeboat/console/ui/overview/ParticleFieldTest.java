@@ -75,10 +75,12 @@ class ParticleFieldTest {
   }
 
   @Test
-  void aDeadNodeSendsNothing() {
+  void aDeadNodeNeitherSendsNorReceives() {
     field.take(traffic(1, 1, 0));
     field.follow(Facts.healthy(9).killed(1).state());
-    assertThat(field.particles()).hasSize(64).noneMatch(mark -> mark.from.equals(NodeId.of(1)));
+    assertThat(field.particles())
+        .hasSize(56)
+        .noneMatch(mark -> mark.from.equals(NodeId.of(1)) || mark.to.equals(NodeId.of(1)));
   }
 
   @Test

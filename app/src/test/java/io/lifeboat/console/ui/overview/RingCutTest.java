@@ -22,7 +22,7 @@ class RingCutTest {
   private static final RingLayout FIVE =
       new RingLayout(
           List.of(
-              new Place(NodeId.of(1), 400, 100, Side.LIFTED),
+              new Place(NodeId.of(1), 400, 100, Side.RIGHT),
               new Place(NodeId.of(2), 590, 240, Side.RIGHT),
               new Place(NodeId.of(3), 520, 460, Side.RIGHT),
               new Place(NodeId.of(4), 280, 460, Side.LEFT),
@@ -82,8 +82,7 @@ class RingCutTest {
   void everyEndpointIsOnOneSideOrTouchedWhateverTheLine() {
     SplittableRandom random = new SplittableRandom(3);
     for (int i = 0; i < 2_000; i++) {
-      RingLayout layout =
-          RingLayout.of(1 + random.nextInt(9), 320 + random.nextInt(1600), 400, 120, 60);
+      RingLayout layout = RingLayout.of(1 + random.nextInt(9), 320 + random.nextInt(1600), 400, 13);
       Stroke line =
           new Stroke(
               random.nextDouble(800),

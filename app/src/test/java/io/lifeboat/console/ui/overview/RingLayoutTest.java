@@ -23,7 +23,7 @@ class RingLayoutTest {
     "9, 1500, 620"
   })
   void nodesAreInsideAndApart(int nodes, double width, double height) {
-    RingLayout layout = RingLayout.of(nodes, width, height, 160, 60);
+    RingLayout layout = RingLayout.of(nodes, width, height, 13);
 
     for (Place place : layout.places()) {
       assertThat(place.x()).isBetween(layout.mark() / 2, width - layout.mark() / 2);
@@ -41,7 +41,7 @@ class RingLayoutTest {
   @ParameterizedTest
   @CsvSource({"3", "5", "9"})
   void theFirstNodeStandsAtTwelve(int nodes) {
-    RingLayout layout = RingLayout.of(nodes, 900, 500, 160, 60);
+    RingLayout layout = RingLayout.of(nodes, 900, 500, 13);
 
     assertThat(layout.places().getFirst().x()).isEqualTo(layout.centreX());
     assertThat(layout.places().getFirst().y()).isLessThan(layout.centreY());

@@ -1,0 +1,49 @@
+package io.lifeboat.console.application.command;
+
+import io.lifeboat.cluster.degradation.Decision;
+import io.lifeboat.cluster.degradation.DecisionTable;
+import io.lifeboat.cluster.degradation.DegradeSwitches;
+import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.state.DegradationView;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Predicts how requests would be handled if a degrade switch were flipped. */
+public final class SwitchForecast {
+  private SwitchForecast() {}
+
+  /** The new handling of each class that would change; empty while the present one is not known. */
+  public static Map<RequestClass, Treatment> ofFlipping(DegradeSwitch name, DegradationView view) {
+    Map<RequestClass, Decision> now = new HashMap<>();
+    for (ClassTreatment each : view.treatments()) {
+      now.put(
+          new RequestClass(each.kind(), each.priority()),
+          new Decision(each.treatment(), each.cause()));
+    }
+    if (!now.keySet().containsAll(RequestClass.values())) {
+      return Map.of();
+    }
+    Map<DegradeSwitch, SwitchPosition> positions = new EnumMap<>(DegradeSwitch.class);
+    view.switches().forEach((each, state) -> positions.put(each, state.position()));
+    positions.put(name, view.isOn(name) ? SwitchPosition.FORCED_OFF : SwitchPosition.FORCED_ON);
+    DecisionTable after = DegradeSwitches.force(new DecisionTable(now), positions);
+    Map<RequestClass, Treatment> changes = new HashMap<>();
+    now.forEach(
+        (request, before) -> {
+          Treatment next = after.treatment(request);
+          // No switch brings back what needs a quorum.
+          boolean impossible =
+              before.cause() == TreatmentCause.NO_QUORUM && next.compareTo(before.treatment()) < 0;
+          if (next != before.treatment() && !impossible) {
+            changes.put(request, next);
+          }
+        });
+    return changes;
+  }
+}

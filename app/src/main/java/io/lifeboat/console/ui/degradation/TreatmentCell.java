@@ -1,0 +1,100 @@
+package io.lifeboat.console.ui.degradation;
+
+import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.narration.DegradationWords;
+import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.Locale;
+import javafx.css.PseudoClass;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
+
+/** How one class of requests is handled, how many there are, and what a switch would change. */
+final class TreatmentCell extends VBox {
+  private static final PseudoClass CHANGES = PseudoClass.getPseudoClass("changes");
+
+  private final I18n i18n;
+  private final Label word = new Label();
+  private final Label rate = new Label();
+  private final Label cause = new Label();
+  private final Tooltip whole = new Tooltip();
+  private @Nullable Treatment shown;
+
+  TreatmentCell(RequestClass request, I18n i18n) {
+    this.i18n = i18n;
+    String id = id(request.kind()) + "-" + id(request.priority());
+    word.setId("treatment-" + id);
+    word.getStyleClass().add("treatment-word");
+    rate.setId("rate-" + id);
+    rate.getStyleClass().add("treatment-rate");
+    cause.setId("cause-" + id);
+    cause.getStyleClass().add("treatment-cause");
+    getChildren().addAll(word, rate, cause);
+    setMinWidth(0);
+    Tooltip.install(this, whole);
+  }
+
+  /**
+   * Updates the cell.
+   *
+   * @param rates null while they are not known
+   * @param would the handling after the switch under the pointer is flipped, or null for no change
+   */
+  void show(ClassTreatment of, @Nullable RequestRates rates, @Nullable Treatment would) {
+    if (of.treatment() != shown) {
+      shown = of.treatment();
+      word.setGraphic(new FontIcon(sign(of.treatment())));
+      getStyleClass().setAll("treatment", id(of.treatment()));
+    }
+    Text what = DegradationWords.of(of.treatment());
+    Text why = DegradationWords.of(of.cause());
+    boolean plain =
+        of.treatment() == Treatment.FULL
+            && (of.cause() == TreatmentCause.POLICY || of.cause() == TreatmentCause.ADMIN);
+    word.setText(i18n.text(what));
+    rate.setText(rates == null ? "–" : i18n.text(DegradationPanelMsg.CELL_RATE, rates.all()));
+    if (would != null) {
+      cause.setText(i18n.text(DegradationPanelMsg.CELL_WOULD, DegradationWords.of(would)));
+    } else {
+      cause.setText(plain ? "" : i18n.text(why));
+    }
+    pseudoClassStateChanged(CHANGES, would != null);
+    String said =
+        i18n.text(
+            DegradationPanelMsg.CELL, DegradationWords.of(of.kind(), of.priority()), what, why);
+    word.setAccessibleText(said);
+    whole.setText(
+        rates == null
+            ? said
+            : said
+                + "\n"
+                + i18n.text(DegradationPanelMsg.CELL_RATES, rates.served(), rates.refused()));
+  }
+
+  private static Ikon sign(Treatment treatment) {
+    return switch (treatment) {
+      case FULL -> MaterialDesignC.CHECK;
+      case STALE_READ -> MaterialDesignH.HISTORY;
+      case QUEUED -> MaterialDesignT.TIMER_SAND;
+      case READ_ONLY -> MaterialDesignP.PENCIL_OFF;
+      case SHED -> MaterialDesignC.CANCEL;
+    };
+  }
+
+  private static String id(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,70 @@
+package io.lifeboat.console.ui.drill;
+
+import io.lifeboat.console.application.drill.Drill;
+import io.lifeboat.console.application.drill.DrillDesk;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.i18n.I18n;
+import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/**
+ * One drill in the catalogue: its title, duration and best score, and the button that starts it.
+ */
+final class DrillCard extends HBox {
+  private static final PseudoClass NEXT = PseudoClass.getPseudoClass("next");
+  private static final double MS_PER_MINUTE = 60_000;
+
+  private final I18n i18n;
+  private final ActionButton start;
+
+  /**
+   * Creates a card.
+   *
+   * @param isNext whether it is the first drill that the user has not completed
+   * @param onLook called when the user points at it, or moves the focus to it
+   */
+  DrillCard(DrillDesk.Offer offer, boolean isNext, I18n i18n, Runnable onLook, Runnable onStart) {
+    this.i18n = i18n;
+    Drill drill = offer.drill();
+    setId("drill-offer-" + drill.id());
+    getStyleClass().add("drill-card");
+    pseudoClassStateChanged(NEXT, isNext);
+    Integer best = offer.best();
+    Text result = best == null ? Text.of(DrillMsg.CARD_NEW) : Text.of(DrillMsg.CARD_BEST, best);
+    Text facts =
+        Text.of(
+            DrillMsg.CARD_FACTS,
+            drill.limits().timeMs() / MS_PER_MINUTE,
+            drill.beginning().nodes(),
+            result);
+    Label title = DrillPanelWords.styled(drill.title().in(i18n.language()), "drill-card-title");
+    Label line =
+        DrillPanelWords.styled(
+            i18n.text(offer.own() ? Text.of(DrillMsg.CARD_OWN, facts) : facts),
+            best == null ? "muted" : "drill-right");
+    line.setId("drill-facts-" + drill.id());
+    VBox words = new VBox(title, line);
+    words.setAlignment(Pos.CENTER_LEFT);
+    words.setMinWidth(0);
+    HBox.setHgrow(words, Priority.ALWAYS);
+    start = new ActionButton("drill-start-" + drill.id(), onStart);
+    start.setMinWidth(USE_PREF_SIZE);
+    start.setOnLook(onLook);
+    start.button().setAccessibleText(i18n.text(DrillMsg.START_NAMED, title.getText()));
+    setOnMouseEntered(e -> onLook.run());
+    getChildren().addAll(words, start);
+  }
+
+  void enable(boolean hasSeed) {
+    start.show(
+        i18n.text(DrillMsg.START),
+        i18n.text(hasSeed ? DrillMsg.START_MEANS : DrillMsg.START_SEED),
+        hasSeed);
+  }
+}

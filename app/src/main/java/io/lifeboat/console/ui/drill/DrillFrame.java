@@ -1,0 +1,84 @@
+package io.lifeboat.console.ui.drill;
+
+import io.lifeboat.console.application.drill.DrillDesk;
+import io.lifeboat.console.application.drill.DrillView;
+import io.lifeboat.console.application.drill.TaskState;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+
+/** The drill's title, clock, current task and points, above every page of a trainee's window. */
+public final class DrillFrame extends HBox {
+  private final DrillDesk desk;
+  private final I18n i18n;
+  private final Label title = label("frame-title");
+  private final Label clock = label("frame-clock");
+  private final Label task = label("frame-task");
+  private final Tooltip wholeTask = new Tooltip();
+  private final Label points = label("frame-points");
+  private final ActionButton tasks;
+  private final ActionButton leave;
+
+  /**
+   * Creates the frame.
+   *
+   * @param openTasks shows the cluster with the tasks next to it
+   * @param mayLeave whether the trainee can return to their own cluster
+   */
+  public DrillFrame(DrillDesk desk, I18n i18n, Runnable openTasks, boolean mayLeave) {
+    this.desk = desk;
+    this.i18n = i18n;
+    setId("drill-frame");
+    setMinWidth(0);
+    title.setWrapText(true);
+    task.setWrapText(true);
+    task.setTooltip(wholeTask);
+    wholeTask.setWrapText(true);
+    wholeTask.setMaxWidth(520);
+    task.setPrefWidth(0);
+    task.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(task, Priority.ALWAYS);
+    tasks = new ActionButton("frame-tasks", openTasks);
+    leave = new ActionButton("drill-leave", desk::leave);
+    Stream.of(clock, points, tasks, leave).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
+    DrillPanelWords.shown(leave, mayLeave);
+    getChildren().addAll(title, clock, task, points, tasks, leave);
+  }
+
+  private static Label label(String id) {
+    Label label = new Label();
+    label.setId(id);
+    return label;
+  }
+
+  public void show() {
+    DrillView view = desk.view();
+    Long left = view == null || view.phase() != DrillView.Phase.RUNNING ? null : view.leftMicros();
+    title.setText(view == null ? i18n.text(DrillMsg.NO_DRILL) : view.title().in(i18n.language()));
+    clock.setText(left == null ? "" : DrillPanel.clock(left));
+    task.setText(view == null ? "" : currentTask(view));
+    wholeTask.setText(task.getText());
+    points.setText(view == null ? "" : i18n.text(DrillMsg.FRAME_POINTS, view.points()));
+    tasks.show(i18n.text(DrillMsg.FRAME_TASKS), i18n.text(DrillMsg.FRAME_TASKS_MEANS), true);
+    leave.show(i18n.text(DrillMsg.LEAVE), i18n.text(DrillMsg.LEAVE_MEANS), true);
+  }
+
+  /** The newest open task with a time limit, or the drill's phase. */
+  private String currentTask(DrillView view) {
+    if (view.phase() != DrillView.Phase.RUNNING) {
+      return i18n.text(DrillPanel.state(view));
+    }
+    return view.tasks().stream()
+        .filter(each -> each.stage() == TaskState.Stage.OPEN && each.dueMicros() != null)
+        .max(Comparator.comparingLong(each -> Objects.requireNonNull(each.givenMicros())))
+        .map(each -> each.task().cue().words().in(i18n.language()))
+        .orElseGet(() -> i18n.text(DrillMsg.FRAME_NO_TASK));
+  }
+}

@@ -1,0 +1,103 @@
+package io.lifeboat.console.ui.frame;
+
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.console.application.narration.Explanations;
+import io.lifeboat.console.application.narration.Wording;
+import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.IconButtons;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.UiMsg;
+import javafx.css.PseudoClass;
+import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import org.kordamp.ikonli.Ikon;
+
+/** Shows the last command and its result: ok, failed or unknown. */
+public final class FooterView extends HBox {
+  private static final PseudoClass ABNORMAL = PseudoClass.getPseudoClass("abnormal");
+
+  private final I18n i18n;
+  private final Label command = new Label();
+  private final Label run = new Label();
+  private final HBox tools = new HBox();
+
+  public FooterView(I18n i18n) {
+    this.i18n = i18n;
+    getStyleClass().add("footer");
+    command.setId("last-command");
+    command.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(command, Priority.ALWAYS);
+    run.setId("run-facts");
+    run.getStyleClass().add("muted");
+    run.setMinWidth(USE_PREF_SIZE);
+    tools.setMinWidth(USE_PREF_SIZE);
+    getChildren().addAll(command, run, tools);
+  }
+
+  /** Adds a small button that changes the window's layout. */
+  public void addTool(String id, Ikon icon, MessageKey name, Runnable action) {
+    Button button = IconButtons.of(new Button(), id, icon, i18n.bind(name));
+    button.getStyleClass().addAll("flat", "icon-toggle");
+    button.setOnAction(e -> action.run());
+    tools.getChildren().add(button);
+  }
+
+  public void offerNewCluster(Runnable open) {
+    Hyperlink link = new Hyperlink();
+    link.setId("new-cluster-open");
+    link.textProperty().bind(i18n.bind(UiMsg.NEW_CLUSTER_OPEN));
+    link.setMinWidth(USE_PREF_SIZE);
+    link.setOnAction(e -> open.run());
+    getChildren().add(getChildren().indexOf(tools), link);
+  }
+
+  public void show(ConsoleState state) {
+    Text text = lastCommand(state);
+    command.setText(i18n.text(text));
+    command.pseudoClassStateChanged(
+        ABNORMAL, text.key() == UiMsg.COMMAND_FAILED || text.key() == UiMsg.COMMAND_PARTLY_DONE);
+    run.setText(
+        state.phase() == ConsoleState.Phase.BLANK
+            ? ""
+            : state.run().algorithm().title()
+                + " · "
+                + i18n.text(
+                    UiMsg.RUN_FACTS,
+                    state.electionTimeoutMs(),
+                    state.heartbeatMs(),
+                    Text.of(state.flushOnCommit() ? UiMsg.RUN_FLUSHED : UiMsg.RUN_NOT_FLUSHED)));
+  }
+
+  public static Text lastCommand(ConsoleState state) {
+    // Notes are not requests to the cluster.
+    CommandView last =
+        state.commands().reversed().stream()
+            .filter(each -> !(each.command() instanceof LogbookCommand))
+            .findFirst()
+            .orElse(null);
+    if (last == null) {
+      return Text.of(UiMsg.NO_COMMAND);
+    }
+    Text name = Actions.name(last.command());
+    return switch (last.outcome()) {
+      case null -> Text.of(UiMsg.COMMAND_PENDING, name);
+      case Outcome.Ok ok -> Text.of(UiMsg.COMMAND_OK, name);
+      case Outcome.Fail fail ->
+          Text.of(
+              UiMsg.COMMAND_FAILED,
+              name,
+              fail.detail().isBlank() ? Wording.of(fail.reason()) : Explanations.of(fail.detail()));
+      case Outcome.Info info when Outcome.isPartlyDone(info) ->
+          Text.of(UiMsg.COMMAND_PARTLY_DONE, name, Explanations.of(info.detail()));
+      case Outcome.Info info -> Text.of(UiMsg.COMMAND_NOT_KNOWN, name);
+    };
+  }
+}

@@ -1,0 +1,55 @@
+package io.lifeboat.console.ui.frame;
+
+import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.layout.StackPane;
+
+/**
+ * Shows a message above the footer for a few seconds. It is an overlay, so the layout does not
+ * change.
+ */
+public final class MessageLine extends Label {
+  private static final PseudoClass PRESENTED = PseudoClass.getPseudoClass("presented");
+  private static final long SHOWN_NANOS = 8_000_000_000L;
+
+  private long untilNanos;
+
+  public MessageLine() {
+    setId("message");
+    getStyleClass().add("message-line");
+    setWrapText(true);
+    setMaxWidth(820);
+    setMaxHeight(USE_PREF_SIZE);
+    setMouseTransparent(true);
+    StackPane.setAlignment(this, Pos.BOTTOM_CENTER);
+    clear();
+  }
+
+  /** On the stage the caption is at the bottom, so messages stand at the top. */
+  public void setPresenting(boolean on) {
+    StackPane.setAlignment(this, on ? Pos.TOP_CENTER : Pos.BOTTOM_CENTER);
+    pseudoClassStateChanged(PRESENTED, on);
+  }
+
+  public void say(String text) {
+    setText(text);
+    setVisible(true);
+    setManaged(true);
+    untilNanos = System.nanoTime() + SHOWN_NANOS;
+  }
+
+  /** Hides the message after its timeout. */
+  public void tick(long nowNanos) {
+    if (untilNanos != 0 && nowNanos > untilNanos) {
+      clear();
+    }
+  }
+
+  /** Hides the message. */
+  public void clear() {
+    setVisible(false);
+    setManaged(false);
+    untilNanos = 0;
+  }
+}

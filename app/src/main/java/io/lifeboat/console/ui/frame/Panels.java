@@ -1,0 +1,210 @@
+package io.lifeboat.console.ui.frame;
+
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.GlossaryMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.Deck;
+import io.lifeboat.console.ui.control.Lazy;
+import io.lifeboat.console.ui.glossary.GlossaryView;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.palette.PaletteEntry;
+import io.lifeboat.console.ui.theme.Look;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+
+/** Tracks which panels are selected or detached, and draws only the visible ones. */
+public final class Panels {
+  private final I18n i18n;
+  private final Look look;
+  private final Map<String, Deck> decks = new LinkedHashMap<>();
+  private final Map<String, Panel> panels = new LinkedHashMap<>();
+  private final Consumer<Deck> reveal;
+  private Consumer<Scene> onDetach = scene -> {};
+
+  /** Draws a state; called ten times a second at most, with the time of the frame. */
+  @FunctionalInterface
+  public interface Painter {
+    void show(ConsoleState state, long nowNanos);
+  }
+
+  private record Panel(String id, MessageKey name, Deck deck, Detachable place, Painter painter) {}
+
+  /**
+   * Creates a registry without decks.
+   *
+   * @param reveal shows a hidden deck
+   */
+  public Panels(I18n i18n, Look look, Consumer<Deck> reveal) {
+    this.i18n = i18n;
+    this.look = look;
+    this.reveal = reveal;
+  }
+
+  /** Registers a deck whose selection is saved under this name. */
+  public <T extends Deck> T deck(String name, T deck) {
+    decks.put(name, deck);
+    return deck;
+  }
+
+  /** Sets what is done with the scene of each panel that gets a separate window. */
+  public void setOnDetach(Consumer<Scene> listener) {
+    onDetach = listener;
+  }
+
+  /** Moves a panel to a separate window, or back. */
+  public void toggleDetached(String id) {
+    panel(id).place().toggle();
+  }
+
+  /** Puts a view into a deck. */
+  public void add(Deck deck, String id, MessageKey name, Node view, Painter painter) {
+    add(deck, id, name, new Lazy<>(() -> view), painter);
+  }
+
+  /** Adds a view that is created when first selected. */
+  public void add(
+      Deck deck, String id, MessageKey name, Lazy<? extends Node> view, Painter painter) {
+    Detachable place = new Detachable(view, name, i18n, look, scene -> onDetach.accept(scene));
+    panels.put(id, new Panel(id, name, deck, place, painter));
+    deck.add(id, i18n.bind(name), place);
+  }
+
+  /** Removes a panel that does not apply to this window. */
+  public void remove(String id) {
+    Panel panel = panels.remove(id);
+    if (panel != null) {
+      panel.deck().remove(id);
+    }
+  }
+
+  /** Whether there is a panel with this id. */
+  public boolean has(String id) {
+    return panels.containsKey(id);
+  }
+
+  /** Selects the panel, or brings its detached window to the front. */
+  public void select(String id) {
+    Panel panel = panel(id);
+    if (!panel.place().raise()) {
+      reveal.accept(panel.deck());
+      panel.deck().select(id);
+    }
+  }
+
+  /** Draws the visible panels. */
+  public void show(ConsoleState state, long nowNanos, Set<String> except) {
+    for (Panel panel : panels.values()) {
+      if (isOnScreen(panel.id()) && !except.contains(panel.id())) {
+        panel.painter().show(state, nowNanos);
+      }
+    }
+  }
+
+  /** Whether the panel is selected or in a separate window. */
+  public boolean isOnScreen(String id) {
+    return panel(id).place().isOnScreen();
+  }
+
+  /** Whether any panel has a separate window that is not minimised. */
+  public boolean hasSeenWindow() {
+    return panels.values().stream().anyMatch(panel -> panel.place().isSeenApart());
+  }
+
+  /** The selected panel of each deck. */
+  public Map<String, String> chosen() {
+    Map<String, String> chosen = new LinkedHashMap<>();
+    decks.forEach((name, deck) -> chosen.put(name, deck.selected()));
+    return chosen;
+  }
+
+  /** The names of a deck's contents by their ids, in their order. */
+  Map<String, String> names(String deck) {
+    Map<String, String> names = new LinkedHashMap<>();
+    Objects.requireNonNull(decks.get(deck))
+        .entries()
+        .forEach(entry -> names.put(entry.id(), entry.name().getValue()));
+    return names;
+  }
+
+  /** Restores a saved selection and ignores unknown names. */
+  public void choose(Map<String, String> chosen) {
+    chosen.forEach(
+        (name, id) -> {
+          Deck deck = decks.get(name);
+          if (deck != null) {
+            deck.select(id);
+          }
+        });
+  }
+
+  /** The descriptions of the visible panels. */
+  public List<GlossaryView.About> about() {
+    List<GlossaryView.About> about = new ArrayList<>();
+    for (Panel panel : panels.values()) {
+      if (isOnScreen(panel.id())) {
+        about(panel.id()).ifPresent(text -> about.add(new GlossaryView.About(panel.name(), text)));
+      }
+    }
+    return about;
+  }
+
+  private static Optional<GlossaryMsg> about(String id) {
+    return Optional.ofNullable(
+        switch (id) {
+          case "cluster" -> GlossaryMsg.ABOUT_CLUSTER;
+          case "hosts" -> GlossaryMsg.ABOUT_HOSTS;
+          case "security" -> GlossaryMsg.ABOUT_SECURITY;
+          case "logs" -> GlossaryMsg.ABOUT_LOGS;
+          case "links" -> GlossaryMsg.ABOUT_LINKS;
+          case "detection" -> GlossaryMsg.ABOUT_DETECTION;
+          case "degradation" -> GlossaryMsg.ABOUT_DEGRADATION;
+          case "policies" -> GlossaryMsg.ABOUT_POLICIES;
+          case "comparison" -> GlossaryMsg.ABOUT_COMPARISON;
+          case "trends" -> GlossaryMsg.ABOUT_TRENDS;
+          case "timeline" -> GlossaryMsg.ABOUT_TIMELINE;
+          case "occurrences" -> GlossaryMsg.ABOUT_OCCURRENCES;
+          case "failovers" -> GlossaryMsg.ABOUT_FAILOVERS;
+          case "alarms" -> GlossaryMsg.ABOUT_ALARMS;
+          case "safety" -> GlossaryMsg.ABOUT_SAFETY;
+          case "drills" -> GlossaryMsg.ABOUT_DRILLS;
+          default -> null;
+        });
+  }
+
+  public void restyle() {
+    panels.values().forEach(panel -> panel.place().restyle());
+  }
+
+  public void attachAll() {
+    panels.values().forEach(panel -> panel.place().attach());
+  }
+
+  /** Palette entries that show or detach each panel. */
+  public List<PaletteEntry> entries() {
+    List<PaletteEntry> entries = new ArrayList<>();
+    for (Panel panel : panels.values()) {
+      entries.add(entry(UiMsg.CMD_SHOW, panel, () -> select(panel.id())));
+    }
+    for (Panel panel : panels.values()) {
+      entries.add(entry(UiMsg.CMD_DETACH, panel, panel.place()::toggle));
+    }
+    return entries;
+  }
+
+  private PaletteEntry entry(MessageKey name, Panel panel, Runnable run) {
+    return new PaletteEntry(i18n.text(name, panel.name()), "", "", true, run);
+  }
+
+  private Panel panel(String id) {
+    return Objects.requireNonNull(panels.get(id), id);
+  }
+}

@@ -1,0 +1,127 @@
+package io.lifeboat.console.ui.overview;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
+import io.lifeboat.cluster.command.NemesisCommand.DisturbLinks;
+import io.lifeboat.cluster.command.NemesisCommand.FreezeNode;
+import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
+import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
+import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
+import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
+import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
+import io.lifeboat.cluster.command.OperatorCommand.StopNode;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.Topology;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.List;
+import java.util.Objects;
+import javafx.geometry.Bounds;
+import javafx.scene.Group;
+import javafx.scene.Node;
+import javafx.scene.shape.Circle;
+import javafx.scene.shape.Line;
+import javafx.scene.shape.QuadCurve;
+import javafx.scene.shape.Shape;
+import org.jspecify.annotations.Nullable;
+
+/** Shows on the ring what the command under the pointer would do. */
+final class PreviewLayer extends Group {
+  private final SideLayer sides;
+  private final Group marks = new Group();
+  private boolean hasSides;
+
+  PreviewLayer(I18n i18n) {
+    sides = new SideLayer("previewed-side", i18n);
+    marks.setId("previewed");
+    setManaged(false);
+    setMouseTransparent(true);
+    getChildren().add(marks);
+  }
+
+  /** The regions, which go below the nodes. */
+  Node ground() {
+    return sides;
+  }
+
+  /** Whether it shows a partition, which replaces the present one. */
+  boolean hasSides() {
+    return hasSides;
+  }
+
+  void draw(
+      @Nullable Command command,
+      ConsoleState state,
+      RingLayout layout,
+      Bounds area,
+      List<Bounds> taken) {
+    marks.getChildren().clear();
+    Sides forecast = sides(command, state.topology());
+    hasSides = !forecast.groups().isEmpty();
+    sides.draw(forecast, layout, area, taken);
+    switch (command) {
+      case KillNode c -> cross(c.node(), layout);
+      case StopNode c -> cross(c.node(), layout);
+      case RestartNode c -> cross(c.node(), layout);
+      case RemoveNode c -> cross(c.node(), layout);
+      case FreezeNode c -> ring(c.node(), layout);
+      case DamageFiles c -> ring(c.node(), layout);
+      case DisturbLinks c ->
+          c.links().stream()
+              .filter(link -> link.from().compareTo(link.to()) < 0)
+              .forEach(link -> link(link.from(), link.to(), layout));
+      case LoadBurst _ ->
+          link(
+              NodeId.CLIENT,
+              Objects.requireNonNullElse(state.service().leader(), NodeId.CLIENT),
+              layout);
+      case null, default -> {}
+    }
+  }
+
+  private static Sides sides(@Nullable Command command, Topology now) {
+    return switch (command) {
+      case PartitionNodes c -> Sides.of(now.withCut(c.groupA(), c.groupB()));
+      case IsolateNode c -> Sides.of(now.withIsolated(c.node()));
+      case null, default -> Sides.NONE;
+    };
+  }
+
+  private void ring(NodeId node, RingLayout layout) {
+    if (layout.knows(node)) {
+      add(new Circle(layout.x(node), layout.y(node), layout.mark() * 0.9), "preview-mark");
+    }
+  }
+
+  private void cross(NodeId node, RingLayout layout) {
+    if (layout.knows(node)) {
+      ring(node, layout);
+      double x = layout.x(node);
+      double y = layout.y(node);
+      double reach = layout.mark() * 0.64;
+      add(new Line(x - reach, y - reach, x + reach, y + reach), "preview-mark");
+      add(new Line(x - reach, y + reach, x + reach, y - reach), "preview-mark");
+    }
+  }
+
+  private void link(NodeId a, NodeId b, RingLayout layout) {
+    if (layout.knows(a) && layout.knows(b)) {
+      add(
+          new QuadCurve(
+              layout.x(a),
+              layout.y(a),
+              layout.controlX(a, b),
+              layout.controlY(a, b),
+              layout.x(b),
+              layout.y(b)),
+          "preview-link");
+    }
+  }
+
+  private void add(Shape shape, String styleClass) {
+    shape.getStyleClass().add(styleClass);
+    marks.getChildren().add(shape);
+    shape.applyCss();
+  }
+}

@@ -1,0 +1,149 @@
+package io.lifeboat.console.ui.palette;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand.HealAll;
+import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
+import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
+import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.text.HealingMsg;
+import io.lifeboat.console.ui.action.ActionItem;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.keys.ShellCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Collects the palette's entries. */
+public final class PaletteEntries {
+  private final Actions actions;
+  private final Display display;
+  private final I18n i18n;
+  private final Predicate<ShellCommand> offered;
+  private final Consumer<ShellCommand> run;
+  private final Consumer<Command> byKeyAlone;
+  private final BooleanSupplier mayLock;
+  private final List<Supplier<List<PaletteEntry>>> ofParts;
+
+  /**
+   * Creates the collector.
+   *
+   * @param offered the window commands that apply here
+   * @param run runs a window command
+   * @param byKeyAlone receives a command that Enter triggers before anything was typed or chosen
+   * @param mayLock whether faults can be locked here
+   * @param ofParts the entries that the window's components add, in order
+   */
+  public PaletteEntries(
+      Actions actions,
+      Display display,
+      I18n i18n,
+      Predicate<ShellCommand> offered,
+      Consumer<ShellCommand> run,
+      Consumer<Command> byKeyAlone,
+      BooleanSupplier mayLock,
+      List<Supplier<List<PaletteEntry>>> ofParts) {
+    this.actions = actions;
+    this.display = display;
+    this.i18n = i18n;
+    this.offered = offered;
+    this.run = run;
+    this.byKeyAlone = byKeyAlone;
+    this.mayLock = mayLock;
+    this.ofParts = List.copyOf(ofParts);
+  }
+
+  /** All commands: those for the selected node, then for the cluster, then for the window. */
+  public List<PaletteEntry> entries() {
+    List<PaletteEntry> all = new ArrayList<>();
+    ConsoleState state = display.latest();
+    long duration = display.faultDurationMsProperty().get();
+    NodeId selected = display.selected();
+    if (selected != null) {
+      actions.forNode(selected, duration).forEach(item -> all.add(entry(item, "")));
+      all.add(entry(actions.repair(selected), ""));
+      actions.recovery(selected).forEach(item -> all.add(entry(item, "")));
+      actions.dataFaults(selected).forEach(item -> all.add(entry(item, "")));
+      Stream.of(Hazard.values())
+          .forEach(hazard -> all.add(entry(actions.hazard(hazard, selected), "")));
+    }
+    actions.forAll(duration).forEach(item -> all.add(entry(item, "")));
+    if (!state.ledger().hidden()) {
+      ActionItem heal = actions.healAll();
+      all.add(
+          new PaletteEntry(
+              i18n.text(heal.name()),
+              i18n.text(heal.line()),
+              ShellCommand.HEAL_ALL.keys(),
+              heal.isPossible(),
+              () -> run.accept(ShellCommand.HEAL_ALL)));
+      if (mayLock.getAsBoolean()) {
+        ActionItem lock = actions.item("lock", new HealAll(""));
+        all.add(
+            new PaletteEntry(
+                i18n.text(HealingMsg.LOCK),
+                i18n.text(HealingMsg.LOCK_LINE),
+                "",
+                lock.isPossible(),
+                () -> actions.submit(lock.command())));
+      }
+      all.add(entry(actions.item("rearm", new RearmFaults()), ""));
+    }
+    actions.degradation().forEach(item -> all.add(entry(item, "")));
+    all.add(
+        entry(
+            actions.item(
+                "workload",
+                new SetWorkload(state.workload().withEnabled(!state.workload().enabled()))),
+            ""));
+    for (ShellCommand command : ShellCommand.values()) {
+      if (command != ShellCommand.PALETTE
+          && command != ShellCommand.HEAL_ALL
+          && offered.test(command)) {
+        all.add(
+            new PaletteEntry(
+                i18n.text(command.message()), "", command.keys(), true, () -> run.accept(command)));
+      }
+    }
+    ofParts.forEach(part -> all.addAll(part.get()));
+    for (NodeView node : state.nodes()) {
+      if (!node.node().equals(selected)) {
+        actions.forNode(node.node(), duration).forEach(item -> all.add(entry(item, "")));
+      }
+    }
+    NodeId leader = state.service().leader();
+    if (leader != null) {
+      all.addAll(ofLeader(leader, duration));
+    }
+    return all;
+  }
+
+  /** The actions on the leader once more, so that "Kill leader" is found without its number. */
+  private List<PaletteEntry> ofLeader(NodeId leader, long duration) {
+    String named = i18n.text(UiMsg.PALETTE_LEADER, leader);
+    return actions.forNode(leader, duration).stream()
+        .map(item -> entry(item, ""))
+        .filter(entry -> entry.name().contains(leader.value()))
+        .map(entry -> entry.named(entry.name().replace(leader.value(), named)))
+        .toList();
+  }
+
+  private PaletteEntry entry(ActionItem item, String keys) {
+    return new PaletteEntry(
+        i18n.text(item.name()),
+        i18n.text(item.line()),
+        keys,
+        item.isPossible(),
+        () -> actions.submit(item.command()),
+        () -> byKeyAlone.accept(item.command()));
+  }
+}

@@ -1,0 +1,46 @@
+package io.lifeboat.console.ui.present;
+
+import io.lifeboat.console.application.demo.StageFigures;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.PresentMsg;
+import io.lifeboat.console.ui.log.LogEndsView;
+import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Themes;
+import javafx.css.PseudoClass;
+import javafx.scene.layout.VBox;
+
+/** The large figures and the ends of the logs, next to the picture on the stage. */
+final class FigureColumn extends VBox {
+  /** In a lower stage than this, in units of the text size, the figures are smaller. */
+  private static final double LOW_EMS = 38;
+
+  private static final PseudoClass LOW = PseudoClass.getPseudoClass("low");
+
+  private final Figure leaderless;
+  private final Figure written;
+  private final Figure lost;
+  private final LogEndsView logs;
+
+  FigureColumn(I18n i18n, Look look) {
+    setId("stage-figures");
+    leaderless = new Figure("stage-leaderless", i18n);
+    written = new Figure("stage-written", i18n);
+    lost = new Figure("stage-lost", i18n);
+    logs = new LogEndsView("stage-logs", i18n, look);
+    getChildren().addAll(leaderless, written, lost, logs);
+    setMinHeight(0);
+    heightProperty()
+        .subscribe(
+            height ->
+                pseudoClassStateChanged(
+                    LOW, height.doubleValue() < LOW_EMS * Themes.textPx(look.textScale())));
+  }
+
+  void show(StageFigures figures, ConsoleState state) {
+    leaderless.showTime(figures.leaderlessMicros(), PresentMsg.DEMO_MEASURED);
+    written.showWritten(figures.writes());
+    lost.showLost(figures.writes());
+    logs.show(state);
+  }
+}

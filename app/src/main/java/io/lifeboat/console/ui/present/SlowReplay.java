@@ -1,0 +1,70 @@
+package io.lifeboat.console.ui.present;
+
+import io.lifeboat.console.application.demo.Demo;
+import io.lifeboat.console.application.demo.SlowMotion;
+import io.lifeboat.console.application.reducer.RecentFacts;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.FrameMsg;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the last election again in slow motion, and then the present. */
+final class SlowReplay {
+  private static final long PLAY_MICROS = 9_000_000;
+
+  /** The last picture stays for this long. */
+  private static final long LINGERS_MICROS = 2_500_000;
+
+  private final Display display;
+  private @Nullable SlowMotion motion;
+  private long startedNanos;
+  private long ranMicros;
+
+  SlowReplay(Display display) {
+    this.display = display;
+  }
+
+  /** Returns false if there is no election to show. */
+  boolean start(RecentFacts facts) {
+    motion = SlowMotion.of(Demo.Again.ELECTION, display.latest(), facts, PLAY_MICROS).orElse(null);
+    startedNanos = System.nanoTime();
+    if (motion != null) {
+      display.frozenProperty().set(false);
+      frame(startedNanos);
+    }
+    return motion != null;
+  }
+
+  /** Returns false if nothing was replayed. */
+  boolean stop() {
+    boolean was = isRunning();
+    if (was) {
+      motion = null;
+      display.showInstead(null);
+    }
+    return was;
+  }
+
+  boolean isRunning() {
+    return motion != null;
+  }
+
+  void frame(long nowNanos) {
+    ranMicros = (nowNanos - startedNanos) / 1_000;
+    SlowMotion running = motion;
+    if (running == null || running.isOver(ranMicros - LINGERS_MICROS)) {
+      stop();
+    } else {
+      display.showInstead(running.at(ranMicros));
+    }
+  }
+
+  double pace() {
+    return motion == null ? 1 : motion.pace(ranMicros);
+  }
+
+  /** What tells the user that this is not the present; null while nothing is replayed. */
+  @Nullable Text mark() {
+    return motion == null ? null : Text.of(FrameMsg.REPLAY_MARK, motion.slowedBy());
+  }
+}

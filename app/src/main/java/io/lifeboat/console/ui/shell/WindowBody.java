@@ -1,0 +1,108 @@
+package io.lifeboat.console.ui.shell;
+
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.frame.Arrangement;
+import io.lifeboat.console.ui.frame.FooterView;
+import io.lifeboat.console.ui.frame.Panels;
+import io.lifeboat.console.ui.frame.Rail;
+import io.lifeboat.console.ui.present.PresentationHost;
+import io.lifeboat.console.ui.status.StatusBand;
+import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Themes;
+import java.util.List;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import javafx.stage.Stage;
+
+/** Lays out a window: the rail, the status band, the page with its panels, and the footer. */
+final class WindowBody extends BorderPane implements PresentationHost {
+  /** Below this width, in units of the text size, the rail and the band save room. */
+  private static final double NARROW_EMS = 98;
+
+  /** From this width on, the pages have larger type, so that they use the room. */
+  private static final double WIDE_EMS = 132;
+
+  private static final PseudoClass WIDE = PseudoClass.getPseudoClass("wide");
+  private static final PseudoClass FROZEN = PseudoClass.getPseudoClass("frozen");
+  private static final PseudoClass PRESENTED = PseudoClass.getPseudoClass("presented");
+
+  private final Panels panels;
+  private final Arrangement arrangement;
+  private final VBox head;
+  private final BorderPane stage;
+  private final List<Node> chrome;
+
+  /**
+   * The parts of a window.
+   *
+   * @param advice lies on top of the page
+   * @param foot holds the footer, and the bar of a replay
+   */
+  record Parts(
+      Rail rail,
+      StatusBand band,
+      Node advice,
+      Arrangement arrangement,
+      VBox foot,
+      FooterView footer) {}
+
+  WindowBody(Parts parts, Panels panels, Display display, Look look) {
+    this.panels = panels;
+    arrangement = parts.arrangement;
+    setId("console");
+    getStyleClass().add("console");
+    head = new VBox(parts.band);
+    StackPane page = new StackPane(arrangement.pane(), parts.advice);
+    page.setMinSize(0, 0);
+    stage = new BorderPane(page);
+    stage.setMinSize(0, 0);
+    parts.foot.getChildren().add(parts.footer);
+    BorderPane main = new BorderPane(stage, head, null, parts.foot, null);
+    main.setMinSize(0, 0);
+    setLeft(parts.rail);
+    setCenter(main);
+    chrome = List.of(parts.rail, head, parts.footer);
+    Runnable fit =
+        () -> {
+          double ems = getWidth() / Themes.textPx(look.textScale());
+          boolean narrow = getWidth() < NARROW_EMS * Themes.textPx(look.ordinaryTextScale());
+          pseudoClassStateChanged(WIDE, ems >= WIDE_EMS);
+          parts.rail.setNarrow(narrow);
+          parts.band.setNarrow(narrow);
+        };
+    widthProperty().subscribe(fit);
+    look.textScaleProperty().subscribe(fit);
+    display.frozenProperty().subscribe(frozen -> pseudoClassStateChanged(FROZEN, frozen));
+  }
+
+  /** Shows a control below the status band, on every page. */
+  void showAbovePage(Node control) {
+    head.getChildren().add(control);
+  }
+
+  @Override
+  public void present(boolean on) {
+    arrangement.present(on);
+    arrangement.pane().pseudoClassStateChanged(PRESENTED, on);
+    for (Node part : chrome) {
+      part.setVisible(!on);
+      part.setManaged(!on);
+    }
+    if (getScene() != null && getScene().getWindow() instanceof Stage window) {
+      window.setFullScreen(on);
+    }
+  }
+
+  @Override
+  public void showPage(String id) {
+    panels.select(id);
+  }
+
+  @Override
+  public BorderPane stage() {
+    return stage;
+  }
+}

@@ -1,0 +1,202 @@
+package io.lifeboat.console.ui.status;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.console.application.headline.Headline;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.action.ActionItem;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.alarm.AlarmBanner;
+import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.IconButtons;
+import io.lifeboat.console.ui.control.SteadyButton;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.FrameMsg;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.UiMsg;
+import javafx.css.PseudoClass;
+import javafx.scene.control.Label;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+
+/**
+ * The band above every page. Its first row says whether the service is up, who leads, how many more
+ * may fail and whether anything was lost. Its second row has one sentence and one action, which an
+ * alarm takes until it is acknowledged.
+ */
+public final class StatusBand extends VBox {
+  private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
+  private static final PseudoClass LED = PseudoClass.getPseudoClass("led");
+
+  private final Actions actions;
+  private final Display display;
+  private final I18n i18n;
+  private final AlarmBanner alarm;
+  private final Label state = label("status-state");
+  private final Tooltip level = new Tooltip();
+  private final Label leader = label("status-leader");
+  private final QuorumPips pips = new QuorumPips();
+  private final Label quorum = label("status-quorum");
+  private final Label writes = label("status-writes");
+  private final ActionButton heal;
+  private final ToggleButton freeze;
+  private final HeadlineView headline;
+  private final Label past = pill("past-mark", MaterialDesignH.HISTORY);
+  private final HBox marks = new HBox(past);
+  private final SteadyButton action = new SteadyButton();
+
+  public StatusBand(
+      Actions actions, Display display, I18n i18n, AlarmBanner alarm, Runnable healAll) {
+    this.actions = actions;
+    this.display = display;
+    this.i18n = i18n;
+    this.alarm = alarm;
+    setId("status-band");
+    getStyleClass().add("status-band");
+    setMinWidth(0);
+    heal = new ActionButton("heal-all", healAll);
+    freeze =
+        IconButtons.of(
+            new ToggleButton(),
+            "freeze-display",
+            MaterialDesignP.PAUSE,
+            i18n.bind(UiMsg.CMD_FREEZE));
+    headline = new HeadlineView(i18n);
+    getChildren().addAll(answers(), sentence());
+  }
+
+  private HBox answers() {
+    state.setMinWidth(USE_PREF_SIZE);
+    leader.setGraphic(new FontIcon(MaterialDesignC.CROWN));
+    Tooltip means = new Tooltip();
+    means.textProperty().bind(i18n.bind(FrameMsg.WRITES_MEANS));
+    means.setWrapText(true);
+    means.setMaxWidth(420);
+    writes.setTooltip(means);
+    quorum.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(quorum, Priority.ALWAYS);
+    heal.button().getStyleClass().add("heal-all");
+    heal.setMinWidth(USE_PREF_SIZE);
+    freeze.getStyleClass().addAll("icon-button", "flat");
+    freeze.selectedProperty().bindBidirectional(display.frozenProperty());
+    freeze.setMinWidth(USE_PREF_SIZE);
+    HBox row = new HBox(state, leader, pips, quorum, writes, freeze, heal);
+    row.getStyleClass().add("status-answers");
+    return row;
+  }
+
+  private HBox sentence() {
+    headline.visibleProperty().bind(alarm.visibleProperty().not());
+    StackPane words = new StackPane(headline, alarm);
+    words.setMinWidth(0);
+    words.setPrefWidth(0);
+    HBox.setHgrow(words, Priority.ALWAYS);
+    past.managedProperty().bind(past.visibleProperty());
+    marks.getStyleClass().add("status-marks");
+    marks.setMinWidth(USE_PREF_SIZE);
+    action.getStyleClass().add("status-action");
+    HBox row = new HBox(marks, words, action);
+    row.setId("status-sentence");
+    row.getStyleClass().add("status-sentence");
+    return row;
+  }
+
+  private static Label label(String id) {
+    Label label = new Label();
+    label.setId(id);
+    label.setMinWidth(0);
+    return label;
+  }
+
+  private static Label pill(String id, Ikon icon) {
+    Label pill = new Label("", new FontIcon(icon));
+    pill.setId(id);
+    pill.getStyleClass().add("mark-pill");
+    return pill;
+  }
+
+  public void setNarrow(boolean narrow) {
+    pseudoClassStateChanged(NARROW, narrow);
+  }
+
+  /** Labels the window permanently with its role. */
+  public void mark(String id, MessageKey words, Ikon icon) {
+    Label mark = pill(id, icon);
+    mark.textProperty().bind(i18n.bind(words));
+    marks.getChildren().addFirst(mark);
+  }
+
+  /** Marks the window as a recording and removes the freeze control. */
+  public void markRecording() {
+    mark("recording-mark", ReplayMsg.MARK_RECORDING, MaterialDesignF.FILMSTRIP);
+    freeze.setVisible(false);
+  }
+
+  /**
+   * Draws this state.
+   *
+   * @param replay what is replayed instead of the present, or null
+   */
+  public void show(ConsoleState shown, Headline news, @Nullable Text replay, long nowNanos) {
+    show(StatusModel.of(shown));
+    headline.show(news, shown);
+    alarm.show(display.latest(), nowNanos);
+    alarm.showNews(alarm.isVisible() ? i18n.text(news.sentence()) : "");
+    Text notNow =
+        display.frozenProperty().get()
+            ? Text.of(UiMsg.FROZEN_MARK, display.behindMicros() / 1_000_000L)
+            : replay;
+    past.setVisible(notNow != null);
+    past.setText(notNow == null ? "" : i18n.text(notNow));
+    heal.setVisible(!shown.ledger().hidden());
+    heal.setManaged(heal.isVisible());
+    ActionItem all = actions.healAll();
+    heal.show(i18n.text(all.name()), i18n.text(all.line()), all.isPossible());
+    action.offer(alarm.isVisible() ? alarm.acknowledgement() : offer(news.offer()));
+  }
+
+  private void show(StatusModel model) {
+    show(state, model.state(), model.tone());
+    level.setText(model.level() == null ? "" : i18n.text(model.level()));
+    state.setTooltip(model.level() == null ? null : level);
+    leader.setText(i18n.text(model.leader()));
+    leader.pseudoClassStateChanged(LED, model.led());
+    pips.show(model.pips(), i18n);
+    quorum.setText(i18n.text(model.quorum()));
+    show(writes, model.writes(), model.writesTone());
+  }
+
+  private void show(Label label, Text text, StatusModel.Tone tone) {
+    label.setText(i18n.text(text));
+    for (StatusModel.Tone each : StatusModel.Tone.values()) {
+      label.pseudoClassStateChanged(PseudoClass.getPseudoClass(each.styleClass()), each == tone);
+    }
+  }
+
+  private SteadyButton.@Nullable Offer offer(@Nullable Command command) {
+    if (command == null) {
+      return null;
+    }
+    ActionItem item = actions.item("headline-offer", command);
+    return new SteadyButton.Offer(
+        item.id(),
+        command,
+        i18n.text(item.name()),
+        i18n.text(item.line()),
+        item.isPossible(),
+        () -> actions.submit(command));
+  }
+}

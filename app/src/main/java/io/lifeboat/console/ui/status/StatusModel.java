@@ -1,0 +1,165 @@
+package io.lifeboat.console.ui.status;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.console.application.headline.WriteCount;
+import io.lifeboat.console.application.narration.DegradationWords;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationView.LevelView;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.RunView;
+import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.i18n.FrameMsg;
+import io.lifeboat.console.ui.i18n.UiMsg;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first row of the status band.
+ *
+ * @param level the service level with its age and cause, while it is reduced; otherwise null
+ * @param led whether a leader is ready
+ */
+record StatusModel(
+    Text state,
+    Tone tone,
+    @Nullable Text level,
+    Text leader,
+    boolean led,
+    Pips pips,
+    Text quorum,
+    Text writes,
+    Tone writesTone) {
+
+  private static final long MICROS_PER_MS = 1_000;
+  private static final long MICROS_PER_SECOND = 1_000_000;
+
+  /** For this long after a machine pause, missing answers are attributed to the pause. */
+  private static final long PAUSE_SHOWN_MICROS = 2_000_000;
+
+  /** The highlight of a value. Its words say the same. */
+  enum Tone {
+    NORMAL,
+    RISK,
+    DOWN,
+    UNKNOWN;
+
+    String styleClass() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * The quorum as one pip for each voter.
+   *
+   * @param available how many work together; null when that is not known
+   */
+  record Pips(int voters, int quorum, @Nullable Integer available) {}
+
+  private record Word(Text text, Tone tone) {
+    Word(Tone tone, FrameMsg key, Object... arguments) {
+      this(Text.of(key, arguments), tone);
+    }
+  }
+
+  static StatusModel of(ConsoleState state) {
+    ServiceView service = state.service();
+    boolean known =
+        service.voters() > 0 && service.status() != ServiceStatus.UNKNOWN && service.marginKnown();
+    Word word = word(state);
+    Word writes =
+        WriteCount.of(state)
+            .map(StatusModel::writes)
+            .orElseGet(() -> new Word(Tone.UNKNOWN, FrameMsg.WRITES_NONE));
+    return new StatusModel(
+        word.text,
+        word.tone,
+        level(state),
+        leader(service),
+        service.leader() != null && service.leaderReady(),
+        new Pips(service.voters(), service.quorum(), known ? (Integer) service.available() : null),
+        known ? quorum(service.margin()) : Text.of(FrameMsg.QUORUM_NOT_KNOWN),
+        writes.text,
+        writes.tone);
+  }
+
+  private static Word word(ConsoleState state) {
+    return switch (state.service().status()) {
+      case UNKNOWN ->
+          state.run().isComingUp()
+              ? new Word(
+                  Tone.UNKNOWN,
+                  FrameMsg.STATE_STARTING,
+                  state.nodes().stream().filter(NodeView::takesPart).count(),
+                  state.nodes().size())
+              : new Word(Tone.UNKNOWN, FrameMsg.STATE_NOT_KNOWN);
+      case DOWN -> down(state);
+      case UP, DEGRADED -> serving(state);
+    };
+  }
+
+  private static Word down(ConsoleState state) {
+    RunView.Pause pause = state.run().pause();
+    if (pause != null && state.nowMicros() - pause.untilMicros() < PAUSE_SHOWN_MICROS) {
+      return new Word(Tone.UNKNOWN, FrameMsg.STATE_PAUSED);
+    }
+    Long since = state.service().downSinceMicros();
+    return since == null
+        ? new Word(Tone.DOWN, FrameMsg.STATE_DOWN)
+        : new Word(
+            Tone.DOWN,
+            FrameMsg.STATE_DOWN_FOR,
+            Math.max(0, (state.nowMicros() - since) / MICROS_PER_SECOND));
+  }
+
+  private static Word serving(ConsoleState state) {
+    if (state.degradation().isDegraded()) {
+      return new Word(Tone.RISK, FrameMsg.STATE_DEGRADED);
+    }
+    boolean damaged = state.members().all().stream().anyMatch(state.detection()::isDamaged);
+    return state.service().status() == ServiceStatus.DEGRADED
+            || damaged
+            || state.safety().isBroken()
+        ? new Word(Tone.RISK, FrameMsg.STATE_AT_RISK)
+        : new Word(Tone.NORMAL, FrameMsg.STATE_UP);
+  }
+
+  private static Text leader(ServiceView service) {
+    NodeId leader = service.leader();
+    if (leader == null) {
+      return service.term() == 0
+          ? Text.of(FrameMsg.LEADER_NOT_KNOWN)
+          : Text.of(FrameMsg.NO_LEADER, service.term());
+    }
+    return Text.of(
+        service.leaderReady() ? FrameMsg.LEADS : FrameMsg.LEADS_NOT_READY, leader, service.term());
+  }
+
+  private static Text quorum(int margin) {
+    if (margin < 0) {
+      return Text.of(UiMsg.QUORUM_LOST, -margin);
+    }
+    return margin == 0 ? Text.of(UiMsg.QUORUM_NO_MARGIN) : Text.of(UiMsg.QUORUM_MARGIN, margin);
+  }
+
+  private static Word writes(WriteCount count) {
+    Long lost = count.lost();
+    return lost == null
+        ? new Word(Tone.UNKNOWN, FrameMsg.WRITES_LOSS_NOT_KNOWN, count.written())
+        : new Word(lost > 0 ? Tone.DOWN : Tone.NORMAL, FrameMsg.WRITES, count.written(), lost);
+  }
+
+  private static @Nullable Text level(ConsoleState state) {
+    LevelView level = state.degradation().level();
+    if (level == null || level.level() == ServiceLevel.NORMAL) {
+      return null;
+    }
+    Text name = DegradationWords.of(level.level());
+    Text age = DegradationWords.span((state.nowMicros() - level.sinceMicros()) / MICROS_PER_MS);
+    return level.cause() == null
+        ? Text.of(UiMsg.LEVEL_SINCE, name, age)
+        : Text.of(UiMsg.LEVEL_SINCE_BECAUSE, name, age, DegradationWords.of(level.cause()));
+  }
+}

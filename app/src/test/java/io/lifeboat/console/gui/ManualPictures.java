@@ -1,0 +1,202 @@
+package io.lifeboat.console.gui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.application.policy.ShippedPolicies;
+import io.lifeboat.console.bootstrap.VisitedConsole;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javafx.scene.control.Button;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.testfx.api.FxToolkit;
+
+/**
+ * Takes the pictures of the manual on real clusters: {@code ./lifeboat test ManualPictures}. Its
+ * name keeps it out of ordinary test runs.
+ */
+class ManualPictures extends GuiTest {
+  private static final Path IMAGES = Path.of("..", "docs", "images");
+  private static final ClusterConfig FIVE =
+      ClusterConfig.defaults(7)
+          .withTolerance(ToleranceLevel.MEDIUM)
+          .withPolicy(ShippedPolicies.source(ShippedPolicies.NAMES.getFirst(), PolicyLanguage.LUA));
+  private static final Duration FRAME = Duration.ofMillis(100);
+  private static final long LARGEST_ANIMATION_BYTES = 2_000_000;
+
+  private final Thread.UncaughtExceptionHandler before =
+      Thread.getDefaultUncaughtExceptionHandler();
+  private final Animation animation = new Animation();
+  private VisitedConsole console;
+
+  private void openConsole(ClusterConfig config) throws Exception {
+    FxToolkit.registerPrimaryStage();
+    console = VisitedConsole.open(config, folder);
+    adopt(console.stage());
+    size(1280, 800);
+    await("the first writes", () -> textOf("status-writes").endsWith(" 0 lost"));
+    letRun(8);
+  }
+
+  @AfterEach
+  void quit() throws Exception {
+    console.quit();
+    Thread.setDefaultUncaughtExceptionHandler(before);
+  }
+
+  /** A picture needs some history in its charts. */
+  private static void letRun(int seconds) {
+    Awaitility.await()
+        .pollDelay(Duration.ofSeconds(seconds))
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> true);
+  }
+
+  private void take(String name) throws Exception {
+    letRun(1);
+    Shots.write(onFx(() -> stage().getScene().snapshot(null)), IMAGES.resolve(name + ".png"));
+  }
+
+  private void takePage(String name) throws Exception {
+    click("show-" + name);
+    take(name);
+  }
+
+  private void film(int seconds) {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    Awaitility.await()
+        .pollInterval(FRAME)
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> {
+              animation.add(onFx(() -> stage().getScene().snapshot(null)));
+              return System.nanoTime() > end;
+            });
+  }
+
+  private void heal() {
+    click("heal-all");
+    await("normal", () -> textOf("headline").startsWith("Back to normal"));
+  }
+
+  @Test
+  void failover() throws Exception {
+    openConsole(FIVE);
+    hover("overview");
+    film(2);
+    hover("quick-kill-leader");
+    film(2);
+    clickHere();
+    film(3);
+    press(KeyCode.A);
+    film(3);
+    click("heal-all");
+    film(4);
+    Path file = IMAGES.resolve("failover.gif");
+    animation.write(file);
+    assertThat(Files.size(file)).isLessThan(LARGEST_ANIMATION_BYTES);
+  }
+
+  @Test
+  void faults() throws Exception {
+    openConsole(FIVE);
+    click("show-faults");
+    hover("quick-split-network");
+    take("faults");
+    clickHere();
+    click("show-node");
+    letRun(6);
+    take("window");
+    takePage("logs");
+    click("show-cluster");
+    click("quick-kill-leader");
+    await("the alarm", () -> textOf("status-state").startsWith("Down"));
+    letRun(4);
+    click("banner-what-to-do");
+    take("alarms");
+    press(KeyCode.ESCAPE);
+    takePage("degradation");
+    heal();
+    click("show-cluster");
+    click("quick-damage-data");
+    await("the offer", () -> textOf("headline-offer").startsWith("Scan"));
+    click("show-detection");
+    click("detection-scrub-all");
+    await("the finding", () -> textOf("detection-summary").contains("damaged"));
+    take("detection");
+    heal();
+    takePage("policies");
+    takePage("recordings");
+    click("show-cluster");
+    click("quick-kill-leader");
+    letRun(3);
+    press(KeyCode.CONTROL, KeyCode.P);
+    await("the hint has gone", () -> isThere("stage-figures") && !isThere("message"));
+    take("presenting");
+  }
+
+  @Test
+  void surroundings() throws Exception {
+    openConsole(FIVE.withSize(3).withTolerance(ToleranceLevel.HIGH).withHosting(Hosting.PROCESSES));
+    takePage("hosts");
+    takePage("security");
+  }
+
+  @Test
+  void paxos() throws Exception {
+    openConsole(FIVE.withAlgorithm(Algorithm.PAXOS));
+    click("quick-kill-leader");
+    await("another leader", () -> textOf("headline").contains("was elected"));
+    click("show-logs");
+    take("paxos");
+  }
+
+  @Test
+  void drills() throws Exception {
+    openConsole(FIVE);
+    size(1440, 900);
+    takePage("drills");
+    click("drill-start-the-leader-dies");
+    await("the task", () -> isThere("drill-task-acknowledge"));
+    letRun(4);
+    take("drill");
+  }
+
+  @Test
+  void trainee() throws Exception {
+    openConsole(FIVE.withSize(3));
+    Stage instructor = stage();
+    click("show-drills");
+    click("drill-lead");
+    await("the exercise", () -> isThere("instructor-mark") && trainees().findAny().isPresent());
+    Stage trainee = onFx(() -> trainees().findAny().orElseThrow());
+    adopt(trainee);
+    size(1280, 800);
+    letRun(10);
+    onFx(
+        () -> {
+          ((Button) instructor.getScene().lookup("#quick-slow-link")).fire();
+          return null;
+        });
+    letRun(8);
+    take("trainee");
+  }
+
+  private static Stream<Stage> trainees() {
+    return Window.getWindows().stream()
+        .filter(each -> each instanceof Stage stage && stage.getTitle().contains("trainee"))
+        .map(Stage.class::cast);
+  }
+}
