@@ -81,6 +81,9 @@ class FixedPlacesTest extends GuiTest {
     Map<Page, Map<String, Place>> all = new EnumMap<>(Page.class);
     for (Page page : PAGES) {
       click("show-" + page.id());
+      await(
+          "its scenario is read",
+          () -> page != Page.COMPARISON || !textOf("compare-offer").isEmpty());
       all.put(page, places());
     }
     click("show-cluster");

@@ -136,9 +136,10 @@ class ReturnFromDrillTest extends GuiTest {
     assertThat(onFx(() -> stage().getScene().getWidth() <= stage().getWidth())).isTrue();
     assertThat(clusters.getFirst().report().cutLinks()).isNotEmpty();
     assertThat(onFx(() -> describe("n4"))).contains("Killed");
-    assertThat(onFx(() -> textOf("face-name"))).isEqualTo("n2");
     assertThat(onFx(this::openEvent)).isEqualTo(event);
     assertThat(onFx(() -> isThere("nemesis"))).as("the tab at the side").isTrue();
+    click("show-node");
+    await("the selected node", () -> textOf("face-name").equals("n2"));
 
     click("heal-all");
     await("n4 runs again", () -> !describe("n4").contains("Killed"));

@@ -109,8 +109,9 @@ class TimelineTest extends GuiTest {
   }
 
   @Test
-  void faultsAreBehindTheTrendsAndSayTheirNames() {
+  void faultsAreBehindTheTrendsAndSayTheirNames() throws Exception {
     click("show-trends");
+    awaitFrames(); // the chart answers the pointer only once it has a state
     hoverAt("trends", 0.95, 0.2);
     await(
         "the fault's name",

@@ -50,7 +50,6 @@ public enum RecordingMsg implements MessageKey {
   STATE_DAMAGED,
 
   // The window
-  TITLE,
   BEING_LISTED,
   LISTED,
   KEPT_WITHIN,

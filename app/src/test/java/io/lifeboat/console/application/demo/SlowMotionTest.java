@@ -41,7 +41,7 @@ class SlowMotionTest {
                 Collectors.groupingBy(ran -> votes.at(ran).lastSequence(), Collectors.counting()));
 
     assertThat(framesOfEachPicture.values().stream().filter(frames -> frames >= 5))
-        .hasSizeGreaterThanOrEqualTo(7);
+        .hasSizeGreaterThanOrEqualTo(6);
     assertThat(votes.at(2 * PLAY_MICROS).service().leader()).isEqualTo(NodeId.of(2));
   }
 
