@@ -56,7 +56,7 @@ final class ConsolePanels {
   private static final String DETECTION = "detection";
 
   /** The panels in which most of the picture changes with every drawing. */
-  private static final Set<String> COSTLY = Set.of("logs", "links", DETECTION);
+  private static final Set<String> COSTLY = Set.of("logs", "links", DETECTION, "timeline");
 
   private static final String DEGRADATION = "degradation";
   private static final String TIMELINE = "timeline";
