@@ -1,0 +1,121 @@
+package io.lifeboat.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that every released public member still exists. The list has the format of javap. */
+class ReleasedApiTest {
+  private static final String ROOT = "io.lifeboat.cluster.";
+
+  @Test
+  void keepsEveryReleasedMember() throws IOException {
+    try (InputStream list = getClass().getResourceAsStream("/released/34639ca-api.txt")) {
+      List<String> released = new String(list.readAllBytes(), UTF_8).lines().toList();
+
+      assertThat(released).hasSize(3_143);
+      assertThat(missing(released)).isEmpty();
+    }
+  }
+
+  @Test
+  void detectsRemovedAndChangedMembers() {
+    List<String> gone =
+        List.of(
+            "NoSuchClass",
+            "runtime.ClusterParts",
+            "Cluster: void open();",
+            "Cluster: int close();",
+            "Cluster: static void close();",
+            "Cluster: java.util.Optional<java.lang.String> leaveData();");
+
+    assertThat(missing(gone)).isEqualTo(gone);
+    assertThat(missing(List.of("Cluster", "Cluster: void close();"))).isEmpty();
+  }
+
+  private static List<String> missing(List<String> lines) {
+    Set<String> present =
+        lines.stream()
+            .map(line -> line.split(":")[0])
+            .distinct()
+            .flatMap(ReleasedApiTest::linesOf)
+            .collect(Collectors.toSet());
+    return lines.stream().filter(line -> !present.contains(normalised(line))).toList();
+  }
+
+  /** Removes what makes no difference to a caller. */
+  private static String normalised(String line) {
+    return line.replace(ROOT, "").replaceAll("\\b(final|synchronized) ", "").replace("...", "[]");
+  }
+
+  private static Stream<String> linesOf(String name) {
+    Class<?> type;
+    try {
+      type = Class.forName(ROOT + name, false, Cluster.class.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      return Stream.empty();
+    }
+    if (!Modifier.isPublic(type.getModifiers())) {
+      return Stream.empty();
+    }
+    Stream<String> members =
+        Stream.of(
+                Arrays.stream(type.getFields()).map(ReleasedApiTest::describe),
+                Arrays.stream(type.getConstructors()).map(ReleasedApiTest::describe),
+                Arrays.stream(type.getMethods()).map(ReleasedApiTest::describe))
+            .flatMap(each -> each);
+    return Stream.concat(
+        Stream.of(name), members.map(member -> normalised(name + ": " + member + ";")));
+  }
+
+  private static String describe(Field field) {
+    return scope(field.getModifiers())
+        + field.getGenericType().getTypeName()
+        + " "
+        + field.getName();
+  }
+
+  private static String describe(Constructor<?> constructor) {
+    return constructor.getName() + parameters(constructor);
+  }
+
+  private static String describe(Method method) {
+    String generic = method.toGenericString().replaceFirst("^[a-z ]*(<.*?> )?.*", "$1");
+    return scope(method.getModifiers())
+        + (method.getTypeParameters().length == 0 ? "" : generic.replace(",", ", "))
+        + method.getGenericReturnType().getTypeName()
+        + " "
+        + method.getName()
+        + parameters(method);
+  }
+
+  private static String scope(int modifiers) {
+    return Modifier.isStatic(modifiers) ? "static " : "";
+  }
+
+  private static String parameters(Executable member) {
+    Type[] thrown = member.getGenericExceptionTypes();
+    return "("
+        + names(member.getGenericParameterTypes())
+        + ")"
+        + (thrown.length == 0 ? "" : " throws " + names(thrown));
+  }
+
+  private static String names(Type[] types) {
+    return Arrays.stream(types).map(Type::getTypeName).collect(Collectors.joining(", "));
+  }
+}
