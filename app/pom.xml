@@ -12,6 +12,7 @@
   <description>The console: command line, application logic without JavaFX, JavaFX views.</description>
 
   <properties>
+    <message.keys>target/generated-sources/messages</message.keys>
     <!-- Wide: the headless screen of the tests, larger than JavaFX's own (com.sun.glass in the test sources). -->
     <jvm.flags.headless>-Dglass.platform=Wide -Dheadless.geometry=1920x1200 -Dprism.order=sw -Djava.awt.headless=true -Djava.util.logging.config.file=src/test/resources/logging.properties</jvm.flags.headless>
   </properties>
@@ -134,6 +135,36 @@
           <skip>false</skip>
           <commandlineArgs>${jvm.flags} ${jvm.flags.console} -classpath %classpath ${app.main}</commandlineArgs>
         </configuration>
+        <executions>
+          <execution>
+            <id>message-keys</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <!-- Relative, because Java reads its arguments in the code page of Windows. -->
+              <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/java/MessageKeys.java ../assets/src/main/resources/io/lifeboat/assets/messages ${message.keys}</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>message-keys</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${message.keys}</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,7 +26,7 @@ public final class SurroundingsRows {
   /** The node's host and process, if it has them. */
   public static Map<SurroundingsMsg, Text> process(ConsoleState state, NodeId node) {
     SurroundingsView around = state.run().surroundings();
-    Map<SurroundingsMsg, Text> row = new EnumMap<>(SurroundingsMsg.class);
+    Map<SurroundingsMsg, Text> row = new HashMap<>();
     around
         .clockOf(node)
         .ifPresent(
@@ -62,7 +62,7 @@ public final class SurroundingsRows {
   /** The node's certificate and wall clock. */
   public static Map<SurroundingsMsg, Text> identity(ConsoleState state, NodeId node) {
     SurroundingsView around = state.run().surroundings();
-    Map<SurroundingsMsg, Text> row = new EnumMap<>(SurroundingsMsg.class);
+    Map<SurroundingsMsg, Text> row = new HashMap<>();
     around
         .certificateOf(node)
         .ifPresent(

@@ -17,6 +17,17 @@ import javafx.scene.layout.GridPane;
 
 /** A row of named values for each node. A click on a node's name selects it. */
 final class NodeTable extends GridPane {
+  private static final List<SurroundingsMsg> COLUMNS =
+      List.of(
+          SurroundingsMsg.HOST,
+          SurroundingsMsg.PROCESS,
+          SurroundingsMsg.MEMORY,
+          SurroundingsMsg.PAUSES,
+          SurroundingsMsg.FINGERPRINT,
+          SurroundingsMsg.EXPIRES,
+          SurroundingsMsg.CLOCK,
+          SurroundingsMsg.CONNECTIONS);
+
   private final Display display;
   private final I18n i18n;
   private final List<Label> cells = new ArrayList<>();
@@ -30,7 +41,9 @@ final class NodeTable extends GridPane {
 
   void show(Map<NodeId, Map<SurroundingsMsg, Text>> rows) {
     List<SurroundingsMsg> columns =
-        rows.values().stream().flatMap(row -> row.keySet().stream()).distinct().sorted().toList();
+        COLUMNS.stream()
+            .filter(column -> rows.values().stream().anyMatch(row -> row.containsKey(column)))
+            .toList();
     List<NodeId> nodes = columns.isEmpty() ? List.of() : List.copyOf(rows.keySet());
     if (!shape.equals(List.of(columns, nodes))) {
       shape = List.of(columns, nodes);

@@ -50,7 +50,7 @@ final class MessageKeyCheck {
           for (String key : new TreeSet<>(properties.stringPropertyNames())) {
             String text = properties.getProperty(key);
             if (!keys.contains(key)) {
-              problems.add("without a constant in " + file + ": " + constant(key) + ",");
+              problems.add("without an English text in " + file + ": " + key);
             }
             problems.addAll(broken(file, key, text, base.getProperty(key, text)));
           }
@@ -93,10 +93,6 @@ final class MessageKeyCheck {
 
   private static String key(String constant) {
     return constant.toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  private static String constant(String key) {
-    return key.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
   private static Collector<String, ?, Set<String>> toSortedSet() {

@@ -97,12 +97,12 @@ class MessageKeysTest {
   void canary() {
     Properties english = new Properties();
     english.setProperty("good", "{0} is good");
-    english.setProperty("forgotten", "left behind");
     english.setProperty("untranslated", "only here");
     english.setProperty("quoted", "it isn't right");
     english.setProperty("open", "{0");
     Properties chinese = new Properties();
     chinese.setProperty("good", "{1} 很好");
+    chinese.setProperty("forgotten", "遗留");
     chinese.setProperty("quoted", "不对");
     chinese.setProperty("open", "{0}");
 
@@ -123,7 +123,7 @@ class MessageKeysTest {
             placeholders [1] instead of [0] in canary_zh_CN.properties: good
             straight apostrophe, write ’ instead, in canary.properties: quoted
             unused: canary NOWHERE
-            without a constant in canary.properties: FORGOTTEN,\
+            without an English text in canary_zh_CN.properties: forgotten\
             """);
   }
 }
