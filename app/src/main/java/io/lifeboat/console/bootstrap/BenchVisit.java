@@ -1,6 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
-import io.lifeboat.cluster.storage.DataDirectory;
+import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.console.application.bench.Pause;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.Preferences;

@@ -2,8 +2,8 @@ package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.storage.DataDirectory;
 import io.lifeboat.console.application.demo.Demo;
 import io.lifeboat.console.application.drill.Drill;
 import io.lifeboat.console.application.drill.DrillSession;

@@ -2,8 +2,8 @@ package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.AccessRole;
+import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.Hosting;
-import io.lifeboat.cluster.storage.DataDirectory;
 import io.lifeboat.console.application.command.BackgroundLoad;
 import io.lifeboat.console.application.command.ClusterChoice;
 import io.lifeboat.console.application.demo.Demo;

@@ -50,7 +50,10 @@ public final class NotOffered {
 
   /** Why the algorithm does not offer the command, wherever the nodes run. */
   public static Optional<Explanation> by(Algorithm algorithm, Command command) {
-    return algorithm == Algorithm.RAFT ? Optional.empty() : Optional.ofNullable(byPaxos(command));
+    return switch (algorithm) {
+      case RAFT -> Optional.empty();
+      case PAXOS -> Optional.ofNullable(byPaxos(command));
+    };
   }
 
   /** The switches that a tolerance level turns on with this algorithm. */

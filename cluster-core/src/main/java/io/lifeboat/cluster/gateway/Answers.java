@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.gateway;
 
-import io.lifeboat.cluster.raft.OperationResult;
+import io.lifeboat.cluster.engine.OperationResult;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.Logger;

@@ -1,10 +1,10 @@
 package io.lifeboat.cluster.gateway;
 
+import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.PriorityFigures;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestPriority;
-import io.lifeboat.cluster.raft.OperationResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;

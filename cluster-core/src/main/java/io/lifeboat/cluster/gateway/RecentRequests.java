@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.gateway;
 
-import io.lifeboat.cluster.raft.OperationResult;
+import io.lifeboat.cluster.engine.OperationResult;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.HdrHistogram.Histogram;

@@ -2,12 +2,12 @@ package io.lifeboat.cluster.gateway;
 
 import io.lifeboat.cluster.degradation.Decision;
 import io.lifeboat.cluster.degradation.GatewayRules;
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.engine.OperationResult.Reason;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
-import io.lifeboat.cluster.raft.Operation;
-import io.lifeboat.cluster.raft.OperationResult;
-import io.lifeboat.cluster.raft.OperationResult.Reason;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -4,6 +4,9 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.engine.MembershipLife;
+import io.lifeboat.cluster.engine.NoMemberException;
+import io.lifeboat.cluster.engine.NodeLife;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -15,9 +18,6 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SupersededException;
-import io.lifeboat.cluster.raft.NoMemberException;
-import io.lifeboat.cluster.raft.NodeLife;
-import io.lifeboat.cluster.raft.RaftLife;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class MembershipChanges {
   private CompletableFuture<Boolean> leaderHasMember(NodeId node) {
     return context
         .leader()
-        .map(NodeSlot::raft)
+        .map(NodeSlot::membership)
         .map(leader -> leader.hasMember(node))
         .orElseGet(() -> CompletableFuture.failedFuture(new IOException("there is no leader")));
   }
@@ -288,11 +288,11 @@ public final class MembershipChanges {
    */
   private void takeOutOnceLed(
       CommandId id, NodeSlot slot, long leftMs, CompletableFuture<Outcome> result) {
-    RaftLife leader =
+    MembershipLife leader =
         context
             .leader()
             .filter(leading -> leading != slot || leftMs <= LEADER_LIMIT_MS / 2)
-            .map(NodeSlot::raft)
+            .map(NodeSlot::membership)
             .orElse(null);
     if (leader != null) {
       takeOut(id, slot, leader, leftMs, result);
@@ -307,7 +307,7 @@ public final class MembershipChanges {
   private void takeOut(
       CommandId id,
       NodeSlot slot,
-      RaftLife leader,
+      MembershipLife leader,
       long leftMs,
       CompletableFuture<Outcome> result) {
     leader

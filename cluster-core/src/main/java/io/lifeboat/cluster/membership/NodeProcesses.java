@@ -4,7 +4,9 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.engine.NodeLife;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -18,8 +20,6 @@ import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SecurityPolicy;
 import io.lifeboat.cluster.node.SupersededException;
-import io.lifeboat.cluster.raft.NodeLife;
-import io.lifeboat.cluster.scan.StartCheck;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -124,7 +124,7 @@ public final class NodeProcesses implements ProcessControl {
         cause,
         life -> {
           CompletableFuture<Void> votes =
-              Objects.requireNonNull(slot.raft()).joinAsLearner(contacts, cause);
+              Objects.requireNonNull(slot.membership()).joinAsLearner(contacts, cause);
           joining.accept(votes.thenRun(() -> context.run(() -> slot.learning = false)));
         });
   }

@@ -2,6 +2,9 @@ package io.lifeboat.cluster.node;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.NodeLife;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
@@ -9,8 +12,6 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
-import io.lifeboat.cluster.raft.NodeLife;
-import io.lifeboat.cluster.storage.DataDirectory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class ClusterContext {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterContext.class);
 
   public final ClusterConfig config;
+  public final Engine engine;
   public final FactSink facts;
   public final DataDirectory data;
   public final TcpEndpoints tcp;
@@ -49,6 +51,7 @@ public final class ClusterContext {
       ClusterNetwork network,
       ScheduledThreadPoolExecutor thread) {
     this.config = config;
+    this.engine = Engine.of(config.algorithm());
     this.facts = facts;
     this.data = data;
     this.tcp = tcp;

@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.node;
 
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.engine.NodeLife;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.raft.NodeLife;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -1,13 +1,14 @@
 package io.lifeboat.cluster.node;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.JournalLife;
+import io.lifeboat.cluster.engine.MembershipLife;
+import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.journal.Sealing;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
-import io.lifeboat.cluster.raft.NodeLife;
-import io.lifeboat.cluster.raft.RaftLife;
-import io.lifeboat.cluster.storage.Sealing;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +57,7 @@ public final class NodeSlot {
   private final AtomicReference<@Nullable Wipe> wipe = new AtomicReference<>();
 
   /**
-   * An order to delete the records of a Paxos node, on the machine that has them.
+   * An order to delete the records of a node, on the machine that has them.
    *
    * @param stopped the other members that have no process
    */
@@ -76,11 +77,14 @@ public final class NodeSlot {
     return wipe.getAndSet(null);
   }
 
-  /**
-   * The running process if it runs Raft, or null. Only Raft has a journal and membership changes.
-   */
-  public @Nullable RaftLife raft() {
-    return life instanceof RaftLife engine ? engine : null;
+  /** The running process if its engine can change members, or null. */
+  public @Nullable MembershipLife membership() {
+    return life instanceof MembershipLife engine ? engine : null;
+  }
+
+  /** The running process if its engine has a journal, or null. */
+  public @Nullable JournalLife journal() {
+    return life instanceof JournalLife engine ? engine : null;
   }
 
   /**

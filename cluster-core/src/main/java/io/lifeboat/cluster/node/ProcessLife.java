@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.node;
 
-import io.lifeboat.cluster.raft.NodeLife;
+import io.lifeboat.cluster.engine.NodeLife;
 import io.lifeboat.cluster.security.Credentials;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.process;
 
+import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.storage.DataDirectory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -2,14 +2,14 @@ package io.lifeboat.cluster.process;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.keyvalue.ChangedEntry;
+import io.lifeboat.cluster.keyvalue.KeptEntry;
+import io.lifeboat.cluster.keyvalue.StateTamper;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.network.MessageCounters;
 import io.lifeboat.cluster.network.Passage;
-import io.lifeboat.cluster.store.ChangedEntry;
-import io.lifeboat.cluster.store.KeptEntry;
-import io.lifeboat.cluster.store.StateTamper;
-import io.lifeboat.cluster.store.Versioned;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

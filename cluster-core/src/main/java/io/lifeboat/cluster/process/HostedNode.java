@@ -1,6 +1,17 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.engine.Compaction;
+import io.lifeboat.cluster.engine.JournalLife;
+import io.lifeboat.cluster.engine.LeaderListener;
+import io.lifeboat.cluster.engine.LocalLife;
+import io.lifeboat.cluster.engine.MembershipLife;
+import io.lifeboat.cluster.engine.StateCopyLife;
+import io.lifeboat.cluster.filescan.RecordChecksumWriter;
+import io.lifeboat.cluster.filescan.ScanFindings;
+import io.lifeboat.cluster.filescan.StartCheck;
+import io.lifeboat.cluster.keyvalue.ChangedEntry;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
@@ -13,17 +24,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.paxos.PaxosLife;
-import io.lifeboat.cluster.raft.Compaction;
-import io.lifeboat.cluster.raft.LeaderListener;
-import io.lifeboat.cluster.raft.LocalLife;
-import io.lifeboat.cluster.raft.RaftLife;
-import io.lifeboat.cluster.scan.RecordChecksumWriter;
-import io.lifeboat.cluster.scan.ScanFindings;
-import io.lifeboat.cluster.scan.StartCheck;
 import io.lifeboat.cluster.security.Credentials;
-import io.lifeboat.cluster.storage.DataDirectory;
-import io.lifeboat.cluster.store.ChangedEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,7 +59,7 @@ final class HostedNode implements LeaderListener {
     thread.setRemoveOnCancelPolicy(true);
     ClusterConfig config = open.settings().config();
     tcp = TcpEndpoints.open(self, open.binding().reachable(open.seenAs()));
-    network = Engines.network(config, tcp, thread, console);
+    network = LocalNodes.network(config, tcp, thread, console);
     faults =
         new RemoteFaults((number, passage) -> console.send(new FromNode.MayPass(number, passage)));
     network.follow(self, open.map(), faults);
@@ -66,7 +67,7 @@ final class HostedNode implements LeaderListener {
         new ClusterContext(
             config, console, DataDirectory.ofParent(Path.of(open.root())), tcp, network, thread);
     factory =
-        Engines.nodes(
+        new LocalNodes(
             context,
             this,
             name -> switchesOn.contains(name),
@@ -149,20 +150,24 @@ final class HostedNode implements LeaderListener {
       case NodeRequest.LimitFiles _ -> OwnProcess.limitFiles();
       case NodeRequest.JoinAsLearner join -> {
         startReports();
-        yield raft().joinAsLearner(join.contacts(), join.cause());
+        yield membership().joinAsLearner(join.contacts(), join.cause());
       }
-      case NodeRequest.RemoveMember(NodeId member) -> raft().removeMember(member);
-      case NodeRequest.HasMember(NodeId node) -> raft().hasMember(node);
-      case NodeRequest.ReadLog(long from, int count) -> raft().readLog(from, count);
-      case NodeRequest.CompactionNeed _ -> raft().compactionNeed();
-      case NodeRequest.Compact(Compaction.Extent extent) -> raft().compact(extent);
-      case NodeRequest.Says _ -> raft().says();
-      case NodeRequest.CopyState(NodeId donor) -> ((PaxosLife) life).copyStateOf(donor);
+      case NodeRequest.RemoveMember(NodeId member) -> membership().removeMember(member);
+      case NodeRequest.HasMember(NodeId node) -> membership().hasMember(node);
+      case NodeRequest.ReadLog(long from, int count) -> journal().readLog(from, count);
+      case NodeRequest.CompactionNeed _ -> journal().compactionNeed();
+      case NodeRequest.Compact(Compaction.Extent extent) -> journal().compact(extent);
+      case NodeRequest.Says _ -> journal().says();
+      case NodeRequest.CopyState(NodeId donor) -> ((StateCopyLife) life).copyStateOf(donor);
     };
   }
 
-  private RaftLife raft() {
-    return (RaftLife) life;
+  private MembershipLife membership() {
+    return (MembershipLife) life;
+  }
+
+  private JournalLife journal() {
+    return (JournalLife) life;
   }
 
   private void protect(@Nullable Credentials credentials) {

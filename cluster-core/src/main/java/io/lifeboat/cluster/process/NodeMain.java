@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.process;
 
+import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.scan.StartCheck;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -2,8 +2,8 @@ package io.lifeboat.cluster.process;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.raft.Compaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.raft.RefusedByNodeException;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;

@@ -2,8 +2,10 @@ package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.LeaderListener;
+import io.lifeboat.cluster.engine.NodeLife;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
@@ -14,9 +16,6 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.NodeSlot.Wipe;
-import io.lifeboat.cluster.raft.LeaderListener;
-import io.lifeboat.cluster.raft.NodeLife;
-import io.lifeboat.cluster.scan.StartCheck;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +81,7 @@ public final class ProcessNodes implements NodeFactory {
       throws IOException {
     Optional<Host> host = context.config.hosting().of(slot.node);
     if (host.isEmpty()) {
-      PaxosNodes.wipeIfOrdered(context, slot);
-      check.beforeStart(slot.node, slot.tookPart, cause);
+      check.beforeStart(slot, cause);
     }
     Machine machine = machine(host);
     if (machine instanceof OtherMachine other) {
@@ -124,10 +122,9 @@ public final class ProcessNodes implements NodeFactory {
     }
     filesAt.put(slot.node, machine);
     NodeLine line = new NodeLine(slot.node, machine, context, leaders, refusals);
-    RemoteLife life = RemoteLife.of(context.config.algorithm(), line, machine);
-    // Without its own scan, a Paxos node would drop damage that happens while its process starts.
-    boolean scansItself =
-        machine instanceof OtherMachine || context.config.algorithm() == Algorithm.PAXOS;
+    RemoteLife life = RemoteLife.of(context.engine, line, machine);
+    // Without its own scan, such a node would drop damage that happens while its process starts.
+    boolean scansItself = machine instanceof OtherMachine || context.engine.files().dropsDamage();
     line.send(
         new ToNode.Open(
             slot.node,
@@ -217,7 +214,7 @@ public final class ProcessNodes implements NodeFactory {
 
   @Override
   public boolean hasLog(NodeId node) throws IOException {
-    return Engines.nodes(context, leaders, isOn, check).hasLog(node);
+    return context.engine.files().hasLog(context.data.of(node));
   }
 
   @Override

@@ -2,20 +2,21 @@ package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.engine.Compaction;
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.JournalLife;
+import io.lifeboat.cluster.engine.MembershipLife;
+import io.lifeboat.cluster.engine.StateCopyLife;
+import io.lifeboat.cluster.journal.AcknowledgedState;
+import io.lifeboat.cluster.keyvalue.ReplicaView;
+import io.lifeboat.cluster.keyvalue.StateTamper;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.node.ProcessLife;
-import io.lifeboat.cluster.paxos.PaxosLife;
-import io.lifeboat.cluster.raft.Compaction;
-import io.lifeboat.cluster.raft.RaftLife;
 import io.lifeboat.cluster.security.Credentials;
-import io.lifeboat.cluster.storage.AcknowledgedState;
-import io.lifeboat.cluster.store.ReplicaView;
-import io.lifeboat.cluster.store.StateTamper;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +37,10 @@ abstract sealed class RemoteLife implements ProcessLife {
     this.machine = machine;
   }
 
-  static RemoteLife of(Algorithm algorithm, NodeLine line, Machine machine) {
-    return algorithm == Algorithm.RAFT ? new OfRaft(line, machine) : new OfPaxos(line, machine);
+  static RemoteLife of(Engine engine, NodeLine line, Machine machine) {
+    return engine.has(Engine.Capability.JOURNAL)
+        ? new WithJournal(line, machine)
+        : new WithStateCopy(line, machine);
   }
 
   @Override
@@ -175,11 +178,11 @@ abstract sealed class RemoteLife implements ProcessLife {
         .exceptionallyCompose(late -> discard());
   }
 
-  private static final class OfRaft extends RemoteLife implements RaftLife {
+  private static final class WithJournal extends RemoteLife implements JournalLife, MembershipLife {
     /** A generous timeout. The callers of these requests apply shorter ones. */
     private static final long LONG_SECONDS = 600;
 
-    OfRaft(NodeLine line, Machine machine) {
+    WithJournal(NodeLine line, Machine machine) {
       super(line, machine);
     }
 
@@ -221,8 +224,8 @@ abstract sealed class RemoteLife implements ProcessLife {
     }
   }
 
-  private static final class OfPaxos extends RemoteLife implements PaxosLife {
-    OfPaxos(NodeLine line, Machine machine) {
+  private static final class WithStateCopy extends RemoteLife implements StateCopyLife {
+    WithStateCopy(NodeLine line, Machine machine) {
       super(line, machine);
     }
 

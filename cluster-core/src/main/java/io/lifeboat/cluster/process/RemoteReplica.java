@@ -1,11 +1,11 @@
 package io.lifeboat.cluster.process;
 
-import io.lifeboat.cluster.store.ChangedEntry;
-import io.lifeboat.cluster.store.KeptEntry;
-import io.lifeboat.cluster.store.MarkedState;
-import io.lifeboat.cluster.store.ReplicaProbe;
-import io.lifeboat.cluster.store.ReplicaView;
-import io.lifeboat.cluster.store.Versioned;
+import io.lifeboat.cluster.keyvalue.ChangedEntry;
+import io.lifeboat.cluster.keyvalue.KeptEntry;
+import io.lifeboat.cluster.keyvalue.MarkedState;
+import io.lifeboat.cluster.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.keyvalue.ReplicaView;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;

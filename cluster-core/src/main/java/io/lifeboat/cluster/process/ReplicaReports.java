@@ -1,10 +1,10 @@
 package io.lifeboat.cluster.process;
 
-import io.lifeboat.cluster.store.ChangedInMemoryException;
-import io.lifeboat.cluster.store.KeptEntry;
-import io.lifeboat.cluster.store.MarkedState;
-import io.lifeboat.cluster.store.ReplicaProbe;
-import io.lifeboat.cluster.store.Versioned;
+import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
+import io.lifeboat.cluster.keyvalue.KeptEntry;
+import io.lifeboat.cluster.keyvalue.MarkedState;
+import io.lifeboat.cluster.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.process;
 
+import io.lifeboat.cluster.engine.BehindLeaderException;
+import io.lifeboat.cluster.engine.NoMemberException;
+import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.raft.BehindLeaderException;
-import io.lifeboat.cluster.raft.NoMemberException;
-import io.lifeboat.cluster.raft.RefusedByNodeException;
 import java.io.IOException;
 import java.util.concurrent.TimeoutException;
 

@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.storage.DataDirectory;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

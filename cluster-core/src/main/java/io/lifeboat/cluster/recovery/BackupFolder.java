@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.recovery;
 
-import io.lifeboat.cluster.detection.MerkleTree;
+import io.lifeboat.cluster.checksum.MerkleTree;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.keyvalue.LeafSums;
 import io.lifeboat.cluster.model.BackupInfo;
-import io.lifeboat.cluster.store.KeyValueEntry;
-import io.lifeboat.cluster.store.LeafSums;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.recovery;
 
-import io.lifeboat.cluster.store.KeyValueEntry;
-import io.lifeboat.cluster.store.Versioned;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.recovery;
 
+import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.BackupInfo;
-import io.lifeboat.cluster.store.Versioned;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,12 +1,12 @@
 package io.lifeboat.cluster.recovery;
 
+import io.lifeboat.cluster.checksum.DigestVerdict;
+import io.lifeboat.cluster.checksum.ReplicaTree;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.detection.DigestVerdict;
-import io.lifeboat.cluster.detection.ReplicaTree;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.BackupInfo;

@@ -1,14 +1,14 @@
 package io.lifeboat.cluster.recovery;
 
-import io.lifeboat.cluster.detection.ReplicaTree;
+import io.lifeboat.cluster.checksum.ReplicaTree;
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.keyvalue.MarkedState;
+import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
-import io.lifeboat.cluster.raft.Operation;
-import io.lifeboat.cluster.raft.OperationResult;
-import io.lifeboat.cluster.store.MarkedState;
-import io.lifeboat.cluster.store.ReplicaView;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

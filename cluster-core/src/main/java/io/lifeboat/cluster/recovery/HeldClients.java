@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.recovery;
 
-import io.lifeboat.cluster.raft.OperationResult;
-import io.lifeboat.cluster.store.KeyValueEntry;
+import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;

@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.recovery;
 
+import io.lifeboat.cluster.engine.NodeLife;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.keyvalue.ChangedEntry;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
@@ -11,8 +13,6 @@ import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
-import io.lifeboat.cluster.raft.NodeLife;
-import io.lifeboat.cluster.store.ChangedEntry;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.lifeboat.cluster.recovery;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.filescan.ScanFindings;
+import io.lifeboat.cluster.journal.RecordAccess;
+import io.lifeboat.cluster.journal.Seals;
+import io.lifeboat.cluster.journal.SealsDamagedException;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.ScanResult;
-import io.lifeboat.cluster.scan.ScanFindings;
-import io.lifeboat.cluster.storage.RecordAccess;
-import io.lifeboat.cluster.storage.Seals;
-import io.lifeboat.cluster.storage.SealsDamagedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

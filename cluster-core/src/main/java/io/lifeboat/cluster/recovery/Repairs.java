@@ -4,10 +4,12 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.filescan.BackgroundScan;
+import io.lifeboat.cluster.filescan.ScanFindings;
 import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Placement;
@@ -21,8 +23,6 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.scan.BackgroundScan;
-import io.lifeboat.cluster.scan.ScanFindings;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -143,8 +143,8 @@ public final class Repairs {
         scans.damage(slot.node).map(damage -> ScanFindings.reason(damage.scan())).orElse("");
     tell(slot, RepairKind.REBUILD, RepairPhase.STARTED, why, id, found);
     CompletableFuture<Outcome> rebuilt =
-        context.config.algorithm() == Algorithm.PAXOS
-            ? new PaxosRebuild(context, processes, this::isKnownDamaged, this::forgetDamage)
+        context.engine.has(Engine.Capability.STATE_COPY)
+            ? new StateCopyRebuild(context, processes, this::isKnownDamaged, this::forgetDamage)
                 .rebuild(id, slot)
             : membership
                 .remove(id, slot.node, () -> joinAnew(id, slot, found))
@@ -396,7 +396,7 @@ public final class Repairs {
 
   private boolean offersRecordRepair() {
     return context.config.hosting().placement() != Placement.HOSTS
-        && context.config.algorithm() != Algorithm.PAXOS;
+        && context.engine.has(Engine.Capability.JOURNAL);
   }
 
   private void repair(CommandId id, NodeSlot slot) {

@@ -1,12 +1,13 @@
 package io.lifeboat.cluster.recovery;
 
+import io.lifeboat.cluster.checksum.DigestVerdict;
+import io.lifeboat.cluster.checksum.KeyDifferences;
+import io.lifeboat.cluster.checksum.ReplicaTree;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.detection.DigestVerdict;
-import io.lifeboat.cluster.detection.KeyDifferences;
-import io.lifeboat.cluster.detection.ReplicaTree;
+import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.NodeId;
@@ -14,7 +15,6 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.raft.OperationResult;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.recovery;
 
-import io.lifeboat.cluster.store.KeyValueEntry;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.engine.Compaction;
+import io.lifeboat.cluster.engine.JournalLife;
+import io.lifeboat.cluster.filescan.BackgroundScan;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
-import io.lifeboat.cluster.raft.Compaction;
-import io.lifeboat.cluster.raft.RaftLife;
-import io.lifeboat.cluster.scan.BackgroundScan;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,7 +48,7 @@ final class AutoCompaction {
   }
 
   private long newEntries(NodeSlot slot) {
-    if (slot.raft() == null || slot.status != NodeStatus.RUNNING || slot.busyWith != null) {
+    if (slot.journal() == null || slot.status != NodeStatus.RUNNING || slot.busyWith != null) {
       return 0;
     }
     long applied = slot.report().appliedIndex();
@@ -60,7 +60,7 @@ final class AutoCompaction {
   }
 
   private void ask(NodeSlot slot) {
-    RaftLife life = slot.raft();
+    JournalLife life = slot.journal();
     if (life == null) {
       return;
     }

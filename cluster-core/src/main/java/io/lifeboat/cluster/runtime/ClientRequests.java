@@ -3,13 +3,14 @@ package io.lifeboat.cluster.runtime;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
+import io.lifeboat.cluster.engine.EngineClient;
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.raft.Operation;
-import io.lifeboat.cluster.raft.OperationResult;
-import io.lifeboat.cluster.raft.SessionPool;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.concurrent.CompletableFuture;
@@ -20,14 +21,14 @@ final class ClientRequests {
 
   private final ClusterContext context;
   private final Gateway gateway;
-  private final SessionPool sessions;
+  private final EngineClient sessions;
   private final OperationRecorder operations;
   private final WriteLedger writes;
 
   ClientRequests(
       ClusterContext context,
       Gateway gateway,
-      SessionPool sessions,
+      EngineClient sessions,
       OperationRecorder operations,
       WriteLedger writes) {
     this.context = context;

@@ -6,16 +6,17 @@ import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.degradation.control.Degradation;
+import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.membership.NodeProcesses;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.node.NodeSlot;
-import io.lifeboat.cluster.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -99,9 +100,9 @@ final class ClusterConductor implements AutoCloseable {
           threads.every(FIGURES_MS, parts.sampler::figures);
           threads.every(HISTORY_MS, parts.judge::report);
           threads.every(DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, parts.sampler::sampleDigests);
-          if (config.algorithm() == Algorithm.RAFT
+          if (parts.context.engine.has(Engine.Capability.JOURNAL)
               && config.hosting().placement() != Placement.HOSTS) {
-            // A Paxos node that cannot write stops, and reports why.
+            // Without a journal, a node that cannot write stops, and reports why.
             threads.every(
                 LEVELS_MS,
                 parts.idleMode.throttled(

@@ -2,14 +2,24 @@ package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.NotOffered;
+import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.degradation.control.Degradation;
+import io.lifeboat.cluster.degradation.control.HealthGauge;
+import io.lifeboat.cluster.degradation.control.PolicyHost;
+import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
+import io.lifeboat.cluster.degradation.control.StaleReader;
 import io.lifeboat.cluster.degradation.script.ScriptEngines;
+import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.filescan.BackgroundScan;
+import io.lifeboat.cluster.filescan.RecordChecksumWriter;
+import io.lifeboat.cluster.filescan.ScanFindings;
+import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.membership.LeadershipTransfers;
 import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.membership.RollingRestart;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.Strategy;
@@ -25,17 +35,14 @@ import io.lifeboat.cluster.nemesis.MachineFaults;
 import io.lifeboat.cluster.nemesis.ProcessFaults;
 import io.lifeboat.cluster.nemesis.StateFaults;
 import io.lifeboat.cluster.network.ClusterNetwork;
-import io.lifeboat.cluster.network.PeerMessaging;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.SecurityPolicy;
 import io.lifeboat.cluster.node.SilentProcesses;
-import io.lifeboat.cluster.paxos.PaxosClientPort;
-import io.lifeboat.cluster.process.Engines;
+import io.lifeboat.cluster.process.LocalNodes;
 import io.lifeboat.cluster.process.ProcessNodes;
-import io.lifeboat.cluster.raft.SessionPool;
 import io.lifeboat.cluster.recovery.Backups;
 import io.lifeboat.cluster.recovery.DigestBarrier;
 import io.lifeboat.cluster.recovery.DiskWatch;
@@ -43,11 +50,6 @@ import io.lifeboat.cluster.recovery.HeldClients;
 import io.lifeboat.cluster.recovery.MemoryDamage;
 import io.lifeboat.cluster.recovery.Repairs;
 import io.lifeboat.cluster.recovery.ReplicaComparison;
-import io.lifeboat.cluster.scan.BackgroundScan;
-import io.lifeboat.cluster.scan.RecordChecksumWriter;
-import io.lifeboat.cluster.scan.ScanFindings;
-import io.lifeboat.cluster.scan.StartCheck;
-import io.lifeboat.cluster.storage.DataDirectory;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
@@ -68,7 +70,7 @@ final class ClusterParts {
   final TcpEndpoints tcp;
   final ClusterNetwork network;
   final ClusterContext context;
-  final SessionPool sessions;
+  final EngineClient sessions;
   final Gateway gateway;
   final WriteLedger writes = new WriteLedger();
   final OperationJudge judge;
@@ -97,23 +99,15 @@ final class ClusterParts {
   ClusterParts(ClusterConfig config, FactSink facts, DataDirectory data, ClusterThreads threads)
       throws IOException {
     this.data = data;
-    boolean raft = config.algorithm() == Algorithm.RAFT;
     List<NodeId> members = data.members(config.nodes());
     boolean inThisProcess = config.hosting().placement() == Placement.THREADS;
     List<NodeId> endpoints = new ArrayList<>(inThisProcess ? members : List.of());
     endpoints.add(NodeId.CLIENT);
     this.tcp = TcpEndpoints.open(endpoints);
-    this.network = Engines.network(config, tcp, threads.network, facts);
+    this.network = LocalNodes.network(config, tcp, threads.network, facts);
     members.stream().filter(node -> !tcp.has(node)).forEach(network::reserve);
     this.context = new ClusterContext(config, facts, data, tcp, network, threads.conductor);
-    this.sessions =
-        raft
-            ? new SessionPool(network, tcp, ATTEMPT_TIMEOUT_MS)
-            : SessionPool.over(
-                network,
-                tcp,
-                wire -> new PaxosClientPort(new PeerMessaging(NodeId.CLIENT, network, wire)),
-                ATTEMPT_TIMEOUT_MS);
+    this.sessions = context.engine.connect(network, tcp, ATTEMPT_TIMEOUT_MS);
     StaleReader replicas =
         new StaleReader(context::replicas, sessions::localRead, this::isKnownDamaged);
     this.gateway =
@@ -152,7 +146,7 @@ final class ClusterParts {
     StartCheck check = new StartCheck(context, findings, switchesOn::contains);
     this.nodes =
         inThisProcess
-            ? Engines.nodes(context, leaders, switchesOn::contains, check)
+            ? new LocalNodes(context, leaders, switchesOn::contains, check)
             : new ProcessNodes(context, leaders, switchesOn::contains, check, security::refused);
     this.processes = new NodeProcesses(context, faults, nodes, security, digests::forget);
     RollingRestart rollingRestart = new RollingRestart(context, processes);

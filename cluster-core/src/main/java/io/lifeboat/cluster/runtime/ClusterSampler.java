@@ -1,9 +1,11 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.engine.NodeLife;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -12,8 +14,6 @@ import io.lifeboat.cluster.nemesis.LinkFaults;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
-import io.lifeboat.cluster.raft.NodeLife;
-import io.lifeboat.cluster.store.ReplicaView;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.ArrayList;
 import java.util.HashMap;

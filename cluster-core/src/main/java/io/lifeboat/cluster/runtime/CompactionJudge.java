@@ -5,16 +5,16 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.journal.LogPrefix;
+import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.raft.Compaction;
-import io.lifeboat.cluster.storage.DataDirectory;
-import io.lifeboat.cluster.storage.LogPrefix;
-import io.lifeboat.cluster.store.ChangedInMemoryException;
 import java.io.IOException;
 
 /** Verifies and reports a compaction that an operator asked for. */

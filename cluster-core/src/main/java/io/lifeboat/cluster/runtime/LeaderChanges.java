@@ -1,11 +1,11 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.engine.EngineClient;
+import io.lifeboat.cluster.engine.LeaderListener;
+import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.raft.LeaderListener;
-import io.lifeboat.cluster.raft.Operation;
-import io.lifeboat.cluster.raft.SessionPool;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +21,7 @@ final class LeaderChanges implements LeaderListener {
   private static final long STARTS_LIMIT_MS = 5_000;
 
   private final ClusterContext context;
-  private final SessionPool sessions;
+  private final EngineClient sessions;
   private final Gateway gateway;
   private final WorkloadGenerator workload;
   private final IdleMode idleMode;
@@ -30,7 +30,7 @@ final class LeaderChanges implements LeaderListener {
 
   LeaderChanges(
       ClusterContext context,
-      SessionPool sessions,
+      EngineClient sessions,
       Gateway gateway,
       WorkloadGenerator workload,
       IdleMode idleMode) {

@@ -5,14 +5,14 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.engine.Compaction;
+import io.lifeboat.cluster.engine.JournalLife;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.filescan.BackgroundScan;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.raft.Compaction;
-import io.lifeboat.cluster.raft.RaftLife;
-import io.lifeboat.cluster.scan.BackgroundScan;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -31,7 +31,7 @@ final class LogCommands {
   }
 
   CompletableFuture<Outcome> inspect(CommandId id, OperatorCommand.InspectLog command) {
-    RaftLife life = context.slot(command.node()).raft();
+    JournalLife life = context.slot(command.node()).journal();
     if (life == null) {
       return Outcomes.unavailable(context.slot(command.node()));
     }
@@ -48,7 +48,7 @@ final class LogCommands {
   }
 
   CompletableFuture<Outcome> compact(CommandId id, NodeSlot slot) {
-    RaftLife life = slot.raft();
+    JournalLife life = slot.journal();
     if (life == null || slot.status != NodeStatus.RUNNING) {
       return Outcomes.unavailable(slot);
     }

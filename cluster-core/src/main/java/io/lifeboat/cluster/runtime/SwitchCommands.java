@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.degradation.control.Degradation;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;

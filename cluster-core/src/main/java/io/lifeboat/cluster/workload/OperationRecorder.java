@@ -1,14 +1,14 @@
 package io.lifeboat.cluster.workload;
 
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.OperationEnding;
-import io.lifeboat.cluster.raft.Operation;
-import io.lifeboat.cluster.raft.OperationResult;
-import io.lifeboat.cluster.store.KeyValueEntry;
-import io.lifeboat.cluster.store.Versioned;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package io.lifeboat.cluster.workload;
 
 import io.lifeboat.cluster.checker.ReadAudit;
 import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.raft.OperationResult;
-import io.lifeboat.cluster.store.Versioned;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;

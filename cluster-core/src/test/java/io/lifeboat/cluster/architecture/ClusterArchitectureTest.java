@@ -10,6 +10,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.lifeboat.cluster.architecture.canary.checker.Ping;
 import io.lifeboat.cluster.architecture.canary.detection.OpensAWindow;
 import io.lifeboat.cluster.architecture.canary.detection.ReachesIntoTheEngine;
+import io.lifeboat.cluster.architecture.canary.engine.paxos.ImportsAnotherEngine;
 import io.lifeboat.cluster.architecture.canary.fact.FactThatKnowsARoom;
 import io.lifeboat.cluster.architecture.canary.workload.Pong;
 import java.net.URISyntaxException;
@@ -50,6 +51,10 @@ final class ClusterArchitectureTest {
                 "Atomix only in the engine rooms",
                 ClusterRules::atomixOnlyInEngineRooms,
                 Set.of(ReachesIntoTheEngine.class)),
+            new Guarded(
+                "nothing imports an engine",
+                ClusterRules::enginesAreNotImported,
+                Set.of(ImportsAnotherEngine.class, FactThatKnowsARoom.class)),
             new Guarded(
                 "port and values know no room",
                 ClusterRules::valuesKnowNoRoom,

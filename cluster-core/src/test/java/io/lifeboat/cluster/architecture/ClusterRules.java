@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 
 /**
  * The rules of the cluster's rooms, below any root, so that the canaries can live below another.
@@ -31,12 +32,31 @@ final class ClusterRules {
         .resideInAPackage(root + "..")
         .and()
         .resideOutsideOfPackages(
-            root + ".raft..", root + ".network..", root + ".storage..", root + ".store..")
+            root + ".engine.atomix..",
+            root + ".engine.session..",
+            root + ".network..",
+            root + ".journal..",
+            root + ".keyvalue..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.atomix..")
         .because("an engine can only be exchanged where it is not known")
         .allowEmptyShould(true);
+  }
+
+  static ArchRule enginesAreNotImported(String root) {
+    return CompositeArchRule.of(isNotImported(root, "atomix")).and(isNotImported(root, "paxos"));
+  }
+
+  private static ArchRule isNotImported(String root, String engine) {
+    String own = root + ".engine." + engine + "..";
+    return noClasses()
+        .that()
+        .resideOutsideOfPackage(own)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(own)
+        .because("an engine is used only through the interface Engine");
   }
 
   static ArchRule valuesKnowNoRoom(String root) {

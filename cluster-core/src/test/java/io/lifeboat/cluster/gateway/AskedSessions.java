@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.gateway;
 
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.raft.Operation;
-import io.lifeboat.cluster.raft.OperationResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.gateway;
 
-import io.lifeboat.cluster.raft.Operation;
-import io.lifeboat.cluster.raft.OperationResult;
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

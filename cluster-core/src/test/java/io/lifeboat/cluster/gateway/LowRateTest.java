@@ -6,14 +6,14 @@ import static io.lifeboat.cluster.gateway.AskedSessions.OK;
 import static io.lifeboat.cluster.gateway.AskedSessions.fail;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.engine.OperationResult.Reason;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
-import io.lifeboat.cluster.raft.Operation;
-import io.lifeboat.cluster.raft.OperationResult;
-import io.lifeboat.cluster.raft.OperationResult.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

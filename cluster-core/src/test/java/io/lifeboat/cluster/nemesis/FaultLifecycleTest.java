@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.engine.atomix.RaftMessages;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.FaultKind;
@@ -13,8 +15,6 @@ import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.raft.RaftMessages;
-import io.lifeboat.cluster.storage.DataDirectory;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

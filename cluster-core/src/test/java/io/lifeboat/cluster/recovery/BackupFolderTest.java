@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.lifeboat.cluster.detection.MerkleTree;
+import io.lifeboat.cluster.checksum.MerkleTree;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.keyvalue.LeafSums;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.BackupInfo;
-import io.lifeboat.cluster.store.KeyValueEntry;
-import io.lifeboat.cluster.store.LeafSums;
-import io.lifeboat.cluster.store.Versioned;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.checker.ReadAudit;
 import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.raft.OperationResult;
-import io.lifeboat.cluster.store.Versioned;
 import io.lifeboat.cluster.workload.WriteLedger.ReadBack;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

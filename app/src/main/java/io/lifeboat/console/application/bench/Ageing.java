@@ -7,14 +7,13 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.cluster.paxos.Ballot;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -160,9 +159,8 @@ public final class Ageing {
         (System.nanoTime() - began) / NANOS_PER_MS);
   }
 
-  /** The term of a Paxos node is its ballot, which grows by about ten with each election. */
   private long round(long term) {
-    return cluster.config().algorithm() == Algorithm.PAXOS ? new Ballot(term).round() : term;
+    return Engine.of(cluster.config().algorithm()).roundOf(term);
   }
 
   private double restartAll() throws InterruptedException, TimeoutException {

@@ -1,10 +1,10 @@
 package io.lifeboat.console.application.instructor;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.cluster.storage.DataDirectory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.instructor;
 
-import io.lifeboat.cluster.storage.DataDirectory;
+import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.lifeboat.console.application.instructor;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryReader;
-import io.lifeboat.cluster.storage.DataDirectory;
 import io.lifeboat.console.application.drill.DrillDesk;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.lab;
 
-import io.lifeboat.cluster.detection.ErrorKind;
+import io.lifeboat.cluster.checksum.ErrorKind;
 
 /** The kinds of errors in the laboratory. */
 public enum LabError {

@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.lab;
 
-import io.lifeboat.cluster.detection.ChecksumAlgorithm;
-import io.lifeboat.cluster.detection.ChecksumLab;
-import io.lifeboat.cluster.detection.LabReport;
-import io.lifeboat.cluster.detection.Theory;
+import io.lifeboat.cluster.checksum.ChecksumAlgorithm;
+import io.lifeboat.cluster.checksum.ChecksumLab;
+import io.lifeboat.cluster.checksum.LabReport;
+import io.lifeboat.cluster.checksum.Theory;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.HexFormat;

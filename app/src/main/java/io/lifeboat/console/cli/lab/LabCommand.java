@@ -1,9 +1,9 @@
 package io.lifeboat.console.cli.lab;
 
-import io.lifeboat.cluster.detection.ChecksumLab;
-import io.lifeboat.cluster.detection.ErrorKind;
-import io.lifeboat.cluster.detection.LabReport;
-import io.lifeboat.cluster.storage.RecordPlaces;
+import io.lifeboat.cluster.checksum.ChecksumLab;
+import io.lifeboat.cluster.checksum.ErrorKind;
+import io.lifeboat.cluster.checksum.LabReport;
+import io.lifeboat.cluster.journal.RecordPlaces;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ExitCode;

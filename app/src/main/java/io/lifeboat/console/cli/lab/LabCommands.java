@@ -1,7 +1,7 @@
 package io.lifeboat.console.cli.lab;
 
-import io.lifeboat.cluster.detection.ChecksumLab;
-import io.lifeboat.cluster.detection.ErrorKind;
+import io.lifeboat.cluster.checksum.ChecksumLab;
+import io.lifeboat.cluster.checksum.ErrorKind;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.cli.lab;
 
-import io.lifeboat.cluster.detection.ErrorKind;
-import io.lifeboat.cluster.detection.LabReport;
-import io.lifeboat.cluster.detection.Theory;
+import io.lifeboat.cluster.checksum.ErrorKind;
+import io.lifeboat.cluster.checksum.LabReport;
+import io.lifeboat.cluster.checksum.Theory;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;

@@ -1,16 +1,13 @@
 package io.lifeboat.console.cli.storage;
 
+import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.EngineFiles;
+import io.lifeboat.cluster.journal.ScanOptions;
+import io.lifeboat.cluster.journal.ScanProgress;
 import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
-import io.lifeboat.cluster.paxos.PaxosHost;
-import io.lifeboat.cluster.paxos.PaxosScan;
-import io.lifeboat.cluster.storage.DataDirectory;
-import io.lifeboat.cluster.storage.JournalScanner;
-import io.lifeboat.cluster.storage.NodeScan;
-import io.lifeboat.cluster.storage.ScanOptions;
-import io.lifeboat.cluster.storage.ScanProgress;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ExitCode;
@@ -86,20 +83,18 @@ final class ScrubCommand {
     }
     List<Node> nodes = new ArrayList<>();
     ScanOptions options = inUse ? ScanOptions.running(Long.MAX_VALUE) : ScanOptions.stopped();
-    boolean isPaxos = folders.stream().anyMatch(PaxosHost::hasLog);
+    Algorithm algorithm = algorithmOf(folders);
+    EngineFiles files = Engine.of(algorithm).files();
     for (Path folder : folders) {
       String name = String.valueOf(folder.getFileName());
       ScanOptions watched = options.withProgress(progress(name));
-      nodes.add(
-          new Node(
-              name,
-              isPaxos ? scanPaxos(folder, name, watched) : scan(folder, name, watched, inUse)));
+      nodes.add(new Node(name, files.scanFolder(folder, watched, inUse)));
     }
     if (nodes.stream().allMatch(node -> node.result().verdict() == ScanVerdict.NO_JOURNAL)) {
       throw new UserMistakeException(CliMsg.MISTAKE_NO_JOURNAL, asked);
     }
     if (!json) {
-      ScrubTable table = new ScrubTable(told, isPaxos ? messages.about(Algorithm.PAXOS) : messages);
+      ScrubTable table = new ScrubTable(told, messages.about(algorithm));
       nodes.forEach(node -> table.print(node.node(), node.result()));
     }
     long sound =
@@ -124,24 +119,14 @@ final class ScrubCommand {
     return nodes.isEmpty() ? List.of(directory) : nodes;
   }
 
-  /**
-   * Runs the startup check if the node's acknowledged state exists. Otherwise checks only its
-   * files.
-   */
-  private static ScanResult scan(Path folder, String name, ScanOptions options, boolean inUse)
-      throws IOException {
-    boolean toldOthers = name.matches("n[1-9]") && Files.exists(folder.resolve(name + ".mark"));
-    return toldOthers && !inUse
-        ? NodeScan.beforeStart(new NodeId(name), folder, options, false)
-        : JournalScanner.scan(folder, options);
-  }
-
-  /** Another node of the cluster has a file, so this one must have one too. */
-  private static ScanResult scanPaxos(Path folder, String name, ScanOptions options)
-      throws IOException {
-    NodeId node =
-        name.matches("n[1-9]") ? new NodeId(name) : PaxosScan.ownerOf(folder).orElse(NodeId.of(1));
-    return PaxosScan.of(node, folder, options, true);
+  private static Algorithm algorithmOf(List<Path> folders) throws IOException {
+    List<String> names = new ArrayList<>();
+    for (Path folder : folders) {
+      try (Stream<Path> files = Files.list(folder)) {
+        files.forEach(file -> names.add(file.toString()));
+      }
+    }
+    return DataDirectory.algorithmOf(names);
   }
 
   private ScanProgress progress(String node) {

@@ -1,0 +1,452 @@
+package io.lifeboat.cluster.datadir;
+
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.text.TextFile;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The directory for the files of one cluster: a folder for each node, a lock against a second
+ * instance, and a list of the members. A temporary directory is deleted when it is closed. If a
+ * process was killed, the next one deletes its temporary directory.
+ */
+public final class DataDirectory implements AutoCloseable {
+  /** The file with the records of a Paxos node. */
+  public static final String PAXOS_LOG = "paxos.log";
+
+  private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+  private static final String TEMPORARY_PREFIX = "lifeboat-cluster-";
+  private static final String LOCK = "lifeboat.lock";
+  private static final String HISTORY = "history";
+  private static final int HISTORIES_KEPT = 9;
+  private static final Pattern HISTORY_NAME = Pattern.compile("run-[0-9-]+\\.jsonl");
+  private static final int MOST_NOTE_BYTES = 64 * 1024;
+  private static final String MEMBERS = "members";
+  static final String NOTE = "lifeboat-cluster.properties";
+
+  /**
+   * The directories that this process uses. The set is checked before a lock file is opened,
+   * because closing any channel to that file would release this process's lock.
+   */
+  private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+  private final Path root;
+  private volatile boolean temporary;
+  private volatile boolean isLeft;
+  private final @Nullable FileChannel lockChannel;
+
+  private DataDirectory(Path root, boolean temporary, @Nullable FileChannel lockChannel) {
+    this.root = root;
+    this.temporary = temporary;
+    this.lockChannel = lockChannel;
+  }
+
+  /** The directory as a node's process sees it. The process that started it holds the lock. */
+  public static DataDirectory ofParent(Path root) {
+    return new DataDirectory(root, false, null);
+  }
+
+  /**
+   * Opens the directory, or a new temporary one when no name is given.
+   *
+   * @param nodes the number of nodes
+   * @throws DataDirectoryException when another instance uses it, when it belongs to a cluster with
+   *     another number of nodes, or when it cannot be used; the message explains this to the user
+   */
+  public static DataDirectory open(@Nullable Path named, int nodes) throws DataDirectoryException {
+    return open(named, nodes, Algorithm.RAFT);
+  }
+
+  /** Opens the directory for this algorithm. Files of another algorithm are refused. */
+  public static DataDirectory open(@Nullable Path named, int nodes, Algorithm algorithm)
+      throws DataDirectoryException {
+    Path root = named;
+    try {
+      if (root == null) {
+        removeAbandoned();
+        root = newTemporary();
+      } else {
+        root = root.toAbsolutePath().normalize();
+        Files.createDirectories(root);
+      }
+      root = root.toRealPath();
+      if (!HELD.add(root)) {
+        throw inUse(root);
+      }
+      try {
+        return lock(root, named == null, nodes, algorithm);
+      } catch (IOException | RuntimeException e) {
+        HELD.remove(root);
+        throw e;
+      }
+    } catch (DataDirectoryException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new DataDirectoryException(
+          "the data directory " + root + " cannot be used: " + e.getMessage(), e);
+    }
+  }
+
+  private static DataDirectory lock(Path root, boolean temporary, int nodes, Algorithm algorithm)
+      throws IOException {
+    FileChannel channel =
+        FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try {
+      FileLock lock = channel.tryLock();
+      if (lock == null) {
+        throw inUse(root);
+      }
+      checkOwner(root, nodes, algorithm);
+      return new DataDirectory(root, temporary, channel);
+    } catch (IOException | RuntimeException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  private static DataDirectoryException inUse(Path root) {
+    return new DataDirectoryException(
+        "the data directory "
+            + root
+            + " is in use by another instance; close that one or choose another directory");
+  }
+
+  /** Whether this or another instance uses the directory at the moment. */
+  public static boolean isInUse(Path root) throws IOException {
+    Path lockFile = root.resolve(LOCK);
+    if (!Files.isRegularFile(lockFile)) {
+      return false;
+    }
+    if (HELD.contains(root.toRealPath())) {
+      return true;
+    }
+    try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.READ);
+        FileLock shared = channel.tryLock(0, Long.MAX_VALUE, true)) {
+      return shared == null;
+    }
+  }
+
+  /** The algorithm whose nodes wrote the files with these paths. */
+  public static Algorithm algorithmOf(Collection<String> files) {
+    return files.stream().anyMatch(file -> file.endsWith(PAXOS_LOG))
+        ? Algorithm.PAXOS
+        : Algorithm.RAFT;
+  }
+
+  /** Whether the directory is removed when the program ends. */
+  public boolean isTemporary() {
+    return temporary || TemporaryClaims.exists(root);
+  }
+
+  public Path root() {
+    return root;
+  }
+
+  public Path of(NodeId node) {
+    return root.resolve(node.value());
+  }
+
+  /**
+   * A new file for the history of this run, in the folder {@value #HISTORY}. The last {@value
+   * #HISTORIES_KEPT} files of earlier runs are kept.
+   */
+  public Path newHistory() throws IOException {
+    Path folder = Files.createDirectories(root.resolve(HISTORY));
+    try (Stream<Path> files = Files.list(folder)) {
+      List<Path> all = files.sorted(Comparator.reverseOrder()).toList();
+      List<Path> earlier =
+          all.stream().filter(DataDirectory::isHistory).skip(HISTORIES_KEPT).toList();
+      for (Path old : earlier) {
+        // Keeps a history that has notes next to it, because the user still needs it.
+        if (all.stream().noneMatch(other -> isNextTo(other, old))) {
+          Files.deleteIfExists(old);
+        }
+      }
+    }
+    String name =
+        DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS")
+            .format(LocalDateTime.now(ZoneId.systemDefault()));
+    return folder.resolve("run-" + name + ".jsonl");
+  }
+
+  static Optional<Path> lastHistory(Path root) throws IOException {
+    Path folder = root.resolve(HISTORY);
+    try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
+      return files.filter(DataDirectory::isHistory).max(Comparator.naturalOrder());
+    }
+  }
+
+  private static boolean isHistory(Path file) {
+    return HISTORY_NAME.matcher(String.valueOf(file.getFileName())).matches();
+  }
+
+  private static boolean isNextTo(Path other, Path history) {
+    return String.valueOf(other.getFileName()).startsWith(history.getFileName() + ".");
+  }
+
+  /** The members of the cluster: those in the stored list, or these when there is none. */
+  public List<NodeId> members(List<NodeId> atFirst) throws IOException {
+    String noted = note(root).getProperty(MEMBERS);
+    if (noted == null) {
+      return atFirst;
+    }
+    try {
+      return Stream.of(noted.split(",")).map(NodeId::new).sorted().toList();
+    } catch (IllegalArgumentException e) {
+      throw new DataDirectoryException(
+          root.resolve(NOTE) + " names members that cannot be: " + noted, e);
+    }
+  }
+
+  /** Stores the list of members. */
+  public void noteMembers(List<NodeId> members) throws IOException {
+    Properties properties = note(root);
+    properties.setProperty(
+        MEMBERS, members.stream().map(NodeId::value).collect(Collectors.joining(",")));
+    store(root, properties);
+  }
+
+  /** Stores the tolerance level for the next start. */
+  public void noteTolerance(ToleranceLevel level) throws IOException {
+    Properties properties = note(root);
+    properties.setProperty(StoredCluster.TOLERANCE, level.name().toLowerCase(Locale.ROOT));
+    store(root, properties);
+  }
+
+  /**
+   * Creates an empty folder for a server that joins.
+   *
+   * @throws DataDirectoryException when there are old files
+   */
+  public void checkUnused(NodeId node) throws IOException {
+    Path folder = of(node);
+    if (Files.exists(folder)) {
+      try (Stream<Path> files = Files.list(folder)) {
+        if (files.findAny().isPresent()) {
+          throw new DataDirectoryException(
+              node + " has files of an earlier life in " + folder + "; remove or rename them");
+        }
+      }
+    }
+  }
+
+  /** Deletes all files of a node. */
+  public void delete(NodeId node) throws IOException {
+    deleteRecursively(of(node));
+  }
+
+  static Properties note(Path root) throws IOException {
+    Properties properties = new Properties();
+    Path note = root.resolve(NOTE);
+    if (Files.exists(note)) {
+      try {
+        properties.load(new StringReader(TextFile.read(note, MOST_NOTE_BYTES)));
+      } catch (IllegalArgumentException e) {
+        throw new DataDirectoryException(note + " has an impossible value: " + e.getMessage(), e);
+      }
+    }
+    return properties;
+  }
+
+  /**
+   * Stores the properties. The new file is written next to the old one and then renamed, so that a
+   * crash leaves one of them intact.
+   */
+  private static void store(Path root, Properties properties) throws IOException {
+    Path fresh = root.resolve(NOTE + ".new");
+    try (var out = Files.newBufferedWriter(fresh)) {
+      properties.store(out, "Lifeboat cluster data");
+    }
+    Files.move(
+        fresh,
+        root.resolve(NOTE),
+        StandardCopyOption.ATOMIC_MOVE,
+        StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  private static void checkOwner(Path root, int nodes, Algorithm algorithm) throws IOException {
+    Properties properties = note(root);
+    if (!properties.isEmpty()) {
+      String ran = properties.getProperty(StoredCluster.ALGORITHM, Algorithm.RAFT.word()).strip();
+      if (!ran.equalsIgnoreCase(algorithm.word())) {
+        throw new DataDirectoryException(
+            "the data directory "
+                + root
+                + " belongs to another algorithm; start it with --algorithm "
+                + ran
+                + " or choose another directory");
+      }
+      String noted = properties.getProperty(StoredCluster.NODES, "?").strip();
+      if (!noted.equals(Integer.toString(nodes))) {
+        throw new DataDirectoryException(
+            "the data directory "
+                + root
+                + " belongs to a cluster of "
+                + noted
+                + " nodes, not "
+                + nodes
+                + "; start it with --nodes "
+                + noted
+                + " or choose another directory");
+      }
+      return;
+    }
+    properties.setProperty(StoredCluster.NODES, Integer.toString(nodes));
+    properties.setProperty(StoredCluster.ALGORITHM, algorithm.word());
+    store(root, properties);
+  }
+
+  /**
+   * Removes abandoned temporary directories. Synchronized, because a process cannot request the
+   * same file lock twice.
+   */
+  private static synchronized void removeAbandoned() throws IOException {
+    Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+    try (Stream<Path> found = Files.list(parent)) {
+      for (Path path : found.filter(DataDirectory::looksTemporary).toList()) {
+        removeIfAbandoned(path);
+      }
+    }
+  }
+
+  private static boolean looksTemporary(Path path) {
+    return path.getFileName().toString().startsWith(TEMPORARY_PREFIX) && Files.isDirectory(path);
+  }
+
+  private static void removeIfAbandoned(Path path) {
+    Path lockFile = path.resolve(LOCK);
+    try {
+      if (!Files.getOwner(path).equals(Files.getOwner(ownFolder()))
+          || HELD.contains(path.toRealPath())) {
+        return;
+      }
+      // In this order: a new directory gets its claim before its lock file.
+      boolean hasLockFile = Files.isRegularFile(lockFile, LinkOption.NOFOLLOW_LINKS);
+      if (TemporaryClaims.exists(path)) {
+        TemporaryClaims.deleteIfAbandoned(path);
+      } else if (hasLockFile && !isInUse(path)) {
+        // Older versions made no claims.
+        deleteRecursively(path);
+      }
+    } catch (IOException e) {
+      LOG.debug("{} was left behind and cannot be removed", path, e);
+    }
+  }
+
+  private static Path ownFolder() {
+    return Path.of(System.getProperty("user.home"));
+  }
+
+  /**
+   * Keeps a temporary directory when it is closed. The caller removes it with {@link
+   * #removeTemporary}; if this process ends first, the next start does.
+   */
+  public void leave() {
+    isLeft = true;
+    temporary = false;
+  }
+
+  /** Whether the files still exist after the directory is closed. */
+  public boolean isKept() {
+    return !temporary;
+  }
+
+  /** Releases the lock, and deletes a temporary directory with its content. */
+  @Override
+  public void close() {
+    try {
+      if (lockChannel != null) {
+        lockChannel.close();
+      }
+      if (temporary) {
+        removeTemporary(root);
+      } else if (isLeft) {
+        // Older versions would take a directory with an unlocked file for abandoned.
+        Files.deleteIfExists(root.resolve(LOCK));
+      }
+      HELD.remove(root);
+    } catch (IOException e) {
+      LOG.warn("The data directory {} could not be put away", root, e);
+    }
+  }
+
+  /**
+   * Creates a temporary directory for files that must exist before a cluster opens it. The caller
+   * removes it with {@link #removeTemporary}; if this process ends first, the next start does.
+   */
+  public static Path newTemporary() throws IOException {
+    Path directory = Files.createTempDirectory(TEMPORARY_PREFIX);
+    TemporaryClaims.claim(directory);
+    return directory;
+  }
+
+  /** Removes a directory that was left or came from {@link #newTemporary}. */
+  public static void removeTemporary(Path directory) throws IOException {
+    deleteRecursively(directory);
+    TemporaryClaims.release(directory);
+  }
+
+  /** Deletes a file or a directory with its content. */
+  public static void deleteRecursively(Path path) throws IOException {
+    if (!Files.exists(path)) {
+      return;
+    }
+    Files.walkFileTree(
+        path,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+              throws IOException {
+            try (var _ = FileLease.toRemoveFrom(file.resolveSibling("."))) {
+              Files.deleteIfExists(file);
+            }
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+            if (e instanceof NoSuchFileException) {
+              return FileVisitResult.CONTINUE;
+            }
+            throw e;
+          }
+
+          @Override
+          public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException e)
+              throws IOException {
+            Files.deleteIfExists(directory);
+            return FileVisitResult.CONTINUE;
+          }
+        });
+  }
+}

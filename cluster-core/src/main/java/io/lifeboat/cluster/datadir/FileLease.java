@@ -1,0 +1,62 @@
+package io.lifeboat.cluster.datadir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+/**
+ * Keeps this process from deleting or replacing a node's file while another of its threads has it
+ * open or mapped, which Windows refuses. A lease covers the directory, is held only while one file
+ * is used, and is closed by the thread that took it. A thread that reads must not remove.
+ */
+public final class FileLease implements AutoCloseable {
+  private static final ConcurrentMap<Path, Shared> DIRECTORIES = new ConcurrentHashMap<>();
+
+  private final Path directory;
+  private final Lock lock;
+
+  private record Shared(ReadWriteLock locks, int leases) {}
+
+  private FileLease(Path directory, boolean exclusive) {
+    this.directory = directory;
+    ReadWriteLock locks =
+        DIRECTORIES
+            .merge(
+                directory,
+                new Shared(new ReentrantReadWriteLock(), 1),
+                (old, _) -> new Shared(old.locks(), old.leases() + 1))
+            .locks();
+    this.lock = exclusive ? locks.writeLock() : locks.readLock();
+    lock.lock();
+  }
+
+  /** Take this before the file is opened, and close it afterwards. */
+  public static FileLease toOpen(Path file) {
+    return new FileLease(file.toAbsolutePath().resolve("..").normalize(), false);
+  }
+
+  /** Reads a whole file under a lease. */
+  public static byte[] readAllBytes(Path file) throws IOException {
+    try (var _ = toOpen(file)) {
+      return Files.readAllBytes(file);
+    }
+  }
+
+  /** Waits until no other thread has a file of this directory open. */
+  public static FileLease toRemoveFrom(Path directory) {
+    return new FileLease(directory.toAbsolutePath().normalize(), true);
+  }
+
+  @Override
+  public void close() {
+    lock.unlock();
+    DIRECTORIES.computeIfPresent(
+        directory,
+        (_, old) -> old.leases() == 1 ? null : new Shared(old.locks(), old.leases() - 1));
+  }
+}

@@ -1,0 +1,292 @@
+package io.lifeboat.cluster.degradation.control;
+
+import io.lifeboat.cluster.degradation.PolicyAnswer;
+import io.lifeboat.cluster.degradation.policy.Policy;
+import io.lifeboat.cluster.degradation.policy.PolicyEngine;
+import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
+import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.PolicyConsequence;
+import io.lifeboat.cluster.model.PolicyFault;
+import io.lifeboat.cluster.model.PolicySource;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs policies on a separate thread, so that a slow script delays nothing else. If a policy
+ * returns no valid table, its last valid one is used for a while, and then the built-in rules.
+ * Policies are loaded on a third thread, so that the active one goes on deciding while Python
+ * starts. Confined to one thread, except that {@link #load} completes on another and any thread may
+ * close it.
+ */
+public final class PolicyHost implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PolicyHost.class);
+
+  /** How long a table is valid without a new one. */
+  static final long GOOD_FOR_MS = 2_000;
+
+  /**
+   * The most that the time between two ticks counts. A longer gap is a stall of the machine, in
+   * which the policy could not run either.
+   */
+  static final long MAX_TICK_MS = 200;
+
+  private static final int WAITING = 16;
+
+  private final Supplier<PolicyEngine> engines;
+  private final LongSupplier millis;
+  private final ThreadPoolExecutor thread = singleThread("policy");
+  private final ThreadPoolExecutor loader = singleThread("policy-load");
+
+  private volatile boolean closed;
+  private volatile @Nullable Policy policy;
+  private @Nullable CompletableFuture<Given> asking;
+  private long lastTickMillis;
+
+  /** The clock of the times below. It leaves out stalls. */
+  private long runningMillis;
+
+  private long askedMillis;
+  private @Nullable PolicyAnswer lastGood;
+  private long goodMillis;
+  private @Nullable PolicyFault fault;
+  private long faultMillis;
+  private @Nullable PolicyConsequence told;
+
+  /** A table, or the reason why there is none. */
+  private record Given(Policy by, @Nullable PolicyAnswer table, @Nullable PolicyFault fault) {}
+
+  /**
+   * The result of a tick.
+   *
+   * @param news a change of the policy's state since the previous tick; null when there is none
+   */
+  record Tick(PolicyAnswer answer, @Nullable News news) {}
+
+  /**
+   * A change of the policy's state.
+   *
+   * @param fault null when it returns valid tables again
+   */
+  record News(
+      String policy, @Nullable PolicyFault fault, @Nullable PolicyConsequence consequence) {}
+
+  /**
+   * @param engines created with the first policy
+   * @param millis a monotonic clock, in milliseconds
+   */
+  public PolicyHost(Supplier<PolicyEngine> engines, LongSupplier millis) {
+    this.engines = engines;
+    this.millis = millis;
+    this.lastTickMillis = millis.getAsLong();
+  }
+
+  private static ThreadPoolExecutor singleThread(String name) {
+    return new ThreadPoolExecutor(
+        1,
+        1,
+        0,
+        TimeUnit.MILLISECONDS,
+        new LinkedBlockingQueue<>(WAITING),
+        Thread.ofPlatform().name(name).daemon(true).factory());
+  }
+
+  /**
+   * Checks and loads a policy, which decides after {@link #takeUp}. Fails with a {@link
+   * PolicyFaultException}, or with a {@link RejectedExecutionException} when too many tasks are
+   * waiting.
+   */
+  CompletableFuture<Policy> load(PolicySource source) {
+    try {
+      return CompletableFuture.supplyAsync(() -> loaded(source), loader);
+    } catch (RejectedExecutionException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private Policy loaded(PolicySource source) {
+    requireOpen();
+    PolicyEngine engine = engines.get();
+    List<PolicyFault> faults = engine.check(source);
+    Policy loaded;
+    try {
+      if (!faults.isEmpty()) {
+        throw new PolicyFaultException(faults.getFirst());
+      }
+      loaded = engine.load(source);
+    } catch (PolicyFaultException e) {
+      throw new CompletionException(e);
+    }
+    if (closed) {
+      loaded.close();
+      requireOpen();
+    }
+    return loaded;
+  }
+
+  private void requireOpen() {
+    if (closed) {
+      throw new RejectedExecutionException("the cluster is closing");
+    }
+  }
+
+  /** Activates a loaded policy. */
+  void takeUp(Policy next) {
+    Policy before = policy;
+    policy = next;
+    lastGood = null;
+    fault = null;
+    told = null;
+    // The silence of the previous policy does not count against this one.
+    askedMillis = runningMillis;
+    if (before != null) {
+      dispose(before);
+    }
+    if (closed) {
+      dispose(next);
+    }
+  }
+
+  /**
+   * Closes a policy that is no longer used after its last task, or on this thread when the queue is
+   * full.
+   */
+  private void dispose(Policy over) {
+    try {
+      thread.execute(over::close);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("{} is closed out of turn", over.source().name(), e);
+      Thread.ofPlatform().name("policy-end").daemon(true).start(over::close);
+    }
+  }
+
+  @Nullable PolicySource source() {
+    Policy now = policy;
+    return now == null ? null : now.source();
+  }
+
+  /** The current table. Also requests the next one. Never waits. */
+  Tick tick(Health health) {
+    long now = advanceClock();
+    collect(now);
+    ask(health, now);
+    PolicyAnswer good = lastGood;
+    boolean fresh = good != null && now - goodMillis <= GOOD_FOR_MS;
+    PolicyAnswer table = fresh ? Objects.requireNonNull(good) : PolicyAnswer.builtIn(health);
+    faultMillis = fault == null ? faultMillis : now;
+    return new Tick(table, news(fresh, now));
+  }
+
+  private long advanceClock() {
+    long now = millis.getAsLong();
+    runningMillis += Math.min(now - lastTickMillis, MAX_TICK_MS);
+    lastTickMillis = now;
+    return runningMillis;
+  }
+
+  /** Whether the policy is still computing the table that a tick has requested. */
+  boolean isDeciding() {
+    CompletableFuture<Given> answer = asking;
+    return answer != null && !answer.isDone();
+  }
+
+  private void collect(long now) {
+    CompletableFuture<Given> answer = asking;
+    if (answer == null) {
+      return;
+    }
+    if (!answer.isDone()) {
+      Policy silent = policy;
+      if (silent != null && fault == null && now - askedMillis > GOOD_FOR_MS) {
+        fault =
+            PolicyFault.of(
+                silent.source(), 0, PolicyFault.Kind.TIME, "no table in " + GOOD_FOR_MS + " ms");
+      }
+      return;
+    }
+    asking = null;
+    Given given = answer.join();
+    if (given.by.equals(policy)) {
+      fault = given.fault;
+      if (given.table != null) {
+        lastGood = given.table;
+        // The table is as old as the measurement that it was computed from.
+        goodMillis = askedMillis;
+      }
+    }
+  }
+
+  private void ask(Health health, long now) {
+    Policy by = policy;
+    if (by != null && asking == null && !closed) {
+      askedMillis = now;
+      try {
+        asking =
+            CompletableFuture.supplyAsync(() -> given(by, health), thread)
+                .exceptionally(error -> broken(by, error));
+      } catch (RejectedExecutionException e) {
+        LOG.debug("{} is not asked: too much waits, or the end has come", by.source().name(), e);
+      }
+    }
+  }
+
+  private static Given given(Policy by, Health health) {
+    try {
+      return new Given(by, PolicyAnswer.of(by, health), null);
+    } catch (PolicyFaultException e) {
+      return new Given(by, null, e.fault());
+    }
+  }
+
+  /** The engine itself failed, for example because of a full stack or heap. */
+  private static Given broken(Policy by, Throwable error) {
+    Throwable cause =
+        error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+    LOG.warn("The policy {} failed", by.source().name(), cause);
+    return new Given(
+        by, null, PolicyFault.of(by.source(), 0, PolicyFault.Kind.ENGINE, cause.toString()));
+  }
+
+  /**
+   * The change to report, or null. A policy that fails intermittently is reported once, until it
+   * has worked for a while.
+   */
+  private @Nullable News news(boolean fresh, long now) {
+    Policy by = policy;
+    if (by == null) {
+      return null;
+    }
+    PolicyConsequence consequence =
+        fault == null ? null : fresh ? PolicyConsequence.LAST_GOOD : PolicyConsequence.BUILT_IN;
+    boolean tooSoon = consequence == null && now - faultMillis < GOOD_FOR_MS;
+    if (consequence == told || tooSoon) {
+      return null;
+    }
+    told = consequence;
+    return new News(by.source().name(), fault, consequence);
+  }
+
+  @Override
+  public void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    Policy last = policy;
+    if (last != null) {
+      dispose(last);
+    }
+    thread.shutdown();
+    loader.shutdown();
+  }
+}

@@ -1,0 +1,65 @@
+package io.lifeboat.cluster.engine;
+
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.network.MessageSorter;
+import io.lifeboat.cluster.network.TcpEndpoints;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A consensus engine. Each one is a package below this one, which nothing else imports, and a line
+ * in {@code META-INF/services}.
+ */
+public interface Engine {
+  /** An optional ability of an engine's nodes. */
+  enum Capability {
+    /** They are {@link MembershipLife}s. A node is rebuilt by removing it and adding it again. */
+    MEMBERSHIP,
+    /** They are {@link JournalLife}s. Single records can be inspected and repaired. */
+    JOURNAL,
+    /** They are {@link StateCopyLife}s. A node is rebuilt from a copy of another node's state. */
+    STATE_COPY
+  }
+
+  /** Returns the engine that runs this algorithm. */
+  static Engine of(Algorithm algorithm) {
+    for (Engine engine : ServiceLoader.load(Engine.class, Engine.class.getClassLoader())) {
+      if (engine.algorithm() == algorithm) {
+        return engine;
+      }
+    }
+    throw new IllegalStateException("No engine is registered for " + algorithm);
+  }
+
+  Algorithm algorithm();
+
+  boolean has(Capability capability);
+
+  /** Recognises the engine's messages, so that faults can select them by kind. */
+  MessageSorter messageSorter();
+
+  EngineFiles files();
+
+  /**
+   * Connects a client.
+   *
+   * @param attemptTimeoutMs the time after which an unanswered attempt is repeated
+   */
+  EngineClient connect(ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs);
+
+  /** Opens a node whose files have been checked and prepared. It blocks. */
+  NodeLife open(NodeSetup setup) throws IOException;
+
+  /** Stops a node that this engine has opened. The future completes when its files are released. */
+  default CompletableFuture<Void> stop(NodeLife life, Path directory) {
+    return life.discard();
+  }
+
+  /** The number of election rounds that a term stands for. */
+  default long roundOf(long term) {
+    return term;
+  }
+}

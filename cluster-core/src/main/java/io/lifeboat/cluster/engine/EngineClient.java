@@ -1,0 +1,27 @@
+package io.lifeboat.cluster.engine;
+
+import io.lifeboat.cluster.model.NodeId;
+import java.util.concurrent.CompletableFuture;
+
+/** Sends operations to the nodes of an engine. It is told about changes of leader. */
+public interface EngineClient extends LeaderListener, AutoCloseable {
+  /**
+   * Submits an operation. The future never completes exceptionally.
+   *
+   * @param timeoutMs the time after which an unanswered operation ends as not known, or as failed
+   *     if nothing was sent
+   */
+  CompletableFuture<OperationResult> submit(Operation operation, long timeoutMs);
+
+  /**
+   * Reads from one node's own replica, over the network as a client would. The answer may be out of
+   * date. No other node is asked.
+   *
+   * @param read a {@link Operation.Get} or a {@link Operation.Scan}
+   */
+  CompletableFuture<OperationResult> localRead(NodeId node, Operation read, long timeoutMs);
+
+  /** Ends all operations. Those that were sent but not answered end as not known. */
+  @Override
+  void close();
+}

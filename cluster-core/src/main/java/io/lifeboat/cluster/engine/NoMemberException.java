@@ -1,0 +1,17 @@
+package io.lifeboat.cluster.engine;
+
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.model.NodeId;
+
+/** Thrown when the member to remove is not in the leader's committed configuration. */
+public final class NoMemberException extends RefusedByNodeException {
+  private static final long serialVersionUID = 1;
+
+  public NoMemberException(NodeId node) {
+    super(Explanation.NO_MEMBER.with(node));
+  }
+
+  public NoMemberException(String message) {
+    super(message);
+  }
+}

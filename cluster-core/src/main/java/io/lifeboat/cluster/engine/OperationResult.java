@@ -1,0 +1,63 @@
+package io.lifeboat.cluster.engine;
+
+import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.TreatmentCause;
+import org.jspecify.annotations.Nullable;
+
+/** How a client's operation ended. */
+public sealed interface OperationResult {
+
+  /**
+   * Acknowledged.
+   *
+   * @param entry the answer of the store; null for an absent key or a comparison that failed
+   * @param leader the node that answered
+   * @param term the term in which it led, or 0 when the term of the answer is not known
+   */
+  record Ok(@Nullable Versioned entry, NodeId leader, long term) implements OperationResult {}
+
+  /**
+   * One replica answered a read. It may be behind.
+   *
+   * @param entry the value on that replica; null for an absent key
+   */
+  record Stale(@Nullable Versioned entry, NodeId node) implements OperationResult {}
+
+  /**
+   * The operation certainly had no effect.
+   *
+   * @param cause why the gateway refused it; null for other reasons
+   */
+  record Fail(Reason reason, @Nullable TreatmentCause cause) implements OperationResult {
+    public Fail(Reason reason) {
+      this(reason, null);
+    }
+  }
+
+  /** The operation may or may not have taken effect. */
+  record NotKnown(String why) implements OperationResult {}
+
+  /** Why an operation certainly had no effect. */
+  enum Reason {
+    /** No leader was found before the deadline, so nothing was sent. */
+    NO_LEADER,
+    /** The gateway refuses writes at the moment. */
+    READ_ONLY,
+    /** The gateway refuses requests of this class at the moment. */
+    SHED,
+    /** The request was queued until its time limit, so nothing was sent. */
+    QUEUED_TOO_LONG,
+    /** Most recent requests failed, so the circuit breaker is open until probes succeed. */
+    BREAKER_OPEN,
+    /** No running replica that is known to be sound could answer a stale read. */
+    NO_SOUND_REPLICA,
+    /** Too many operations were waiting, or all sessions were busy until its deadline. */
+    OVERLOADED,
+    /** The only node that was asked refused the connection. */
+    UNREACHABLE,
+    /** The only node that was asked does not answer, because its memory was damaged. */
+    DAMAGED,
+    CLOSED
+  }
+}

@@ -1,0 +1,97 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.protocols.raft.partition.impl.RaftClientCommunicator;
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.EngineClient;
+import io.lifeboat.cluster.engine.EngineFiles;
+import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeSetup;
+import io.lifeboat.cluster.engine.session.SessionPool;
+import io.lifeboat.cluster.journal.Sealing;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.network.EndpointServices;
+import io.lifeboat.cluster.network.MessageSorter;
+import io.lifeboat.cluster.network.TcpEndpoints;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Raft, as implemented by Atomix. */
+public final class AtomixEngine implements Engine {
+  private static final Logger LOG = LoggerFactory.getLogger(AtomixEngine.class);
+
+  @Override
+  public Algorithm algorithm() {
+    return Algorithm.RAFT;
+  }
+
+  @Override
+  public boolean has(Capability capability) {
+    return capability == Capability.MEMBERSHIP || capability == Capability.JOURNAL;
+  }
+
+  @Override
+  public MessageSorter messageSorter() {
+    return new RaftMessages();
+  }
+
+  @Override
+  public EngineFiles files() {
+    return new AtomixFiles();
+  }
+
+  @Override
+  public EngineClient connect(ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs) {
+    return new SessionPool(
+        network,
+        EndpointServices.of(NodeId.CLIENT, network, tcp),
+        endpoint ->
+            new RaftClientCommunicator(
+                RaftProtocolNamespace.PREFIX,
+                RaftProtocolNamespace.SERIALIZER,
+                endpoint.communication()),
+        attemptTimeoutMs);
+  }
+
+  @Override
+  public NodeLife open(NodeSetup setup) throws IOException {
+    return new AtomixNode(
+        setup.node(),
+        setup.config(),
+        setup.network(),
+        setup.tcp(),
+        setup.directory(),
+        setup.facts(),
+        setup.leaders(),
+        setup.isOn());
+  }
+
+  /** Stores the checksums of the files after Atomix has closed them. */
+  @Override
+  public CompletableFuture<Void> stop(NodeLife life, Path directory) {
+    return life.discard()
+        .handleAsync(
+            (ended, error) -> {
+              seal(directory, ((AtomixNode) life).lastKnown());
+              return null;
+            });
+  }
+
+  private static void seal(Path directory, Sealing.Known known) {
+    try {
+      Sealing.Outcome outcome = Sealing.stopped(directory, known);
+      if (!outcome.sealed()) {
+        // The next scan reports the damage as a fact.
+        LOG.info("{} was not sealed: {}", directory.getFileName(), outcome.scan().findings());
+      }
+    } catch (IOException e) {
+      LOG.warn("{} could not be sealed: {}", directory.getFileName(), e.toString());
+    } catch (RuntimeException e) {
+      LOG.warn("{} could not be sealed", directory.getFileName(), e);
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.protocols.raft.service.RaftServiceContext;
+import io.atomix.protocols.raft.storage.snapshot.SnapshotWriter;
+import io.atomix.storage.buffer.HeapBuffer;
+import io.atomix.utils.serializer.Serializer;
+import io.lifeboat.cluster.engine.Compaction;
+import io.lifeboat.cluster.journal.SnapshotImage;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Takes a snapshot and deletes the segments that it covers (Raft §7). The snapshot is on disk
+ * before anything is deleted, so a crash at any point loses nothing. Confined to the node's Raft
+ * thread, which does not wait for the snapshot or its file.
+ */
+final class Compactor {
+  private static final int DUE_SEGMENTS = 3;
+  private static final long DUE_BYTES = 1 << 20;
+  private static final int OVERDUE_SEGMENTS = 32;
+  private static final long OVERDUE_BYTES = 8 << 20;
+  private static final Duration STEP_LIMIT = Duration.ofMinutes(1);
+
+  private final GuardedContext context;
+  private final IndexedLog log;
+  private final Snapshots snapshots;
+  private final RaftThread thread;
+  private final long segmentBytes;
+  private final Runnable beforeRemoval;
+
+  Compactor(GuardedContext context, RaftThread thread, Runnable beforeRemoval) {
+    this.context = context;
+    this.log = context.getLog();
+    this.snapshots = context.getSnapshotStore();
+    this.thread = thread;
+    this.segmentBytes = context.getStorage().maxLogSegmentSize();
+    this.beforeRemoval = beforeRemoval;
+  }
+
+  /**
+   * A compaction is due when it frees a few segments, and at least as many bytes as the last
+   * snapshot has, so that a large state is not written all the time (dissertation §5.1.2).
+   */
+  Compaction.Need need() {
+    long kept = firstKept(Compaction.Extent.ALL_BUT_NEWEST);
+    long freed = log.segmentsUpTo(kept - 1).stream().mapToLong(IndexedLog.Segment::bytes).sum();
+    long due = Math.max(Math.min(DUE_SEGMENTS * segmentBytes, DUE_BYTES), snapshots.bytes());
+    if (freed >= due + Math.min(OVERDUE_SEGMENTS * segmentBytes, OVERDUE_BYTES)) {
+      return Compaction.Need.OVERDUE;
+    }
+    return freed >= due ? Compaction.Need.DUE : Compaction.Need.NONE;
+  }
+
+  private long firstKept(Compaction.Extent extent) {
+    List<IndexedLog.Segment> applied = log.segmentsUpTo(context.getLastApplied());
+    if (applied.size() < 2) {
+      return log.firstIndex();
+    }
+    IndexedLog.Segment newestFull = applied.get(applied.size() - 2);
+    // A larger segment comes from an earlier start, and would slow down the next one.
+    boolean stays =
+        extent == Compaction.Extent.ALL_BUT_NEWEST && newestFull.bytes() <= segmentBytes;
+    return (stays ? newestFull : applied.getLast()).firstIndex();
+  }
+
+  CompletableFuture<Compaction> compact(Compaction.Extent extent) {
+    long kept = firstKept(extent);
+    if (kept == log.firstIndex()) {
+      return CompletableFuture.completedFuture(Compaction.NOTHING_TO_DO);
+    }
+    // A snapshot that covers all applied entries may not be installed yet.
+    CompletableFuture<Void> covered =
+        context.getLastApplied() <= snapshots.index()
+            ? CompletableFuture.completedFuture(null)
+            : takeSnapshot();
+    return covered.thenCompose(done -> deleteBefore(kept));
+  }
+
+  private CompletableFuture<Void> takeSnapshot() {
+    return CompletableFuture.supplyAsync(this::state, context.getServiceManager().executor())
+        .thenCompose(state -> thread.ask(STEP_LIMIT, () -> save(state)));
+  }
+
+  private CompletableFuture<Void> save(SnapshotImage state) {
+    if (state.index() <= snapshots.index()) {
+      return CompletableFuture.completedFuture(null); // the leader has sent a newer one meanwhile
+    }
+    SnapshotImage image =
+        SnapshotImage.of(
+            state.index(), log.termAt(state.index()), System.currentTimeMillis(), state.content());
+    return snapshots
+        .save(image)
+        .thenCompose(saved -> thread.act(STEP_LIMIT, () -> snapshots.taken(image)));
+  }
+
+  /** Deletes one segment in each task, because closing one blocks the Raft thread. */
+  private CompletableFuture<Compaction> deleteBefore(long kept) {
+    return thread.ask(
+        STEP_LIMIT,
+        () -> {
+          List<IndexedLog.Segment> segments = log.segmentsUpTo(kept);
+          if (segments.size() < 2) {
+            return CompletableFuture.completedFuture(
+                new Compaction(true, log.firstIndex(), snapshots.index()));
+          }
+          beforeRemoval.run();
+          log.compact(segments.get(1).firstIndex());
+          return deleteBefore(kept);
+        });
+  }
+
+  /**
+   * Encodes the services and their sessions in the format that the engine installs. Runs on the
+   * state thread, between two entries. If memory is damaged, it fails and the log stays. The term
+   * and the time are added later.
+   */
+  private SnapshotImage state() {
+    long index = context.getLastApplied();
+    SnapshotImage unfinished = SnapshotImage.of(index, 0, 0, new byte[0]);
+    HeapBuffer buffer = HeapBuffer.allocate();
+    try (SnapshotWriter out =
+        new SnapshotWriter(buffer, new LoadedSnapshot(unfinished, snapshots))) {
+      for (RaftServiceContext service : context.getServices()) {
+        int lengthAt = buffer.position();
+        byte[] config =
+            Serializer.using(service.serviceType().namespace()).encode(service.serviceConfig());
+        out.writeInt(0).writeLong(service.serviceId().id());
+        out.writeString(service.serviceType().name()).writeString(service.serviceName());
+        out.writeInt(config.length).write(config);
+        service.takeSnapshot(out);
+        buffer.writeInt(lengthAt, buffer.position() - lengthAt - Integer.BYTES);
+      }
+      byte[] content = new byte[buffer.position()];
+      buffer.flip().read(content);
+      return SnapshotImage.of(index, 0, 0, content);
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.cluster.ClusterMembershipService;
+import io.atomix.protocols.raft.impl.RaftContext;
+import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
+import io.atomix.protocols.raft.protocol.RaftServerProtocol;
+import io.atomix.protocols.raft.storage.RaftStorage;
+import io.atomix.protocols.raft.storage.log.RaftLogReader;
+import io.atomix.protocols.raft.storage.log.RaftLogWriter;
+import io.atomix.protocols.raft.storage.system.MetaStore;
+import io.atomix.storage.StorageLevel;
+import io.atomix.utils.concurrent.ThreadModel;
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.journal.SnapshotFiles;
+import io.lifeboat.cluster.keyvalue.KeyValueType;
+import io.lifeboat.cluster.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.network.ClusterNetwork;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The engine of one node. Its roles reach the log, the snapshots and the stored configuration
+ * through this context, and get Lifeboat's in place of the engine's own.
+ */
+final class GuardedContext extends RaftContext {
+  private static final Logger LOG = LoggerFactory.getLogger(GuardedContext.class);
+
+  private final Snapshots snapshots;
+  private final RaftLogReader reader;
+  private final ConfigurationGuard configurations;
+  private final Predicate<SwitchName> isOn;
+
+  /** Null while the engine's constructor runs. */
+  private final @Nullable GuardedMetaStore metaStore;
+
+  private final SessionRegistry registry = new SessionRegistry();
+
+  /** Created on first use, because the engine's constructor asks for it. */
+  private @Nullable IndexedLog log;
+
+  GuardedContext(
+      NodeId self,
+      ClusterConfig config,
+      Path directory,
+      ClusterMembershipService membership,
+      RaftServerProtocol protocol,
+      ReplicaProbe probe,
+      LogListener watch,
+      Predicate<SwitchName> isOn)
+      throws IOException {
+    RaftStorage storage = storage(self, config, directory);
+    Snapshots stored = new Snapshots(storage, new SnapshotFiles(self, directory));
+    super(
+        self.value(),
+        ClusterNetwork.memberId(self),
+        membership,
+        protocol,
+        storage,
+        new KeyValueType(probe),
+        ThreadModel.SHARED_THREAD_POOL.factory("raft-" + self + "-%d", 2, LOG),
+        true);
+    this.snapshots = stored;
+    snapshots.areAppliedOn(getServiceManager().executor());
+    super.getLogReader().close();
+    this.reader = getLog().openReader(1);
+    this.isOn = isOn;
+    MetaStore disk = super.getMetaStore();
+    this.configurations =
+        new ConfigurationGuard(this, disk, () -> isOn.test(SwitchName.CONFIGURATION_GUARD));
+    this.metaStore = new GuardedMetaStore(storage, disk, configurations);
+    getLog().readAndFollow(configurations, watch);
+    setElectionTimeout(Duration.ofMillis(config.electionTimeoutMs()));
+    setHeartbeatInterval(Duration.ofMillis(config.heartbeatMs()));
+  }
+
+  private static RaftStorage storage(NodeId self, ClusterConfig config, Path directory) {
+    return RaftStorage.builder()
+        .withPrefix(self.value())
+        .withDirectory(directory.toFile())
+        .withStorageLevel(StorageLevel.MAPPED)
+        .withNamespace(RaftNamespaces.RAFT_STORAGE)
+        .withMaxSegmentSize(config.segmentKb() * 1024)
+        .withMaxEntrySize(longestEntry(config))
+        .withFlushOnCommit(config.flushOnCommit())
+        .withRetainStaleSnapshots()
+        .build();
+  }
+
+  /**
+   * The maximum entry size in bytes. The engine's cost of opening or leaving a segment grows with
+   * it: leaving one blocks the Raft thread for 0.4 s at 1,024 KiB, and for 0.03 s at 64 KiB.
+   */
+  static int longestEntry(ClusterConfig config) {
+    return Math.min(64, config.segmentKb() / 2) * 1024;
+  }
+
+  @Override
+  public IndexedLog getLog() {
+    if (log == null) {
+      log = new IndexedLog(super.getLog(), storage.directory().toPath(), storage.isFlushOnCommit());
+    }
+    return log;
+  }
+
+  @Override
+  public RaftLogWriter getLogWriter() {
+    return getLog().writer();
+  }
+
+  @Override
+  public RaftLogReader getLogReader() {
+    return reader;
+  }
+
+  @Override
+  public Snapshots getSnapshotStore() {
+    return snapshots;
+  }
+
+  @Override
+  public MetaStore getMetaStore() {
+    return metaStore == null ? super.getMetaStore() : metaStore;
+  }
+
+  ConfigurationGuard configurations() {
+    return configurations;
+  }
+
+  @Override
+  public long setCommitIndex(long index) {
+    configurations.commitsUpTo(index);
+    return super.setCommitIndex(index);
+  }
+
+  /**
+   * The engine asks this for one purpose: a follower stands for no election until it has applied
+   * what was committed when it started. It may never learn more, and be the only one that can win.
+   */
+  @Override
+  public long getFirstCommitIndex() {
+    return isOn.test(SwitchName.CANDIDATE_GUARD) ? 0 : super.getFirstCommitIndex();
+  }
+
+  @Override
+  public SessionRegistry getSessions() {
+    return registry;
+  }
+
+  @Override
+  public void close() {
+    snapshots.close();
+    super.close();
+  }
+}

@@ -1,0 +1,242 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.protocols.raft.storage.log.RaftLog;
+import io.atomix.protocols.raft.storage.log.RaftLogReader;
+import io.atomix.protocols.raft.storage.log.RaftLogWriter;
+import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
+import io.atomix.storage.journal.Indexed;
+import io.atomix.storage.journal.JournalReader;
+import io.atomix.storage.journal.JournalSegment;
+import io.atomix.storage.journal.SegmentedJournal;
+import io.lifeboat.cluster.datadir.FileLease;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The engine's journal, with {@link SeekingReader}s and without the engine's own compaction.
+ * Confined to the node's Raft thread.
+ */
+final class IndexedLog extends RaftLog {
+  private final SegmentedJournal<RaftLogEntry> journal;
+  private final Path directory;
+  private final RaftLogWriter writer;
+  private final List<SeekingReader> readers = new ArrayList<>();
+  private final RecordMarks marks = new RecordMarks();
+  private final List<LogListener> listeners = new ArrayList<>(List.of(marks));
+  private Verifier verifier = new Verifier() {};
+
+  /** The index up to which the last truncation should have kept the entries. */
+  private long keptIndex;
+
+  private volatile boolean lacksKeptEntries;
+
+  /** Decides what follows from a damaged record. */
+  interface Verifier {
+    default boolean isOn() {
+      return false;
+    }
+
+    /** Any reader has met the record. */
+    default void foundDamaged(long index) {}
+
+    /** The record is committed, and the state machine stops before it. */
+    default void cannotApply(long index) {}
+  }
+
+  /**
+   * One file of the log.
+   *
+   * @param bytes the size of the file, used or not
+   */
+  record Segment(long firstIndex, int bytes) {}
+
+  IndexedLog(RaftLog opened, Path directory, boolean flushOnCommit) {
+    SegmentedJournal<RaftLogEntry> shared = EngineFields.journal(opened);
+    super(shared, flushOnCommit);
+    this.journal = shared;
+    this.directory = directory;
+    this.writer = new Writer();
+  }
+
+  /** Reads the whole log once, and tells these listeners of its entries and of later changes. */
+  void readAndFollow(LogListener... added) {
+    listeners.addAll(List.of(added));
+    try (RaftLogReader reader = openReader(1)) {
+      while (reader.hasNext()) {
+        tellAppended(reader.next());
+      }
+    }
+    if (writer.getLastIndex() < firstIndex()) {
+      tellRemoved(); // an empty log may start anywhere
+    }
+  }
+
+  void verifyWith(Verifier next) {
+    verifier = next;
+  }
+
+  Verifier verifier() {
+    return verifier;
+  }
+
+  boolean isMisplaced(Indexed<RaftLogEntry> read) {
+    return marks.contradicts(read);
+  }
+
+  void verify(Indexed<RaftLogEntry> read) {
+    if (isMisplaced(read)) {
+      verifier.foundDamaged(read.index());
+    }
+  }
+
+  /**
+   * The last index that the log should have. When the engine truncates a segment with a damaged
+   * record, it drops that record and all later ones.
+   */
+  long promisedIndex() {
+    return Math.max(keptIndex, writer.getLastIndex());
+  }
+
+  /** Whether the log ends before the {@link #promisedIndex}. Callable from any thread. */
+  boolean lacksKeptEntries() {
+    return lacksKeptEntries;
+  }
+
+  /** A reader finds no record at this index. */
+  void verifyEnd(long index) {
+    if (index <= writer.getLastIndex()) {
+      verifier.foundDamaged(index);
+    }
+  }
+
+  private void tellAppended(Indexed<RaftLogEntry> entry) {
+    listeners.forEach(listener -> listener.appended(entry));
+  }
+
+  private void tellRemoved() {
+    listeners.forEach(listener -> listener.keeps(firstIndex(), writer.getLastIndex()));
+  }
+
+  @Override
+  public RaftLogWriter writer() {
+    return writer;
+  }
+
+  /** Only the state machine asks for committed entries. The engine's log ignores the mode. */
+  @Override
+  public RaftLogReader openReader(long index, JournalReader.Mode mode) {
+    SeekingReader reader =
+        mode == JournalReader.Mode.COMMITS
+            ? new ApplyingReader(this, journal, index)
+            : new SeekingReader(this, journal, index);
+    if (reader instanceof LogListener listener) {
+      listeners.add(listener);
+    }
+    readers.add(reader);
+    return reader;
+  }
+
+  void forget(SeekingReader closed) {
+    readers.remove(closed);
+  }
+
+  /** Keeps the engine from compacting by itself: see {@link Compactor}. */
+  @Override
+  public boolean isCompactable(long index) {
+    return false;
+  }
+
+  long firstIndex() {
+    return journal.segments().iterator().next().index();
+  }
+
+  /** The segments that start at or before this index, the oldest first. */
+  List<Segment> segmentsUpTo(long index) {
+    List<Segment> segments = new ArrayList<>();
+    for (JournalSegment<RaftLogEntry> segment : journal.segments()) {
+      if (segment.index() <= index) {
+        segments.add(new Segment(segment.index(), segment.descriptor().maxSegmentSize()));
+      }
+    }
+    return segments;
+  }
+
+  /** The term of an entry; 0 when it is not in the log or cannot be read. */
+  long termAt(long index) {
+    Indexed<RaftLogEntry> entry = entry(index);
+    return entry == null ? 0 : entry.entry().term();
+  }
+
+  private @Nullable Indexed<RaftLogEntry> entry(long index) {
+    if (index < firstIndex() || index > writer.getLastIndex()) {
+      return null;
+    }
+    try (RaftLogReader reader = openReader(index + 1)) {
+      Indexed<RaftLogEntry> entry = reader.getCurrentEntry();
+      return entry != null && entry.index() == index ? entry : null;
+    }
+  }
+
+  /** Deletes the segments before the one with this index. */
+  @Override
+  public void compact(long index) {
+    long first = journal.getCompactableIndex(index);
+    readers.forEach(reader -> reader.leaveSegmentsBefore(first));
+    try (var _ = FileLease.toRemoveFrom(directory)) {
+      journal.compact(index);
+    }
+    tellRemoved();
+  }
+
+  /** Deletes all segments. The log must end before this index, and then starts at it. */
+  void restartAt(long index) {
+    readers.forEach(reader -> reader.leaveSegmentsBefore(index));
+    writer.reset(index);
+  }
+
+  private final class Writer extends RaftLogWriter {
+    Writer() {
+      super(journal.writer(), IndexedLog.this);
+    }
+
+    @Override
+    public <T extends RaftLogEntry> Indexed<T> append(T entry) {
+      Indexed<T> appended = super.append(entry);
+      lacksKeptEntries = appended.index() < keptIndex;
+      tellAppended(new Indexed<>(appended.index(), entry, appended.size()));
+      return appended;
+    }
+
+    @Override
+    public void truncate(long index) {
+      keptIndex = Math.min(index, promisedIndex());
+      try (var _ = FileLease.toRemoveFrom(directory)) {
+        super.truncate(index);
+      }
+      lacksKeptEntries = getLastIndex() < keptIndex;
+      tellRemoved();
+    }
+
+    @Override
+    public void reset(long index) {
+      try (var _ = FileLease.toRemoveFrom(directory)) {
+        super.reset(index);
+      }
+      keptIndex = Math.min(keptIndex, getLastIndex());
+      lacksKeptEntries = false;
+      tellRemoved();
+    }
+
+    /**
+     * Finds the last entry even if the last segment is empty, as after a crash while it was
+     * started. The engine would take the log for empty, and vote for any candidate.
+     */
+    @Override
+    public @Nullable Indexed<RaftLogEntry> getLastEntry() {
+      Indexed<RaftLogEntry> last = super.getLastEntry();
+      return last == null ? entry(getLastIndex()) : last;
+    }
+  }
+}

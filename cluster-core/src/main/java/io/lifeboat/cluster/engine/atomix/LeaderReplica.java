@@ -1,0 +1,119 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.cluster.MemberId;
+import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.cluster.RaftMember;
+import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
+import io.atomix.protocols.raft.impl.RaftContext;
+import io.atomix.protocols.raft.protocol.AppendRequest;
+import io.atomix.protocols.raft.protocol.RaftResponse;
+import io.atomix.protocols.raft.protocol.RaftServerProtocol;
+import io.atomix.protocols.raft.storage.system.Configuration;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.network.ClusterNetwork;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** The engine as seen by linearizable reads and leadership transfers. */
+final class LeaderReplica
+    implements ReadGate.Replica, LeadershipConfirmation.Voters, LeadershipTransfer.Log {
+  private final RaftContext context;
+  private final RaftThread thread;
+  private final RaftServerProtocol protocol;
+
+  LeaderReplica(RaftContext context, RaftThread thread, RaftServerProtocol protocol) {
+    this.context = context;
+    this.thread = thread;
+    this.protocol = protocol;
+  }
+
+  @Override
+  public long commitIndex() {
+    return context.getCommitIndex();
+  }
+
+  @Override
+  public boolean leads() {
+    return context.getRole() == RaftServer.Role.LEADER;
+  }
+
+  @Override
+  public long lastIndex() {
+    return context.getLogWriter().getLastIndex();
+  }
+
+  @Override
+  public boolean votes(NodeId member) {
+    return all().contains(member);
+  }
+
+  @Override
+  public long matchIndex(NodeId member) {
+    RaftMemberContext state = context.getCluster().getMemberState(ClusterNetwork.memberId(member));
+    return state == null ? 0 : state.getMatchIndex();
+  }
+
+  @Override
+  public long nanoTime() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public long appliedIndex() {
+    return context.getLastApplied();
+  }
+
+  @Override
+  public Set<NodeId> all() {
+    Configuration configuration = context.getCluster().getConfiguration();
+    if (configuration == null) {
+      return Set.of();
+    }
+    return configuration.members().stream()
+        .filter(member -> member.getType() == RaftMember.Type.ACTIVE)
+        .map(member -> new NodeId(member.memberId().id()))
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Sends a heartbeat to a voter. It contains no log position, so the voter accepts it even if its
+   * log is behind. Acceptance proves that the voter has not voted in a later term.
+   */
+  @Override
+  public CompletableFuture<Boolean> accepts(NodeId voter, long term) {
+    AppendRequest heartbeat =
+        heartbeat(term, context.getCluster().getMember().memberId(), context.getCommitIndex());
+    try {
+      return protocol
+          .append(ClusterNetwork.memberId(voter), heartbeat)
+          .thenApply(answer -> answer.status() == RaftResponse.Status.OK && answer.term() == term);
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e); // its network is closed, or it is not a member
+    }
+  }
+
+  @Override
+  public void onRaftThread(Runnable task) {
+    thread.run(task);
+  }
+
+  @Override
+  public void later(Duration delay, Runnable task) {
+    thread.later(delay, task);
+  }
+
+  /** Builds a heartbeat without a log position. */
+  static AppendRequest heartbeat(long term, MemberId leader, long commitIndex) {
+    return AppendRequest.builder()
+        .withTerm(term)
+        .withLeader(leader)
+        .withPrevLogIndex(0)
+        .withPrevLogTerm(0)
+        .withEntries(new ArrayList<>()) // the engine's serializer does not support immutable lists
+        .withCommitIndex(commitIndex)
+        .build();
+  }
+}

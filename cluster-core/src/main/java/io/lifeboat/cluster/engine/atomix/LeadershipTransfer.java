@@ -1,0 +1,161 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.BehindLeaderException;
+import io.lifeboat.cluster.engine.RefusedByNodeException;
+import io.lifeboat.cluster.model.NodeId;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Hands leadership over only to a voter that has the whole log (dissertation §3.10). The engine
+ * steps down once any majority has the log. If the chosen node lacks entries, it loses the
+ * election, and service stops until another node wins.
+ *
+ * <p>Writes continue while the node catches up. When it is close, new writes are briefly refused so
+ * that the log stops growing, and the client retries them. If the node does not catch up in time,
+ * the leader keeps its role.
+ */
+final class LeadershipTransfer {
+  private static final Duration CHECK = Duration.ofMillis(2);
+
+  private final NodeId self;
+  private final Log log;
+  private final Duration limit;
+  private volatile boolean writesWait;
+  private boolean underWay;
+
+  /** The leader's log and its information about the other members; on the Raft thread. */
+  interface Log {
+    boolean leads();
+
+    long lastIndex();
+
+    long commitIndex();
+
+    boolean votes(NodeId member);
+
+    /** The last entry that this member is known to have, 0 if there is none. */
+    long matchIndex(NodeId member);
+
+    long nanoTime();
+
+    void onRaftThread(Runnable task);
+
+    void later(Duration delay, Runnable task);
+  }
+
+  /**
+   * @param limit how long the node may take to catch up, and how long new writes may then wait for
+   *     it
+   */
+  LeadershipTransfer(NodeId self, Log log, Duration limit) {
+    this.self = self;
+    this.log = log;
+    this.limit = limit;
+  }
+
+  /** Whether the client must repeat a new write a little later. */
+  boolean writesWait() {
+    return writesWait;
+  }
+
+  /**
+   * Steps down in favour of another node. Callable from any thread.
+   *
+   * @param stepDown makes the engine step down; called on the Raft thread when the node has all
+   *     entries
+   * @return fails with {@link RefusedByNodeException} when this node stays leader
+   */
+  <T> CompletableFuture<T> to(NodeId heir, Supplier<CompletableFuture<T>> stepDown) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    log.onRaftThread(
+        () -> {
+          if (underWay) {
+            refuse(result, Explanation.TRANSFER_IN_PROGRESS.with(self));
+          } else if (!log.leads()) {
+            refuse(result, Explanation.NOT_LEADER.with(self));
+          } else if (!log.votes(heir)) {
+            refuse(result, Explanation.CANNOT_VOTE.with(heir));
+          } else {
+            underWay = true;
+            var _ =
+                result.whenComplete(
+                    (done, error) ->
+                        log.onRaftThread(
+                            () -> {
+                              underWay = false;
+                              writesWait = false;
+                            }));
+            new Attempt<>(heir, stepDown, result, log.lastIndex()).check();
+          }
+        });
+    return result;
+  }
+
+  private static void refuse(CompletableFuture<?> result, String why) {
+    result.completeExceptionally(new RefusedByNodeException(why));
+  }
+
+  private final class Attempt<T> {
+    private final NodeId heir;
+    private final Supplier<CompletableFuture<T>> stepDown;
+    private final CompletableFuture<T> result;
+    private final long lastAtStart;
+    private long deadline = log.nanoTime() + limit.toNanos();
+
+    Attempt(
+        NodeId heir,
+        Supplier<CompletableFuture<T>> stepDown,
+        CompletableFuture<T> result,
+        long lastAtStart) {
+      this.heir = heir;
+      this.stepDown = stepDown;
+      this.result = result;
+      this.lastAtStart = lastAtStart;
+    }
+
+    void check() {
+      long last = log.lastIndex();
+      long has = log.matchIndex(heir);
+      if (!log.leads()) {
+        refuse(result, Explanation.NO_LONGER_LEADER.with(self));
+      } else if (has >= last && log.commitIndex() >= last) {
+        handOver();
+      } else if (log.nanoTime() - deadline >= 0) {
+        giveUp(last - has);
+      } else {
+        if (!writesWait && has >= lastAtStart) {
+          writesWait = true;
+          // The last writes still need a round trip to the node, and another one to be committed.
+          deadline = log.nanoTime() + limit.toNanos();
+        }
+        log.later(CHECK, this::check);
+      }
+    }
+
+    private void giveUp(long missing) {
+      if (missing > 0) {
+        result.completeExceptionally(
+            new BehindLeaderException(Explanation.LACKS_ENTRIES.with(heir, missing, self)));
+      } else {
+        refuse(result, Explanation.LOG_NOT_COMMITTED.with(self));
+      }
+    }
+
+    private void handOver() {
+      var _ =
+          stepDown
+              .get()
+              .whenComplete(
+                  (done, error) -> {
+                    if (error == null) {
+                      result.complete(done);
+                    } else {
+                      result.completeExceptionally(error);
+                    }
+                  });
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.protocols.raft.storage.snapshot.Snapshot;
+import io.atomix.protocols.raft.storage.snapshot.SnapshotDescriptor;
+import io.atomix.protocols.raft.storage.snapshot.SnapshotReader;
+import io.atomix.protocols.raft.storage.snapshot.SnapshotStore;
+import io.atomix.protocols.raft.storage.snapshot.SnapshotWriter;
+import io.atomix.storage.buffer.HeapBuffer;
+import io.lifeboat.cluster.journal.SnapshotImage;
+
+/** A snapshot in memory, in the form in which the engine reads it. */
+final class LoadedSnapshot extends Snapshot {
+  private final SnapshotImage image;
+
+  LoadedSnapshot(SnapshotImage image, SnapshotStore store) {
+    super(
+        SnapshotDescriptor.builder().withIndex(image.index()).withTimestamp(image.timeMs()).build(),
+        store);
+    this.image = image;
+  }
+
+  SnapshotImage image() {
+    return image;
+  }
+
+  @Override
+  public SnapshotReader openReader() {
+    return new SnapshotReader(HeapBuffer.wrap(image.content()), this);
+  }
+
+  @Override
+  public SnapshotWriter openWriter() {
+    throw new UnsupportedOperationException("a complete snapshot does not change");
+  }
+
+  @Override
+  public boolean isPersisted() {
+    return true;
+  }
+}

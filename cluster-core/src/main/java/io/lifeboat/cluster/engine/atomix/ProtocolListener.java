@@ -1,0 +1,108 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.protocols.raft.protocol.AppendRequest;
+import io.atomix.protocols.raft.protocol.AppendResponse;
+import io.atomix.protocols.raft.protocol.ConfigureRequest;
+import io.atomix.protocols.raft.protocol.ConfigureResponse;
+import io.atomix.protocols.raft.protocol.InstallRequest;
+import io.atomix.protocols.raft.protocol.InstallResponse;
+import io.atomix.protocols.raft.protocol.PollRequest;
+import io.atomix.protocols.raft.protocol.PollResponse;
+import io.atomix.protocols.raft.protocol.QueryResponse;
+import io.atomix.protocols.raft.protocol.TransferRequest;
+import io.atomix.protocols.raft.protocol.TransferResponse;
+import io.atomix.protocols.raft.protocol.VoteRequest;
+import io.atomix.protocols.raft.protocol.VoteResponse;
+import io.atomix.protocols.raft.storage.system.Configuration;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Callbacks for messages that the node must react to, on its Raft thread or another one. */
+interface ProtocolListener {
+  long term();
+
+  /** Called on the Raft thread before each request for a vote. */
+  void asksForVotes();
+
+  /** Called on a network thread after each response to an append request. */
+  void appendAnswered(NodeId by);
+
+  /** Called on a network thread to handle an append request, in place of the engine's handler. */
+  CompletableFuture<AppendResponse> append(AppendRequest request);
+
+  /** Called on a network thread to handle a part of a snapshot, in place of the engine. */
+  CompletableFuture<InstallResponse> install(InstallRequest part);
+
+  /** Called on the Raft thread before a part of a snapshot is sent; null when it is damaged. */
+  @Nullable InstallRequest toSend(InstallRequest part);
+
+  /** Called on a network thread to handle a request for a pre-vote, in place of the engine. */
+  CompletableFuture<PollResponse> poll(PollRequest request);
+
+  /** Called on a network thread to handle a request for a vote, in place of the engine. */
+  CompletableFuture<VoteResponse> vote(VoteRequest request);
+
+  /** Called on a network thread to handle a configuration, in place of the engine. */
+  CompletableFuture<ConfigureResponse> configure(ConfigureRequest request);
+
+  /** The guard of the node's configuration. Use it on the Raft thread. */
+  ConfigurationGuard configurations();
+
+  /** Called on a network thread with a committed configuration; completes when it is stored. */
+  CompletableFuture<Void> received(Configuration committed);
+
+  /** The term of the configuration that the node uses. */
+  long configurationTerm();
+
+  /** Called on a network thread with the term of another node. */
+  void sawTerm(long term);
+
+  /** Whether the node may send entries and ask for votes. */
+  boolean mayLead();
+
+  /**
+   * Whether a candidate with this last entry may lack entries that the node's log does not show.
+   */
+  boolean refusesCandidate(long lastIndex, long lastTerm);
+
+  /** Called on the Raft thread before entries are sent. */
+  void sendsAppend(AppendRequest request);
+
+  /** Called on the Raft thread before any response to an append request is sent. */
+  void answersAppend(AppendRequest request, AppendResponse response);
+
+  /** Called on the Raft thread before the response to any other message is sent. */
+  void answers();
+
+  /** Called before a client's command is answered, on the apply thread or another one. */
+  void answersCommand();
+
+  /**
+   * Called on a network thread when a client's read arrives. The read is answered as soon as this
+   * node may do so.
+   */
+  CompletableFuture<QueryResponse> answerRead(Supplier<CompletableFuture<QueryResponse>> answer);
+
+  /** Whether this leader is briefly refusing writes because it is transferring leadership. */
+  boolean writesWait();
+
+  /** Called on a network thread when another node asks for a leadership transfer. */
+  CompletableFuture<TransferResponse> handOver(TransferRequest request);
+
+  /** Called after the node accepted an append, install or configure request from a leader. */
+  void heardFrom(NodeId leader, long term);
+
+  /**
+   * Called after an append request that left the node with all entries that the leader reported as
+   * committed.
+   */
+  void caughtUp();
+
+  /** Whether the node recently had all entries that the leader reported as committed. */
+  boolean isCaughtUp();
+
+  /** Called after a message that may have changed the node's configuration. */
+  void configurationMayHaveChanged();
+}

@@ -1,0 +1,109 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.utils.concurrent.ThreadContext;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.RefusedByNodeException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The thread that runs all Raft code of a node. Tasks are dropped after the node's process has
+ * ended, because its log may be closed at any moment.
+ */
+final class RaftThread {
+  private final ThreadContext context;
+  private final BooleanSupplier ended;
+  private final Map<Object, CompletableFuture<?>> asked = new ConcurrentHashMap<>();
+  private volatile boolean closed;
+
+  RaftThread(ThreadContext context, BooleanSupplier ended) {
+    this.context = context;
+    this.ended = ended;
+  }
+
+  void run(Runnable task) {
+    context.execute(
+        () -> {
+          if (!ended.getAsBoolean()) {
+            task.run();
+          }
+        });
+  }
+
+  void later(Duration delay, Runnable task) {
+    context.schedule(
+        delay,
+        () -> {
+          if (!ended.getAsBoolean()) {
+            task.run();
+          }
+        });
+  }
+
+  /**
+   * Runs a task that may take a while.
+   *
+   * @return fails if the task fails, or with a timeout, in which case the result is not known
+   */
+  <T> CompletableFuture<T> ask(Duration limit, Supplier<CompletableFuture<T>> task) {
+    CompletableFuture<T> answer = answer(task);
+    Object request = new Object();
+    asked.put(request, answer);
+    answer.whenComplete((result, error) -> asked.remove(request));
+    if (closed) {
+      abandonRequests();
+    }
+    return answer.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Fails the open requests once the thread has ended. They may have taken effect. */
+  void abandonRequests() {
+    closed = true;
+    asked.forEach(
+        (request, open) ->
+            open.completeExceptionally(new IOException(Explanation.PROCESS_ENDED.with())));
+  }
+
+  /** Runs a task without a time limit, for a sender that has its own. */
+  <T> CompletableFuture<T> answer(Supplier<CompletableFuture<T>> task) {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    context.execute(
+        () -> {
+          if (ended.getAsBoolean()) {
+            answer.completeExceptionally(
+                new RefusedByNodeException(Explanation.PROCESS_ENDED.with()));
+            return;
+          }
+          try {
+            task.get()
+                .whenComplete(
+                    (result, error) -> {
+                      if (error == null) {
+                        answer.complete(result);
+                      } else {
+                        answer.completeExceptionally(error);
+                      }
+                    });
+          } catch (RuntimeException e) {
+            answer.completeExceptionally(e);
+          }
+        });
+    return answer;
+  }
+
+  /** Runs a short task. */
+  CompletableFuture<Void> act(Duration limit, Runnable task) {
+    return ask(
+        limit,
+        () -> {
+          task.run();
+          return CompletableFuture.completedFuture(null);
+        });
+  }
+}

@@ -1,0 +1,155 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.protocols.raft.RaftError;
+import io.atomix.protocols.raft.protocol.QueryResponse;
+import io.atomix.protocols.raft.protocol.RaftResponse;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Passes a linearizable read to the engine only when this node may answer it (Raft §8, dissertation
+ * §6.4). The engine itself does not wait until the first entry of its term is committed, so a new
+ * leader would miss writes that an earlier one acknowledged.
+ *
+ * <p>A read passes when two conditions hold. First, this node has applied everything that was
+ * committed when the read arrived, including the first entry of its own term. Second, a majority
+ * has confirmed since then that this node leads. If the node does not lead, the read is refused and
+ * the client repeats it.
+ */
+final class ReadGate {
+  private static final int WAITING_LIMIT = 4_096;
+  private static final Duration APPLY_CHECK = Duration.ofMillis(2);
+
+  private final Replica replica;
+  private final LeadershipConfirmation confirmation;
+  private final int applyChecks;
+  private long term;
+  private long firstIndex;
+  private int waiting;
+
+  /** The state machine of this node. */
+  interface Replica {
+    long commitIndex();
+
+    long appliedIndex();
+
+    void onRaftThread(Runnable task);
+
+    void later(Duration delay, Runnable task);
+  }
+
+  /**
+   * @param limit how long a read may wait until this node has applied the necessary entries
+   */
+  ReadGate(Replica replica, LeadershipConfirmation confirmation, Duration limit) {
+    this.replica = replica;
+    this.confirmation = confirmation;
+    this.applyChecks = (int) Math.max(1, limit.dividedBy(APPLY_CHECK));
+  }
+
+  /**
+   * This node was elected. Runs on the Raft thread.
+   *
+   * @param first the index of its first entry in the term
+   */
+  void leads(long newTerm, long first) {
+    term = newTerm;
+    firstIndex = first;
+    confirmation.leads(newTerm);
+  }
+
+  /** This node no longer leads. Runs on the Raft thread. */
+  void leadsNoLonger() {
+    term = 0;
+    confirmation.leadsNoLonger();
+  }
+
+  /**
+   * Answers a read. Callable from any thread.
+   *
+   * @param answer reads the current state
+   */
+  CompletableFuture<QueryResponse> pass(Supplier<CompletableFuture<QueryResponse>> answer) {
+    CompletableFuture<QueryResponse> result = new CompletableFuture<>();
+    replica.onRaftThread(() -> arrived(answer, result));
+    return result;
+  }
+
+  private void arrived(
+      Supplier<CompletableFuture<QueryResponse>> answer, CompletableFuture<QueryResponse> result) {
+    if (term == 0 || waiting >= WAITING_LIMIT) {
+      result.complete(refusal());
+      return;
+    }
+    waiting++;
+    Read read =
+        new Read(term, Math.max(firstIndex, replica.commitIndex()), answer, result, applyChecks);
+    var _ =
+        confirmation
+            .confirm()
+            .whenComplete(
+                (confirmed, error) -> {
+                  if (error == null) {
+                    answerOnceApplied(read);
+                  } else {
+                    refuse(read);
+                  }
+                });
+  }
+
+  private void answerOnceApplied(Read read) {
+    if (read.term != term || read.checksLeft == 0) {
+      refuse(read);
+    } else if (replica.appliedIndex() >= read.index) {
+      waiting--;
+      read.answer();
+    } else {
+      replica.later(APPLY_CHECK, () -> answerOnceApplied(read.checkedOnce()));
+    }
+  }
+
+  private void refuse(Read read) {
+    waiting--;
+    read.result.complete(refusal());
+  }
+
+  private static QueryResponse refusal() {
+    return QueryResponse.builder()
+        .withStatus(RaftResponse.Status.ERROR)
+        .withError(RaftError.Type.NO_LEADER)
+        .build();
+  }
+
+  /**
+   * A read in progress.
+   *
+   * @param term the term in which it arrived
+   * @param index the entry that must be applied before it is answered
+   */
+  private record Read(
+      long term,
+      long index,
+      Supplier<CompletableFuture<QueryResponse>> state,
+      CompletableFuture<QueryResponse> result,
+      int checksLeft) {
+
+    Read checkedOnce() {
+      return new Read(term, index, state, result, checksLeft - 1);
+    }
+
+    void answer() {
+      var _ =
+          state
+              .get()
+              .whenComplete(
+                  (response, error) -> {
+                    if (error == null) {
+                      result.complete(response);
+                    } else {
+                      result.completeExceptionally(error);
+                    }
+                  });
+    }
+  }
+}

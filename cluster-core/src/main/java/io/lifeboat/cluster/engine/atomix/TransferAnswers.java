@@ -1,0 +1,49 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.primitive.PrimitiveException;
+import io.atomix.protocols.raft.RaftError;
+import io.atomix.protocols.raft.protocol.RaftResponse;
+import io.atomix.protocols.raft.protocol.TransferResponse;
+import io.lifeboat.cluster.engine.BehindLeaderException;
+import io.lifeboat.cluster.engine.RefusedByNodeException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Encodes why a leader refused a leadership transfer: the engine's response has one text field for
+ * the reason.
+ */
+final class TransferAnswers {
+  private static final RaftError.Type BEHIND = RaftError.Type.COMMAND_FAILURE;
+
+  private TransferAnswers() {}
+
+  /** Encodes the reason at the leader. */
+  static TransferResponse refusal(Throwable error) {
+    Throwable cause = unwrapped(error);
+    return TransferResponse.builder()
+        .withStatus(RaftResponse.Status.ERROR)
+        .withError(
+            cause instanceof BehindLeaderException ? BEHIND : RaftError.Type.ILLEGAL_MEMBER_STATE,
+            cause.getMessage())
+        .build();
+  }
+
+  /** Decodes the reason at the node that asked. */
+  static <T> CompletableFuture<T> failure(Throwable error) {
+    Throwable cause = unwrapped(error);
+    return CompletableFuture.failedFuture(
+        switch (cause) {
+          case PrimitiveException.CommandFailure behind ->
+              new BehindLeaderException(String.valueOf(behind.getMessage()));
+          case PrimitiveException.Unavailable refused ->
+              new RefusedByNodeException(String.valueOf(refused.getMessage()));
+          default -> cause;
+        });
+  }
+
+  private static Throwable unwrapped(Throwable error) {
+    Throwable cause = error.getCause();
+    return error instanceof CompletionException && cause != null ? cause : error;
+  }
+}

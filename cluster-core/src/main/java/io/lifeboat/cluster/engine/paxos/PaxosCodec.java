@@ -1,0 +1,318 @@
+package io.lifeboat.cluster.engine.paxos;
+
+import io.lifeboat.cluster.model.NodeId;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** Encodes and decodes messages and records. The first byte identifies the type. */
+final class PaxosCodec {
+  private PaxosCodec() {}
+
+  // Messages
+
+  static byte[] write(PaxosMessage message) {
+    return bytes(out -> write(out, message));
+  }
+
+  private static void write(DataOutputStream out, PaxosMessage message) throws IOException {
+    switch (message) {
+      case PaxosMessage.Inquiry(long number) -> {
+        out.writeByte(1);
+        out.writeLong(number);
+      }
+      case PaxosMessage.Consent(long number) -> {
+        out.writeByte(2);
+        out.writeLong(number);
+      }
+      case PaxosMessage.Prepare(Ballot ballot, long decided, long incarnation) -> {
+        out.writeByte(3);
+        out.writeLong(ballot.number());
+        out.writeLong(decided);
+        out.writeLong(incarnation);
+      }
+      case PaxosMessage.Promise promise -> {
+        out.writeByte(4);
+        out.writeLong(promise.ballot().number());
+        out.writeLong(promise.decided());
+        write(out, promise.votes());
+        out.writeLong(promise.incarnation());
+      }
+      case PaxosMessage.Accept(Ballot ballot, long slot, Decree decree, long decided) -> {
+        out.writeByte(5);
+        out.writeLong(ballot.number());
+        out.writeLong(slot);
+        write(out, decree);
+        out.writeLong(decided);
+      }
+      case PaxosMessage.Accepted(Ballot ballot, long slot) -> {
+        out.writeByte(6);
+        out.writeLong(ballot.number());
+        out.writeLong(slot);
+      }
+      case PaxosMessage.Rejected(Ballot ballot, Ballot promised) -> {
+        out.writeByte(7);
+        out.writeLong(ballot.number());
+        out.writeLong(promised.number());
+      }
+      case PaxosMessage.Heartbeat(Ballot ballot, long number, long decided) -> {
+        out.writeByte(8);
+        out.writeLong(ballot.number());
+        out.writeLong(number);
+        out.writeLong(decided);
+      }
+      case PaxosMessage.Following(Ballot ballot, long number) -> {
+        out.writeByte(9);
+        out.writeLong(ballot.number());
+        out.writeLong(number);
+      }
+      case PaxosMessage.Fetch(long after) -> {
+        out.writeByte(10);
+        out.writeLong(after);
+      }
+      case PaxosMessage.Decided(long first, List<Decree> decrees) -> {
+        out.writeByte(11);
+        out.writeLong(first);
+        out.writeInt(decrees.size());
+        for (Decree each : decrees) {
+          write(out, each);
+        }
+      }
+      case PaxosMessage.State(long slot, Bytes content) -> {
+        out.writeByte(12);
+        out.writeLong(slot);
+        write(out, content);
+      }
+      case PaxosMessage.RejoinRequest(long incarnation, int round) -> {
+        out.writeByte(13);
+        out.writeLong(incarnation);
+        out.writeInt(round);
+      }
+      case PaxosMessage.RejoinResponse response -> {
+        out.writeByte(14);
+        out.writeLong(response.incarnation());
+        out.writeInt(response.round());
+        out.writeBoolean(response.isVoter());
+        out.writeLong(response.promised().number());
+        out.writeLong(response.decided());
+        write(out, response.votes());
+      }
+    }
+  }
+
+  private static void write(DataOutputStream out, Map<Long, Vote> votes) throws IOException {
+    out.writeInt(votes.size());
+    for (Map.Entry<Long, Vote> each : votes.entrySet()) {
+      out.writeLong(each.getKey());
+      out.writeLong(each.getValue().ballot().number());
+      write(out, each.getValue().decree());
+    }
+  }
+
+  static PaxosMessage readMessage(byte[] bytes) {
+    return read(bytes, PaxosCodec::readMessage);
+  }
+
+  private static PaxosMessage readMessage(DataInputStream in) throws IOException {
+    int kind = in.readByte();
+    return switch (kind) {
+      case 1 -> new PaxosMessage.Inquiry(in.readLong());
+      case 2 -> new PaxosMessage.Consent(in.readLong());
+      case 3 -> new PaxosMessage.Prepare(ballot(in), in.readLong(), in.readLong());
+      case 4 -> new PaxosMessage.Promise(ballot(in), in.readLong(), votes(in), in.readLong());
+      case 5 -> new PaxosMessage.Accept(ballot(in), in.readLong(), decree(in), in.readLong());
+      case 6 -> new PaxosMessage.Accepted(ballot(in), in.readLong());
+      case 7 -> new PaxosMessage.Rejected(ballot(in), ballot(in));
+      case 8 -> new PaxosMessage.Heartbeat(ballot(in), in.readLong(), in.readLong());
+      case 9 -> new PaxosMessage.Following(ballot(in), in.readLong());
+      case 10 -> new PaxosMessage.Fetch(in.readLong());
+      case 11 -> new PaxosMessage.Decided(in.readLong(), decrees(in));
+      case 12 -> new PaxosMessage.State(in.readLong(), readBytes(in));
+      case 13 -> new PaxosMessage.RejoinRequest(in.readLong(), in.readInt());
+      case 14 ->
+          new PaxosMessage.RejoinResponse(
+              in.readLong(), in.readInt(), in.readBoolean(), ballot(in), in.readLong(), votes(in));
+      default -> throw new IOException("no message " + kind);
+    };
+  }
+
+  private static NavigableMap<Long, Vote> votes(DataInputStream in) throws IOException {
+    NavigableMap<Long, Vote> votes = new TreeMap<>();
+    int count = in.readInt();
+    for (int i = 0; i < count; i++) {
+      votes.put(in.readLong(), new Vote(ballot(in), decree(in)));
+    }
+    return votes;
+  }
+
+  private static List<Decree> decrees(DataInputStream in) throws IOException {
+    List<Decree> decrees = new ArrayList<>();
+    int count = in.readInt();
+    for (int i = 0; i < count; i++) {
+      decrees.add(decree(in));
+    }
+    return decrees;
+  }
+
+  // Records
+
+  static byte[] write(DiskRecord written) {
+    return bytes(out -> write(out, written));
+  }
+
+  private static void write(DataOutputStream out, DiskRecord written) throws IOException {
+    switch (written) {
+      case DiskRecord.Promised(Ballot ballot) -> {
+        out.writeByte(1);
+        out.writeLong(ballot.number());
+      }
+      case DiskRecord.Voted(long slot, Ballot ballot, Decree decree) -> {
+        out.writeByte(2);
+        out.writeLong(slot);
+        out.writeLong(ballot.number());
+        write(out, decree);
+      }
+      case DiskRecord.Learned(long slot, Decree decree) -> {
+        out.writeByte(3);
+        out.writeLong(slot);
+        write(out, decree);
+      }
+      case DiskRecord.DecidedUpTo(long slot) -> {
+        out.writeByte(4);
+        out.writeLong(slot);
+      }
+      case DiskRecord.Checkpoint(long slot, Bytes state) -> {
+        out.writeByte(5);
+        out.writeLong(slot);
+        write(out, state);
+      }
+      case DiskRecord.Wiped(long incarnation, List<NodeId> stopped) -> {
+        out.writeByte(6);
+        out.writeLong(incarnation);
+        out.writeInt(stopped.size());
+        for (NodeId node : stopped) {
+          out.writeInt(node.number());
+        }
+      }
+      case DiskRecord.Rejoined(long incarnation) -> {
+        out.writeByte(7);
+        out.writeLong(incarnation);
+      }
+    }
+  }
+
+  static DiskRecord readRecord(byte[] bytes) {
+    return read(bytes, PaxosCodec::readRecord);
+  }
+
+  private static DiskRecord readRecord(DataInputStream in) throws IOException {
+    int kind = in.readByte();
+    return switch (kind) {
+      case 1 -> new DiskRecord.Promised(ballot(in));
+      case 2 -> new DiskRecord.Voted(in.readLong(), ballot(in), decree(in));
+      case 3 -> new DiskRecord.Learned(in.readLong(), decree(in));
+      case 4 -> new DiskRecord.DecidedUpTo(in.readLong());
+      case 5 -> new DiskRecord.Checkpoint(in.readLong(), readBytes(in));
+      case 6 -> new DiskRecord.Wiped(in.readLong(), nodes(in));
+      case 7 -> new DiskRecord.Rejoined(in.readLong());
+      default -> throw new IOException("no record " + kind);
+    };
+  }
+
+  private static List<NodeId> nodes(DataInputStream in) throws IOException {
+    List<NodeId> nodes = new ArrayList<>();
+    int count = in.readInt();
+    for (int i = 0; i < count; i++) {
+      nodes.add(NodeId.of(in.readInt()));
+    }
+    return nodes;
+  }
+
+  // Client requests
+
+  static byte[] write(Decree request) {
+    return bytes(out -> write(out, request));
+  }
+
+  static Decree readDecree(byte[] bytes) {
+    return read(bytes, PaxosCodec::decree);
+  }
+
+  // Values
+
+  private static Ballot ballot(DataInputStream in) throws IOException {
+    return new Ballot(in.readLong());
+  }
+
+  private static void write(DataOutputStream out, Decree decree) throws IOException {
+    out.writeLong(decree.client());
+    if (!decree.isNothing()) {
+      out.writeLong(decree.number());
+      out.writeUTF(decree.operation());
+      write(out, decree.argument());
+    }
+  }
+
+  private static Decree decree(DataInputStream in) throws IOException {
+    long client = in.readLong();
+    return client == 0
+        ? Decree.NOTHING
+        : new Decree(client, in.readLong(), in.readUTF(), readBytes(in));
+  }
+
+  private static void write(DataOutputStream out, Bytes content) throws IOException {
+    out.writeInt(content.size());
+    out.write(content.array());
+  }
+
+  private static Bytes readBytes(DataInputStream in) throws IOException {
+    int size = in.readInt();
+    byte[] content = in.readNBytes(size);
+    if (content.length != size) {
+      throw new IOException("it ends too early");
+    }
+    return Bytes.of(content);
+  }
+
+  // Streams
+
+  private static byte[] bytes(Body body) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      body.write(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory cannot fail", e);
+    }
+    return bytes.toByteArray();
+  }
+
+  private static <T> T read(byte[] bytes, Reader<T> reader) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+      T value = reader.read(in);
+      if (in.available() > 0) {
+        throw new IOException("something follows it");
+      }
+      return value;
+    } catch (IOException e) {
+      throw new UncheckedIOException("not written by Paxos: " + e.getMessage(), e);
+    }
+  }
+
+  @FunctionalInterface
+  private interface Body {
+    void write(DataOutputStream out) throws IOException;
+  }
+
+  @FunctionalInterface
+  private interface Reader<T> {
+    T read(DataInputStream in) throws IOException;
+  }
+}

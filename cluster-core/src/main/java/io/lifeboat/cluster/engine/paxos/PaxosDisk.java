@@ -1,0 +1,162 @@
+package io.lifeboat.cluster.engine.paxos;
+
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.datadir.DurableFile;
+import io.lifeboat.cluster.journal.AcknowledgedState;
+import io.lifeboat.cluster.journal.ScanOptions;
+import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.model.FindingKind;
+import io.lifeboat.cluster.model.NodeId;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes a node's records to its {@link PaxosFile}, which compaction replaces. After each write,
+ * and so before any message leaves, the node's mark gets the number of the last record. A torn
+ * record above the mark was never acknowledged and is cut off. A file that ends below the mark has
+ * lost promises or votes.
+ */
+public final class PaxosDisk implements AutoCloseable {
+  static final String FILE = DataDirectory.PAXOS_LOG;
+
+  private final Path file;
+  private final NodeId node;
+  private final boolean flush;
+  private final PaxosMemory memory;
+  private final AcknowledgedState mark;
+  private FileChannel channel;
+  private long last;
+  private long size;
+
+  private PaxosDisk(Path directory, NodeId node, boolean flush, PaxosFile read) throws IOException {
+    this.file = directory.resolve(FILE);
+    this.node = node;
+    this.flush = flush;
+    this.memory = read.memory();
+    this.last = read.last();
+    this.size = read.gaps().isEmpty() ? read.size() : read.gaps().getFirst().offset();
+    this.mark = AcknowledgedState.open(node, directory);
+    this.channel = FileChannel.open(file, StandardOpenOption.WRITE);
+    channel.truncate(size).position(size);
+    mark.has(last);
+  }
+
+  /**
+   * Opens a node's file, or creates one. A file in the first format is converted.
+   *
+   * @param flush whether writes must survive a power failure, not only a process crash
+   * @param tookPart whether the node has made promises: without its file it would break them
+   * @throws IOException when the file is missing or damaged; the message can be shown to the user
+   */
+  static PaxosDisk open(Path directory, NodeId node, boolean flush, boolean tookPart)
+      throws IOException {
+    PaxosScan scan = PaxosScan.run(node, directory, ScanOptions.stopped(), tookPart);
+    PaxosFile read = scan.file();
+    Optional<Finding> damage = scan.damage();
+    if (damage.isPresent()) {
+      throw new IOException(refusalReason(directory, node, damage.get(), read != null));
+    }
+    if (read == null || read.isFirstFormat()) {
+      rewrite(directory, node, read == null ? List.of() : read.readable());
+      return open(directory, node, flush, true);
+    }
+    return new PaxosDisk(directory, node, flush, read);
+  }
+
+  private static String refusalReason(Path directory, NodeId node, Finding damage, boolean exists) {
+    Path file = directory.resolve(damage.file());
+    if (!exists) {
+      return Explanation.PAXOS_FILE_MISSING.with(directory.resolve(FILE));
+    }
+    return damage.kind() == FindingKind.BAD_SEGMENT_HEADER
+        ? Explanation.PAXOS_FILE_FOREIGN.with(file, node)
+        : Explanation.PAXOS_FILE_DAMAGED.with(file, damage.offset());
+  }
+
+  /**
+   * Deletes the records of a stopped node. At its next start it rejoins, and only then votes.
+   *
+   * @param stopped the members that have had no process at some time since this node's ended
+   */
+  public static void wipe(Path directory, NodeId node, List<NodeId> stopped) throws IOException {
+    rewrite(directory, node, List.of(new DiskRecord.Wiped(new SecureRandom().nextLong(), stopped)));
+  }
+
+  /**
+   * Takes the first damage for the end of the file, as Raft's engine does. This is unsafe, because
+   * the node then votes without the records after it. A file with a damaged header is left alone.
+   */
+  public static void dropDamage(Path directory, NodeId node) throws IOException {
+    PaxosScan scan = PaxosScan.run(node, directory, ScanOptions.stopped(), true);
+    PaxosFile read = scan.file();
+    if (read == null) {
+      rewrite(directory, node, List.of());
+    } else if (scan.damage().isPresent() && read.owner().equals(Optional.of(node))) {
+      rewrite(directory, node, read.readable());
+    }
+  }
+
+  /** Replaces the file of a stopped node. The numbers of the records continue after its mark. */
+  private static void rewrite(Path directory, NodeId node, List<DiskRecord> records)
+      throws IOException {
+    try (AcknowledgedState mark = AcknowledgedState.open(node, directory)) {
+      long before = mark.said().acknowledged();
+      DurableFile.replace(directory.resolve(FILE), PaxosFile.encode(node, before + 1, records));
+      mark.has(before + records.size());
+    }
+  }
+
+  /** The state recovered when the file was opened. */
+  PaxosMemory memory() {
+    return memory;
+  }
+
+  long size() {
+    return size;
+  }
+
+  /** Appends records, and returns when they may be acknowledged. */
+  void append(List<DiskRecord> records) throws IOException {
+    if (records.isEmpty()) {
+      return;
+    }
+    ByteBuffer bytes = PaxosFile.frame(last + 1, records);
+    size += bytes.remaining();
+    while (bytes.hasRemaining()) {
+      channel.write(bytes);
+    }
+    if (flush) {
+      channel.force(false);
+    }
+    last += records.size();
+    mark.has(last);
+  }
+
+  /** Atomically replaces all records with an equivalent set. */
+  void replace(List<DiskRecord> records) throws IOException {
+    byte[] content = PaxosFile.encode(node, last + 1, records);
+    channel.close();
+    try {
+      DurableFile.replace(file, content);
+    } finally {
+      channel = FileChannel.open(file, StandardOpenOption.WRITE);
+      size = channel.size();
+      channel.position(size);
+    }
+    last += records.size();
+    mark.has(last);
+  }
+
+  @Override
+  public void close() throws IOException {
+    mark.close();
+    channel.close();
+  }
+}

@@ -1,0 +1,67 @@
+package io.lifeboat.cluster.engine.paxos;
+
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.EngineClient;
+import io.lifeboat.cluster.engine.EngineFiles;
+import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeSetup;
+import io.lifeboat.cluster.engine.session.SessionPool;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.network.MessageSorter;
+import io.lifeboat.cluster.network.PeerMessaging;
+import io.lifeboat.cluster.network.TcpEndpoints;
+import java.io.IOException;
+
+/** Multi-Paxos with fixed members. */
+public final class PaxosEngine implements Engine {
+  @Override
+  public Algorithm algorithm() {
+    return Algorithm.PAXOS;
+  }
+
+  @Override
+  public boolean has(Capability capability) {
+    return capability == Capability.STATE_COPY;
+  }
+
+  @Override
+  public MessageSorter messageSorter() {
+    return new PaxosMessageSorter();
+  }
+
+  @Override
+  public EngineFiles files() {
+    return new PaxosFiles();
+  }
+
+  @Override
+  public EngineClient connect(ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs) {
+    return SessionPool.over(
+        network,
+        tcp,
+        wire -> new PaxosClientPort(new PeerMessaging(NodeId.CLIENT, network, wire)),
+        attemptTimeoutMs);
+  }
+
+  @Override
+  public NodeLife open(NodeSetup setup) throws IOException {
+    return new PaxosHost(
+        setup.node(),
+        setup.config().nodes(),
+        setup.config(),
+        PeerMessaging.of(setup.node(), setup.network(), setup.tcp()),
+        setup.directory(),
+        setup.tookPart(),
+        setup.facts(),
+        setup.leaders(),
+        setup.onCrash()::accept);
+  }
+
+  /** The term of a Paxos node is its ballot, which grows by about ten with each election. */
+  @Override
+  public long roundOf(long term) {
+    return new Ballot(term).round();
+  }
+}

@@ -1,0 +1,585 @@
+package io.lifeboat.cluster.engine.paxos;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.FactsWhile;
+import io.lifeboat.cluster.engine.HeartbeatMonitor;
+import io.lifeboat.cluster.engine.LeaderListener;
+import io.lifeboat.cluster.engine.LocalLife;
+import io.lifeboat.cluster.engine.LocalReads;
+import io.lifeboat.cluster.engine.RefusedByNodeException;
+import io.lifeboat.cluster.engine.StateCopyLife;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
+import io.lifeboat.cluster.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.model.LinkSuspicion;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeReport;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.network.PeerMessaging;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hosts one Paxos node from start to stop: feeds it messages and ticks, and executes its steps in
+ * order. It uses one thread and batches waiting input, so that one disk write covers the batch.
+ */
+public final class PaxosHost implements StateCopyLife, LocalLife {
+  private static final Logger LOG = LoggerFactory.getLogger(PaxosHost.class);
+  private static final long ANSWER_MS = 3_000;
+  private static final int INBOX = 4_096;
+  private static final int BATCH = 256;
+  private static final int TICKS_PER_HEARTBEAT = 4;
+  private static final int KEPT_DECREES = 10_000;
+  private static final long COMPACT_AT = 2L * 1024 * 1024;
+
+  private final NodeId self;
+  private final FactSink facts;
+  private final PeerMessaging peers;
+  private final PaxosDisk disk;
+  private final PaxosNode node;
+  private final PaxosWatch watch;
+  private final HeartbeatMonitor hearing;
+  private final ReplicaProbe probe = new ReplicaProbe();
+  private final SessionStore store = new SessionStore(probe);
+  private final WaitingClients clients = new WaitingClients();
+  private final Map<NodeId, Deque<CompletableFuture<byte[]>>> heartbeats = new HashMap<>();
+  private final BlockingQueue<Runnable> inbox = new ArrayBlockingQueue<>(INBOX);
+  private final AtomicBoolean isWorkPlanned = new AtomicBoolean();
+  private final ScheduledThreadPoolExecutor thread;
+  private final Consumer<IOException> whenBroken;
+  private final long tickMicros;
+  private long compactAt = COMPACT_AT;
+  private volatile @Nullable CountDownLatch frozen;
+  private volatile boolean ended;
+  private @Nullable StateCopy copy;
+  private @Nullable CompletableFuture<Void> takingOver;
+
+  /**
+   * Reads the node's file. This blocks, so never call it on a thread that must not wait.
+   *
+   * @param members all nodes, which never change
+   * @param tookPart whether the node has run before, so that its file must exist
+   * @param whenBroken called once, on the node's thread, when the node has stopped because it can
+   *     no longer write
+   * @throws IOException when the file cannot be used; the message can be shown to the user
+   */
+  public PaxosHost(
+      NodeId self,
+      List<NodeId> members,
+      ClusterConfig config,
+      PeerMessaging peers,
+      Path directory,
+      boolean tookPart,
+      FactSink facts,
+      LeaderListener leaders,
+      Consumer<IOException> whenBroken)
+      throws IOException {
+    this.self = self;
+    this.facts = new FactsWhile(() -> !ended, facts);
+    this.peers = peers;
+    this.whenBroken = whenBroken;
+    this.disk = PaxosDisk.open(directory, self, config.flushOnCommit(), tookPart);
+    this.tickMicros = 1_000L * config.heartbeatMs() / TICKS_PER_HEARTBEAT;
+    this.node =
+        new PaxosNode(
+            self,
+            members,
+            new Timing(
+                TICKS_PER_HEARTBEAT, (int) (1_000L * config.electionTimeoutMs() / tickMicros)),
+            disk.memory(),
+            new Random(config.seed() * 31 + self.number()));
+    this.watch = new PaxosWatch(self, node, this.facts, leaders);
+    this.hearing = new HeartbeatMonitor(self, config.heartbeatMs(), facts::nowMicros);
+    this.thread =
+        new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("paxos-" + self).daemon(true).factory());
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    thread.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
+  }
+
+  /** Whether this directory contains a node's file. */
+  public static boolean hasLog(Path directory) {
+    return Files.exists(directory.resolve(PaxosDisk.FILE));
+  }
+
+  // Life cycle
+
+  @Override
+  public void join(Collection<NodeId> members, @Nullable CommandId cause) {
+    peers.listen(
+        PaxosMessageSorter.MESSAGE,
+        (from, bytes) -> {
+          PaxosMessage message = PaxosCodec.readMessage(bytes);
+          take(() -> receive(from, message));
+        });
+    peers.answer(PaxosMessageSorter.HEARTBEAT, this::heartbeat);
+    peers.answer(PaxosMessageSorter.COMMAND, (from, bytes) -> ask(bytes, this::command));
+    peers.answer(PaxosMessageSorter.READ, (from, bytes) -> ask(bytes, this::read));
+    LocalReads.of(probe)
+        .forEach(
+            (type, answer) ->
+                peers.answer(
+                    type,
+                    (from, key) -> {
+                      CompletableFuture<byte[]> result = new CompletableFuture<>();
+                      take(() -> result.complete(answer.apply(key)));
+                      return result;
+                    }));
+    run(
+        () -> {
+          facts.offer(
+              self.value(),
+              cause,
+              new Fact.NodeStarted(self, node.ballot().number(), node.lastSlot()));
+          work();
+          watch.sample();
+        });
+    // A fixed delay, so that a pause of the machine does not count as silence of the leader.
+    thread.scheduleWithFixedDelay(
+        () ->
+            alive(
+                () -> {
+                  node.tick();
+                  work();
+                }),
+        tickMicros,
+        tickMicros,
+        TimeUnit.MICROSECONDS);
+  }
+
+  /** Runs a task on the node's thread. Does nothing after the node has stopped. */
+  private void run(Runnable task) {
+    try {
+      thread.execute(() -> alive(task));
+    } catch (RejectedExecutionException e) {
+      LOG.debug("{} has ended", self, e);
+    }
+  }
+
+  /** A node that failed in mid-step may be inconsistent and must stop. */
+  private void alive(Runnable task) {
+    if (ended) {
+      return;
+    }
+    try {
+      task.run();
+    } catch (RuntimeException e) {
+      LOG.error("{} has failed", self, e);
+      broken(new IOException("the node has failed: " + e, e));
+    }
+  }
+
+  /**
+   * Queues an incoming message. If the inbox is full, the message is dropped, as on a congested
+   * network.
+   */
+  private void take(Runnable message) {
+    if (!inbox.offer(message)) {
+      LOG.debug("{} has too much to do and drops a message", self);
+    } else if (isWorkPlanned.compareAndSet(false, true)) {
+      run(
+          () -> {
+            isWorkPlanned.set(false);
+            takeAll();
+          });
+    }
+  }
+
+  private void takeAll() {
+    for (int i = 0; i < BATCH; i++) {
+      Runnable message = inbox.poll();
+      if (message == null) {
+        break;
+      }
+      message.run();
+    }
+    work();
+    if (!inbox.isEmpty() && isWorkPlanned.compareAndSet(false, true)) {
+      run(
+          () -> {
+            isWorkPlanned.set(false);
+            takeAll();
+          });
+    }
+  }
+
+  // Steps
+
+  /**
+   * Executes the algorithm's step: writes records, sends messages, then applies decrees and answers
+   * clients.
+   */
+  private void work() {
+    Effects step = node.step();
+    try {
+      disk.append(step.records());
+    } catch (IOException e) {
+      broken(e);
+      return;
+    }
+    watch.stepped(step);
+    step.messages().forEach(each -> send(each.to(), each.message()));
+    heartbeats.clear();
+    if (step.state() != null) {
+      store.restore(step.state().state());
+    }
+    for (Effects.Slot slot : step.decrees()) {
+      Bytes answer = store.apply(slot);
+      clients.applied(slot.decree(), answer);
+    }
+    step.needState().forEach(this::sendState);
+    step.confirmedReads().forEach(this::answerRead);
+    step.refusedReads().forEach(this::refuseRead);
+    if (node.role() != Role.LEADER) {
+      clients.sendAway();
+    }
+    endTakeOver();
+    node.memory().keep(KEPT_DECREES);
+    compactIfLong();
+  }
+
+  /** Stops the node, which can no longer persist promises. */
+  private void broken(IOException e) {
+    cutOff();
+    whenBroken.accept(e);
+  }
+
+  private void compactIfLong() {
+    if (disk.size() < compactAt) {
+      return;
+    }
+    try {
+      disk.replace(node.memory().compacted(store.state()));
+      compactAt = COMPACT_AT + 4 * disk.size();
+    } catch (ChangedInMemoryException e) {
+      LOG.warn("{} keeps its log, because its memory was changed: {}", self, e.getMessage());
+      compactAt = 2 * disk.size();
+    } catch (IOException e) {
+      broken(e);
+    }
+  }
+
+  // Messages
+
+  private void send(NodeId to, PaxosMessage message) {
+    byte[] bytes = PaxosCodec.write(message);
+    switch (message) {
+      case PaxosMessage.Heartbeat _ -> {
+        peers.count(to, MessageKind.HEARTBEAT);
+        peers
+            .ask(to, PaxosMessageSorter.HEARTBEAT, bytes)
+            .thenApply(PaxosCodec::readMessage)
+            .thenAccept(answer -> take(() -> receive(to, answer)));
+      }
+      case PaxosMessage.Following _, PaxosMessage.Rejected _ -> {
+        Deque<CompletableFuture<byte[]>> waiting = heartbeats.get(to);
+        if (waiting == null || waiting.isEmpty()) {
+          peers.send(to, PaxosMessageSorter.MESSAGE, bytes);
+        } else {
+          waiting.removeFirst().complete(bytes);
+        }
+      }
+      case PaxosMessage.Promise _,
+          PaxosMessage.Accepted _,
+          PaxosMessage.Consent _,
+          PaxosMessage.RejoinResponse _ ->
+          peers.send(to, PaxosMessageSorter.MESSAGE, bytes);
+      default -> {
+        peers.count(to, PaxosMessageSorter.kindOf(message));
+        peers.send(to, PaxosMessageSorter.MESSAGE, bytes);
+        watch.sent(to, message);
+      }
+    }
+  }
+
+  private void sendState(NodeId to) {
+    try {
+      send(to, new PaxosMessage.State(node.decided(), store.state()));
+    } catch (ChangedInMemoryException e) {
+      LOG.warn(
+          "{} does not give its state away, because its memory was changed: {}",
+          self,
+          e.getMessage());
+    }
+  }
+
+  private void receive(NodeId from, PaxosMessage message) {
+    watch.received(from, message);
+    switch (message) {
+      case PaxosMessage.Heartbeat _, PaxosMessage.Accept _ -> hearing.heardLeader(from);
+      case PaxosMessage.Following _, PaxosMessage.Accepted _ -> hearing.heardFollower(from);
+      default -> {
+        // Not sent regularly.
+      }
+    }
+    node.receive(from, message);
+    StateCopy wanted = copy;
+    if (wanted != null
+        && wanted.donor().equals(from)
+        && message instanceof PaxosMessage.State state) {
+      copy = null;
+      adopt(state, wanted.done());
+    }
+  }
+
+  private void adopt(PaxosMessage.State state, CompletableFuture<Void> done) {
+    work();
+    try {
+      if (!ended && StateCopy.load(state, node.memory(), store)) {
+        disk.replace(node.memory().compacted(store.state()));
+        done.complete(null);
+      }
+    } catch (IOException e) {
+      broken(e);
+    }
+  }
+
+  private CompletableFuture<byte[]> heartbeat(NodeId from, byte[] bytes) {
+    PaxosMessage message = PaxosCodec.readMessage(bytes);
+    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+    take(
+        () -> {
+          heartbeats.computeIfAbsent(from, each -> new ArrayDeque<>()).addLast(answer);
+          receive(from, message);
+        });
+    return answer;
+  }
+
+  // Clients
+
+  private CompletableFuture<byte[]> ask(byte[] bytes, ClientRequest request) {
+    Decree operation = PaxosCodec.readDecree(bytes);
+    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+    take(() -> request.take(operation, answer));
+    return answer;
+  }
+
+  @FunctionalInterface
+  private interface ClientRequest {
+    void take(Decree operation, CompletableFuture<byte[]> answer);
+  }
+
+  private void command(Decree command, CompletableFuture<byte[]> answer) {
+    Bytes before = store.answerTo(command);
+    if (before != null) {
+      answer.complete(ClientAnswer.of(before));
+    } else if (node.role() != Role.LEADER) {
+      answer.complete(ClientAnswer.ask());
+    } else if (!clients.add(command, answer) && !node.propose(command)) {
+      clients.remove(command);
+      answer.complete(ClientAnswer.ask());
+    }
+  }
+
+  private void read(Decree operation, CompletableFuture<byte[]> answer) {
+    node.read(clients.add(new WaitingClients.Read(operation, answer)));
+  }
+
+  private void answerRead(long number) {
+    WaitingClients.Read read = clients.take(number);
+    if (read != null) {
+      Decree operation = read.operation();
+      read.answer()
+          .complete(ClientAnswer.of(store.read(operation.operation(), operation.argument())));
+    }
+  }
+
+  private void refuseRead(long number) {
+    WaitingClients.Read read = clients.take(number);
+    if (read != null) {
+      read.answer().complete(ClientAnswer.ask());
+    }
+  }
+
+  // Observation
+
+  @Override
+  public void sample() {
+    run(watch::sample);
+  }
+
+  @Override
+  public NodeReport lastReport() {
+    return watch.report();
+  }
+
+  @Override
+  public ReplicaProbe probe() {
+    return probe;
+  }
+
+  @Override
+  public List<LinkSuspicion> suspicions(Collection<NodeId> members) {
+    return hearing.suspicions(members, lastReport().role() == Role.LEADER);
+  }
+
+  @Override
+  public void memberIsBack(NodeId member) {
+    // Paxos never stops contacting a member, so there is nothing to reset.
+  }
+
+  // Operator requests
+
+  /** Runs a request on the node's thread. Without an answer in time its result is not known. */
+  private <T> CompletableFuture<T> request(Consumer<CompletableFuture<T>> task) {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    run(
+        () -> {
+          try {
+            task.accept(answer);
+          } catch (RuntimeException e) {
+            answer.completeExceptionally(e);
+          }
+          work();
+        });
+    return answer.orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public <T> CompletableFuture<T> onState(Function<ReplicaProbe, T> task) {
+    return request(answer -> answer.complete(task.apply(probe)));
+  }
+
+  @Override
+  public boolean knowsLeader() {
+    return lastReport().leader() != null;
+  }
+
+  /** Paxos needs no handover: any node can lead with a higher ballot. */
+  @Override
+  public CompletableFuture<?> takeOver() {
+    return this.<Void>request(
+        answer -> {
+          requireVoter();
+          takingOver = answer;
+          node.standOnRequest();
+        });
+  }
+
+  private void requireVoter() {
+    if (node.role() == Role.PROMOTABLE) {
+      throw new RefusedByNodeException(Explanation.PAXOS_REJOINING.with(self));
+    }
+  }
+
+  private void endTakeOver() {
+    CompletableFuture<Void> asked = takingOver;
+    if (asked != null && node.role() != Role.CANDIDATE) {
+      takingOver = null;
+      if (node.role() == Role.LEADER) {
+        asked.complete(null);
+      } else {
+        asked.completeExceptionally(new RefusedByNodeException(Explanation.BALLOT_LOST.with(self)));
+      }
+    }
+  }
+
+  @Override
+  public CompletableFuture<Void> stepDown() {
+    return request(
+        answer -> {
+          if (node.role() != Role.LEADER) {
+            throw new RefusedByNodeException(Explanation.NOT_LEADER.with(self));
+          }
+          node.resign();
+          answer.complete(null);
+        });
+  }
+
+  @Override
+  public CompletableFuture<Void> startElection() {
+    return request(
+        answer -> {
+          if (node.role() == Role.LEADER) {
+            throw new RefusedByNodeException(Explanation.IS_LEADER.with(self));
+          }
+          requireVoter();
+          node.standOnRequest();
+          answer.complete(null);
+        });
+  }
+
+  @Override
+  public CompletableFuture<Void> copyStateOf(NodeId donor) {
+    return request(
+        answer -> {
+          copy = new StateCopy(donor, answer);
+          send(donor, StateCopy.REQUEST);
+        });
+  }
+
+  // Faults and shutdown
+
+  @Override
+  public void freeze() {
+    CountDownLatch latch = new CountDownLatch(1);
+    frozen = latch;
+    run(
+        () -> {
+          try {
+            latch.await();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
+  }
+
+  @Override
+  public void unfreeze() {
+    CountDownLatch latch = frozen;
+    if (latch != null) {
+      frozen = null;
+      latch.countDown();
+    }
+  }
+
+  @Override
+  public void cutOff() {
+    ended = true;
+    peers.end();
+  }
+
+  @Override
+  public CompletableFuture<Void> discard() {
+    cutOff();
+    unfreeze();
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    thread.execute(
+        () -> {
+          try {
+            disk.close();
+          } catch (IOException e) {
+            LOG.warn("The file of {} could not be closed", self, e);
+          } finally {
+            closed.complete(null);
+          }
+        });
+    thread.shutdown();
+    return closed;
+  }
+}

@@ -1,0 +1,362 @@
+package io.lifeboat.cluster.engine.paxos;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node of a Multi-Paxos replicated log (PMS §3): acceptor, learner, and sometimes the leader.
+ * It receives messages and ticks, and {@link #step} returns their effects. It uses no clock, thread
+ * or disk, so the same schedule always has the same result, and ten thousand random schedules run
+ * in a minute.
+ */
+final class PaxosNode {
+  private final NodeId self;
+  private final List<NodeId> members;
+  private final Timing timing;
+  private final Random random;
+  private final PaxosMemory memory;
+  private final Outbox outbox;
+  private final Acceptor acceptor;
+  private final Learner learner;
+  private final Proposer proposer;
+
+  private @Nullable Rejoin rejoin;
+  private Ballot highestSeen = Ballot.NONE;
+  private @Nullable NodeId leader;
+  private int silentTicks;
+  private long ticks;
+  private int patience;
+  private boolean overtaken;
+  private long inquiry;
+  private final Set<NodeId> consents = new HashSet<>();
+
+  /**
+   * @param memory the state recovered from disk, or an empty one
+   * @param random randomises the election timeout
+   */
+  PaxosNode(NodeId self, List<NodeId> members, Timing timing, PaxosMemory memory, Random random) {
+    this(self, members, timing, memory, random, Acceptor::new, Takeover::new);
+  }
+
+  /** Lets tests inject bugs into the acceptor and into phase 1. */
+  PaxosNode(
+      NodeId self,
+      List<NodeId> members,
+      Timing timing,
+      PaxosMemory memory,
+      Random random,
+      AcceptorMaker acceptors,
+      Supplier<Takeover> takeovers) {
+    this.self = self;
+    this.members = List.copyOf(members);
+    this.timing = timing;
+    this.random = random;
+    this.memory = memory;
+    this.outbox = new Outbox(self, this.members, memory);
+    this.acceptor = acceptors.make(memory, outbox);
+    this.learner = new Learner(memory, outbox);
+    this.proposer = new Proposer(self, this.members, timing, acceptor, learner, outbox, takeovers);
+    this.patience = randomPatience();
+    DiskRecord.Wiped wiped = memory.wiped();
+    if (wiped != null) {
+      rejoin = new Rejoin(self, this.members, wiped, memory, learner, outbox);
+    }
+  }
+
+  /** Makes a node's acceptor. */
+  interface AcceptorMaker {
+    Acceptor make(PaxosMemory memory, Outbox outbox);
+  }
+
+  private int randomPatience() {
+    return timing.election() + random.nextInt(timing.election());
+  }
+
+  // State
+
+  /** Its role. A wiped node is promotable until it has rejoined. */
+  Role role() {
+    if (rejoin != null) {
+      return Role.PROMOTABLE;
+    }
+    if (proposer.leads()) {
+      return Role.LEADER;
+    }
+    return proposer.isPreparing() ? Role.CANDIDATE : Role.FOLLOWER;
+  }
+
+  /**
+   * Its own ballot while it is the leader or a candidate, otherwise the ballot that it has
+   * promised.
+   */
+  Ballot ballot() {
+    return isProposing() ? proposer.ballot() : acceptor.promised();
+  }
+
+  private boolean isProposing() {
+    return proposer.leads() || proposer.isPreparing();
+  }
+
+  /** The current leader, possibly this node; null if it knows of none. */
+  @Nullable NodeId leader() {
+    return leader;
+  }
+
+  /** Whether it leads and has learned all earlier decisions. */
+  boolean isReady() {
+    return proposer.isReady();
+  }
+
+  long decided() {
+    return learner.decided();
+  }
+
+  /** The last slot for which it knows a decree or has voted. */
+  long lastSlot() {
+    return memory.votes().isEmpty()
+        ? memory.decided()
+        : Math.max(memory.decided(), memory.votes().lastKey());
+  }
+
+  @Nullable Victory victory() {
+    return proposer.victory();
+  }
+
+  Ballot highestSeen() {
+    return highestSeen;
+  }
+
+  PaxosMemory memory() {
+    return memory;
+  }
+
+  // Requests
+
+  /** Returns the effects of the inputs since the last call. */
+  Effects step() {
+    return outbox.take();
+  }
+
+  /** Proposes a decree. Returns false if this node is not the leader or has no capacity. */
+  boolean propose(Decree decree) {
+    if (!proposer.hasRoom()) {
+      return false;
+    }
+    proposer.propose(decree);
+    return true;
+  }
+
+  /** Starts a read. A later step reports whether it may be answered from the state. */
+  void read(long id) {
+    proposer.read(id);
+  }
+
+  // Time
+
+  /** Advances the timers by one tick. */
+  void tick() {
+    silentTicks++;
+    // Uses ticks, not silentTicks, which every message from a busy leader resets.
+    if (++ticks % timing.heartbeat() == 0) {
+      learner.askAgain();
+      if (rejoin != null) {
+        rejoin.ask();
+      }
+    }
+    if (rejoin != null) {
+      return;
+    }
+    if (proposer.leads()) {
+      if (!proposer.tick()) {
+        follow(null);
+      }
+    } else if (silentTicks >= patience) {
+      leader = null;
+      standOrAsk();
+    } else if (proposer.isPreparing() && silentTicks % timing.heartbeat() == 0) {
+      proposer.askAgain();
+    }
+  }
+
+  /**
+   * Starts an election. A proposer that was preempted, and has not heard from its rival as leader,
+   * retries without an inquiry.
+   */
+  private void standOrAsk() {
+    silentTicks = 0;
+    patience = randomPatience();
+    if (overtaken) {
+      overtaken = false;
+      stand();
+      return;
+    }
+    proposer.stop();
+    consents.clear();
+    consents.add(self);
+    inquiry++;
+    outbox.sendAll(new PaxosMessage.Inquiry(inquiry));
+    standIfConsented();
+  }
+
+  private void standIfConsented() {
+    if (consents.size() > members.size() / 2) {
+      consents.clear();
+      stand();
+    }
+  }
+
+  /** Tries to become leader. This is always safe, but useful only when there is no leader. */
+  void stand() {
+    if (rejoin != null) {
+      return;
+    }
+    leader = null;
+    proposer.prepare(highestSeen);
+    noteVictory();
+  }
+
+  /** Starts phase 1 on request, with a full timeout to complete it. */
+  void standOnRequest() {
+    follow(null);
+    stand();
+  }
+
+  /** Stops leading. */
+  void resign() {
+    follow(null);
+  }
+
+  private void noteVictory() {
+    if (proposer.leads()) {
+      leader = self;
+    }
+  }
+
+  /** Follows another node, or none if the node is null. */
+  private void follow(@Nullable NodeId node) {
+    proposer.stop();
+    consents.clear();
+    leader = node;
+    silentTicks = 0;
+    patience = randomPatience();
+  }
+
+  // Messages
+
+  void receive(NodeId from, PaxosMessage message) {
+    Rejoin rejoining = rejoin;
+    if (rejoining == null) {
+      handle(from, message);
+      return;
+    }
+    switch (message) {
+      case PaxosMessage.RejoinResponse answer -> rejoining.answered(from, answer);
+      case PaxosMessage.RejoinRequest _,
+          PaxosMessage.Fetch _,
+          PaxosMessage.Decided _,
+          PaxosMessage.State _ ->
+          handle(from, message);
+      default -> {
+        // It must not promise, accept or confirm a leader yet.
+      }
+    }
+    if (rejoining.finish()) {
+      rejoin = null;
+      follow(null);
+    }
+  }
+
+  private void handle(NodeId from, PaxosMessage message) {
+    switch (message) {
+      case PaxosMessage.Inquiry(long number) -> {
+        if (!proposer.leads() && silentTicks >= timing.election() / 2) {
+          outbox.send(from, new PaxosMessage.Consent(number));
+        }
+      }
+      case PaxosMessage.Consent(long number) -> {
+        if (number == inquiry && !consents.isEmpty()) {
+          consents.add(from);
+          standIfConsented();
+        }
+      }
+      case PaxosMessage.Prepare prepare -> prepared(from, prepare);
+      case PaxosMessage.Promise promise -> {
+        proposer.promised(from, promise);
+        noteVictory();
+      }
+      case PaxosMessage.Accept accept -> {
+        if (acceptor.accept(accept.ballot(), accept.slot(), accept.decree())) {
+          outbox.send(from, new PaxosMessage.Accepted(accept.ballot(), accept.slot()));
+          hears(from, accept.ballot(), accept.decided());
+        } else {
+          reject(from, accept.ballot());
+        }
+      }
+      case PaxosMessage.Accepted accepted -> proposer.accepted(from, accepted);
+      case PaxosMessage.Rejected rejected -> rejected(rejected);
+      case PaxosMessage.Heartbeat heartbeat -> {
+        if (acceptor.promise(heartbeat.ballot())) {
+          outbox.send(from, new PaxosMessage.Following(heartbeat.ballot(), heartbeat.number()));
+          hears(from, heartbeat.ballot(), heartbeat.decided());
+        } else {
+          reject(from, heartbeat.ballot());
+        }
+      }
+      case PaxosMessage.Following following -> proposer.followed(from, following);
+      case PaxosMessage.Fetch(long after) -> learner.tell(from, after);
+      case PaxosMessage.Decided decided -> learner.fetched(decided);
+      case PaxosMessage.State state -> learner.fetched(state);
+      case PaxosMessage.RejoinRequest request -> outbox.send(from, acceptor.report(request));
+      case PaxosMessage.RejoinResponse _ -> {
+        // It has rejoined already.
+      }
+    }
+  }
+
+  private void prepared(NodeId from, PaxosMessage.Prepare prepare) {
+    Ballot ballot = prepare.ballot();
+    highestSeen = Ballot.max(highestSeen, ballot);
+    if (!acceptor.promise(ballot)) {
+      reject(from, ballot);
+      return;
+    }
+    follow(null);
+    outbox.send(from, acceptor.votes(prepare));
+  }
+
+  private void reject(NodeId proposer, Ballot ballot) {
+    outbox.send(proposer, new PaxosMessage.Rejected(ballot, acceptor.promised()));
+  }
+
+  /** Handles a message from a leader whose ballot is the highest that this node knows. */
+  private void hears(NodeId from, Ballot ballot, long decided) {
+    highestSeen = Ballot.max(highestSeen, ballot);
+    if (from.equals(leader)) {
+      silentTicks = 0;
+    } else {
+      follow(from);
+    }
+    overtaken = false;
+    learner.follow(from, ballot, decided);
+  }
+
+  /**
+   * Handles a rejection because of a higher ballot. If that ballot's proposer becomes leader, its
+   * messages arrive shortly. Otherwise this node retries after a short random pause, which ends a
+   * duel between two proposers (PMS §2.4).
+   */
+  private void rejected(PaxosMessage.Rejected rejected) {
+    highestSeen = Ballot.max(highestSeen, rejected.promised());
+    if (isProposing() && rejected.ballot().equals(proposer.ballot())) {
+      follow(null);
+      overtaken = true;
+      patience = 2 * timing.heartbeat() + random.nextInt(2 * timing.heartbeat());
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.lifeboat.cluster.engine.paxos;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Quorum;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Lets a wiped node vote again. Every majority that has counted one of its lost promises or votes,
+ * or that still may, must remain valid. The node therefore asks in two rounds.
+ *
+ * <ol>
+ *   <li><b>Every other member</b> must answer, except those that had no process at the wipe. A
+ *       proposer may still be collecting a majority that no other node knows of. It wrote its own
+ *       promise or vote before it asked, so its answer contains them.
+ *   <li>Then <b>enough voters to meet every majority</b> must answer. They cover the proposers that
+ *       have lost their memory too. Such a proposer counts nothing after the first round, which is
+ *       why the second one must start later.
+ * </ol>
+ *
+ * <p>The node fetches all slots that any answer calls decided. It adopts the highest promise and,
+ * for each later slot, the vote with the highest ballot. Reporting a real proposal that it never
+ * accepted is harmless, because phase 1 takes the highest one (PMS §2.2, P2c).
+ */
+final class Rejoin {
+  private static final int EVERY_MEMBER = 1;
+  private static final int ENOUGH_VOTERS = 2;
+
+  private final PaxosMemory memory;
+  private final Learner learner;
+  private final Outbox outbox;
+  private final int votersNeeded;
+  private final Set<NodeId> awaited;
+  private final Set<NodeId> voters = new HashSet<>();
+  private final NavigableMap<Long, Vote> votes = new TreeMap<>();
+  private Ballot promised = Ballot.NONE;
+  private long decided;
+
+  Rejoin(
+      NodeId self,
+      List<NodeId> members,
+      DiskRecord.Wiped wiped,
+      PaxosMemory memory,
+      Learner learner,
+      Outbox outbox) {
+    this.memory = memory;
+    this.learner = learner;
+    this.outbox = outbox;
+    this.votersNeeded = Quorum.meeting(members.size());
+    this.awaited = new HashSet<>(members);
+    awaited.remove(self);
+    wiped.stopped().forEach(awaited::remove);
+    // A restart has lost the answers so far, and late ones could mix up the order of the rounds.
+    outbox.write(new DiskRecord.Wiped(wiped.incarnation() + 1, wiped.stopped()));
+  }
+
+  /** Asks all members. After the second round, their answers show where to fetch decrees. */
+  void ask() {
+    outbox.sendAll(
+        new PaxosMessage.RejoinRequest(
+            memory.incarnation(), awaited.isEmpty() ? ENOUGH_VOTERS : EVERY_MEMBER));
+  }
+
+  void answered(NodeId from, PaxosMessage.RejoinResponse answer) {
+    if (answer.incarnation() != memory.incarnation()) {
+      return;
+    }
+    learner.catchUp(from, answer.decided());
+    if (answer.isVoter() && voters.size() < votersNeeded) {
+      merge(answer);
+      if (answer.round() == ENOUGH_VOTERS) {
+        voters.add(from);
+      }
+    }
+    if (awaited.remove(from) && awaited.isEmpty()) {
+      ask();
+    }
+  }
+
+  private void merge(PaxosMessage.RejoinResponse answer) {
+    promised = Ballot.max(promised, answer.promised());
+    decided = Math.max(decided, answer.decided());
+    answer.votes().forEach((slot, vote) -> votes.merge(slot, vote, Vote::higher));
+  }
+
+  /** Stores the promise and the votes if all is known. Returns whether the node may vote now. */
+  boolean finish() {
+    if (voters.size() < votersNeeded || memory.decided() < decided) {
+      return false;
+    }
+    votes
+        .tailMap(memory.decided(), false)
+        .forEach(
+            (slot, vote) -> outbox.write(new DiskRecord.Voted(slot, vote.ballot(), vote.decree())));
+    outbox.write(new DiskRecord.Promised(promised));
+    outbox.write(new DiskRecord.Rejoined(memory.incarnation()));
+    return true;
+  }
+}

@@ -1,0 +1,124 @@
+package io.lifeboat.cluster.engine.paxos;
+
+import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
+import io.lifeboat.cluster.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.keyvalue.KeyValueMachine;
+import io.lifeboat.cluster.keyvalue.ReplicaProbe;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The key-value store, with client sessions as part of its state. A command can be decided twice if
+ * its client retries without knowing the outcome. It is applied once, and the duplicate gets the
+ * first answer. A session has one command at a time, so only its last answer is kept.
+ */
+final class SessionStore {
+  /**
+   * The maximum number of sessions. The longest-idle ones are evicted, at the same slot on all
+   * replicas.
+   */
+  static final int SESSIONS = 1_024;
+
+  private final KeyValueMachine machine;
+  private final Map<Long, Answered> sessions = new LinkedHashMap<>();
+
+  /** A session's last command. */
+  private record Answered(long number, Bytes answer) {}
+
+  SessionStore(ReplicaProbe probe) {
+    this.machine = new KeyValueMachine(probe);
+  }
+
+  /** Applies a slot's decree and returns the client's response. */
+  Bytes apply(Effects.Slot slot) {
+    Decree decree = slot.decree();
+    if (decree.isNothing()) {
+      return Bytes.NONE;
+    }
+    Answered last = sessions.remove(decree.client());
+    Answered now =
+        last != null && last.number() >= decree.number()
+            ? last
+            : new Answered(
+                decree.number(), answer(slot.number(), decree.operation(), decree.argument()));
+    sessions.put(decree.client(), now);
+    if (sessions.size() > SESSIONS) {
+      sessions.remove(sessions.keySet().iterator().next());
+    }
+    return now.answer();
+  }
+
+  /** The cached response, if this is the client's last applied command. */
+  @Nullable Bytes answerTo(Decree command) {
+    Answered last = sessions.get(command.client());
+    return last != null && last.number() == command.number() ? last.answer() : null;
+  }
+
+  /** Answers an operation that only reads. */
+  Bytes read(String operation, Bytes argument) {
+    return answer(0, operation, argument);
+  }
+
+  private Bytes answer(long slot, String operation, Bytes argument) {
+    try {
+      return Bytes.of(machine.apply(slot, operation, argument.array()));
+    } catch (ChangedInMemoryException e) {
+      return Bytes.of(KeyValueCodec.refused());
+    }
+  }
+
+  /**
+   * The state after all applied decrees.
+   *
+   * @throws ChangedInMemoryException if the state is corrupted, so that the damage is not copied
+   */
+  Bytes state() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      out.writeInt(sessions.size());
+      for (Map.Entry<Long, Answered> each : sessions.entrySet()) {
+        out.writeLong(each.getKey());
+        out.writeLong(each.getValue().number());
+        write(out, each.getValue().answer());
+      }
+      write(out, Bytes.of(machine.snapshot()));
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory cannot fail", e);
+    }
+    return Bytes.of(bytes.toByteArray());
+  }
+
+  void restore(Bytes state) {
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(state.array()))) {
+      sessions.clear();
+      int count = in.readInt();
+      for (int i = 0; i < count; i++) {
+        sessions.put(in.readLong(), new Answered(in.readLong(), read(in)));
+      }
+      machine.restore(read(in).array());
+    } catch (IOException e) {
+      throw new UncheckedIOException("a checkpoint cannot be read", e);
+    }
+  }
+
+  private static void write(DataOutputStream out, Bytes bytes) throws IOException {
+    out.writeInt(bytes.size());
+    out.write(bytes.array());
+  }
+
+  private static Bytes read(DataInputStream in) throws IOException {
+    int size = in.readInt();
+    byte[] content = in.readNBytes(size);
+    if (content.length != size) {
+      throw new IOException("a checkpoint ends too early");
+    }
+    return Bytes.of(content);
+  }
+}

@@ -1,0 +1,416 @@
+package io.lifeboat.cluster.engine.session;
+
+import io.atomix.cluster.MemberId;
+import io.atomix.primitive.operation.OperationId;
+import io.atomix.primitive.operation.PrimitiveOperation;
+import io.atomix.primitive.service.ServiceConfig;
+import io.atomix.protocols.raft.RaftError;
+import io.atomix.protocols.raft.ReadConsistency;
+import io.atomix.protocols.raft.protocol.CloseSessionRequest;
+import io.atomix.protocols.raft.protocol.CommandRequest;
+import io.atomix.protocols.raft.protocol.OpenSessionRequest;
+import io.atomix.protocols.raft.protocol.OperationResponse;
+import io.atomix.protocols.raft.protocol.QueryRequest;
+import io.atomix.protocols.raft.protocol.RaftResponse;
+import io.atomix.utils.serializer.Serializer;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.keyvalue.KeyValueOperations;
+import io.lifeboat.cluster.keyvalue.KeyValueType;
+import io.lifeboat.cluster.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.network.ClusterNetwork;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One session with at most one operation. It is opened when it is first needed. Runs on the
+ * client's thread.
+ */
+final class ClientSession {
+  private static final Logger LOG = LoggerFactory.getLogger(ClientSession.class);
+  private static final String SERVICE = "store";
+  private static final long SESSION_TIMEOUT_MS = 60_000;
+  private static final long BACKOFF_MS = 50;
+  private static final int UNKNOWN_SESSION_LIMIT = 6;
+  private static final int[] PATIENCE = {1, 1, 2, 4};
+
+  /** The network ends a request earlier than this, unless the cluster uses very long timeouts. */
+  private static final long OPENING_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /**
+   * A leader answers such a read at once, and other nodes forward it. The {@code ReadGate} has
+   * already confirmed the leadership. With {@code LINEARIZABLE} the engine would ask all members
+   * again for each read.
+   */
+  private static final ReadConsistency CONFIRMED_BEFORE = ReadConsistency.LINEARIZABLE_LEASE;
+
+  private static final KeyValueType TYPE = new KeyValueType(new ReplicaProbe());
+  private static final byte[] SERVICE_CONFIG =
+      Serializer.using(TYPE.namespace()).encode(new ServiceConfig());
+
+  private final SessionPool pool;
+  long session;
+  long sequence;
+  long answeredSequence;
+  long answeredIndex;
+  private long answeredTerm;
+  private SessionPool.@Nullable Request request;
+  private @Nullable Opening opening;
+  private @Nullable Future<?> resend;
+  private long attempt;
+  private long sentNanos;
+  private int unanswered;
+  private int unknownSession;
+
+  ClientSession(SessionPool pool) {
+    this.pool = pool;
+  }
+
+  void begin(SessionPool.Request next) {
+    request = next;
+    next.carrier = this;
+    if (next.operation.isWrite()) {
+      sequence++;
+    }
+    unknownSession = 0;
+    unanswered = 0;
+    send();
+  }
+
+  void leaderChanged() {
+    if (request != null) {
+      unanswered = 0;
+      send();
+    }
+  }
+
+  /**
+   * Resends a request that may be stuck at the leader because it arrived before the leader was
+   * ready.
+   */
+  void nudge() {
+    SessionPool.Request current = request;
+    Long ready = pool.readyNanos;
+    if (current == null || session == 0 || pool.leader == null || ready == null) {
+      return;
+    }
+    boolean isDue = current.operation.isWrite() ? mayWaitForItsTurn() : sentNanos - ready < 0;
+    if (isDue) {
+      unanswered = 0;
+      send();
+    }
+  }
+
+  /**
+   * Whether the command may be stuck. A command waits if the leader has not yet applied the
+   * session's previous command, which an earlier leader acknowledged. This is possible until the
+   * leader acknowledges something.
+   */
+  private boolean mayWaitForItsTurn() {
+    return sequence > 1
+        && answeredTerm < pool.leaderTerm
+        && (pool.acknowledgedNanos == null || sentNanos - pool.acknowledgedNanos < 0);
+  }
+
+  void close() {
+    SessionPool.Request current = request;
+    if (current != null) {
+      current.expire();
+    }
+    request = null;
+  }
+
+  private void send() {
+    SessionPool.Request current = request;
+    if (current == null) {
+      return;
+    }
+    long mine = ++attempt;
+    NodeId to = pool.leader;
+    if (to == null) {
+      return; // the next elected leader triggers leaderChanged, and the deadline ends the wait
+    }
+    long term = pool.leaderTerm;
+    sentNanos = System.nanoTime();
+    cancelResend();
+    resend = pool.thread.schedule(() -> resend(mine), patienceMs(current), TimeUnit.MILLISECONDS);
+    unanswered++;
+    if (session != 0) {
+      if (current.operation.isWrite() || pool.readyNanos != null) {
+        pool.count(to);
+        execute(current, to, term, mine);
+      } // a read waits until the leader is ready, and nudge sends it
+    } else if (!isOpeningAt(to, term)) {
+      pool.count(to);
+      openSession(new Opening(mine, to, term, sentNanos));
+    }
+  }
+
+  private long patienceMs(SessionPool.Request current) {
+    int patience = PATIENCE[Math.min(unanswered, PATIENCE.length - 1)];
+    boolean onlyRepeated = session != 0 && current.operation.isWrite() && !mayWaitForItsTurn();
+    return pool.attemptTimeoutMs * (onlyRepeated ? Math.max(2, patience) : patience);
+  }
+
+  private boolean isOpeningAt(NodeId to, long term) {
+    Opening last = opening;
+    return last != null
+        && last.to.equals(to)
+        && last.term == term
+        && System.nanoTime() - last.sinceNanos < OPENING_LIMIT_NANOS;
+  }
+
+  private void openSession(Opening asked) {
+    opening = asked;
+    OpenSessionRequest open =
+        OpenSessionRequest.builder()
+            .withMemberId(ClusterNetwork.memberId(NodeId.CLIENT))
+            .withServiceName(SERVICE)
+            .withServiceType(TYPE)
+            .withServiceConfig(SERVICE_CONFIG)
+            .withReadConsistency(CONFIRMED_BEFORE)
+            .withMinTimeout(SESSION_TIMEOUT_MS)
+            .withMaxTimeout(SESSION_TIMEOUT_MS)
+            .build();
+    pool.protocol
+        .openSession(ClusterNetwork.memberId(asked.to), open)
+        .whenComplete(
+            (response, error) ->
+                pool.run(
+                    () -> {
+                      boolean isLast = asked.equals(opening);
+                      if (isLast) {
+                        opening = null;
+                      }
+                      if (error == null && response.status() == RaftResponse.Status.OK) {
+                        sessionOpened(response.session());
+                      } else if (isLast && session == 0) {
+                        retrySoon(attempt);
+                      }
+                    }));
+  }
+
+  /**
+   * A late answer is accepted, because the session is new and unused and serves the next operation.
+   * If late answers were refused, a slow leader would be asked for new sessions forever.
+   */
+  private void sessionOpened(long opened) {
+    if (session != 0) {
+      closeUnused(opened);
+      return;
+    }
+    SessionPool.Request current = request;
+    session = opened;
+    sequence = current != null && current.operation.isWrite() ? 1 : 0;
+    answeredSequence = 0;
+    answeredIndex = 0;
+    answeredTerm = 0;
+    unanswered = 0;
+    send();
+  }
+
+  /**
+   * Closes a surplus session. If two leaders were asked for one, the cluster need not keep the
+   * second for a minute.
+   */
+  private void closeUnused(long unused) {
+    NodeId to = pool.leader;
+    if (to == null || unused == session) {
+      return; // the session expires on its own
+    }
+    pool.count(to);
+    pool.protocol
+        .closeSession(
+            ClusterNetwork.memberId(to), CloseSessionRequest.builder().withSession(unused).build())
+        .whenComplete(
+            (response, error) -> {
+              if (error != null) {
+                LOG.debug("The unused session {} may end by its time-out only", unused, error);
+              }
+            });
+  }
+
+  private void execute(SessionPool.Request current, NodeId to, long term, long mine) {
+    MemberId member = ClusterNetwork.memberId(to);
+    PrimitiveOperation operation = encode(current.operation);
+    current.attemptsThatMayHaveArrived++;
+    CompletableFuture<? extends OperationResponse> answer;
+    if (current.operation.isWrite()) {
+      answer =
+          pool.protocol.command(
+              member,
+              CommandRequest.builder()
+                  .withSession(session)
+                  .withSequence(sequence)
+                  .withOperation(operation)
+                  .build());
+    } else {
+      answer =
+          pool.protocol.query(
+              member,
+              QueryRequest.builder()
+                  .withSession(session)
+                  .withSequence(answeredSequence)
+                  .withIndex(answeredIndex)
+                  .withOperation(operation)
+                  .build());
+    }
+    long inSession = session;
+    answer.whenComplete(
+        (response, error) ->
+            pool.run(
+                () -> {
+                  if (request == current && session == inSession) {
+                    answered(current, response, error, to, term, mine);
+                  }
+                }));
+  }
+
+  private void answered(
+      SessionPool.Request current,
+      @Nullable OperationResponse response,
+      @Nullable Throwable error,
+      NodeId to,
+      long term,
+      long mine) {
+    if (response == null) {
+      if (SessionPool.isRefusal(error)) {
+        current.attemptsThatMayHaveArrived--;
+        retrySoon(mine);
+      }
+      return; // an unanswered attempt is repeated by its own timer
+    }
+    if (response.status() == RaftResponse.Status.OK) {
+      // A former leader forwards the request, and the answer of the new one comes back.
+      boolean isItsOwn = to.equals(pool.leader) && term == pool.leaderTerm;
+      boolean isWrite = current.operation.isWrite();
+      if (isWrite) {
+        answeredSequence = sequence;
+        answeredTerm = term;
+      }
+      answeredIndex = Math.max(answeredIndex, response.index());
+      current.end(
+          new OperationResult.Ok(
+              KeyValueCodec.decodeResult(response.result()), to, isItsOwn ? term : 0));
+      finish();
+      if (isWrite && isItsOwn) {
+        pool.leaderAcknowledged(term);
+      }
+      return;
+    }
+    RaftError.Type problem = response.error() == null ? null : response.error().type();
+    if (problem == RaftError.Type.UNKNOWN_SESSION
+        || problem == RaftError.Type.UNKNOWN_CLIENT
+        || problem == RaftError.Type.UNKNOWN_SERVICE
+        || problem == RaftError.Type.CLOSED_SESSION) {
+      // A new leader that has not yet applied the opening of the session reports the same as one
+      // whose session has expired. So this answer counts only after several attempts.
+      if (++unknownSession >= UNKNOWN_SESSION_LIMIT) {
+        sessionIsGone(current);
+      } else {
+        retrySoon(mine);
+      }
+    } else if (current.operation.isWrite()
+        && (problem == RaftError.Type.PROTOCOL_ERROR
+            || problem == RaftError.Type.APPLICATION_ERROR)) {
+      // The command was applied earlier and the leader no longer has its result, or the engine
+      // refused it.
+      current.end(new OperationResult.NotKnown("the leader answered " + problem));
+      giveUp();
+    } else {
+      retrySoon(mine);
+    }
+  }
+
+  private void sessionIsGone(SessionPool.Request current) {
+    boolean mayHaveHappened = current.operation.isWrite() && current.mayHaveArrived();
+    session = 0;
+    unknownSession = 0;
+    if (mayHaveHappened) {
+      current.end(new OperationResult.NotKnown(Explanation.SESSION_ENDED.with()));
+      finish();
+    } else {
+      send();
+    }
+  }
+
+  /**
+   * Gives up the current request. If it may have arrived, the session is abandoned too: the request
+   * may still be applied, and a cluster that lost entries would wait forever for those that the
+   * session has seen.
+   */
+  void giveUp() {
+    SessionPool.Request current = request;
+    if (current != null) {
+      if (current.mayHaveArrived()) {
+        session = 0;
+      } else if (current.operation.isWrite()) {
+        sequence--; // never sent, so the next command takes its number and leaves no gap
+      }
+    }
+    finish();
+  }
+
+  private void finish() {
+    if (request != null) {
+      request.carrier = null;
+    }
+    request = null;
+    attempt++;
+    cancelResend();
+    pool.isFree(this);
+  }
+
+  /** An outdated timer does nothing, but it would wake the thread. */
+  private void cancelResend() {
+    if (resend != null) {
+      resend.cancel(false);
+      resend = null;
+    }
+  }
+
+  private void resend(long mine) {
+    if (mine == attempt && request != null) {
+      send();
+    }
+  }
+
+  private void retrySoon(long mine) {
+    if (mine == attempt) {
+      unanswered = 0;
+      pool.thread.schedule(() -> resend(mine), BACKOFF_MS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** A pending request to open a session. Each one adds a log entry and a session. */
+  private record Opening(long number, NodeId to, long term, long sinceNanos) {}
+
+  private static PrimitiveOperation encode(Operation operation) {
+    return switch (operation) {
+      case Operation.Put put ->
+          encoded(KeyValueOperations.PUT, KeyValueCodec.put(put.key(), put.value()));
+      case Operation.CompareAndSet cas ->
+          encoded(
+              KeyValueOperations.COMPARE_AND_SET,
+              KeyValueCodec.compareAndSet(cas.key(), cas.expected(), cas.value()));
+      case Operation.Delete delete ->
+          encoded(KeyValueOperations.DELETE, KeyValueCodec.key(delete.key()));
+      case Operation.Mark mark -> encoded(KeyValueOperations.MARK, KeyValueCodec.mark(mark.id()));
+      case Operation.Restore restore ->
+          encoded(KeyValueOperations.RESTORE, KeyValueCodec.restore(restore.step()));
+      case Operation.Scan scan -> encoded(KeyValueOperations.SCAN, KeyValueCodec.key(scan.key()));
+      case Operation.Get get -> encoded(KeyValueOperations.GET, KeyValueCodec.key(get.key()));
+    };
+  }
+
+  private static PrimitiveOperation encoded(OperationId id, byte[] value) {
+    return PrimitiveOperation.operation(id, value);
+  }
+}

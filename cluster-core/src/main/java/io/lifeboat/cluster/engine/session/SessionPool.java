@@ -1,0 +1,365 @@
+package io.lifeboat.cluster.engine.session;
+
+import io.atomix.cluster.messaging.MessagingException;
+import io.atomix.protocols.raft.protocol.KeepAliveRequest;
+import io.atomix.protocols.raft.protocol.RaftClientProtocol;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.EngineClient;
+import io.lifeboat.cluster.engine.LocalReads;
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.network.EndpointServices;
+import io.lifeboat.cluster.network.FaultyMessaging;
+import io.lifeboat.cluster.network.RefusedException;
+import io.lifeboat.cluster.network.TcpEndpoints;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client's sessions with the cluster (Raft dissertation §6.3, linearizable semantics). The
+ * engine's own client takes 5 to 15 seconds to find a new leader and stalls with several commands
+ * in flight, so this class implements the session protocol itself, in the simplest safe way. There
+ * are many sessions, each with at most one operation in flight. A command keeps its sequence number
+ * across retries, so it is applied once. Requests go to the node that last reported itself as
+ * leader, and are resent at once when another node does.
+ *
+ * <p>All state is confined to one thread, {@code client}.
+ */
+public final class SessionPool implements EngineClient {
+  private static final int SLOTS = 32;
+  private static final int WAITING_LIMIT = 2_048;
+  private static final long OLD_MS = 1_000;
+  private static final long KEEP_ALIVE_MS = 5_000;
+
+  private static final long[] NUDGES_AFTER_READY_MS = {0, 10, 30, 80};
+
+  final RaftClientProtocol protocol;
+  private final ClusterNetwork network;
+  private final EndpointServices endpoint;
+  final ScheduledThreadPoolExecutor thread;
+  final long attemptTimeoutMs;
+
+  private final List<ClientSession> slots = new ArrayList<>();
+  private final Deque<ClientSession> free = new ArrayDeque<>();
+  private final Backlog<Request> waiting =
+      new Backlog<>(WAITING_LIMIT, TimeUnit.MILLISECONDS.toNanos(OLD_MS), System::nanoTime);
+  @Nullable NodeId leader;
+  long leaderTerm;
+
+  /** When the current leader became ready, and when it first acknowledged a write. */
+  @Nullable Long readyNanos;
+
+  @Nullable Long acknowledgedNanos;
+  private boolean closed;
+
+  /**
+   * Sessions with an engine that has no sessions like those of Atomix.
+   *
+   * @param port creates the connection to its nodes
+   */
+  public static SessionPool over(
+      ClusterNetwork network,
+      TcpEndpoints tcp,
+      Function<FaultyMessaging, CommandPort> port,
+      long attemptTimeoutMs) {
+    return new SessionPool(
+        network,
+        EndpointServices.of(NodeId.CLIENT, network, tcp),
+        endpoint -> new PortedSessions(port.apply(endpoint.messaging())),
+        attemptTimeoutMs);
+  }
+
+  /**
+   * Creates sessions that use this protocol.
+   *
+   * @param attemptTimeoutMs the time after which an unanswered attempt is repeated; later attempts
+   *     wait longer, so that repetitions do not overload a slow leader. A write is repeated to the
+   *     same leader after twice this time, because each repetition may add a log entry
+   */
+  public SessionPool(
+      ClusterNetwork network,
+      EndpointServices endpoint,
+      Function<EndpointServices, RaftClientProtocol> protocol,
+      long attemptTimeoutMs) {
+    this.network = network;
+    this.attemptTimeoutMs = attemptTimeoutMs;
+    this.endpoint = endpoint;
+    this.protocol = protocol.apply(endpoint);
+    this.thread =
+        new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("client").daemon(true).factory());
+    thread.setRemoveOnCancelPolicy(true);
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    for (int i = 0; i < SLOTS; i++) {
+      ClientSession slot = new ClientSession(this);
+      slots.add(slot);
+      free.addLast(slot);
+    }
+    thread.scheduleWithFixedDelay(
+        this::keepAlive, KEEP_ALIVE_MS, KEEP_ALIVE_MS, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void elected(NodeId node, long term) {
+    run(
+        () -> {
+          if (term > leaderTerm) {
+            leader = node;
+            leaderTerm = term;
+            readyNanos = null;
+            acknowledgedNanos = null;
+            slots.forEach(ClientSession::leaderChanged);
+          }
+        });
+  }
+
+  @Override
+  public void ready(NodeId node, long term) {
+    run(
+        () -> {
+          if (term == leaderTerm) {
+            readyNanos = System.nanoTime();
+            for (long after : NUDGES_AFTER_READY_MS) {
+              thread.schedule(() -> nudge(term), after, TimeUnit.MILLISECONDS);
+            }
+          }
+        });
+  }
+
+  @Override
+  public void lost(NodeId node, long term) {
+    run(
+        () -> {
+          if (term == leaderTerm && node.equals(leader)) {
+            leader = null;
+          }
+        });
+  }
+
+  /**
+   * Resends stuck requests. A command that arrives before the leader has applied the entries of
+   * earlier terms waits there until it is resent.
+   */
+  private void nudge(long term) {
+    if (term == leaderTerm) {
+      slots.forEach(ClientSession::nudge);
+    }
+  }
+
+  /**
+   * Records the leader's first acknowledgement. It has then applied all earlier entries, so it
+   * answers new requests.
+   */
+  void leaderAcknowledged(long term) {
+    if (acknowledgedNanos == null) {
+      acknowledgedNanos = System.nanoTime();
+      nudge(term);
+    }
+  }
+
+  /** The future completes on the client's thread. */
+  @Override
+  public CompletableFuture<OperationResult> submit(Operation operation, long timeoutMs) {
+    CompletableFuture<OperationResult> result = new CompletableFuture<>();
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    Request request = new Request(operation, result, deadline);
+    if (!run(() -> accept(request))) {
+      result.complete(new OperationResult.Fail(OperationResult.Reason.CLOSED));
+    }
+    return result;
+  }
+
+  @Override
+  public CompletableFuture<OperationResult> localRead(NodeId node, Operation read, long timeoutMs) {
+    count(node);
+    return endpoint
+        .messaging()
+        .sendAndReceive(
+            network.address(node),
+            read instanceof Operation.Scan ? LocalReads.SCAN : LocalReads.READ,
+            KeyValueCodec.key(read.key()),
+            Duration.ofMillis(timeoutMs))
+        .handle(
+            (answer, error) -> {
+              if (error == null) {
+                return KeyValueCodec.isRefused(answer)
+                    ? new OperationResult.Fail(OperationResult.Reason.DAMAGED)
+                    : new OperationResult.Stale(KeyValueCodec.decodeResult(answer), node);
+              }
+              return isRefusal(error)
+                  ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)
+                  : new OperationResult.NotKnown(Explanation.NO_ANSWER.with());
+            });
+  }
+
+  private void accept(Request request) {
+    if (closed) {
+      request.end(new OperationResult.Fail(OperationResult.Reason.CLOSED));
+    } else if (!(isUrgent(request.operation)
+        ? waiting.offerUrgent(request)
+        : waiting.offer(request))) {
+      request.end(new OperationResult.Fail(OperationResult.Reason.OVERLOADED));
+    } else {
+      request.expiry =
+          thread.schedule(() -> expire(request), request.leftNanos(), TimeUnit.NANOSECONDS);
+      dispatch();
+    }
+  }
+
+  /** Whether the operation goes before the others in the backlog. */
+  private static boolean isUrgent(Operation operation) {
+    return operation instanceof Operation.Mark || operation instanceof Operation.Restore;
+  }
+
+  /** Ends a request at its deadline and releases its session. */
+  private void expire(Request request) {
+    if (request.ended) {
+      return;
+    }
+    ClientSession carrier = request.carrier;
+    if (carrier == null) {
+      waiting.remove(request);
+      expireUnsent(request);
+    } else {
+      request.expire();
+      carrier.giveUp();
+    }
+  }
+
+  /**
+   * Fails an operation that was never sent: either all sessions were busy, or there is no leader.
+   */
+  private void expireUnsent(Request request) {
+    request.end(
+        new OperationResult.Fail(
+            leader == null ? OperationResult.Reason.NO_LEADER : OperationResult.Reason.OVERLOADED));
+  }
+
+  private void dispatch() {
+    while (!waiting.isEmpty() && !free.isEmpty()) {
+      Request request = waiting.poll();
+      if (request == null || request.ended) {
+        continue;
+      }
+      if (request.leftNanos() > 0) {
+        free.removeFirst().begin(request);
+      } else {
+        expireUnsent(request);
+      }
+    }
+  }
+
+  /** Returns a session to the pool and dispatches waiting requests. */
+  void isFree(ClientSession slot) {
+    free.addLast(slot);
+    dispatch();
+  }
+
+  private void keepAlive() {
+    NodeId to = leader;
+    List<ClientSession> open = slots.stream().filter(slot -> slot.session != 0).toList();
+    if (to == null || open.isEmpty()) {
+      return;
+    }
+    long[] sessions = open.stream().mapToLong(slot -> slot.session).toArray();
+    long[] answered = open.stream().mapToLong(slot -> slot.answeredSequence).toArray();
+    KeepAliveRequest request =
+        KeepAliveRequest.builder()
+            .withSessionIds(sessions)
+            .withCommandSequences(answered)
+            .withEventIndexes(new long[sessions.length])
+            .build();
+    count(to);
+    protocol.keepAlive(ClusterNetwork.memberId(to), request);
+  }
+
+  /** Runs a task on the client's thread; false when that thread has ended. */
+  boolean run(Runnable task) {
+    try {
+      thread.execute(task);
+      return true;
+    } catch (java.util.concurrent.RejectedExecutionException ended) {
+      return false;
+    }
+  }
+
+  void count(NodeId to) {
+    network.counters().sent(NodeId.CLIENT, to, MessageKind.CLIENT);
+  }
+
+  @Override
+  public void close() {
+    run(
+        () -> {
+          closed = true;
+          waiting
+              .drain()
+              .forEach(
+                  request -> request.end(new OperationResult.Fail(OperationResult.Reason.CLOSED)));
+          slots.forEach(ClientSession::close);
+        });
+    thread.shutdown();
+    endpoint.messaging().end();
+  }
+
+  /** One operation in progress. */
+  static final class Request {
+    final Operation operation;
+    final CompletableFuture<OperationResult> result;
+    final long deadlineNanos;
+    int attemptsThatMayHaveArrived;
+    @Nullable ClientSession carrier;
+    @Nullable Future<?> expiry;
+    boolean ended;
+
+    Request(Operation operation, CompletableFuture<OperationResult> result, long deadlineNanos) {
+      this.operation = operation;
+      this.result = result;
+      this.deadlineNanos = deadlineNanos;
+    }
+
+    long leftNanos() {
+      return deadlineNanos - System.nanoTime();
+    }
+
+    void end(OperationResult outcome) {
+      if (!ended) {
+        ended = true;
+        if (expiry != null) {
+          expiry.cancel(false);
+        }
+        result.complete(outcome);
+      }
+    }
+
+    boolean mayHaveArrived() {
+      return attemptsThatMayHaveArrived > 0;
+    }
+
+    void expire() {
+      end(
+          mayHaveArrived()
+              ? new OperationResult.NotKnown(Explanation.NO_ANSWER.with())
+              : new OperationResult.Fail(OperationResult.Reason.NO_LEADER));
+    }
+  }
+
+  static boolean isRefusal(@Nullable Throwable error) {
+    Throwable cause =
+        error instanceof java.util.concurrent.CompletionException ? error.getCause() : error;
+    return cause instanceof RefusedException || cause instanceof MessagingException.NoRemoteHandler;
+  }
+}

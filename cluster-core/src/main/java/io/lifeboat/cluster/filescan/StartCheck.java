@@ -1,0 +1,66 @@
+package io.lifeboat.cluster.filescan;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.engine.EngineFiles;
+import io.lifeboat.cluster.journal.ScanOptions;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.cluster.model.ScanResult;
+import io.lifeboat.cluster.model.ScanVerdict;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.NodeSlot;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a node's files before the engine opens them. Never runs on the conductor's thread. */
+public final class StartCheck {
+
+  private final ClusterContext context;
+  private final ScanFindings scans;
+  private final Predicate<SwitchName> isOn;
+
+  public StartCheck(ClusterContext context, ScanFindings scans, Predicate<SwitchName> isOn) {
+    this.context = context;
+    this.scans = scans;
+    this.isOn = isOn;
+  }
+
+  /**
+   * Wipes the files if a rebuild has ordered that, scans them, and prepares them for the start.
+   *
+   * @throws DamagedFilesException when they are damaged and the switch is on; the files stay
+   *     unchanged
+   */
+  public void beforeStart(NodeSlot slot, @Nullable CommandId cause) throws IOException {
+    NodeId node = slot.node;
+    Path directory = context.data.of(node);
+    EngineFiles files = context.engine.files();
+    NodeSlot.Wipe wipe = slot.takeWipe();
+    if (wipe != null) {
+      files.wipe(node, directory, wipe.stopped());
+    }
+    boolean scanning = isOn.test(SwitchName.SCAN_BEFORE_START);
+    if (scanning) {
+      ScanOptions options =
+          ScanOptions.stopped().withProgress(scans.progress(node, ScanOccasion.BEFORE_START));
+      ScanResult scan = files.scanStopped(node, directory, options, slot.tookPart);
+      scans.tell(node, ScanOccasion.BEFORE_START, scan, cause);
+      if (scan.verdict() == ScanVerdict.DAMAGED) {
+        throw new DamagedFilesException(ScanFindings.reason(scan));
+      }
+    }
+    files.prepare(node, directory, context.config, scanning);
+  }
+
+  /** Thrown when a node's files are damaged. The message can be shown to the user. */
+  public static final class DamagedFilesException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    public DamagedFilesException(String message) {
+      super(message);
+    }
+  }
+}

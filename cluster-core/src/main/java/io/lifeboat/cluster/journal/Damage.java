@@ -1,0 +1,43 @@
+package io.lifeboat.cluster.journal;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Injected damage in a file.
+ *
+ * @param index the index of the first damaged record, null where there is none
+ * @param offset the position of the first byte that may have changed
+ * @param length the number of such bytes
+ * @param changedBits how many bits differ
+ * @param before SHA-256 of these bytes before the damage, in hexadecimal
+ * @param after SHA-256 of these bytes after the damage
+ */
+public record Damage(
+    Path file,
+    Kind kind,
+    @Nullable Long index,
+    long offset,
+    int length,
+    int changedBits,
+    String before,
+    String after) {
+
+  /** The kinds of damage. */
+  public enum Kind {
+    FLIPPED_BITS,
+    TORN_TAIL,
+    ZEROED_PAGE,
+    MISDIRECTED_WRITE,
+    SNAPSHOT,
+    SEGMENT_HEADER,
+    ENGINE_VOTE,
+    OWN_VOTE
+  }
+
+  /** Reads the file again and compares it with the damage. */
+  public boolean isThere() throws IOException {
+    return FileHash.of(FileCorruptor.read(file, offset, length)).equals(after);
+  }
+}

@@ -1,0 +1,259 @@
+package io.lifeboat.cluster.journal;
+
+import io.lifeboat.cluster.datadir.FileLease;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One file of a node's log, as bytes. Each entry follows the previous one, preceded by its length
+ * and a CRC32. Entries are found by their lengths alone, without decoding. The engine's own readers
+ * decode every entry on their way and map whole segments, reading all of it again.
+ *
+ * <p>An engine may write the file at the same time. Entries that it has reported can be read. Other
+ * reads return arbitrary bytes or nothing.
+ */
+public final class SegmentFile implements AutoCloseable {
+  private static final ValueLayout.OfInt INT =
+      ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
+  private static final ValueLayout.OfLong LONG =
+      ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
+  private static final int SEGMENT_HEADER = 64;
+  private static final int FIRST_INDEX_AT = 12;
+  private static final int ENTRY_HEADER = 8;
+
+  /**
+   * How often an entry is read. While the engine decodes a string, it briefly changes one of its
+   * bytes in the file.
+   */
+  private static final int ATTEMPTS = 5;
+
+  /**
+   * A file, and the index of its first entry.
+   *
+   * @param firstIndex the first index according to the header
+   */
+  public record Name(Path file, long firstIndex) {}
+
+  private final MappedFile mapped;
+  private final MemorySegment bytes;
+  private final Name name;
+  private final long firstIndex;
+
+  /** The positions of the entries that were found so far. */
+  private int[] positions = new int[256];
+
+  private int found = 1;
+
+  /**
+   * The place of an entry in a file, from which a later reader goes on.
+   *
+   * @param position in bytes
+   */
+  record Bookmark(Name name, long index, int position) {
+    Bookmark(Name name) {
+      this(name, name.firstIndex(), SEGMENT_HEADER);
+    }
+  }
+
+  private SegmentFile(Bookmark from) throws IOException {
+    this.name = from.name();
+    this.firstIndex = from.index();
+    this.positions[0] = from.position();
+    this.mapped = new MappedFile(name.file());
+    this.bytes = mapped.bytes();
+  }
+
+  /** The files of the log in this directory, in the order of their entries. */
+  public static List<Name> list(Path directory) throws IOException {
+    List<Name> names = new ArrayList<>();
+    try (Stream<Path> files = Files.list(directory)) {
+      for (Path file : files.filter(path -> path.toString().endsWith(".log")).toList()) {
+        ByteBuffer header = header(file);
+        if (header.limit() == SEGMENT_HEADER && header.getLong(FIRST_INDEX_AT) > 0) {
+          names.add(new Name(file, header.getLong(FIRST_INDEX_AT)));
+        }
+      }
+    }
+    names.sort(Comparator.comparingLong(Name::firstIndex));
+    return names;
+  }
+
+  /** Reads the header. The result is empty if the engine has deleted the file meanwhile. */
+  private static ByteBuffer header(Path file) throws IOException {
+    ByteBuffer header = ByteBuffer.allocate(SEGMENT_HEADER);
+    try (var _ = FileLease.toOpen(file);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+      while (header.hasRemaining() && channel.read(header) >= 0) {
+        // Reads until the header is complete or the file ends.
+      }
+    } catch (NoSuchFileException compactedMeanwhile) {
+      header.clear();
+    }
+    return header.flip();
+  }
+
+  /** A range of bytes in a file. */
+  public record Range(long from, long to) {}
+
+  /**
+   * The positions of these entries, as far as they exist, and of the possible leftover bytes of an
+   * entry that did not fit after them.
+   *
+   * @param longestEntry the longest possible entry, in bytes
+   */
+  public static Range range(Name name, long from, long to, long longestEntry) throws IOException {
+    try (SegmentFile segment = open(name)) {
+      long end = segment.positionOf(to + 1) + ENTRY_HEADER + longestEntry;
+      return new Range(segment.positionOf(from), Math.min(end, segment.bytes.byteSize()));
+    }
+  }
+
+  /** The size of the header and all entries. */
+  static int usedBytes(Name name) throws IOException {
+    try (SegmentFile segment = open(name)) {
+      segment.hopTo(Integer.MAX_VALUE);
+      return segment.positions[segment.found - 1];
+    }
+  }
+
+  /**
+   * Writes zeros. Call this only while the engine's log is blocked, and only where it has no
+   * entries.
+   */
+  public static void wipe(Name name, Range range) throws IOException {
+    if (range.to() <= range.from()) {
+      return;
+    }
+    try (FileChannel channel =
+            FileChannel.open(name.file(), StandardOpenOption.READ, StandardOpenOption.WRITE);
+        Arena arena = Arena.ofConfined()) {
+      channel
+          .map(FileChannel.MapMode.READ_WRITE, range.from(), range.to() - range.from(), arena)
+          .fill((byte) 0);
+    }
+  }
+
+  /** The position of an entry, or of the next one after the last. */
+  private long positionOf(long index) {
+    int steps = (int) Math.max(0, index - firstIndex);
+    return hopTo(steps) ? positions[steps] : positions[found - 1];
+  }
+
+  /** Maps a file. Confined to the calling thread. */
+  public static SegmentFile open(Name name) throws IOException {
+    return new SegmentFile(new Bookmark(name));
+  }
+
+  /**
+   * Maps a file for the entries from the bookmark on.
+   *
+   * @throws NoSuchFileException also when the file has been replaced by one with other entries
+   */
+  static SegmentFile open(Bookmark from) throws IOException {
+    SegmentFile segment = new SegmentFile(from);
+    if (segment.bytes.byteSize() < SEGMENT_HEADER
+        || segment.bytes.get(LONG, FIRST_INDEX_AT) != from.name().firstIndex()) {
+      segment.close();
+      throw new NoSuchFileException(from.name().file().toString());
+    }
+    return segment;
+  }
+
+  /** The place of this entry, or of the one after the last if there are fewer. */
+  Bookmark bookmark(long index) {
+    int steps = hopTo(index - firstIndex) ? (int) (index - firstIndex) : found - 1;
+    return new Bookmark(name, firstIndex + steps, positions[steps]);
+  }
+
+  /** The bytes of an entry; null when it is missing or its checksum is wrong. */
+  public byte @Nullable [] entry(long index) {
+    long steps = index - firstIndex;
+    if (steps < 0 || !hopTo(steps)) {
+      return null;
+    }
+    int position = positions[(int) steps];
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      int length = lengthAt(position);
+      if (length <= 0) {
+        return null;
+      }
+      byte[] entry =
+          bytes.asSlice(position + (long) ENTRY_HEADER, length).toArray(ValueLayout.JAVA_BYTE);
+      CRC32 crc = new CRC32();
+      crc.update(entry);
+      if ((int) crc.getValue() == bytes.get(INT, position + (long) Integer.BYTES)) {
+        return entry;
+      }
+      Thread.onSpinWait();
+    }
+    return null;
+  }
+
+  /**
+   * The stored checksum of the entry at this index, correct or not; null when there is no entry.
+   */
+  @Nullable Integer checksum(long index) {
+    long offset = offset(index);
+    return offset == 0 ? null : (Integer) bytes.get(INT, offset + Integer.BYTES);
+  }
+
+  /** The position of the entry at this index; 0 when there is none. */
+  long offset(long index) {
+    long steps = index - firstIndex;
+    if (steps < 0 || !hopTo(steps)) {
+      return 0;
+    }
+    return lengthAt(positions[(int) steps]) > 0 ? positions[(int) steps] : 0;
+  }
+
+  /** The size of the entry at this index, including length and checksum. */
+  long bytes(long index) {
+    long offset = offset(index);
+    return offset == 0 ? 0 : ENTRY_HEADER + (long) lengthAt((int) offset);
+  }
+
+  private boolean hopTo(long steps) {
+    while (found <= steps) {
+      int position = positions[found - 1];
+      int length = lengthAt(position);
+      if (length <= 0) {
+        return false;
+      }
+      if (found == positions.length) {
+        positions = Arrays.copyOf(positions, found * 2);
+      }
+      positions[found++] = position + ENTRY_HEADER + length;
+    }
+    return true;
+  }
+
+  /** The length of the entry at this position, 0 when there is none. */
+  private int lengthAt(int position) {
+    if (position + (long) ENTRY_HEADER > bytes.byteSize()) {
+      return 0;
+    }
+    int length = bytes.get(INT, position);
+    return length > 0 && position + (long) ENTRY_HEADER + length <= bytes.byteSize() ? length : 0;
+  }
+
+  @Override
+  public void close() {
+    mapped.close();
+  }
+}

@@ -1,0 +1,82 @@
+package io.lifeboat.cluster.keyvalue;
+
+import com.google.common.collect.Maps;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import org.jspecify.annotations.Nullable;
+
+/** Entries with the digests of their parts, and the keys of each part. */
+public final class HashedState {
+  private final NavigableMap<String, Versioned> entries;
+  private final LeafSums sums = new LeafSums();
+  private final String[] keysByLeaf;
+  private final List<ChangedEntry> changed = new ArrayList<>();
+
+  /**
+   * For each leaf, the position of its first key in {@link #keysByLeaf}, followed by the end
+   * position.
+   */
+  private final int[] begin = new int[LeafSums.LEAVES + 1];
+
+  /**
+   * @param entries must not be modified afterwards
+   */
+  HashedState(NavigableMap<String, KeptEntry> entries) {
+    this.entries = Maps.transformValues(entries, KeptEntry::entry);
+    int[] leaf = new int[entries.size()];
+    int i = 0;
+    for (var each : entries.entrySet()) {
+      KeptEntry kept = each.getValue();
+      if (!kept.isAsApplied(each.getKey())) {
+        changed.add(ChangedEntry.of(each.getKey(), kept));
+      }
+      leaf[i] = sums.add(each.getKey(), kept.entry());
+      begin[leaf[i] + 1]++;
+      i++;
+    }
+    for (int n = 0; n < LeafSums.LEAVES; n++) {
+      begin[n + 1] += begin[n];
+    }
+    keysByLeaf = new String[leaf.length];
+    int[] next = begin.clone();
+    i = 0;
+    for (String key : entries.keySet()) {
+      keysByLeaf[next[leaf[i]]++] = key;
+      i++;
+    }
+  }
+
+  public long[] leaves() {
+    return sums.leaves();
+  }
+
+  long total() {
+    return sums.total();
+  }
+
+  /** The keys of one leaf, in order. */
+  public List<String> keysIn(int leaf) {
+    return Arrays.asList(keysByLeaf).subList(begin[leaf], begin[leaf + 1]);
+  }
+
+  public @Nullable Versioned get(String key) {
+    return entries.get(key);
+  }
+
+  public NavigableMap<String, Versioned> entries() {
+    return entries;
+  }
+
+  /**
+   * The entries that were changed after they were applied. The digest includes them as they are.
+   */
+  public List<ChangedEntry> changed() {
+    return List.copyOf(changed);
+  }
+
+  public int size() {
+    return keysByLeaf.length;
+  }
+}

@@ -1,0 +1,230 @@
+package io.lifeboat.cluster.keyvalue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deterministic state machine (Raft §2): a map of keys to versioned values. One thread applies
+ * operations. Other threads may read single keys at the same time.
+ *
+ * <p>Each entry has a checksum, which is verified at every read, including the read before a write.
+ * An entry that was once found changed is never returned again, because a later write may depend on
+ * it.
+ */
+final class KeyValueState {
+  private final NavigableMap<String, KeptEntry> entries = new ConcurrentSkipListMap<>();
+  private final StateDigest digest = new StateDigest();
+  private final Set<String> changed = ConcurrentHashMap.newKeySet();
+  private final Consumer<ChangedEntry> whenChanged;
+
+  KeyValueState() {
+    this(change -> {});
+  }
+
+  /**
+   * @param whenChanged called once for each changed key, on the thread that found it
+   */
+  KeyValueState(Consumer<ChangedEntry> whenChanged) {
+    this.whenChanged = whenChanged;
+  }
+
+  /**
+   * @throws ChangedInMemoryException when the entry was changed in memory
+   */
+  @Nullable Versioned get(String key) {
+    KeptEntry kept = entries.get(key);
+    demand(key, isSound(key, kept));
+    return kept == null ? null : kept.entry();
+  }
+
+  /**
+   * Sets the value.
+   *
+   * @throws ChangedInMemoryException when the previous entry was changed in memory; the value is
+   *     still set, as on the other replicas
+   */
+  Versioned put(String key, String value, long index) {
+    KeptEntry before = entries.get(key);
+    boolean sound = isSound(key, before);
+    Versioned after = follow(key, before, value, index);
+    demand(key, sound);
+    return after;
+  }
+
+  /**
+   * Sets the value if the current one is {@code expected}; null expects no value.
+   *
+   * @throws ChangedInMemoryException when the previous entry was changed in memory, so that the
+   *     result is not known
+   */
+  @Nullable Versioned compareAndSet(
+      String key, @Nullable String expected, String value, long index) {
+    KeptEntry before = entries.get(key);
+    boolean sound = isSound(key, before);
+    String present = before == null ? null : before.entry().value();
+    Versioned after = Objects.equals(present, expected) ? follow(key, before, value, index) : null;
+    demand(key, sound);
+    return after;
+  }
+
+  /**
+   * @throws ChangedInMemoryException when the entry was changed in memory; it is still removed
+   */
+  @Nullable Versioned delete(String key) {
+    KeptEntry before = entries.get(key);
+    boolean sound = isSound(key, before);
+    if (before != null) {
+      entries.remove(key);
+      digest.remove(key, before.entry());
+    }
+    demand(key, sound);
+    return before == null ? null : before.entry();
+  }
+
+  void restore(String key, Versioned entry) {
+    set(key, entries.get(key), entry);
+  }
+
+  /**
+   * Replays a restore of an earlier version, which added entries chunk by chunk. Adds none of them
+   * if one of the keys exists with another value. Repeating the call has no effect.
+   *
+   * @param first whether the state must be empty
+   */
+  boolean restoreAll(List<KeyValueEntry> chunk, boolean first) {
+    boolean allThere = true;
+    for (KeyValueEntry each : chunk) {
+      Versioned present = get(each.key());
+      allThere &= each.entry().equals(present);
+      if (present != null && !present.equals(each.entry())) {
+        return false;
+      }
+    }
+    if (first && !allThere && !entries.isEmpty()) {
+      return false;
+    }
+    chunk.forEach(each -> restore(each.key(), each.entry()));
+    return true;
+  }
+
+  /**
+   * Reads every entry with a prefix.
+   *
+   * @return their number as the value and the revision, and their newest version
+   * @throws ChangedInMemoryException at the first one that was changed in memory
+   */
+  Versioned scan(String prefix) {
+    long count = 0;
+    long newest = 0;
+    for (Map.Entry<String, KeptEntry> each : entries.tailMap(prefix, true).entrySet()) {
+      if (!each.getKey().startsWith(prefix)) {
+        break;
+      }
+      demand(each.getKey(), isSound(each.getKey(), each.getValue()));
+      count++;
+      newest = Math.max(newest, each.getValue().entry().version());
+    }
+    return new Versioned(Long.toString(count), newest, count);
+  }
+
+  /** The entry in memory, without verifying its checksum. Used only to inject damage. */
+  @Nullable Versioned peek(String key) {
+    KeptEntry kept = entries.get(key);
+    return kept == null ? null : kept.entry();
+  }
+
+  /** Changes a value in memory without updating checksum and digest. */
+  void changeSilently(String key, Versioned entry) {
+    entries.computeIfPresent(key, (k, kept) -> new KeptEntry(entry, kept.checksum()));
+  }
+
+  MarkedState marked(long index) {
+    return new MarkedState(index, digest.value(), entries);
+  }
+
+  void correctDigest(long error) {
+    digest.correct(error);
+  }
+
+  int size() {
+    return entries.size();
+  }
+
+  /**
+   * Passes all entries to a function.
+   *
+   * @throws ChangedInMemoryException at the first entry that was changed in memory, or when one was
+   *     found before
+   */
+  void forEach(BiConsumer<String, Versioned> action) {
+    for (String key : changed) {
+      throw new ChangedInMemoryException(key);
+    }
+    entries.forEach(
+        (key, kept) -> {
+          demand(key, isSound(key, kept));
+          action.accept(key, kept.entry());
+        });
+  }
+
+  /** All entries; fails as {@link #forEach} does. */
+  List<KeyValueEntry> all() {
+    List<KeyValueEntry> all = new ArrayList<>();
+    forEach((key, entry) -> all.add(new KeyValueEntry(key, entry)));
+    return all;
+  }
+
+  long digest() {
+    return digest.value();
+  }
+
+  /** Any key, or null when there is none. */
+  @Nullable String anyKey(Random random) {
+    List<String> keys = List.copyOf(entries.keySet());
+    return keys.isEmpty() ? null : keys.get(random.nextInt(keys.size()));
+  }
+
+  private boolean isSound(String key, @Nullable KeptEntry kept) {
+    if (!changed.isEmpty() && changed.contains(key)) {
+      return false;
+    }
+    if (kept == null || kept.isAsApplied(key)) {
+      return true;
+    }
+    if (changed.add(key)) {
+      whenChanged.accept(ChangedEntry.of(key, kept));
+    }
+    return false;
+  }
+
+  private static void demand(String key, boolean sound) {
+    if (!sound) {
+      throw new ChangedInMemoryException(key);
+    }
+  }
+
+  private Versioned follow(String key, @Nullable KeptEntry before, String value, long index) {
+    Versioned after =
+        new Versioned(value, index, before == null ? 1 : before.entry().revision() + 1);
+    set(key, before, after);
+    return after;
+  }
+
+  private void set(String key, @Nullable KeptEntry before, Versioned after) {
+    if (before != null) {
+      digest.remove(key, before.entry());
+    }
+    entries.put(key, KeptEntry.of(key, after));
+    digest.add(key, after);
+  }
+}

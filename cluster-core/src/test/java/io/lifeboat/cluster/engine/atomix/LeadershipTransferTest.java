@@ -1,0 +1,173 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lifeboat.cluster.engine.BehindLeaderException;
+import io.lifeboat.cluster.model.NodeId;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class LeadershipTransferTest {
+  private static final NodeId N1 = NodeId.of(1);
+  private static final NodeId N3 = NodeId.of(3);
+  private static final NodeId LEARNER = NodeId.of(4);
+  private static final Duration LIMIT = Duration.ofMillis(100);
+
+  private final FakeLog log = new FakeLog();
+  private final LeadershipTransfer transfer = new LeadershipTransfer(N1, log, LIMIT);
+
+  private CompletableFuture<String> toN3() {
+    return transfer.to(
+        N3,
+        () -> {
+          log.leads = false;
+          return CompletableFuture.completedFuture("stepped down");
+        });
+  }
+
+  @Test
+  void aNodeThatHasTheWholeLogLeadsAtOnce() {
+    log.matchIndex = 10;
+    assertThat(toN3()).isCompletedWithValue("stepped down");
+  }
+
+  @Test
+  void theNodeCatchesUpFirstAndWritesWaitOnlyWhenItIsNear() {
+    log.matchIndex = 4;
+    CompletableFuture<String> handedOver = toN3();
+    log.lastIndex = 12;
+    log.commitIndex = 12;
+    log.passes(2);
+    assertThat(transfer.writesWait()).isFalse();
+
+    log.matchIndex = 10;
+    log.passes(2);
+    assertThat(transfer.writesWait()).isTrue();
+    assertThat(handedOver).isNotDone();
+    log.matchIndex = 12;
+    log.passes(2);
+    assertThat(handedOver).isCompletedWithValue("stepped down");
+    assertThat(transfer.writesWait()).isFalse();
+  }
+
+  @Test
+  void aNodeThatDoesNotCatchUpDoesNotLeadAndWritesGoOn() {
+    log.matchIndex = 4;
+    CompletableFuture<String> handedOver = toN3();
+    log.passes(LIMIT.toMillis());
+
+    assertThatThrownBy(handedOver::join)
+        .hasCauseInstanceOf(BehindLeaderException.class)
+        .hasMessageContaining("n3 lacks 6 entries of n1, which leads on");
+    assertThat(log.leads).isTrue();
+    assertThat(transfer.writesWait()).isFalse();
+    log.matchIndex = 10;
+    assertThat(toN3()).as("asked again").isCompletedWithValue("stepped down");
+  }
+
+  @Test
+  void writesWaitForTheLimitAtMost() {
+    log.matchIndex = 9;
+    CompletableFuture<String> handedOver = toN3();
+    log.lastIndex = 11;
+    log.matchIndex = 10;
+    log.passes(2);
+    assertThat(transfer.writesWait()).isTrue();
+    log.passes(LIMIT.toMillis() - 4);
+    assertThat(transfer.writesWait()).isTrue();
+    log.passes(6);
+    assertThat(transfer.writesWait()).isFalse();
+    assertThat(handedOver).isCompletedExceptionally();
+    assertThat(log.leads).isTrue();
+  }
+
+  @Test
+  void whatIsNotCommittedIsNotHandedOver() {
+    log.matchIndex = 10;
+    log.commitIndex = 9;
+    CompletableFuture<String> handedOver = toN3();
+    log.passes(2);
+    assertThat(handedOver).isNotDone();
+    log.commitIndex = 10;
+    log.passes(2);
+    assertThat(handedOver).isCompletedWithValue("stepped down");
+  }
+
+  @Test
+  void onlyALeaderHandsOverToAVoterOnceAtATime() {
+    log.matchIndex = 4;
+    CompletableFuture<String> first = toN3();
+    assertThatThrownBy(toN3()::join).hasMessageContaining("hands over already");
+    log.leads = false;
+    log.passes(2);
+    assertThatThrownBy(first::join).hasMessageContaining("does not lead");
+    assertThatThrownBy(toN3()::join).hasMessageContaining("does not lead");
+    log.leads = true;
+    assertThatThrownBy(transfer.to(LEARNER, () -> CompletableFuture.completedFuture("never"))::join)
+        .hasMessageContaining("has no vote");
+  }
+
+  private static final class FakeLog implements LeadershipTransfer.Log {
+    boolean leads = true;
+    long lastIndex = 10;
+    long commitIndex = 10;
+    long matchIndex;
+    private long nanos;
+    private final Deque<Runnable> timers = new ArrayDeque<>();
+
+    /** In steps of the shortest timer. */
+    void passes(long ms) {
+      for (long step = 0; step < ms; step += 2) {
+        nanos += Duration.ofMillis(2).toNanos();
+        Runnable due = timers.poll();
+        if (due != null) {
+          due.run();
+        }
+      }
+    }
+
+    @Override
+    public boolean leads() {
+      return leads;
+    }
+
+    @Override
+    public long lastIndex() {
+      return lastIndex;
+    }
+
+    @Override
+    public long commitIndex() {
+      return commitIndex;
+    }
+
+    @Override
+    public boolean votes(NodeId member) {
+      return !member.equals(LEARNER);
+    }
+
+    @Override
+    public long matchIndex(NodeId member) {
+      return matchIndex;
+    }
+
+    @Override
+    public long nanoTime() {
+      return nanos;
+    }
+
+    @Override
+    public void onRaftThread(Runnable task) {
+      task.run();
+    }
+
+    @Override
+    public void later(Duration delay, Runnable task) {
+      timers.add(task);
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.lifeboat.cluster.keyvalue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class KeyValueCodecTest {
+
+  @Test
+  void resultsComeBackAsTheyWere() {
+    Versioned entry = new Versioned("wert 值", 42, 7);
+    assertThat(KeyValueCodec.decodeResult(KeyValueCodec.result(entry))).isEqualTo(entry);
+    assertThat(KeyValueCodec.decodeResult(KeyValueCodec.result(null))).isNull();
+  }
+
+  @Test
+  void entriesOfABackupComeBackAndAreToldInWords() throws Exception {
+    List<KeyValueEntry> entries =
+        List.of(
+            new KeyValueEntry("k 键", new Versioned("v", 3, 1)),
+            new KeyValueEntry("", new Versioned("", 9, 4)));
+    RestoreStep stage = new RestoreStep.Stage(5, entries);
+    for (RestoreStep step :
+        List.of(
+            new RestoreStep.Begin(),
+            stage,
+            new RestoreStep.Commit(5, -1, 9),
+            new RestoreStep.Abort(5))) {
+      var in = KeyValueCodec.reader(KeyValueCodec.restore(step));
+      assertThat(KeyValueCodec.restoreStep(KeyValueCodec.required(in), in)).isEqualTo(step);
+    }
+    assertThat(KeyValueCodec.words("restore", KeyValueCodec.restore(stage)))
+        .isEqualTo("restore stage, 2 entries");
+    assertThat(KeyValueCodec.words("restore-chunk", StagedRestoreTest.releasedChunk(true, entries)))
+        .isEqualTo("restore-chunk b1, the first 2 entries");
+    assertThat(
+            KeyValueCodec.words(
+                "restore-chunk", StagedRestoreTest.releasedChunk(false, entries.subList(0, 1))))
+        .isEqualTo("restore-chunk b1, 1 entry");
+    assertThat(KeyValueCodec.words("mark", KeyValueCodec.mark(77))).isEqualTo("mark 77");
+  }
+
+  @Test
+  void aResultCutShortIsRefused() {
+    byte[] whole = KeyValueCodec.result(new Versioned("value", 1, 1));
+    byte[] cut = java.util.Arrays.copyOf(whole, whole.length - 9);
+    assertThatThrownBy(() -> KeyValueCodec.decodeResult(cut))
+        .isInstanceOf(UncheckedIOException.class);
+  }
+}
