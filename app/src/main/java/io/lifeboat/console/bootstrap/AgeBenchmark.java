@@ -1,9 +1,9 @@
 package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.Cluster;
-import io.lifeboat.console.application.bench.AgeStep;
-import io.lifeboat.console.application.bench.Ageing;
-import io.lifeboat.console.application.bench.Pause;
+import io.lifeboat.console.application.diagnostics.bench.AgeStep;
+import io.lifeboat.console.application.diagnostics.bench.Ageing;
+import io.lifeboat.console.application.diagnostics.bench.Pause;
 import io.lifeboat.console.application.state.ConsoleState;
 import java.nio.file.Path;
 import java.time.Duration;

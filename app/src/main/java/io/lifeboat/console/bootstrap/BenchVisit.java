@@ -1,7 +1,7 @@
 package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.datadir.DataDirectory;
-import io.lifeboat.console.application.bench.Pause;
+import io.lifeboat.console.application.diagnostics.bench.Pause;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.PreferencesStore;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.bootstrap;
 
-import io.lifeboat.console.application.instructor.InitialCondition;
-import io.lifeboat.console.application.instructor.InstructorDesk;
+import io.lifeboat.console.application.training.instructor.InitialCondition;
+import io.lifeboat.console.application.training.instructor.InstructorDesk;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import javafx.stage.Stage;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.bootstrap;
 
-import io.lifeboat.console.application.bench.ConsoleCost;
-import io.lifeboat.console.application.bench.Pause;
-import io.lifeboat.console.application.bench.ProcessReading;
+import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
+import io.lifeboat.console.application.diagnostics.bench.Pause;
+import io.lifeboat.console.application.diagnostics.bench.ProcessReading;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.fx.FxThread;
 import java.lang.management.ManagementFactory;

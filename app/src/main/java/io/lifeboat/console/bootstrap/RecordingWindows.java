@@ -1,15 +1,15 @@
 package io.lifeboat.console.bootstrap;
 
-import io.lifeboat.console.application.archive.RecordingsDesk;
 import io.lifeboat.console.application.command.CommandService;
-import io.lifeboat.console.application.comparison.ComparisonDesk;
 import io.lifeboat.console.application.policy.ConsolePolicies;
 import io.lifeboat.console.application.policy.PolicyDesk;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.replay.RecordedCluster;
-import io.lifeboat.console.application.replay.RecordingIndex;
-import io.lifeboat.console.application.replay.ReplayPlayer;
-import io.lifeboat.console.application.report.ReportFormat;
+import io.lifeboat.console.application.recording.archive.RecordingsDesk;
+import io.lifeboat.console.application.recording.replay.RecordedCluster;
+import io.lifeboat.console.application.recording.replay.RecordingIndex;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer;
+import io.lifeboat.console.application.recording.report.ReportFormat;
+import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.ui.display.Display;

@@ -1,10 +1,10 @@
 package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.Cluster;
-import io.lifeboat.console.application.comparison.ComparisonRunner;
-import io.lifeboat.console.application.drill.DrillDesk;
-import io.lifeboat.console.application.instructor.LedExercise;
+import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
+import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.instructor.LedExercise;
 import io.lifeboat.console.ui.policy.ChosenFiles;
 import io.lifeboat.console.ui.shell.StageDialogs;
 import java.nio.file.Path;

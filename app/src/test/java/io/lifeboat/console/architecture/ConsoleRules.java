@@ -67,10 +67,11 @@ final class ConsoleRules {
   static ArchRule stateKnowsNeitherReducerNorNarration(String root) {
     return noClasses()
         .that()
-        .resideInAPackage(root + ".application.state..")
+        .resideInAPackage(root + ".application.state")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage(root + ".application.reducer..", root + ".application.narration..")
+        .resideInAnyPackage(
+            root + ".application.state.reducer..", root + ".application.state.narration..")
         .because("the views of the cluster are values; what makes and describes them is above them")
         .allowEmptyShould(true);
   }

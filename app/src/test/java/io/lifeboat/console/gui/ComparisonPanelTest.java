@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.RingMoment;
-import io.lifeboat.console.application.comparison.ComparedRuns;
+import io.lifeboat.console.application.scenario.comparison.ComparedRuns;
 import io.lifeboat.console.ui.comparison.ComparisonPanel;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.lifeboat.console.gui;
 
-import io.lifeboat.console.application.comparison.ComparedRuns;
+import io.lifeboat.console.application.scenario.comparison.ComparedRuns;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.theme.Theme;
 import java.util.concurrent.CountDownLatch;

@@ -3,9 +3,9 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.console.application.drill.DrillScore;
-import io.lifeboat.console.application.drill.MalfunctionKind;
-import io.lifeboat.console.application.drill.RecordedScore;
+import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.MalfunctionKind;
+import io.lifeboat.console.application.training.drill.RecordedScore;
 import io.lifeboat.console.bootstrap.ConsoleApplication;
 import io.lifeboat.console.bootstrap.VisitedConsole;
 import java.nio.file.Path;

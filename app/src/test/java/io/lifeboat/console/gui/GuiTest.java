@@ -2,7 +2,7 @@ package io.lifeboat.console.gui;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.comparison.ComparisonRunner;
+import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.state.ConsoleState;

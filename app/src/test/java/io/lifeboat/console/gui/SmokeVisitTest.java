@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.smoke.SmokeProgress;
-import io.lifeboat.console.application.smoke.SmokeStep;
+import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
+import io.lifeboat.console.application.diagnostics.smoke.SmokeStep;
 import io.lifeboat.console.bootstrap.SmokeVisit;
 import java.time.Duration;
 import java.util.List;

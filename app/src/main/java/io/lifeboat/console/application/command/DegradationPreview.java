@@ -1,13 +1,13 @@
 package io.lifeboat.console.application.command;
 
-import static io.lifeboat.console.application.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.sentences;
 
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
-import io.lifeboat.console.application.narration.DegradationWords;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.DegradationWords;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Text;
 import org.jspecify.annotations.Nullable;

@@ -7,10 +7,10 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.narration.Wording;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.state.Topology;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.FactsMsg;
 
 /** Raft's rules for membership changes (§6): one at a time, and never without a quorum. */

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.command;
 
-import static io.lifeboat.console.application.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.sentences;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.LogbookCommand;
@@ -13,14 +13,14 @@ import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.console.application.narration.HazardWords;
-import io.lifeboat.console.application.narration.LinkWording;
-import io.lifeboat.console.application.narration.LogbookEvents;
-import io.lifeboat.console.application.narration.SwitchWords;
-import io.lifeboat.console.application.narration.Wording;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.Topology;
+import io.lifeboat.console.application.state.narration.HazardWords;
+import io.lifeboat.console.application.state.narration.LinkWording;
+import io.lifeboat.console.application.state.narration.LogbookEvents;
+import io.lifeboat.console.application.state.narration.SwitchWords;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;

@@ -1,11 +1,11 @@
 package io.lifeboat.console.application.command;
 
-import static io.lifeboat.console.application.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.sentences;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
-import io.lifeboat.console.application.narration.Wording;
 import io.lifeboat.console.application.state.Topology;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.command;
 
-import static io.lifeboat.console.application.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.sentences;
 
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.OperatorCommand;

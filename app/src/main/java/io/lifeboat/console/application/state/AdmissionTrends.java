@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.state;
 
-import io.lifeboat.console.application.trend.Series;
+import io.lifeboat.console.application.state.trend.Series;
 
 /**
  * How the gateway handled requests, in requests per second; empty without reports.

@@ -16,7 +16,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
-import io.lifeboat.console.application.timeline.Chronicle;
+import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

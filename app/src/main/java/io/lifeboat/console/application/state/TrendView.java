@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.state;
 
-import io.lifeboat.console.application.trend.Series;
+import io.lifeboat.console.application.state.trend.Series;
 
 /**
  * The data of the live trends for at most five minutes.

@@ -2,8 +2,8 @@ package io.lifeboat.console.cli.bench;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.console.application.bench.AgeStep;
-import io.lifeboat.console.application.bench.Ageing;
+import io.lifeboat.console.application.diagnostics.bench.AgeStep;
+import io.lifeboat.console.application.diagnostics.bench.Ageing;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.AlgorithmOption;
 import io.lifeboat.console.cli.common.CliMsg;

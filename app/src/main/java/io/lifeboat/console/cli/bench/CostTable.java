@@ -1,7 +1,7 @@
 package io.lifeboat.console.cli.bench;
 
-import io.lifeboat.console.application.bench.ConsoleCost;
-import io.lifeboat.console.application.bench.CpuGroup;
+import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
+import io.lifeboat.console.application.diagnostics.bench.CpuGroup;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.Columns;
 import java.util.ArrayList;

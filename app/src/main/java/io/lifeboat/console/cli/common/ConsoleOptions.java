@@ -1,13 +1,13 @@
 package io.lifeboat.console.cli.common;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.console.application.bench.AgeStep;
-import io.lifeboat.console.application.bench.Ageing;
-import io.lifeboat.console.application.bench.ConsoleCost;
-import io.lifeboat.console.application.drill.Drill;
-import io.lifeboat.console.application.join.JoinedExercise;
-import io.lifeboat.console.application.smoke.SmokeProgress;
+import io.lifeboat.console.application.diagnostics.bench.AgeStep;
+import io.lifeboat.console.application.diagnostics.bench.Ageing;
+import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
+import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.join.JoinedExercise;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;

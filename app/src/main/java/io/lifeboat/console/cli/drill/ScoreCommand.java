@@ -2,14 +2,14 @@ package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.text.PlainLine;
-import io.lifeboat.console.application.drill.DrillReducer;
-import io.lifeboat.console.application.drill.DrillScore;
-import io.lifeboat.console.application.drill.DrillWords;
-import io.lifeboat.console.application.drill.RecordedScore;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.FileMistakes;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.drill.DrillReducer;
+import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.DrillWords;
+import io.lifeboat.console.application.training.drill.RecordedScore;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.Columns;
 import io.lifeboat.console.cli.common.ExitCode;

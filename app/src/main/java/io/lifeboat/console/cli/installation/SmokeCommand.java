@@ -1,7 +1,7 @@
 package io.lifeboat.console.cli.installation;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.console.application.smoke.SmokeProgress;
+import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ConsoleOptions;

@@ -2,8 +2,8 @@ package io.lifeboat.console.cli.run;
 
 import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.ComparisonReport;
-import io.lifeboat.console.application.comparison.ComparisonView;
-import io.lifeboat.console.application.comparison.Figure;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView;
+import io.lifeboat.console.application.scenario.comparison.Figure;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.Columns;

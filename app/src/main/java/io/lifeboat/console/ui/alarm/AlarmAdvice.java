@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.alarm;
 
-import io.lifeboat.console.application.alarm.AlarmKey;
-import io.lifeboat.console.application.alarm.AlarmKind;
-import io.lifeboat.console.application.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;

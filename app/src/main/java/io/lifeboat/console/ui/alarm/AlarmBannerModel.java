@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.alarm;
 
-import io.lifeboat.console.application.alarm.AlarmLine;
-import io.lifeboat.console.application.alarm.AlarmState;
-import io.lifeboat.console.application.alarm.AlarmsView;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.AlarmState;
+import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import java.util.Optional;

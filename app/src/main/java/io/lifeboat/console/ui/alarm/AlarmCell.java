@@ -1,10 +1,10 @@
 package io.lifeboat.console.ui.alarm;
 
-import io.lifeboat.console.application.alarm.AlarmAction;
-import io.lifeboat.console.application.alarm.AlarmLine;
-import io.lifeboat.console.application.alarm.AlarmPriority;
-import io.lifeboat.console.application.alarm.AlarmState;
-import io.lifeboat.console.application.alarm.AlarmTransition;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.AlarmPriority;
+import io.lifeboat.console.application.state.alarm.AlarmState;
+import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;

@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.alarm;
 
-import io.lifeboat.console.application.alarm.AlarmAction;
-import io.lifeboat.console.application.alarm.AlarmKey;
-import io.lifeboat.console.application.alarm.AlarmLine;
-import io.lifeboat.console.application.alarm.AlarmState;
-import io.lifeboat.console.application.alarm.AlarmsView;
-import io.lifeboat.console.application.alarm.ShelfTime;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.AlarmState;
+import io.lifeboat.console.application.state.alarm.AlarmsView;
+import io.lifeboat.console.application.state.alarm.ShelfTime;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;

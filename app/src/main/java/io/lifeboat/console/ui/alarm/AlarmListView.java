@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.alarm;
 
-import io.lifeboat.console.application.alarm.AlarmAction;
-import io.lifeboat.console.application.alarm.AlarmKey;
-import io.lifeboat.console.application.alarm.AlarmsView;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.ui.alarm.AlarmRow.Show;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.display.Clock;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.alarm;
 
-import io.lifeboat.console.application.alarm.AlarmPriority;
-import io.lifeboat.console.application.alarm.AlarmState;
+import io.lifeboat.console.application.state.alarm.AlarmPriority;
+import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;

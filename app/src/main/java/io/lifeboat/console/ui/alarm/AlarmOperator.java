@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.alarm;
 
-import io.lifeboat.console.application.alarm.AlarmAction;
-import io.lifeboat.console.application.alarm.AlarmDisplay;
-import io.lifeboat.console.application.alarm.AlarmKey;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.state.alarm.AlarmDisplay;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
 
 /** The actions available to alarm views. None of them blocks. */
 public interface AlarmOperator {

@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.alarm;
 
-import io.lifeboat.console.application.alarm.AlarmKey;
-import io.lifeboat.console.application.alarm.AlarmLine;
-import io.lifeboat.console.application.alarm.AlarmTransition;
-import io.lifeboat.console.application.alarm.AlarmsView;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.AlarmTransition;
+import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.alarm;
 
-import io.lifeboat.console.application.alarm.AlarmLine;
-import io.lifeboat.console.application.alarm.AlarmTransition.Reason;
-import io.lifeboat.console.application.alarm.ShelfTime;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.AlarmTransition.Reason;
+import io.lifeboat.console.application.state.alarm.ShelfTime;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;

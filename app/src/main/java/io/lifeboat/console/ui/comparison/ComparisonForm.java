@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.comparison;
 
-import io.lifeboat.console.application.comparison.ComparedCluster;
-import io.lifeboat.console.application.comparison.ComparisonOrder;
 import io.lifeboat.console.application.scenario.ShippedScenarios;
+import io.lifeboat.console.application.scenario.comparison.ComparedCluster;
+import io.lifeboat.console.application.scenario.comparison.ComparisonOrder;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;

@@ -2,11 +2,11 @@ package io.lifeboat.console.ui.comparison;
 
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.ToleranceLevel;
-import io.lifeboat.console.application.comparison.ComparedCluster;
-import io.lifeboat.console.application.comparison.ComparisonDesk;
-import io.lifeboat.console.application.comparison.ComparisonDesk.Progress;
-import io.lifeboat.console.application.comparison.ComparisonOrder;
-import io.lifeboat.console.application.narration.DegradationWords;
+import io.lifeboat.console.application.scenario.comparison.ComparedCluster;
+import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
+import io.lifeboat.console.application.scenario.comparison.ComparisonDesk.Progress;
+import io.lifeboat.console.application.scenario.comparison.ComparisonOrder;
+import io.lifeboat.console.application.state.narration.DegradationWords;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.EnumSet;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.comparison;
 
-import io.lifeboat.console.application.comparison.ComparisonDesk;
-import io.lifeboat.console.application.comparison.ComparisonView;
+import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.comparison;
 
-import io.lifeboat.console.application.comparison.ComparisonView;
-import io.lifeboat.console.application.comparison.ComparisonView.Column;
-import io.lifeboat.console.application.comparison.Figure;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
+import io.lifeboat.console.application.scenario.comparison.Figure;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.comparison;
 
-import io.lifeboat.console.application.comparison.ComparisonView;
-import io.lifeboat.console.application.comparison.ComparisonView.Column;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Look;

@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.comparison;
 
-import io.lifeboat.console.application.comparison.ComparisonView;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;

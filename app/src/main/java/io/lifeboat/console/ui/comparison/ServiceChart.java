@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.comparison;
 
-import io.lifeboat.console.application.comparison.ComparisonView.Column;
-import io.lifeboat.console.application.comparison.ComparisonView.Mark;
-import io.lifeboat.console.application.comparison.ComparisonView.Moment;
-import io.lifeboat.console.application.comparison.Figure;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.Mark;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.Moment;
+import io.lifeboat.console.application.scenario.comparison.Figure;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Fonts;

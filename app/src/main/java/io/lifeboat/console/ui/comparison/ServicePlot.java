@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.comparison;
 
-import io.lifeboat.console.application.comparison.ComparisonView;
-import io.lifeboat.console.application.comparison.ComparisonView.Moment;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.Moment;
 
 /**
  * The scales that all charts of a comparison share.

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.comparison;
 
 import io.lifeboat.cluster.model.Role;
-import io.lifeboat.console.application.comparison.RingCourse;
+import io.lifeboat.console.application.scenario.comparison.RingCourse;
 import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.control.RoleMark;
 import io.lifeboat.console.ui.i18n.I18n;

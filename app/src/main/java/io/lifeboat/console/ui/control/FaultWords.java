@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.control;
 
 import io.lifeboat.cluster.model.FaultPhase;
-import io.lifeboat.console.application.narration.Wording;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.timeline.FaultSpan;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TimelineMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.degradation;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.console.application.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationWords;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;

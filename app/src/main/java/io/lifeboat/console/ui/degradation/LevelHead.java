@@ -6,7 +6,7 @@ import io.lifeboat.cluster.command.SwitchCommand.SetTolerance;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.command.OperatorName;
-import io.lifeboat.console.application.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationWords;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;

@@ -2,8 +2,8 @@ package io.lifeboat.console.ui.degradation;
 
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.SwitchPosition;
-import io.lifeboat.console.application.narration.DegradationWords;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
+import io.lifeboat.console.application.state.narration.DegradationWords;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.degradation.DegradationModel.Row;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;

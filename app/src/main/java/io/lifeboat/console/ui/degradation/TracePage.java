@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.degradation;
 
-import io.lifeboat.console.application.narration.DegradationWords;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
+import io.lifeboat.console.application.state.narration.DegradationWords;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;

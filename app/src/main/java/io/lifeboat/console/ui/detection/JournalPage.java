@@ -2,8 +2,8 @@ package io.lifeboat.console.ui.detection;
 
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.narration.RecoveryWords;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.RecoveryWords;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.detection.JournalModel.Strip;
 import io.lifeboat.console.ui.display.Display;

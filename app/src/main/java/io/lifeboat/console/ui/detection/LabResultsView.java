@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.detection;
 
-import io.lifeboat.console.application.lab.LabAnswer;
+import io.lifeboat.console.application.training.lab.LabAnswer;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.detection;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.narration.RecoveryWords;
+import io.lifeboat.console.application.state.narration.RecoveryWords;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Lengths;
 import io.lifeboat.console.ui.detection.DetectionModel.Cell;

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.console.application.narration.SwitchWords;
+import io.lifeboat.console.application.state.narration.SwitchWords;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;

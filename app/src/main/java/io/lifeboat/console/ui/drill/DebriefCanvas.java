@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.drill;
 
-import io.lifeboat.console.application.drill.Debrief;
-import io.lifeboat.console.application.drill.Debrief.Lane;
-import io.lifeboat.console.application.drill.Debrief.Mark;
-import io.lifeboat.console.application.drill.Debrief.Seen;
-import io.lifeboat.console.application.drill.Debrief.Span;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.training.drill.Debrief;
+import io.lifeboat.console.application.training.drill.Debrief.Lane;
+import io.lifeboat.console.application.training.drill.Debrief.Mark;
+import io.lifeboat.console.application.training.drill.Debrief.Seen;
+import io.lifeboat.console.application.training.drill.Debrief.Span;
 import io.lifeboat.console.ui.control.HoverCard;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Fonts;

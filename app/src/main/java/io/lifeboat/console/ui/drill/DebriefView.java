@@ -1,13 +1,13 @@
 package io.lifeboat.console.ui.drill;
 
-import io.lifeboat.console.application.drill.Debrief;
-import io.lifeboat.console.application.drill.Drill;
-import io.lifeboat.console.application.drill.DrillDesk;
-import io.lifeboat.console.application.drill.DrillScore;
-import io.lifeboat.console.application.drill.DrillWords;
-import io.lifeboat.console.application.drill.Lesson;
-import io.lifeboat.console.application.drill.TaskState;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.training.drill.Debrief;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.DrillWords;
+import io.lifeboat.console.application.training.drill.Lesson;
+import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.TabGroup;
 import io.lifeboat.console.ui.i18n.I18n;

@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.drill.DrillDesk;
-import io.lifeboat.console.application.drill.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;

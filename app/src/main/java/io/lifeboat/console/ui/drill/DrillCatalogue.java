@@ -1,12 +1,12 @@
 package io.lifeboat.console.ui.drill;
 
-import io.lifeboat.console.application.drill.DrillDesk;
-import io.lifeboat.console.application.drill.DrillDesk.Offer;
-import io.lifeboat.console.application.drill.DrillHistory;
-import io.lifeboat.console.application.drill.Grade;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillDesk.Offer;
+import io.lifeboat.console.application.training.drill.DrillHistory;
+import io.lifeboat.console.application.training.drill.Grade;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.i18n.I18n;

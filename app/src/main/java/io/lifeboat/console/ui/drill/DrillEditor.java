@@ -1,12 +1,12 @@
 package io.lifeboat.console.ui.drill;
 
-import io.lifeboat.console.application.drill.Drill;
-import io.lifeboat.console.application.drill.DrillDesk;
-import io.lifeboat.console.application.drill.DrillDesk.Offer;
-import io.lifeboat.console.application.drill.DrillFiles;
-import io.lifeboat.console.application.drill.DrillFiles.Mistake;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillDesk.Offer;
+import io.lifeboat.console.application.training.drill.DrillFiles;
+import io.lifeboat.console.application.training.drill.DrillFiles.Mistake;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;

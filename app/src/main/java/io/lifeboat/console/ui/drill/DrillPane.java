@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.drill;
 
-import io.lifeboat.console.application.drill.DrillDesk;
-import io.lifeboat.console.application.drill.DrillView;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Look;
 import java.util.EnumMap;

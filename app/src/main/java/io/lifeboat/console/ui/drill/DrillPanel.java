@@ -1,17 +1,17 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.drill.Diagnosis;
-import io.lifeboat.console.application.drill.DrillDesk;
-import io.lifeboat.console.application.drill.DrillView;
-import io.lifeboat.console.application.drill.DrillView.Phase;
-import io.lifeboat.console.application.drill.DrillWords;
-import io.lifeboat.console.application.drill.TaskState;
-import io.lifeboat.console.application.drill.TaskState.Stage;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Diagnosis;
+import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.DrillView.Phase;
+import io.lifeboat.console.application.training.drill.DrillWords;
+import io.lifeboat.console.application.training.drill.TaskState;
+import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.LiveScroll;
 import io.lifeboat.console.ui.i18n.I18n;

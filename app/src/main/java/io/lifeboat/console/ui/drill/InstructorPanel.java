@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.drill;
 
-import io.lifeboat.console.application.drill.DrillDesk;
-import io.lifeboat.console.application.drill.DrillView;
-import io.lifeboat.console.application.instructor.InitialCondition;
-import io.lifeboat.console.application.instructor.InstructorDesk;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.instructor.InitialCondition;
+import io.lifeboat.console.application.training.instructor.InstructorDesk;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.time.Instant;

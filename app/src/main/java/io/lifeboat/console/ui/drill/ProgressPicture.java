@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.drill;
 
-import io.lifeboat.console.application.drill.DrillHistory.Done;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.training.drill.DrillHistory.Done;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Fonts;
 import io.lifeboat.console.ui.theme.Look;

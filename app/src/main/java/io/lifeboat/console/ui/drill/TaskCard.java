@@ -1,12 +1,12 @@
 package io.lifeboat.console.ui.drill;
 
-import io.lifeboat.console.application.drill.DrillDesk;
-import io.lifeboat.console.application.drill.DrillTask;
-import io.lifeboat.console.application.drill.DrillWords;
-import io.lifeboat.console.application.drill.TaskState;
-import io.lifeboat.console.application.drill.TaskState.Stage;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillTask;
+import io.lifeboat.console.application.training.drill.DrillWords;
+import io.lifeboat.console.application.training.drill.TaskState;
+import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;

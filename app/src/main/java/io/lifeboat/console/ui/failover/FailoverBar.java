@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.failover;
 
-import io.lifeboat.console.application.failover.FailoverRow;
-import io.lifeboat.console.application.failover.FailoverTable;
-import io.lifeboat.console.application.failover.Milestone;
-import io.lifeboat.console.application.failover.Reading;
-import io.lifeboat.console.application.failover.Reading.Known;
-import io.lifeboat.console.application.failover.Reading.SoFar;
+import io.lifeboat.console.application.state.failover.FailoverRow;
+import io.lifeboat.console.application.state.failover.FailoverTable;
+import io.lifeboat.console.application.state.failover.Milestone;
+import io.lifeboat.console.application.state.failover.Reading;
+import io.lifeboat.console.application.state.failover.Reading.Known;
+import io.lifeboat.console.application.state.failover.Reading.SoFar;
 import io.lifeboat.console.ui.theme.Palette;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;

@@ -1,10 +1,10 @@
 package io.lifeboat.console.ui.failover;
 
-import io.lifeboat.console.application.failover.FailoverRow;
-import io.lifeboat.console.application.failover.FailoverTable;
-import io.lifeboat.console.application.failover.Milestone;
-import io.lifeboat.console.application.failover.Reading;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.failover.FailoverRow;
+import io.lifeboat.console.application.state.failover.FailoverTable;
+import io.lifeboat.console.application.state.failover.Milestone;
+import io.lifeboat.console.application.state.failover.Reading;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.i18n.FailoverMsg;
 import io.lifeboat.console.ui.i18n.I18n;

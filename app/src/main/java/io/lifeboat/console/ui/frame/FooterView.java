@@ -2,10 +2,10 @@ package io.lifeboat.console.ui.frame;
 
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.console.application.narration.Explanations;
-import io.lifeboat.console.application.narration.Wording;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.Explanations;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;

@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.fx;
 
-import io.lifeboat.console.application.smoke.Responsiveness;
+import io.lifeboat.console.application.diagnostics.smoke.Responsiveness;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;

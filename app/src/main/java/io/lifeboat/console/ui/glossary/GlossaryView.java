@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.glossary;
 
-import io.lifeboat.console.application.glossary.Glossary;
-import io.lifeboat.console.application.glossary.Term;
 import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.training.glossary.Glossary;
+import io.lifeboat.console.application.training.glossary.Term;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;

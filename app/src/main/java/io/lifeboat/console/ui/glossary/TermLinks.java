@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.glossary;
 
-import io.lifeboat.console.application.glossary.Glossary;
-import io.lifeboat.console.application.glossary.Term;
+import io.lifeboat.console.application.training.glossary.Glossary;
+import io.lifeboat.console.application.training.glossary.Term;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.function.Consumer;

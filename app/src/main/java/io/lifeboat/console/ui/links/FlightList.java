@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.links;
 
 import io.lifeboat.cluster.command.NemesisCommand.ActOnMessage;
 import io.lifeboat.cluster.model.MessageAction;
-import io.lifeboat.console.application.narration.LinkWording;
+import io.lifeboat.console.application.state.narration.LinkWording;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Lengths;
 import io.lifeboat.console.ui.i18n.I18n;

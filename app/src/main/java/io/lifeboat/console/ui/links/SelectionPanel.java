@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.links;
 
 import io.lifeboat.cluster.model.Link;
-import io.lifeboat.console.application.narration.LinkNames;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LinkView;
+import io.lifeboat.console.application.state.narration.LinkNames;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;

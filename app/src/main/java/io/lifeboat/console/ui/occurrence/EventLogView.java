@@ -2,12 +2,12 @@ package io.lifeboat.console.ui.occurrence;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.glossary.Glossary;
-import io.lifeboat.console.application.glossary.Term;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.training.glossary.Glossary;
+import io.lifeboat.console.application.training.glossary.Term;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.overview;
 
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.narration.Wording;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;

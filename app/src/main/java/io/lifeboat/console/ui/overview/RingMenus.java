@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.overview;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.narration.LinkNames;
+import io.lifeboat.console.application.state.narration.LinkNames;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;

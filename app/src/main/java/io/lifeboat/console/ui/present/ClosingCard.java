@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.present;
 
-import io.lifeboat.console.application.demo.Demo;
-import io.lifeboat.console.application.demo.StageFigures;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.demo.StageFigures;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import javafx.scene.control.Label;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.present;
 
-import io.lifeboat.console.application.demo.DemoPictures;
-import io.lifeboat.console.application.demo.DemoRun;
+import io.lifeboat.console.application.training.demo.DemoPictures;
+import io.lifeboat.console.application.training.demo.DemoRun;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 

@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.present;
 
-import io.lifeboat.console.application.headline.WriteCount;
+import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Lengths;

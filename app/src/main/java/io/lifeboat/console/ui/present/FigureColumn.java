@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.present;
 
-import io.lifeboat.console.application.demo.StageFigures;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.training.demo.StageFigures;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import io.lifeboat.console.ui.log.LogEndsView;

@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.present;
 
-import io.lifeboat.console.application.demo.Demo;
-import io.lifeboat.console.application.demo.SlowMotion;
-import io.lifeboat.console.application.reducer.RecentFacts;
+import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.demo.SlowMotion;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import org.jspecify.annotations.Nullable;

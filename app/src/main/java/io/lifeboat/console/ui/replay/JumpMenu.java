@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.replay;
 
-import io.lifeboat.console.application.replay.Landmark;
-import io.lifeboat.console.application.replay.Landmark.Kind;
-import io.lifeboat.console.application.replay.ReplayPlayer;
+import io.lifeboat.console.application.recording.replay.Landmark;
+import io.lifeboat.console.application.recording.replay.Landmark.Kind;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;

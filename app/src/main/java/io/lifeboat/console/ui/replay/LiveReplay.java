@@ -2,9 +2,9 @@ package io.lifeboat.console.ui.replay;
 
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.console.application.command.CommandService;
-import io.lifeboat.console.application.replay.RecordingIndex;
-import io.lifeboat.console.application.replay.ReplayPlayer;
-import io.lifeboat.console.application.replay.ReplayPlayer.Standing;
+import io.lifeboat.console.application.recording.replay.RecordingIndex;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer.Standing;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.fx.FxThread;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.replay;
 
-import io.lifeboat.console.application.replay.ReplayPlayer;
-import io.lifeboat.console.application.report.ReportFormat;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer;
+import io.lifeboat.console.application.recording.report.ReportFormat;
 import java.util.function.Consumer;
 
 /**

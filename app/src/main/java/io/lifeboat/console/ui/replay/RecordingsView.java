@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.replay;
 
-import io.lifeboat.console.application.archive.RecordingsDesk;
 import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.report.ReportFormat;
+import io.lifeboat.console.application.recording.archive.RecordingsDesk;
+import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.Text;

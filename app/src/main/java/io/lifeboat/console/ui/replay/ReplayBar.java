@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.replay;
 
 import io.lifeboat.console.application.recording.Recorder;
-import io.lifeboat.console.application.replay.Landmark;
-import io.lifeboat.console.application.replay.RecordingIndex.Progress;
-import io.lifeboat.console.application.replay.ReplayPlayer;
-import io.lifeboat.console.application.replay.ReplayPlayer.Standing;
-import io.lifeboat.console.application.replay.ReplaySpeed;
+import io.lifeboat.console.application.recording.replay.Landmark;
+import io.lifeboat.console.application.recording.replay.RecordingIndex.Progress;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer.Standing;
+import io.lifeboat.console.application.recording.replay.ReplaySpeed;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.I18n;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.replay;
 
-import io.lifeboat.console.application.replay.ReplayPlayer;
-import io.lifeboat.console.application.replay.ReplayPlayer.Standing;
-import io.lifeboat.console.application.report.ReportFormat;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer.Standing;
+import io.lifeboat.console.application.recording.report.ReportFormat;
 import org.jspecify.annotations.Nullable;
 
 /** The source of a replay bar: a recording or the live run. Confined to the JavaFX thread. */

@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.replay;
 
-import io.lifeboat.console.application.report.ReportFormat;
+import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.function.Consumer;

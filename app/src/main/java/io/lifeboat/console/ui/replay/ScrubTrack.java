@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.replay;
 
-import io.lifeboat.console.application.replay.Landmark;
+import io.lifeboat.console.application.recording.replay.Landmark;
 import io.lifeboat.console.ui.theme.Look;
 import io.lifeboat.console.ui.theme.Palette;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.lifeboat.console.ui.safety;
 
-import io.lifeboat.console.application.linearizability.ConflictLayout;
-import io.lifeboat.console.application.linearizability.ConflictLayout.Band;
-import io.lifeboat.console.application.linearizability.ConflictLayout.Bar;
-import io.lifeboat.console.application.linearizability.ConflictLayout.Lane;
-import io.lifeboat.console.application.linearizability.ConflictLayout.Tick;
+import io.lifeboat.console.application.recording.linearizability.ConflictLayout;
+import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Band;
+import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Bar;
+import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Lane;
+import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Tick;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.AccessibleRole;

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.safety;
 
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.console.application.narration.SwitchWords;
+import io.lifeboat.console.application.state.narration.SwitchWords;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.i18n.I18n;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.safety;
 
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.console.application.linearizability.ShownConflict;
+import io.lifeboat.console.application.recording.linearizability.ShownConflict;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SafetyMsg;
 import io.lifeboat.console.application.state.SafetyView.Judgement;

@@ -1,12 +1,12 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.alarm.AlarmAction;
-import io.lifeboat.console.application.alarm.AlarmDisplay;
-import io.lifeboat.console.application.alarm.AlarmKey;
-import io.lifeboat.console.application.alarm.AlarmLine;
-import io.lifeboat.console.application.alarm.AlarmsView;
-import io.lifeboat.console.application.alarm.ShelfTime;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.state.alarm.AlarmDisplay;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.AlarmsView;
+import io.lifeboat.console.application.state.alarm.ShelfTime;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.alarm.AlarmOperator;
 import io.lifeboat.console.ui.display.Display;

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
-import io.lifeboat.console.application.alarm.AlarmAction;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
 import io.lifeboat.console.ui.display.Display;

@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.shell;
 
-import io.lifeboat.console.application.comparison.ComparisonDesk;
-import io.lifeboat.console.application.failover.FailoverRow;
 import io.lifeboat.console.application.policy.PolicyDesk;
+import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.failover.FailoverRow;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;

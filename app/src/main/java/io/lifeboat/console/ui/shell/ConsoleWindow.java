@@ -1,18 +1,18 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.cluster.model.Placement;
-import io.lifeboat.console.application.alarm.AlarmAction;
 import io.lifeboat.console.application.command.ClusterChoice;
 import io.lifeboat.console.application.command.CommandService;
-import io.lifeboat.console.application.comparison.ComparisonDesk;
-import io.lifeboat.console.application.demo.Demo;
-import io.lifeboat.console.application.drill.DrillDesk;
-import io.lifeboat.console.application.headline.Headline;
-import io.lifeboat.console.application.instructor.InstructorDesk;
 import io.lifeboat.console.application.policy.PolicyDesk;
-import io.lifeboat.console.application.reducer.RecentFacts;
+import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.tour.Tour;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.state.reducer.RecentFacts;
+import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.instructor.InstructorDesk;
+import io.lifeboat.console.application.training.tour.Tour;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.action.Actions.Refused;
 import io.lifeboat.console.ui.alarm.AlarmBanner;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.shell;
 
-import io.lifeboat.console.application.drill.DrillDesk;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
+import io.lifeboat.console.application.training.drill.DrillDesk;
 import io.lifeboat.console.ui.control.Deck;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.display.Display;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.InstructorMsg;
-import io.lifeboat.console.application.tour.Tour;
+import io.lifeboat.console.application.training.tour.Tour;
 import io.lifeboat.console.ui.frame.MessageLine;
 import io.lifeboat.console.ui.glossary.GlossaryView;
 import io.lifeboat.console.ui.i18n.I18n;

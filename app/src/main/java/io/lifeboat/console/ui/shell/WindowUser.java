@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.shell;
 
-import io.lifeboat.console.application.drill.DrillDesk;
-import io.lifeboat.console.application.instructor.InstructorDesk;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.instructor.InstructorDesk;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.drill.DrillPane;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.status;
 
-import io.lifeboat.console.application.headline.Headline;
-import io.lifeboat.console.application.narration.DegradationWords;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.state.narration.DegradationWords;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Fonts;

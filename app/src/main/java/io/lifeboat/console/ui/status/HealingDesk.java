@@ -1,10 +1,10 @@
 package io.lifeboat.console.ui.status;
 
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
-import io.lifeboat.console.application.alarm.AlarmAction;
-import io.lifeboat.console.application.headline.Headline;
-import io.lifeboat.console.application.healing.Healing;
+import io.lifeboat.console.application.command.healing.Healing;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.display.Display;

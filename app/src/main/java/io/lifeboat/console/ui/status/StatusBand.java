@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.status;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.console.application.headline.Headline;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;

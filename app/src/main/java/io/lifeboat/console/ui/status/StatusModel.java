@@ -2,14 +2,14 @@ package io.lifeboat.console.ui.status;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
-import io.lifeboat.console.application.headline.WriteCount;
-import io.lifeboat.console.application.narration.DegradationWords;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.RunView;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.headline.WriteCount;
+import io.lifeboat.console.application.state.narration.DegradationWords;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;

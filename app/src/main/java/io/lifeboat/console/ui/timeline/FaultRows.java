@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.timeline;
 
-import io.lifeboat.console.application.timeline.FaultSpan;
+import io.lifeboat.console.application.state.timeline.FaultSpan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

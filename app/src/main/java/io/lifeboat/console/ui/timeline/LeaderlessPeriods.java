@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.timeline;
 
-import io.lifeboat.console.application.timeline.Interval;
-import io.lifeboat.console.application.timeline.LeadershipSpan;
+import io.lifeboat.console.application.state.timeline.Interval;
+import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import java.util.ArrayList;
 import java.util.List;
 

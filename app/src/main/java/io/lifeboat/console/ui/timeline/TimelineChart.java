@@ -2,8 +2,8 @@ package io.lifeboat.console.ui.timeline;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.timeline.NodeLanes;
-import io.lifeboat.console.application.timeline.TimelineView;
+import io.lifeboat.console.application.state.timeline.NodeLanes;
+import io.lifeboat.console.application.state.timeline.TimelineView;
 import io.lifeboat.console.ui.control.HoverCard;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;

@@ -1,10 +1,10 @@
 package io.lifeboat.console.ui.timeline;
 
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.timeline.FaultSpan;
-import io.lifeboat.console.application.timeline.NodeLanes;
-import io.lifeboat.console.application.timeline.TimelineMark;
-import io.lifeboat.console.application.timeline.TimelineView;
+import io.lifeboat.console.application.state.timeline.FaultSpan;
+import io.lifeboat.console.application.state.timeline.NodeLanes;
+import io.lifeboat.console.application.state.timeline.TimelineMark;
+import io.lifeboat.console.application.state.timeline.TimelineView;
 import io.lifeboat.console.ui.control.Clips;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TimelineMsg;

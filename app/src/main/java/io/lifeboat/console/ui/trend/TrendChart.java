@@ -2,8 +2,8 @@ package io.lifeboat.console.ui.trend;
 
 import io.lifeboat.console.application.state.AdmissionTrends;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.timeline.FaultSpan;
-import io.lifeboat.console.application.trend.Series;
+import io.lifeboat.console.application.state.timeline.FaultSpan;
+import io.lifeboat.console.application.state.trend.Series;
 import io.lifeboat.console.ui.control.FaultWords;
 import io.lifeboat.console.ui.control.HoverCard;
 import io.lifeboat.console.ui.i18n.I18n;

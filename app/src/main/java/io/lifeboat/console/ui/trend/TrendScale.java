@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.trend;
 
-import io.lifeboat.console.application.trend.Series;
+import io.lifeboat.console.application.state.trend.Series;
 
 /** Computes a chart's axis range and last value. */
 final class TrendScale {

@@ -16,7 +16,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.command.OperatorName;
-import io.lifeboat.console.application.reducer.ConsoleStore;
+import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
-import io.lifeboat.console.application.reducer.ConsoleReducer;
+import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

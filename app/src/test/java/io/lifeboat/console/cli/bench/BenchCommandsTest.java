@@ -3,10 +3,10 @@ package io.lifeboat.console.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.scenario.RunLimits;
-import io.lifeboat.console.application.bench.AgeStep;
-import io.lifeboat.console.application.bench.Ageing;
-import io.lifeboat.console.application.bench.ConsoleCost;
-import io.lifeboat.console.application.bench.CpuGroup;
+import io.lifeboat.console.application.diagnostics.bench.AgeStep;
+import io.lifeboat.console.application.diagnostics.bench.Ageing;
+import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
+import io.lifeboat.console.application.diagnostics.bench.CpuGroup;
 import io.lifeboat.console.cli.LifeboatCommand;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.Terminal;

@@ -3,9 +3,9 @@ package io.lifeboat.console.cli.installation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
+import io.lifeboat.console.application.diagnostics.smoke.SmokeStep;
 import io.lifeboat.console.application.settings.Places;
-import io.lifeboat.console.application.smoke.SmokeProgress;
-import io.lifeboat.console.application.smoke.SmokeStep;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.LifeboatCommand;

@@ -2,12 +2,12 @@ package io.lifeboat.console.ui.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.console.application.comparison.ComparedCluster;
-import io.lifeboat.console.application.comparison.ComparedRuns;
-import io.lifeboat.console.application.comparison.ComparisonDesk;
-import io.lifeboat.console.application.comparison.ComparisonView;
-import io.lifeboat.console.application.comparison.ComparisonView.Column;
-import io.lifeboat.console.application.comparison.ComparisonView.Moment;
+import io.lifeboat.console.application.scenario.comparison.ComparedCluster;
+import io.lifeboat.console.application.scenario.comparison.ComparedRuns;
+import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.Moment;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.trend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.console.application.trend.Series;
+import io.lifeboat.console.application.state.trend.Series;
 import org.junit.jupiter.api.Test;
 
 /** The axis of a chart. */

@@ -1,6 +1,6 @@
 package io.lifeboat.console.architecture.canary.application.state;
 
-import io.lifeboat.console.architecture.canary.application.reducer.Folds;
+import io.lifeboat.console.architecture.canary.application.state.reducer.Folds;
 
 /** Wrong on purpose: a value that knows how it is made. */
 public record KnowsItsReducer(Folds reducer) {}

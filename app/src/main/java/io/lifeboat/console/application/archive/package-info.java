@@ -1,5 +1,0 @@
-/** The list of recordings in the window: report, rename, export and delete. */
-@NullMarked
-package io.lifeboat.console.application.archive;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Automatic demonstrations on the console's cluster. */
-@NullMarked
-package io.lifeboat.console.application.demo;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Drills: malfunctions that the trainee must find and repair, and their scoring from facts. The
- * format is documented in docs/drills.md.
- */
-@NullMarked
-package io.lifeboat.console.application.drill;
-
-import org.jspecify.annotations.NullMarked;

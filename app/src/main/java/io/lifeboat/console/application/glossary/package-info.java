@@ -1,5 +1,0 @@
-/** The glossary, and the search for its terms in texts on the screen. */
-@NullMarked
-package io.lifeboat.console.application.glossary;
-
-import org.jspecify.annotations.NullMarked;

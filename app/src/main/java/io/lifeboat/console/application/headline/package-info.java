@@ -1,5 +1,0 @@
-/** The sentence that says what just happened and why. */
-@NullMarked
-package io.lifeboat.console.application.headline;
-
-import org.jspecify.annotations.NullMarked;

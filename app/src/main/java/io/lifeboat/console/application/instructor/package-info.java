@@ -1,8 +1,0 @@
-/**
- * Exercises with an instructor, who sees everything and injects faults, and a trainee, who sees
- * what an operator sees. Also the checkpoints to which they can return.
- */
-@NullMarked
-package io.lifeboat.console.application.instructor;
-
-import org.jspecify.annotations.NullMarked;

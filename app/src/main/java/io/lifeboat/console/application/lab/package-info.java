@@ -1,8 +1,0 @@
-/**
- * The checksum laboratory: injects an error many times and counts how often each algorithm misses
- * it.
- */
-@NullMarked
-package io.lifeboat.console.application.lab;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Describes in sentences what happened in the cluster and why: the event log. */
-@NullMarked
-package io.lifeboat.console.application.narration;
-
-import org.jspecify.annotations.NullMarked;

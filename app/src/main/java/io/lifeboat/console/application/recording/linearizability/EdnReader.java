@@ -1,0 +1,281 @@
+package io.lifeboat.console.application.recording.linearizability;
+
+import io.lifeboat.console.application.recording.linearizability.Edn.Form;
+import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads EDN (github.com/edn-format/edn) as it occurs in histories, including namespaced maps,
+ * tagged values such as records, metadata, and values that {@code #_} skips.
+ */
+final class EdnReader {
+  private static final int MOST_DEEP = 100;
+  private static final String ENDS_A_WORD = "()[]{}\";,";
+
+  private final String text;
+  private final int end;
+  private int at;
+  private long line;
+  private int lineStart;
+  private int deep;
+  private @Nullable Receiver receiver;
+
+  /** Receives the parsed values. */
+  interface Receiver {
+    void take(Edn value) throws HistoryMistakeException;
+  }
+
+  EdnReader(String text) {
+    this(text, 0, text.length(), 1, 0);
+  }
+
+  /**
+   * Reads a part of a text.
+   *
+   * @param line the number of the line in which the part starts
+   * @param lineStart where that line starts
+   */
+  EdnReader(String text, int from, int to, long line, int lineStart) {
+    this.text = text;
+    this.at = from;
+    this.end = to;
+    this.line = line;
+    this.lineStart = lineStart;
+  }
+
+  /** The value that a user typed. What is not exactly one value is taken as a string. */
+  static Edn valueOrString(String typed) {
+    Edn string = new Edn(Form.STRING, typed, List.of(), 1, 1);
+    try {
+      EdnReader reader = new EdnReader(typed);
+      Edn value = reader.next();
+      return value == null || reader.hasMoreText() ? string : value;
+    } catch (HistoryMistakeException _) {
+      return string;
+    }
+  }
+
+  /** The next value, or null at the end. */
+  @Nullable Edn next() throws HistoryMistakeException {
+    skip();
+    return at >= end ? null : value();
+  }
+
+  /** Whether more than spaces follow, be it EDN or not. */
+  boolean hasMoreText() {
+    return !text.substring(at, end).isBlank();
+  }
+
+  /**
+   * Reads all values. The maps of an outermost list come one by one, because it may be very long.
+   */
+  void readAll(Receiver to) throws HistoryMistakeException {
+    receiver = to;
+    for (Edn value = next(); value != null; value = next()) {
+      to.take(value);
+    }
+  }
+
+  private Edn value() throws HistoryMistakeException {
+    long valueLine = line;
+    int column = column();
+    char first = text.charAt(at);
+    return switch (first) {
+      case '(', '[' -> collection(Form.LIST, first == '(' ? ')' : ']');
+      case '{' -> collection(Form.MAP, '}');
+      case '"' -> new Edn(Form.STRING, string(false), List.of(), valueLine, column);
+      case '#' -> tagged();
+      case '^' -> {
+        at++;
+        required();
+        yield required();
+      }
+      case ')', ']', '}' ->
+          throw mistake(LinearizabilityMsg.MISTAKE_UNEXPECTED, String.valueOf(first));
+      default -> word(valueLine, column);
+    };
+  }
+
+  /** The value that must follow here. */
+  Edn required() throws HistoryMistakeException {
+    if (++deep > MOST_DEEP) {
+      throw mistake(LinearizabilityMsg.MISTAKE_TOO_DEEP);
+    }
+    Edn value = next();
+    if (value == null) {
+      throw mistake(LinearizabilityMsg.MISTAKE_ENDS_EARLY);
+    }
+    deep--;
+    return value;
+  }
+
+  private Edn collection(Form kind, char close) throws HistoryMistakeException {
+    long openLine = line;
+    int openColumn = column();
+    at++;
+    if (++deep > MOST_DEEP) {
+      throw mistake(LinearizabilityMsg.MISTAKE_TOO_DEEP);
+    }
+    List<Edn> items = new ArrayList<>();
+    for (skip(); at < end && text.charAt(at) != close; skip()) {
+      Edn item = value();
+      if (receiver != null
+          && deep == 1
+          && kind == Form.LIST
+          && items.isEmpty()
+          && item.is(Form.MAP)) {
+        receiver.take(item);
+      } else {
+        items.add(item);
+      }
+    }
+    if (at >= end) {
+      throw new HistoryMistakeException(
+          openLine, openColumn, Text.of(LinearizabilityMsg.MISTAKE_NOT_CLOSED));
+    }
+    at++;
+    deep--;
+    if (kind == Form.MAP && items.size() % 2 != 0) {
+      throw new HistoryMistakeException(
+          openLine, openColumn, Text.of(LinearizabilityMsg.MISTAKE_ODD_MAP));
+    }
+    return new Edn(kind, "", items, openLine, openColumn);
+  }
+
+  /** After {@code #}: a set, a pattern, a namespaced map, or a tag with its value. */
+  private Edn tagged() throws HistoryMistakeException {
+    at++;
+    if (at >= end) {
+      throw mistake(LinearizabilityMsg.MISTAKE_ENDS_EARLY);
+    }
+    if (text.charAt(at) == '{') {
+      return collection(Form.SET, '}');
+    }
+    if (text.charAt(at) == '#' || text.charAt(at) == '\'') {
+      return word(line, column()); // ##Inf, or a var
+    }
+    if (text.charAt(at) == '"') {
+      long patternLine = line;
+      int column = column();
+      return new Edn(Form.STRING, string(true), List.of(), patternLine, column);
+    }
+    word(line, column());
+    return required();
+  }
+
+  /**
+   * Reads a string.
+   *
+   * @param isPattern whether it is a regular expression, which has escapes that strings lack
+   */
+  private String string(boolean isPattern) throws HistoryMistakeException {
+    long openLine = line;
+    int openColumn = column();
+    StringBuilder out = new StringBuilder();
+    for (at++; at < end; at++) {
+      char next = text.charAt(at);
+      if (next == '"') {
+        at++;
+        return out.toString();
+      }
+      if (next == '\\' && at + 1 < end) {
+        at++;
+        out.append(isPattern ? text.charAt(at) : escaped());
+      } else {
+        out.append(next);
+        countLine(next, at + 1);
+      }
+    }
+    throw new HistoryMistakeException(
+        openLine, openColumn, Text.of(LinearizabilityMsg.MISTAKE_NOT_CLOSED));
+  }
+
+  private char escaped() throws HistoryMistakeException {
+    char escape = text.charAt(at);
+    return switch (escape) {
+      case 'n' -> '\n';
+      case 't' -> '\t';
+      case 'r' -> '\r';
+      case 'b' -> '\b';
+      case 'f' -> '\f';
+      case '"', '\\', '/', '\'' -> escape;
+      case 'u' -> {
+        String digits = text.substring(at + 1, Math.min(end, at + 5));
+        if (!digits.matches("[0-9a-fA-F]{4}")) {
+          throw mistake(LinearizabilityMsg.MISTAKE_ESCAPE, "\\u" + digits);
+        }
+        at += 4;
+        yield (char) Integer.parseInt(digits, 16);
+      }
+      default -> throw mistake(LinearizabilityMsg.MISTAKE_ESCAPE, "\\" + escape);
+    };
+  }
+
+  private Edn word(long wordLine, int column) {
+    int from = at;
+    boolean character = text.charAt(at) == '\\';
+    at += character ? Math.min(2, end - at) : 1;
+    while (at < end && isOfAWord(text.charAt(at))) {
+      at++;
+    }
+    String word = text.substring(from, at);
+    if (word.equals("nil")) {
+      return new Edn(Form.NIL, word, List.of(), wordLine, column);
+    }
+    if (word.charAt(0) != ':') {
+      return new Edn(Form.WORD, word, List.of(), wordLine, column);
+    }
+    int start = word.lastIndexOf('/') + 1;
+    while (word.startsWith(":", start)) {
+      start++;
+    }
+    String name = word.substring(start);
+    return new Edn(Form.KEYWORD, name, List.of(), wordLine, column);
+  }
+
+  /** Skips spaces, commas, comments, and the value after {@code #_}. */
+  private void skip() throws HistoryMistakeException {
+    while (at < end) {
+      char next = text.charAt(at);
+      if (isSpace(next) || next == ',') {
+        at++;
+        countLine(next, at);
+      } else if (next == ';' || text.startsWith("#!", at)) {
+        while (at < end && text.charAt(at) != '\n') {
+          at++;
+        }
+      } else if (text.startsWith("#_", at)) {
+        at += 2;
+        required();
+      } else {
+        return;
+      }
+    }
+  }
+
+  private static boolean isOfAWord(char character) {
+    return Character.isLetterOrDigit(character)
+        || (!isSpace(character) && ENDS_A_WORD.indexOf(character) < 0);
+  }
+
+  private static boolean isSpace(char character) {
+    return Character.isWhitespace(character) || character == '\u00a0' || character == '\ufeff';
+  }
+
+  private void countLine(char character, int after) {
+    if (character == '\n') {
+      line++;
+      lineStart = after;
+    }
+  }
+
+  private int column() {
+    return at - lineStart + 1;
+  }
+
+  private HistoryMistakeException mistake(LinearizabilityMsg key, Object... arguments) {
+    return new HistoryMistakeException(line, column(), Text.of(key, arguments));
+  }
+}

@@ -1,0 +1,71 @@
+package io.lifeboat.console.application.recording.linearizability;
+
+import io.lifeboat.cluster.text.NotTextException;
+import io.lifeboat.cluster.text.TextFile;
+import io.lifeboat.console.application.text.Text;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Reads client operations from a file in any supported format. */
+public final class HistoryFile {
+  private static final long MOST_BYTES = 512L * 1024 * 1024;
+  private static final int HEAD_BYTES = 512;
+  private static final Pattern RECORDING =
+      Pattern.compile("\\uFEFF?\\s*\\{\\s*\"(?:lifeboatHistory|startedAt)\"\\s*:");
+  private static final Pattern LONE_RETURN = Pattern.compile("\\r(?!\\n)");
+
+  private HistoryFile() {}
+
+  /**
+   * Reads a Lifeboat recording, operations in EDN or JSON, or Jepsen's log.
+   *
+   * @throws HistoryMistakeException with the position, if the file contains anything else
+   */
+  public static ClientHistory read(Path file, HistoryOptions options)
+      throws IOException, HistoryMistakeException {
+    // A pipe can be read only once.
+    if (Files.isRegularFile(file) && startsLikeRecording(file)) {
+      return RecordedOperations.read(file);
+    }
+    if (Files.size(file) > MOST_BYTES) {
+      throw new HistoryMistakeException(
+          1, 1, Text.of(LinearizabilityMsg.MISTAKE_TOO_LARGE, MOST_BYTES / 1024 / 1024));
+    }
+    return parse(Files.readAllBytes(file), options);
+  }
+
+  private static boolean startsLikeRecording(Path file) throws IOException {
+    try (var in = Files.newInputStream(file)) {
+      byte[] start = in.readNBytes(HEAD_BYTES);
+      Charset charset = Objects.requireNonNullElse(TextFile.utf16(start), StandardCharsets.UTF_8);
+      return RECORDING.matcher(new String(start, charset)).lookingAt();
+    }
+  }
+
+  static ClientHistory parse(byte[] bytes, HistoryOptions options) throws HistoryMistakeException {
+    List<ClientEvent> events = HistoryScanner.events(text(bytes));
+    if (events.stream().allMatch(ClientEvent::isFault)) {
+      throw new HistoryMistakeException(1, 1, Text.of(LinearizabilityMsg.MISTAKE_NONE));
+    }
+    return EventPairs.history(events, options);
+  }
+
+  private static String text(byte[] bytes) throws HistoryMistakeException {
+    try {
+      String text = TextFile.decode(bytes);
+      return text.indexOf('\r') < 0 ? text : LONE_RETURN.matcher(text).replaceAll("\n");
+    } catch (NotTextException e) {
+      HistoryMistakeException mistake =
+          new HistoryMistakeException(
+              e.line(), e.column(), Text.of(LinearizabilityMsg.MISTAKE_NOT_TEXT));
+      mistake.initCause(e);
+      throw mistake;
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.lifeboat.console.application.recording.replay;
+
+import io.lifeboat.console.application.state.reducer.ConsoleReducer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Snapshots of the state at points in a recording, from which any moment can be computed. When
+ * there are too many, every other one is removed, so a recording of any length has at most {@value
+ * #MOST}. Thread-safe.
+ */
+final class Checkpoints {
+  static final int MOST = 512;
+
+  private static final int FIRST_DISTANCE = CoreFolder.STATE_DISTANCE;
+  private static final int LONGEST_FIRST_DISTANCE = 2_048;
+
+  private final List<ConsoleReducer> folds = new ArrayList<>();
+  private int distance;
+
+  /** A state and the number of lines before it. */
+  record Checkpoint(int lines, ConsoleReducer fold) {}
+
+  /**
+   * @param lines about how many lines will come, so that no states are kept only to be removed
+   */
+  Checkpoints(long lines) {
+    distance = FIRST_DISTANCE;
+    while ((long) distance * MOST < lines && distance < LONGEST_FIRST_DISTANCE) {
+      distance *= 2;
+    }
+    folds.add(ConsoleReducer.blank());
+  }
+
+  /** Whether the state after this many lines is the next one to keep. */
+  synchronized boolean isDue(int lines) {
+    return lines == folds.size() * distance;
+  }
+
+  /** Keeps the state that is due. */
+  synchronized void add(ConsoleReducer fold) {
+    folds.add(fold);
+    if (folds.size() > MOST) {
+      List<ConsoleReducer> kept = new ArrayList<>();
+      for (int i = 0; i < folds.size(); i += 2) {
+        kept.add(folds.get(i));
+      }
+      folds.clear();
+      folds.addAll(kept);
+      distance *= 2;
+    }
+  }
+
+  /** The last state with at most this many lines. */
+  synchronized Checkpoint before(int lines) {
+    int at = Math.min(folds.size() - 1, lines / distance);
+    return new Checkpoint(at * distance, folds.get(at));
+  }
+
+  synchronized int distance() {
+    return distance;
+  }
+
+  synchronized int size() {
+    return folds.size();
+  }
+}

@@ -1,0 +1,52 @@
+package io.lifeboat.console.application.recording.replay;
+
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A list of numbers to which one thread appends and which any thread reads. */
+final class LongColumn {
+  private static final int BITS = 14;
+  private static final int CHUNK = 1 << BITS;
+
+  private volatile long[][] chunks = new long[0][];
+  private final AtomicInteger size = new AtomicInteger();
+
+  int size() {
+    return size.get();
+  }
+
+  /** Only one thread may append. */
+  void add(long value) {
+    int at = size.get();
+    long[][] known = chunks;
+    if (at >> BITS == known.length) {
+      known = Arrays.copyOf(known, known.length + 1);
+      known[known.length - 1] = new long[CHUNK];
+      chunks = known;
+    }
+    known[at >> BITS][at & (CHUNK - 1)] = value;
+    size.setRelease(at + 1);
+  }
+
+  long get(int index) {
+    if (index < 0 || index >= size.get()) {
+      throw new IndexOutOfBoundsException(index);
+    }
+    return chunks[index >> BITS][index & (CHUNK - 1)];
+  }
+
+  /** How many of the first numbers are at most this value. The numbers must be sorted. */
+  int countUpTo(long value, int among) {
+    int low = 0;
+    int high = among;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (get(middle) <= value) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+}

@@ -1,0 +1,464 @@
+package io.lifeboat.console.application.recording.replay;
+
+import io.lifeboat.cluster.history.History;
+import io.lifeboat.cluster.history.HistoryDamagedException;
+import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
+import io.lifeboat.cluster.history.HistoryHeader;
+import io.lifeboat.cluster.history.HistoryLine;
+import io.lifeboat.cluster.history.HistoryNote;
+import io.lifeboat.cluster.history.HistoryTape;
+import io.lifeboat.console.application.recording.replay.Checkpoints.Checkpoint;
+import io.lifeboat.console.application.state.reducer.AlarmsAndEvents;
+import io.lifeboat.console.application.state.reducer.ConsoleReducer;
+import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.application.text.Text;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The index of a recording: the position and time of each block of lines, some states, and the
+ * landmarks. It is built in the background, and can be used meanwhile. A recording that is still
+ * being written is followed. Thread-safe.
+ */
+public final class RecordingIndex implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(RecordingIndex.class);
+
+  /** Small, so that the states of the pieces under way fit in the processor's cache. */
+  private static final int PIECE = 64 * 1024;
+
+  /** The two threads that compute states also parse, so a reader needs a core that they leave. */
+  private static final int READERS =
+      Math.clamp(Runtime.getRuntime().availableProcessors() - 2L, 0, 3);
+
+  private static final int AHEAD = 8;
+  private static final int USUAL_LINE_BYTES = 250;
+  private static final long FOLLOW_NANOS = 100_000_000;
+  private static final long CLOSE_LIMIT_MS = 2_000;
+
+  /** How many lines are available at least while the index is paused. */
+  static final int START_LINES = 4_000;
+
+  /** How many lines share an entry, so that the index of a day takes little memory. */
+  static final int BLOCK = 256;
+
+  private final CountDownLatch resumed = new CountDownLatch(1);
+  private final HistoryTape tape;
+  private final boolean follows;
+
+  // The position and the time of the first line of each block
+  private final LongColumn offsets = new LongColumn();
+  private final LongColumn times = new LongColumn();
+
+  private final Checkpoints checkpoints;
+  private final Landmarks landmarks = new Landmarks();
+  private final Thread thread = new Thread(this::build, "replay-index");
+  private volatile Reached reached;
+  private volatile boolean closing;
+
+  /** Used only by the look-ahead thread. */
+  private final CoreFolder core = new CoreFolder();
+
+  // Used by the index thread
+  private int count;
+  private boolean shortOfSpace;
+  private long lastSequence;
+  private long lastMicros;
+  private boolean closed;
+
+  /**
+   * The progress of the index.
+   *
+   * @param lines how many lines are available
+   * @param endMicros the time of the last available line
+   * @param bytesRead how much of the file was read
+   * @param bytes the length of the file
+   * @param complete whether the index is complete
+   * @param end how the recording ends; final once complete
+   * @param shortOfSpace whether facts were left out for lack of space
+   * @param damage why reading stopped, or null
+   */
+  public record Progress(
+      int lines,
+      long endMicros,
+      long bytesRead,
+      long bytes,
+      boolean complete,
+      History.End end,
+      boolean shortOfSpace,
+      @Nullable Damage damage) {
+
+    /** The position of the damage that stopped reading; null if there is none. */
+    public @Nullable Text damageWords() {
+      return damage == null
+          ? null
+          : Text.of(ReplayMsg.STATUS_DAMAGED, damage.line(), damage.column());
+    }
+
+    /** Whether the recording is whole. */
+    public Text endWords() {
+      if (shortOfSpace) {
+        return Text.of(ReplayMsg.STATUS_SHORT_OF_SPACE);
+      }
+      return Text.of(end == History.End.CLOSED ? ReplayMsg.STATUS_WHOLE : ReplayMsg.STATUS_TORN);
+    }
+  }
+
+  /** The progress of the index, and the last state. */
+  record Reached(Progress progress, ConsoleReducer fold) {}
+
+  @SuppressWarnings("ArrayRecordComponent") // returned once, never compared
+  private record Piece(
+      long offset,
+      byte[] bytes,
+      List<HistoryLine> lines,
+      List<Integer> starts,
+      @Nullable HistoryDamagedException damage) {}
+
+  private record FoldedPiece(Piece piece, List<CoreFolder.Folded> lines) {}
+
+  /**
+   * A piece under way. It is parsed by the first thread that needs it or has nothing else to do.
+   */
+  private record Ahead(FutureTask<Piece> parsing, Future<FoldedPiece> folding) {}
+
+  private RecordingIndex(HistoryTape tape, boolean follows) throws IOException {
+    this.tape = tape;
+    this.follows = follows;
+    this.checkpoints = new Checkpoints(tape.size() / USUAL_LINE_BYTES);
+    Progress none =
+        new Progress(0, 0, tape.begin(), tape.size(), false, History.End.OPEN, false, null);
+    this.reached = new Reached(none, ConsoleReducer.blank());
+    thread.setDaemon(true);
+  }
+
+  /**
+   * Opens a recording and starts to build its index.
+   *
+   * @param follows whether it is still being written, so that more lines will come
+   * @throws HistoryDamagedException if it is not a recording of a known version
+   */
+  public static RecordingIndex open(Path file, boolean follows) throws IOException {
+    RecordingIndex index = start(file, follows);
+    index.resume();
+    return index;
+  }
+
+  /**
+   * Opens a finished recording and reads only its start until {@link #resume}. That leaves the
+   * processor to a window that is being built.
+   */
+  public static RecordingIndex openPaused(Path file) throws IOException {
+    return start(file, false);
+  }
+
+  public void resume() {
+    resumed.countDown();
+  }
+
+  private static RecordingIndex start(Path file, boolean follows) throws IOException {
+    HistoryTape tape = HistoryTape.open(file);
+    try {
+      RecordingIndex index = new RecordingIndex(tape, follows);
+      index.thread.start();
+      return index;
+    } catch (IOException e) {
+      tape.close();
+      throw e;
+    }
+  }
+
+  public HistoryHeader header() {
+    return tape.header();
+  }
+
+  public Progress progress() {
+    return reached.progress;
+  }
+
+  Reached reached() {
+    return reached;
+  }
+
+  public List<Landmark> landmarks() {
+    return landmarks.found();
+  }
+
+  /** When the first leader was ready; -1 while it is not known. */
+  long firstReadyMicros() {
+    return landmarks.firstReadyMicros();
+  }
+
+  /** The times of all events so far, in order. */
+  LongColumn occurrences() {
+    return landmarks.occurrences();
+  }
+
+  /** The last block that starts at or before this time, or -1. */
+  int blockAt(long micros) {
+    return times.countUpTo(micros, Math.ceilDiv(progress().lines(), BLOCK)) - 1;
+  }
+
+  /** How many entries the index has. */
+  int blockCount() {
+    return offsets.size();
+  }
+
+  Checkpoint checkpointBefore(int lines) {
+    return checkpoints.before(lines);
+  }
+
+  int checkpointDistance() {
+    return checkpoints.distance();
+  }
+
+  int checkpointCount() {
+    return checkpoints.size();
+  }
+
+  /** Reads the available lines of a block again. */
+  List<HistoryLine> lines(int block) throws IOException {
+    Progress far = progress();
+    int first = block * BLOCK;
+    int wanted = Math.min(BLOCK, far.lines - first);
+    long begin = offsets.get(block);
+    long end = block + 1 < offsets.size() ? offsets.get(block + 1) : far.bytesRead;
+    byte[] bytes = tape.read(begin, Math.toIntExact(end - begin));
+    List<HistoryLine> lines = new ArrayList<>(wanted);
+    int at = 0;
+    while (lines.size() < wanted) {
+      long number = first + lines.size() + 2L;
+      if (at >= bytes.length) {
+        throw tape.damaged(number, 1, "the file has changed since it was opened");
+      }
+      int lineBreak = HistoryTape.indexOfBreak(bytes, at);
+      int stop = lineBreak < 0 ? bytes.length : lineBreak;
+      if (!HistoryTape.isBlank(bytes, at, stop)) {
+        lines.add(tape.parse(bytes, at, stop, number));
+      }
+      at = stop + 1;
+    }
+    return lines;
+  }
+
+  // Building
+
+  private void build() {
+    ExecutorService readers =
+        Executors.newFixedThreadPool(
+            Math.max(1, READERS), Thread.ofPlatform().daemon().name("replay-reader-", 0).factory());
+    ExecutorService folder =
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("replay-folder").factory());
+    try {
+      long offset = tape.begin();
+      while (!closing) {
+        offset = through(readers, folder, offset);
+        if (closed || closing || !follows) {
+          break;
+        }
+        LockSupport.parkNanos(FOLLOW_NANOS);
+      }
+      complete(offset);
+    } catch (HistoryDamagedException e) {
+      log.info("{}", e.getMessage());
+      stopped(e.damage());
+    } catch (IOException | ExecutionException e) {
+      failed(e);
+    } catch (InterruptedException e) {
+      log.debug("The index was closed", e);
+      Thread.currentThread().interrupt();
+    } finally {
+      readers.shutdownNow();
+      folder.shutdownNow();
+    }
+  }
+
+  private void failed(Exception e) {
+    if (closing) {
+      log.debug("The index was closed", e);
+      return;
+    }
+    log.warn("The recording cannot be read on", e);
+    stopped(new Damage(progress().lines() + 2L, 1, e.toString()));
+  }
+
+  private void complete(long offset) throws IOException {
+    History.End end =
+        closed ? History.End.CLOSED : offset < tape.size() ? History.End.TORN : History.End.OPEN;
+    Progress far = progress();
+    reached =
+        new Reached(
+            new Progress(
+                far.lines, far.endMicros, offset, tape.size(), true, end, shortOfSpace, null),
+            reached.fold);
+    long uptime = ManagementFactory.getRuntimeMXBean().getUptime();
+    log.info("Indexed {} lines, {} ms after the start of the program", far.lines, uptime);
+  }
+
+  private void stopped(Damage damage) {
+    Progress far = progress();
+    reached =
+        new Reached(
+            new Progress(
+                far.lines,
+                far.endMicros,
+                far.bytesRead,
+                far.bytes,
+                true,
+                History.End.DAMAGED,
+                shortOfSpace,
+                damage),
+            reached.fold);
+  }
+
+  /** Reads and processes all complete lines from this position. Returns the position after them. */
+  private long through(ExecutorService readers, ExecutorService folder, long from)
+      throws IOException, InterruptedException, ExecutionException {
+    Deque<Ahead> ahead = new ArrayDeque<>();
+    long read = from;
+    long folded = from;
+    boolean more = true;
+    while (!closing) {
+      while (more && ahead.size() < AHEAD) {
+        byte[] bytes = tape.lines(read, PIECE, count + 2L);
+        more = bytes.length > 0;
+        if (more) {
+          long offset = read;
+          FutureTask<Piece> parsing = new FutureTask<>(() -> parse(offset, bytes));
+          if (READERS > 0) {
+            readers.execute(parsing);
+          }
+          ahead.add(new Ahead(parsing, folder.submit(() -> foldAhead(parsing))));
+          read += bytes.length;
+        }
+      }
+      Ahead next = ahead.poll();
+      if (next == null) {
+        return folded;
+      }
+      for (Iterator<Ahead> later = ahead.descendingIterator();
+          later.hasNext() && !next.folding.isDone(); ) {
+        later.next().parsing.run();
+      }
+      FoldedPiece piece = next.folding.get();
+      fold(piece);
+      if (count >= START_LINES) {
+        resumed.await();
+      }
+      folded = piece.piece.offset + piece.piece.bytes.length;
+    }
+    return folded;
+  }
+
+  /** Line numbers are not known here. They become known when the states are computed. */
+  private Piece parse(long offset, byte[] bytes) {
+    List<HistoryLine> lines = new ArrayList<>();
+    List<Integer> starts = new ArrayList<>();
+    int at = 0;
+    try {
+      while (at < bytes.length) {
+        int stop = HistoryTape.indexOfBreak(bytes, at);
+        if (!HistoryTape.isBlank(bytes, at, stop)) {
+          lines.add(tape.parse(bytes, at, stop, 1));
+          starts.add(at);
+        }
+        at = stop + 1;
+      }
+    } catch (HistoryDamagedException e) {
+      return new Piece(offset, bytes, lines, starts, e);
+    }
+    return new Piece(offset, bytes, lines, starts, null);
+  }
+
+  private FoldedPiece foldAhead(FutureTask<Piece> parsing)
+      throws InterruptedException, ExecutionException {
+    parsing.run();
+    Piece piece = parsing.get();
+    return new FoldedPiece(piece, core.fold(piece.lines));
+  }
+
+  private void fold(FoldedPiece folded) throws IOException {
+    Piece piece = folded.piece;
+    AlarmsAndEvents fold = new AlarmsAndEvents(reached.fold);
+    for (int i = 0; i < piece.lines.size(); i++) {
+      HistoryLine line = piece.lines.get(i);
+      check(line, count + 2L);
+      if (line instanceof HistoryLine.OfFact read) {
+        lastMicros = Math.max(lastMicros, read.fact().atMicros());
+      }
+      ReplayReducer.add(fold, folded.lines.get(i));
+      if (count % BLOCK == 0) {
+        offsets.add(piece.offset + piece.starts.get(i));
+        times.add(lastMicros);
+      }
+      count++;
+      landmarks.passed(line, fold.events(), lastMicros);
+      if (count % CoreFolder.STATE_DISTANCE == 0 && checkpoints.isDue(count)) {
+        checkpoints.add(fold.result());
+      }
+    }
+    long upTo = piece.offset + piece.bytes.length;
+    long size = Math.max(upTo, tape.size());
+    reached =
+        new Reached(
+            new Progress(
+                count, lastMicros, upTo, size, false, History.End.OPEN, shortOfSpace, null),
+            fold.result());
+    HistoryDamagedException damage = piece.damage;
+    if (damage != null) {
+      throw tape.damaged(count + 2L, damage.damage().column(), damage.damage().message());
+    }
+  }
+
+  private void check(HistoryLine line, long number) throws HistoryDamagedException {
+    if (closed) {
+      throw tape.damaged(number, 1, "something follows the closing line");
+    }
+    switch (line) {
+      case HistoryLine.OfFact read -> {
+        if (read.fact().sequence() <= lastSequence) {
+          throw tape.damaged(
+              number, 1, "fact " + read.fact().sequence() + " follows fact " + lastSequence);
+        }
+        lastSequence = read.fact().sequence();
+      }
+      case HistoryLine.OfNote read -> {
+        closed = read.note().note() == HistoryNote.Kind.CLOSED;
+        shortOfSpace |= read.note().note().isLackOfSpace();
+      }
+    }
+  }
+
+  /** Stops the threads and closes the file. */
+  @Override
+  public void close() {
+    closing = true;
+    thread.interrupt();
+    try {
+      thread.join(CLOSE_LIMIT_MS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    try {
+      tape.close();
+    } catch (IOException e) {
+      log.warn("The recording could not be closed", e);
+    }
+  }
+}

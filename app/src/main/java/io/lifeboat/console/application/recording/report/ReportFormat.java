@@ -1,0 +1,44 @@
+package io.lifeboat.console.application.recording.report;
+
+import io.lifeboat.console.application.files.OutputKind;
+import io.lifeboat.console.application.text.Messages;
+
+/** The formats of a report. */
+public enum ReportFormat {
+  HTML(".html", OutputKind.HTML_REPORT),
+  JSON(".json", OutputKind.JSON_REPORT),
+  CSV(".csv", OutputKind.CSV_REPORT);
+
+  private final String suffix;
+  private final OutputKind kind;
+
+  ReportFormat(String suffix, OutputKind kind) {
+    this.suffix = suffix;
+    this.kind = kind;
+  }
+
+  /** The start of the file. Excel needs a byte order mark to recognise UTF-8. */
+  public String fileMark() {
+    return this == CSV ? "\uFEFF" : "";
+  }
+
+  /** The kind of file that it may replace. */
+  public OutputKind kind() {
+    return kind;
+  }
+
+  /** The file extension. */
+  public String suffix() {
+    return suffix;
+  }
+
+  /** Creates the report in this format and the language of these messages. */
+  public String write(RunReport report, Messages language) {
+    Messages messages = language.about(report.last().run().algorithm());
+    return switch (this) {
+      case HTML -> HtmlReport.of(report, messages);
+      case JSON -> DataReport.json(report, messages);
+      case CSV -> DataReport.csv(report, messages);
+    };
+  }
+}

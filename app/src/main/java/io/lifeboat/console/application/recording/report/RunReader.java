@@ -1,0 +1,358 @@
+package io.lifeboat.console.application.recording.report;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.history.History;
+import io.lifeboat.cluster.history.HistoryDamagedException;
+import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
+import io.lifeboat.cluster.history.HistoryLine;
+import io.lifeboat.cluster.history.HistoryNote;
+import io.lifeboat.cluster.history.HistoryTape;
+import io.lifeboat.cluster.history.ParsedAhead;
+import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.console.application.recording.SideNotes;
+import io.lifeboat.console.application.recording.replay.CoreFolder;
+import io.lifeboat.console.application.recording.replay.ReplayReducer;
+import io.lifeboat.console.application.recording.report.RunReport.Deed;
+import io.lifeboat.console.application.recording.report.RunReport.RaisedAlarm;
+import io.lifeboat.console.application.recording.report.RunReport.Repair;
+import io.lifeboat.console.application.recording.report.RunReport.Service;
+import io.lifeboat.console.application.state.ClientView;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.alarm.AlarmTransition;
+import io.lifeboat.console.application.state.reducer.AlarmsAndEvents;
+import io.lifeboat.console.application.state.reducer.ConsoleReducer;
+import io.lifeboat.console.application.state.timeline.Chronicle;
+import io.lifeboat.console.application.state.timeline.ClientService;
+import io.lifeboat.console.application.state.timeline.Interval;
+import io.lifeboat.console.application.state.timeline.Lane;
+import io.lifeboat.console.application.text.Text;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads a recording once, up to its end or its first damage, and creates a report. */
+public final class RunReader {
+  /** The maximum number of events in a report. */
+  public static final int MOST = 50_000;
+
+  private static final Logger log = LoggerFactory.getLogger(RunReader.class);
+
+  /** How many lines are passed between threads at a time. */
+  private static final int BATCH = 1_024;
+
+  private final ExecutorService folder =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().daemon().name("report-folder").factory());
+  private final CoreFolder core = new CoreFolder();
+  private final Deque<Future<List<CoreFolder.Folded>>> ahead = new ArrayDeque<>();
+  private List<HistoryLine> waiting = new ArrayList<>(BATCH);
+  private final AlarmsAndEvents fold = new AlarmsAndEvents(ConsoleReducer.blank());
+  private long facts;
+  private long missing;
+  private long lastSequence;
+  private long lastMicros;
+  private History.End end = History.End.OPEN;
+  private boolean shortOfSpace;
+  private final ReportEvents occurrences = new ReportEvents(MOST);
+  private final List<Failover> failovers = new ArrayList<>();
+  private @Nullable Chronicle<ClusterEvent> seen;
+  private @Nullable AlarmTransition lastTransition;
+  private final List<RaisedAlarm> alarms = new ArrayList<>();
+  private final Map<AlarmKey, Integer> raised = new HashMap<>();
+  private final Map<String, Deed> deeds = new LinkedHashMap<>();
+  private final Map<String, Long> repairsBegun = new HashMap<>();
+  private final List<Repair> repairs = new ArrayList<>();
+
+  private RunReader() {}
+
+  /**
+   * The report of this recording.
+   *
+   * @throws HistoryDamagedException if it is not a recording of a known version
+   */
+  public static RunReport read(Path file) throws IOException {
+    RunReader reader = new RunReader();
+    SideNotes notes = SideNotes.NONE;
+    Text notesProblem = null;
+    try {
+      notes = SideNotes.of(file);
+    } catch (IOException e) {
+      log.debug("The report goes without notes", e);
+      notesProblem = SideNotes.problem(e);
+    }
+    try (HistoryTape tape = HistoryTape.open(file)) {
+      Damage damage = null;
+      try {
+        reader.through(tape);
+      } catch (HistoryDamagedException e) {
+        damage = e.damage();
+        reader.end = History.End.DAMAGED;
+      }
+      reader.foldRest();
+      return reader.report(file, tape, notes, notesProblem, damage);
+    } finally {
+      reader.folder.shutdownNow();
+    }
+  }
+
+  private void through(HistoryTape tape) throws IOException {
+    boolean torn = ParsedAhead.read(tape, (read, line) -> take(tape, read, line));
+    if (torn && end == History.End.OPEN) {
+      end = History.End.TORN;
+    }
+  }
+
+  private void take(HistoryTape tape, HistoryLine read, long line) throws IOException {
+    switch (read) {
+      case HistoryLine.OfFact(FactRecord record) -> {
+        if (record.sequence() <= lastSequence) {
+          throw tape.damaged(
+              line, 1, "fact " + record.sequence() + " follows fact " + lastSequence);
+        }
+        lastSequence = record.sequence();
+        lastMicros = Math.max(lastMicros, record.atMicros());
+        facts++;
+        fact(record);
+      }
+      case HistoryLine.OfNote(HistoryNote note) -> {
+        missing += note.note() == HistoryNote.Kind.FACTS_MISSING ? note.count() : 0;
+        shortOfSpace |= note.note().isLackOfSpace();
+        end = note.note() == HistoryNote.Kind.CLOSED ? History.End.CLOSED : end;
+      }
+    }
+    waiting.add(read);
+    if (waiting.size() == BATCH) {
+      foldAhead();
+    }
+  }
+
+  /** Sends the waiting lines to the other thread, and processes its results. */
+  private void foldAhead() throws IOException {
+    List<HistoryLine> batch = waiting;
+    waiting = new ArrayList<>(BATCH);
+    ahead.add(folder.submit(() -> core.fold(batch)));
+    if (ahead.size() > 2) {
+      takeFolded();
+    }
+  }
+
+  private void foldRest() throws IOException {
+    foldAhead();
+    while (!ahead.isEmpty()) {
+      takeFolded();
+    }
+  }
+
+  private void takeFolded() throws IOException {
+    try {
+      for (CoreFolder.Folded folded : ahead.remove().get()) {
+        ReplayReducer.add(fold, folded);
+        collectEvents(fold.events());
+        alarms(fold.alarms().history());
+        if (folded instanceof CoreFolder.Folded.Change change
+            && change.record().fact() instanceof Fact.LeaderReady) {
+          collectFailovers(change.after().state().failovers());
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("Interrupted while reading a recording", e);
+    } catch (ExecutionException e) {
+      throw new IOException("The recording cannot be folded", e);
+    }
+  }
+
+  private void fact(FactRecord record) {
+    switch (record.fact()) {
+      case Fact.CommandRequested f ->
+          deeds.put(
+              f.id().toString(),
+              new Deed(f.id().toString(), record.atMicros(), f.actor(), f.command(), null, null));
+      case Fact.CommandCompleted f ->
+          deeds.computeIfPresent(
+              f.id().toString(),
+              (id, deed) ->
+                  new Deed(
+                      id,
+                      deed.atMicros(),
+                      deed.by(),
+                      deed.command(),
+                      f.outcome(),
+                      record.atMicros()));
+      case Fact.RepairChanged f -> {
+        String which = f.node() + " " + f.repair();
+        if (f.phase() == RepairPhase.STARTED) {
+          repairsBegun.put(which, record.atMicros());
+        } else {
+          repairs.add(
+              new Repair(
+                  f.node(),
+                  f.repair(),
+                  f.phase(),
+                  repairsBegun.remove(which),
+                  record.atMicros(),
+                  f.foundMicros()));
+        }
+      }
+      default -> {}
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Returns the same object when there are no events.
+  private void collectEvents(Chronicle<ClusterEvent> all) {
+    if (all != seen) {
+      seen = all;
+      occurrences.update(all);
+    }
+  }
+
+  /** The state has only the latest failovers, and its last one may still change or be withdrawn. */
+  private void collectFailovers(List<Failover> latest) {
+    if (!latest.isEmpty()) {
+      int first = latest.getFirst().number();
+      while (!failovers.isEmpty() && failovers.getLast().number() >= first) {
+        failovers.removeLast();
+      }
+      failovers.addAll(latest);
+    } else {
+      failovers.clear();
+    }
+  }
+
+  @SuppressWarnings(
+      "ReferenceEquality") // Each transition is one object, which stays in the history.
+  private void alarms(List<AlarmTransition> history) {
+    if (history.isEmpty() || history.getLast() == lastTransition) {
+      return;
+    }
+    int from = history.size();
+    while (from > 0 && history.get(from - 1) != lastTransition) {
+      from--;
+    }
+    history.subList(from, history.size()).forEach(this::recordTransition);
+    lastTransition = history.getLast();
+  }
+
+  private void recordTransition(AlarmTransition transition) {
+    AlarmKey key = transition.alarm();
+    Integer place = raised.get(key);
+    RaisedAlarm known = place == null ? null : alarms.get(place);
+    switch (transition.reason()) {
+      case RAISED -> {
+        if (known == null || known.clearedMicros() != null) {
+          raised.put(key, alarms.size());
+          alarms.add(new RaisedAlarm(key, transition.title(), transition.atMicros(), null, null));
+        }
+      }
+      case ACKNOWLEDGED -> {
+        if (known != null && place != null && known.acknowledgedMicros() == null) {
+          alarms.set(
+              place,
+              new RaisedAlarm(
+                  key,
+                  known.title(),
+                  known.raisedMicros(),
+                  transition.atMicros(),
+                  known.clearedMicros()));
+        }
+      }
+      case CLEARED -> {
+        if (known != null && place != null) {
+          alarms.set(
+              place,
+              new RaisedAlarm(
+                  key,
+                  known.title(),
+                  known.raisedMicros(),
+                  known.acknowledgedMicros(),
+                  transition.atMicros()));
+        }
+      }
+      case DISMISSED, SHELVED, UNSHELVED, SHELF_TIME_OVER -> {}
+    }
+  }
+
+  private RunReport report(
+      Path file,
+      HistoryTape tape,
+      SideNotes notes,
+      @Nullable Text notesProblem,
+      @Nullable Damage damage) {
+    fold.until(lastMicros);
+    ConsoleState last = fold.result().state();
+    collectFailovers(last.failovers());
+    return new RunReport(
+        String.valueOf(file.getFileName()),
+        notes.title(),
+        tape.header().startedAt(),
+        facts,
+        missing,
+        lastMicros,
+        end,
+        shortOfSpace,
+        damage,
+        last,
+        failovers,
+        occurrences.events(),
+        occurrences.leftOut(),
+        alarms,
+        List.copyOf(deeds.values()),
+        repairs,
+        service(last),
+        notes.notes(),
+        notesProblem);
+  }
+
+  private static Service service(ConsoleState last) {
+    Lane<ClientService> lane = last.timeline().clients();
+    List<Interval<ClientService>> all = new ArrayList<>(lane.closed());
+    Interval<ClientService> open = lane.open();
+    if (open != null) {
+      all.add(open);
+    }
+    double[] ms = new double[ClientService.values().length];
+    double longest = 0;
+    int times = 0;
+    for (Interval<ClientService> interval : all) {
+      double took = (interval.endMicros(last.nowMicros()) - interval.fromMicros()) / 1_000.0;
+      ms[interval.value().ordinal()] += took;
+      if (interval.value() == ClientService.UNAVAILABLE) {
+        times++;
+        longest = Math.max(longest, took);
+      }
+    }
+    ClientView client = last.client();
+    return new Service(
+        rounded(ms[ClientService.SERVED.ordinal()]),
+        rounded(ms[ClientService.UNAVAILABLE.ordinal()]),
+        rounded(ms[ClientService.REFUSED.ordinal()]),
+        rounded(longest),
+        times,
+        client.totalAcknowledged(),
+        client.totalRefused(),
+        client.totalFailed(),
+        client.totalNotKnown());
+  }
+
+  /** Rounds to microseconds, because sums of doubles have more digits than were measured. */
+  private static double rounded(double ms) {
+    return Math.round(ms * 1_000) / 1_000.0;
+  }
+}

@@ -1,5 +1,0 @@
-/** Computes the immutable state of the console from facts. No JavaFX. */
-@NullMarked
-package io.lifeboat.console.application.reducer;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,146 @@
+package io.lifeboat.console.application.scenario.comparison;
+
+import io.lifeboat.cluster.scenario.ComparedRun;
+import io.lifeboat.cluster.scenario.ComparisonReport;
+import io.lifeboat.cluster.scenario.ServiceMoment;
+import io.lifeboat.cluster.scenario.StepReport;
+import io.lifeboat.console.application.text.ComparisonMsg;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The results of a comparison for the window.
+ *
+ * @param policy the degradation policy, where degradation was enabled; null for the built-in one
+ */
+public record ComparisonView(
+    String scenario,
+    long seed,
+    @Nullable String policy,
+    List<Column> columns,
+    List<RingCourse> rings) {
+  private static final double MS_PER_SECOND = 1_000;
+
+  public ComparisonView {
+    columns = List.copyOf(columns);
+    rings = List.copyOf(rings);
+  }
+
+  /** The rows of the table. */
+  public List<Figure> figures() {
+    return Stream.of(Figure.values())
+        .filter(figure -> !rings.isEmpty() || !figure.isAboutAlgorithms())
+        .toList();
+  }
+
+  /**
+   * One run.
+   *
+   * @param figures the measured figures
+   * @param verdict the verdict of the scenario's own checks
+   * @param obstacle one sentence that explains why the run did not take place; null when it did
+   * @param seconds how long the load and the steps took
+   */
+  public record Column(
+      String name,
+      Map<Figure, Number> figures,
+      ComparisonMsg verdict,
+      @Nullable String obstacle,
+      double seconds,
+      List<Moment> moments,
+      List<Mark> steps) {
+    public Column {
+      figures = Map.copyOf(figures);
+      moments = List.copyOf(moments);
+      steps = List.copyOf(steps);
+    }
+  }
+
+  /**
+   * How client requests ended between two times, in seconds after the first acknowledged write.
+   *
+   * @param acknowledged per second, like the others
+   * @param inVain failed or not answered
+   */
+  public record Moment(
+      double from, double to, double acknowledged, double refused, double inVain) {}
+
+  /** A step, and its time in seconds after the first acknowledged write. */
+  public record Mark(double at, String word) {}
+
+  /** Converts a report. */
+  public static ComparisonView of(ComparisonReport report) {
+    return new ComparisonView(
+        report.scenario(),
+        report.seed(),
+        report.policy(),
+        report.runs().stream().map(ComparisonView::column).toList(),
+        report.runs().stream().flatMap(run -> RingCourse.of(run).stream()).toList());
+  }
+
+  private static Column column(ComparedRun run) {
+    Map<Figure, Number> figures = new EnumMap<>(Figure.class);
+    for (Figure figure : Figure.values()) {
+      Number value = figure.of(run);
+      if (value != null) {
+        figures.put(figure, value);
+      }
+    }
+    return new Column(
+        run.variant().name(),
+        figures,
+        switch (run.report().verdict()) {
+          case HOLDS -> ComparisonMsg.VERDICT_HOLDS;
+          case BROKEN -> ComparisonMsg.VERDICT_BROKEN;
+          case NOT_KNOWN -> ComparisonMsg.VERDICT_NOT_KNOWN;
+        },
+        run.report().obstacle(),
+        run.report().durationMs() / MS_PER_SECOND,
+        moments(run),
+        run.report().steps().stream().map(ComparisonView::mark).toList());
+  }
+
+  /** Covers only the load phase, because requests do not matter while the replicas catch up. */
+  private static List<Moment> moments(ComparedRun run) {
+    List<Moment> moments = new ArrayList<>();
+    for (ServiceMoment each : run.service()) {
+      double from = Math.max(0, (each.atMs() - each.periodMs()) / MS_PER_SECOND);
+      if (each.atMs() - each.periodMs() < run.report().durationMs()) {
+        double perSecond = MS_PER_SECOND / each.periodMs();
+        moments.add(
+            new Moment(
+                from,
+                each.atMs() / MS_PER_SECOND,
+                each.acknowledged() * perSecond,
+                each.refused() * perSecond,
+                each.inVain() * perSecond));
+      }
+    }
+    return moments;
+  }
+
+  private static Mark mark(StepReport step) {
+    return new Mark(step.atMs() / MS_PER_SECOND, step.word());
+  }
+
+  /** The length of the longest run in seconds; at least one, for the axis. */
+  public double seconds() {
+    return columns.stream().mapToDouble(Column::seconds).reduce(1, Math::max);
+  }
+
+  /** The highest rate in any run; at least one, for the axis. */
+  public double most() {
+    double most = 1;
+    for (Column column : columns) {
+      for (Moment moment : column.moments()) {
+        most = Math.max(most, Math.max(moment.acknowledged(), moment.refused()));
+        most = Math.max(most, moment.inVain());
+      }
+    }
+    return most;
+  }
+}

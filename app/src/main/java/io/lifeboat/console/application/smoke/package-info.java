@@ -1,5 +1,0 @@
-/** The steps and results of the smoke test, in which the console tests itself. */
-@NullMarked
-package io.lifeboat.console.application.smoke;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,185 @@
+package io.lifeboat.console.application.state.alarm;
+
+import static io.lifeboat.console.application.state.alarm.AlarmKind.BREAKER_OPEN;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.DEGRADED;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.DISK_FULL;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.EMERGENCY;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.LEADER_FLAPPING;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.LINK_DEGRADED;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.NODE_DOWN;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.NO_LEADER;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.QUARANTINED;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.QUORUM_LOST;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.QUORUM_MARGIN_ZERO;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.REPLICA_DIFFERS;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.REPLICA_NOT_APPLYING;
+import static io.lifeboat.console.application.state.alarm.AlarmKind.SERVICE_UNAVAILABLE;
+
+import io.lifeboat.cluster.model.NodeId;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Defines which alarms can cause others, as listed in the manual. The relation has no cycles. */
+final class AlarmCauses {
+  private static final Set<AlarmKind> AFTER_REFUSAL =
+      Set.of(
+          AlarmKind.CERTIFICATE_EXPIRING,
+          LINK_DEGRADED,
+          AlarmKind.REPLICA_LAGGING,
+          AlarmKind.STALE_LEADER,
+          QUORUM_MARGIN_ZERO);
+
+  private static final Set<AlarmKind> OVERLOAD =
+      Set.of(EMERGENCY, BREAKER_OPEN, DEGRADED, AlarmKind.SHED_RATE);
+
+  /** A policy degrades the service for as long as a replica is known to be damaged. */
+  private static final Set<AlarmKind> DAMAGE =
+      Set.of(REPLICA_DIFFERS, AlarmKind.CANNOT_TELL, AlarmKind.CORRUPTION_FOUND, QUARANTINED);
+
+  /** A failure raises its client-facing alarms within this time. */
+  private static final long AT_ONCE_MICROS = 15_000_000;
+
+  /** A consequence may be detected this much before its cause, which may have a longer delay. */
+  private static final long EARLIER_MICROS = 5_000_000;
+
+  /** Links that one fault cuts are detected as degraded within this time. */
+  private static final long TOGETHER_MICROS = 2_000_000;
+
+  /** The service-wide conditions that can cause each other, causes first. */
+  private static final Map<AlarmKind, Set<AlarmKind>> SERVICE = service();
+
+  private final boolean severalMissing;
+
+  /**
+   * Finds causes among alarms.
+   *
+   * @param severalMissing whether members are missing for more than one reason
+   */
+  AlarmCauses(boolean severalMissing) {
+    this.severalMissing = severalMissing;
+  }
+
+  private static Map<AlarmKind, Set<AlarmKind>> service() {
+    Map<AlarmKind, Set<AlarmKind>> causes = new EnumMap<>(AlarmKind.class);
+    Set<AlarmKind> before = EnumSet.of(QUORUM_LOST, LEADER_FLAPPING);
+    for (AlarmKind kind :
+        new AlarmKind[] {
+          NO_LEADER,
+          SERVICE_UNAVAILABLE,
+          EMERGENCY,
+          BREAKER_OPEN,
+          DEGRADED,
+          AlarmKind.SHED_RATE,
+          AlarmKind.FORCE_EXPIRING
+        }) {
+      causes.put(kind, Collections.unmodifiableSet(EnumSet.copyOf(before)));
+      before.add(kind);
+    }
+    return causes;
+  }
+
+  /**
+   * The period during which an alarm is raised. It ends at {@link Long#MAX_VALUE} while the alarm
+   * holds.
+   */
+  record Span(AlarmKey key, long raisedMicros, long clearedMicros) {
+    boolean holds() {
+      return clearedMicros == Long.MAX_VALUE;
+    }
+  }
+
+  /** Whether such an alarm explains missing members. */
+  static boolean explainsMissing(AlarmKey alarm) {
+    return alarm.kind() == NODE_DOWN || alarm.kind() == QUARANTINED || cutsOff(alarm);
+  }
+
+  /** Whether the first alarm is a cause of the second. */
+  boolean isCause(Span cause, Span of) {
+    return !cause.key().equals(of.key())
+        && (cause.raisedMicros() <= of.raisedMicros() + EARLIER_MICROS || isSameOverload(cause, of))
+        && cause.clearedMicros() >= of.raisedMicros() - EARLIER_MICROS
+        && canCause(cause, of);
+  }
+
+  /** Under overload, the service level may fall long after the first requests were refused. */
+  private static boolean isSameOverload(Span cause, Span of) {
+    return cause.raisedMicros() <= of.clearedMicros()
+        && OVERLOAD.contains(cause.key().kind())
+        && OVERLOAD.contains(of.key().kind());
+  }
+
+  private boolean canCause(Span cause, Span of) {
+    AlarmKind kind = cause.key().kind();
+    if (kind == AlarmKind.CERTIFICATE_REFUSED && AFTER_REFUSAL.contains(of.key().kind())) {
+      return true;
+    }
+    return switch (of.key().kind()) {
+      case NO_LEADER,
+          SERVICE_UNAVAILABLE,
+          EMERGENCY,
+          BREAKER_OPEN,
+          DEGRADED,
+          SHED_RATE,
+          FORCE_EXPIRING ->
+          SERVICE.getOrDefault(of.key().kind(), Set.of()).contains(kind)
+              || breaks(cause, of)
+              || (DAMAGE.contains(kind)
+                  && (of.key().kind() == DEGRADED || of.key().kind() == AlarmKind.SHED_RATE));
+      case QUORUM_MARGIN_ZERO -> !severalMissing && explainsMissing(cause.key());
+      case NODE_DOWN -> kind == QUORUM_LOST || (severalMissing && kind == QUORUM_MARGIN_ZERO);
+      case STALE_LEADER -> cutsOff(cause.key()) && concernsSame(cause, of);
+      case REPLICA_LAGGING ->
+          concernsSame(cause, of)
+              && (kind == LINK_DEGRADED || kind == REPLICA_NOT_APPLYING || kind == DISK_FULL);
+      case REPLICA_NOT_APPLYING -> kind == DISK_FULL && concernsSame(cause, of);
+      case CORRUPTION_FOUND -> kind == QUARANTINED && concernsSame(cause, of);
+      case SAFETY_BROKEN ->
+          kind == REPLICA_DIFFERS && of.key().subject().id().equals("state-machine-safety");
+      case LINK_DEGRADED -> kind == QUORUM_LOST || isCutTogether(cause, of);
+      case QUORUM_LOST,
+          REPLICA_DIFFERS,
+          CANNOT_TELL,
+          DISK_FULL,
+          CERTIFICATE_REFUSED,
+          CERTIFICATE_EXPIRING,
+          QUARANTINED,
+          LEADER_FLAPPING,
+          POLICY_FAULTED,
+          REPAIR_FAILED,
+          SCRUB_OVERDUE ->
+          false;
+    };
+  }
+
+  /** Whether a failure that clients notice happened just before. */
+  private static boolean breaks(Span cause, Span of) {
+    AlarmKey key = cause.key();
+    return (key.kind() == NODE_DOWN
+            || key.kind() == DISK_FULL
+            || key.kind() == AlarmKind.CERTIFICATE_REFUSED
+            || cutsOff(key))
+        && of.raisedMicros() <= cause.raisedMicros() + AT_ONCE_MICROS;
+  }
+
+  /** Whether nodes are cut off from others, rather than a single link being degraded. */
+  private static boolean cutsOff(AlarmKey alarm) {
+    return alarm.kind() == LINK_DEGRADED && !(alarm.subject() instanceof AlarmSubject.Link);
+  }
+
+  private static boolean concernsSame(Span cause, Span of) {
+    Set<NodeId> nodes = cause.key().subject().nodes();
+    return nodes.isEmpty() || !Collections.disjoint(nodes, of.key().subject().nodes());
+  }
+
+  /** Of several links that were cut together, the first by name represents all. */
+  private static boolean isCutTogether(Span cause, Span of) {
+    return cause.key().kind() == LINK_DEGRADED
+        && cause.key().subject() instanceof AlarmSubject.Link
+        && of.key().subject() instanceof AlarmSubject.Link
+        && Math.abs(cause.raisedMicros() - of.raisedMicros()) <= TOGETHER_MICROS
+        && cause.key().id().compareTo(of.key().id()) < 0;
+  }
+}

@@ -1,0 +1,33 @@
+package io.lifeboat.console.application.state.alarm;
+
+import io.lifeboat.console.application.text.Text;
+
+/** The states of an alarm (ISA-18.2, figure "alarm state transition diagram"). */
+public enum AlarmState {
+  /** Its condition does not hold, and no acknowledgement is needed. */
+  NORMAL(AlarmMsg.STATE_NORMAL),
+  /** Its condition holds, and no operator has acknowledged it yet. */
+  UNACKNOWLEDGED(AlarmMsg.STATE_UNACKNOWLEDGED),
+  /** Its condition holds, and an operator has acknowledged it. */
+  ACKNOWLEDGED(AlarmMsg.STATE_ACKNOWLEDGED),
+  /** Its condition has ended, but no operator has acknowledged it: latched. */
+  RETURNED(AlarmMsg.STATE_RETURNED),
+  /** An operator has shelved it for a time. It is still monitored and returns automatically. */
+  SHELVED(AlarmMsg.STATE_SHELVED);
+
+  private final AlarmMsg name;
+
+  AlarmState(AlarmMsg name) {
+    this.name = name;
+  }
+
+  /** Whether it needs an acknowledgement. */
+  public boolean wantsAcknowledgement() {
+    return this == UNACKNOWLEDGED || this == RETURNED;
+  }
+
+  /** The name as used within a sentence. */
+  public Text label() {
+    return Text.of(name);
+  }
+}

@@ -1,0 +1,172 @@
+package io.lifeboat.console.application.state.alarm;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.fact.LinkTraffic;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkMap;
+import io.lifeboat.cluster.model.MessageCounts;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.alarm.LinkWindow.Period;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The health of links, based on message loss and response times in the last four seconds. Only
+ * links between two running nodes count, because a stopped node does not answer. The first second
+ * after the start of the cluster or a node, or after a cut link was restored, does not count
+ * either. The thresholds for recovery are stricter, to prevent flapping.
+ *
+ * @param wholeSince when each link was last restored after a cut
+ * @param periods the latest counts
+ * @param bad links with excessive loss or delay
+ */
+record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<Link> bad) {
+  private static final long WINDOW_MICROS = 4_000_000;
+  private static final long SETTLING_MICROS = 1_000_000;
+  private static final long MICROS_PER_MS = 1_000;
+
+  /** The minimum number of links needed to determine a typical response time. */
+  private static final int COMPARED_LINKS = 4;
+
+  private static final int SLOWER_THAN_MOST = 3;
+  private static final int MOST_HEARTBEATS = 5;
+
+  static final LinkHealth NONE = new LinkHealth(Map.of(), LinkMap.empty(), Set.of());
+
+  LinkHealth {
+    wholeSince = Map.copyOf(wholeSince);
+    bad = Set.copyOf(bad);
+  }
+
+  /**
+   * The state after another fact.
+   *
+   * @param settledMicros when the cluster finished starting
+   */
+  LinkHealth next(
+      FactRecord record, Situation after, Map<NodeId, Long> runningSince, long settledMicros) {
+    if (record.fact() instanceof Fact.LinkHealed f) {
+      Map<Link, Long> whole = new HashMap<>(wholeSince);
+      whole.put(new Link(f.from(), f.to()), record.atMicros());
+      return new LinkHealth(whole, periods, bad);
+    }
+    return record.fact() instanceof Fact.Traffic f
+        ? counted(f, record.atMicros(), after, new Sound(wholeSince, runningSince, settledMicros))
+        : this;
+  }
+
+  /** The time from which the counts of a link are meaningful. */
+  private record Sound(
+      Map<Link, Long> wholeSince, Map<NodeId, Long> runningSince, long settledMicros) {
+    long from(Link link) {
+      Long from = runningSince.get(link.from());
+      Long to = runningSince.get(link.to());
+      if (from == null || to == null) {
+        return Long.MAX_VALUE;
+      }
+      Long healed = wholeSince.isEmpty() ? null : wholeSince.get(link);
+      long whole = healed == null ? settledMicros : Math.max(settledMicros, healed);
+      return Math.max(whole, Math.max(from, to)) + SETTLING_MICROS;
+    }
+  }
+
+  private LinkHealth counted(Fact.Traffic traffic, long at, Situation after, Sound sound) {
+    LinkMap.Builder<LinkWindow> windows = new LinkMap.Builder<>();
+    long from = at - traffic.periodMs() * MICROS_PER_MS;
+    for (LinkTraffic counted : traffic.links()) {
+      Link link = new Link(counted.from(), counted.to());
+      long soundFrom = sound.from(link);
+      if (from >= soundFrom && !after.cut().contains(link)) {
+        long sent = MessageCounts.copyOf(counted.sent()).sum();
+        LinkWindow known = windows.get(link);
+        windows.put(
+            link,
+            (known == null ? window(link) : known)
+                .next(
+                    Math.max(at - WINDOW_MICROS, soundFrom),
+                    new Period(at, sent, counted.lost(), counted.rttMicros())));
+      }
+    }
+    for (Link link : periods.links()) {
+      if (windows.get(link) == null && !after.cut().contains(link)) {
+        LinkWindow left = window(link).next(Math.max(at - WINDOW_MICROS, sound.from(link)), null);
+        if (!left.isEmpty()) {
+          windows.put(link, left);
+        }
+      }
+    }
+    return new LinkHealth(wholeSince, windows.build(), bad).judged(after.heartbeatMs());
+  }
+
+  private LinkWindow window(Link link) {
+    return Objects.requireNonNullElse(periods.get(link), LinkWindow.EMPTY);
+  }
+
+  private LinkHealth judged(int heartbeatMs) {
+    long slow = slowMicros(heartbeatMs * MICROS_PER_MS);
+    Set<Link> nowBad = new HashSet<>();
+    for (Link link : periods.links()) {
+      LinkWindow counted = window(link);
+      if (bad.contains(link)
+          ? counted.loses(2, 5) || counted.takes(slow / 2)
+          : counted.loses(3, 10) || counted.takes(slow)) {
+        nowBad.add(link);
+      }
+    }
+    return nowBad.equals(bad) ? this : new LinkHealth(wholeSince, periods, nowBad);
+  }
+
+  /**
+   * The response time above which a link is slow. On a busy machine all links are slow, so a link
+   * is compared with most of the others, up to a limit.
+   */
+  private long slowMicros(long heartbeatMicros) {
+    long[] usual = new long[periods.links().size()];
+    int timed = 0;
+    for (Link link : periods.links()) {
+      usual[timed] = window(link).usualMicros();
+      timed += usual[timed] < 0 ? 0 : 1;
+    }
+    Arrays.sort(usual, 0, timed);
+    long median = timed < COMPARED_LINKS ? 0 : usual[timed / 2];
+    return Math.max(
+        heartbeatMicros, Math.min(SLOWER_THAN_MOST * median, MOST_HEARTBEATS * heartbeatMicros));
+  }
+
+  /**
+   * The degraded subjects, each with the time its condition ends unless further facts arrive. If a
+   * node has no working link to most others, there is one alarm for the node, not one for each
+   * link.
+   */
+  Map<AlarmSubject, Long> degradedUntil(Situation now, Set<NodeId> running) {
+    List<NodeId> nodes = running.stream().sorted().toList();
+    Map<AlarmSubject.Link, Long> links = new HashMap<>();
+    for (NodeId a : nodes) {
+      for (NodeId b : nodes) {
+        if (a.compareTo(b) < 0) {
+          long until = Math.max(badUntil(new Link(a, b), now), badUntil(new Link(b, a), now));
+          if (until > Long.MIN_VALUE) {
+            links.put(AlarmSubject.Link.between(a, b), until);
+          }
+        }
+      }
+    }
+    return links.isEmpty() ? Map.of() : NetworkGroups.of(nodes, links);
+  }
+
+  private long badUntil(Link link, Situation now) {
+    if (now.cut().contains(link)) {
+      return Signal.NO_END;
+    }
+    LinkWindow counted = periods.get(link);
+    return counted == null || !bad.contains(link)
+        ? Long.MIN_VALUE
+        : counted.lastMicros() + WINDOW_MICROS;
+  }
+}

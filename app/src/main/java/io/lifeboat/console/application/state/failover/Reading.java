@@ -1,0 +1,26 @@
+package io.lifeboat.console.application.state.failover;
+
+/** The value of one milestone. */
+public sealed interface Reading {
+
+  /** It was reached this long after the loss. */
+  record Known(double ms) implements Reading {}
+
+  /** It was not reached yet, this long after the loss. */
+  record SoFar(double ms) implements Reading {}
+
+  /** It is not known, for this reason. */
+  record Unknown(Why why) implements Reading {}
+
+  /** The reasons for an unknown milestone. */
+  enum Why {
+    /** A later milestone was reached, but no fact shows this one. */
+    NOT_TOLD,
+    /** Another leader was lost first. */
+    OVERTAKEN,
+    /** The run ended first. */
+    RUN_ENDED,
+    /** No client was writing. */
+    NOBODY_WROTE
+  }
+}

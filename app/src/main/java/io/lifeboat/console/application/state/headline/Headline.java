@@ -1,0 +1,261 @@
+package io.lifeboat.console.application.state.headline;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand.CompareReplicas;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.OperatorCommand.RenewCertificates;
+import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
+import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ClusterEvent.Category;
+import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ConsoleState.Phase;
+import io.lifeboat.console.application.state.InjectedDamage;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.state.timeline.FaultSpan;
+import io.lifeboat.console.application.text.DetectionMsg;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.HeadlineMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last important event and its cause, in one or two short sentences.
+ *
+ * @param atMicros when it happened, on the fact clock; null before the first event
+ * @param abnormal whether the cluster still has a problem because of it
+ * @param offer a command that helps, or null
+ */
+public record Headline(
+    Text sentence, @Nullable Long atMicros, boolean abnormal, @Nullable Command offer) {
+
+  /** Events this soon after a failover are its consequences. */
+  private static final long AFTERMATH_MICROS = 2_000_000;
+
+  /** The cause is sometimes reported after its first effect. */
+  private static final long REPORTED_LATE_MICROS = 1_000_000;
+
+  /** An outage that starts this long after an event has another cause. */
+  private static final long UNRELATED_MICROS = 15_000_000;
+
+  /** The headline for this state. A trainee must find the remedy, so gets no offer. */
+  public static Headline of(ConsoleState state) {
+    if (state.phase() == Phase.BLANK || state.phase() == Phase.STARTING) {
+      return starting(state);
+    }
+    Headline news = news(state);
+    if (state.ledger().hidden()) {
+      return news.offering(null);
+    }
+    boolean refused = !state.run().surroundings().certificates().refused().isEmpty();
+    return refused && news.offer == null ? news.offering(new RenewCertificates()) : news;
+  }
+
+  private Headline offering(@Nullable Command command) {
+    return new Headline(sentence, atMicros, abnormal, command);
+  }
+
+  /** The latest of all causes. A fault starts before its effects, which say more about it. */
+  private static Headline news(ConsoleState state) {
+    Failover failover = state.failovers().isEmpty() ? null : state.failovers().getLast();
+    InjectedDamage damage =
+        state.ledger().damage().isEmpty() ? null : state.ledger().damage().getLast();
+    ClusterEvent event = latest(state, failover).orElse(null);
+    long eventAt = event == null ? -1 : event.atMicros();
+    long failoverAt = failover == null ? -1 : failover.startedAtMicros();
+    long latestAt =
+        Math.max(damage == null ? -1 : damage.atMicros(), Math.max(failoverAt, eventAt));
+    List<FaultSpan> faults = state.timeline().faultsWithin(latestAt, Long.MAX_VALUE);
+    if (!faults.isEmpty() && faults.getLast().fromMicros() > latestAt) {
+      return injected(faults.getLast(), state);
+    }
+    if (damage != null && damage.atMicros() == latestAt) {
+      return damaged(damage, state);
+    }
+    if (event != null && eventAt > failoverAt) {
+      return happened(event, state);
+    }
+    return failover == null ? normal(state) : FailoverSentence.of(failover, state);
+  }
+
+  private static Headline injected(FaultSpan fault, ConsoleState state) {
+    Text name = Wording.of(fault.kind(), fault.targets());
+    Long ended = fault.toMicros();
+    HeadlineMsg phase =
+        ended == null
+            ? HeadlineMsg.FAULT_ACTIVE
+            : fault.phase() == FaultPhase.FAILED
+                ? HeadlineMsg.FAULT_FAILED
+                : HeadlineMsg.FAULT_ENDED;
+    return new Headline(
+        Wording.sentences(Text.of(phase, name), ServiceSentence.effect(state)),
+        ended == null ? fault.fromMicros() : ended,
+        ended == null,
+        null);
+  }
+
+  private static Headline starting(ConsoleState state) {
+    int running = (int) state.nodes().stream().filter(NodeView::counts).count();
+    if (state.nodes().isEmpty()) {
+      return new Headline(Text.of(HeadlineMsg.NOTHING_YET), null, false, null);
+    }
+    Text sentence =
+        running > 0 && running == state.nodes().size()
+            ? Text.of(HeadlineMsg.NO_LEADER_YET)
+            : Text.of(HeadlineMsg.STARTING, running, state.nodes().size());
+    return new Headline(sentence, null, false, null);
+  }
+
+  private static Headline normal(ConsoleState state) {
+    boolean abnormal = state.service().leader() == null || ServiceSentence.isUnserved(state);
+    return new Headline(ServiceSentence.leader(state), null, abnormal, null);
+  }
+
+  // Damage
+
+  private static Headline damaged(InjectedDamage damage, ConsoleState state) {
+    boolean detected = state.detection().isDamaged(damage.node());
+    Text what =
+        Text.of(
+            damage.isInMemory() ? HeadlineMsg.MEMORY_CHANGED : HeadlineMsg.FILES_CHANGED,
+            damage.node());
+    Command look = damage.isInMemory() ? new CompareReplicas() : new ScrubNode(damage.node());
+    return new Headline(
+        Wording.sentences(
+            what, Text.of(detected ? HeadlineMsg.DETECTED : HeadlineMsg.NOT_DETECTED)),
+        damage.atMicros(),
+        true,
+        detected ? new RebuildNode(damage.node()) : look);
+  }
+
+  // Other events
+
+  /** The latest event that is not a consequence of the failover. */
+  private static Optional<ClusterEvent> latest(ConsoleState state, @Nullable Failover failover) {
+    List<ClusterEvent> all = state.occurrences();
+    for (int i = all.size() - 1; i >= 0; i--) {
+      ClusterEvent event = all.get(i);
+      if (failover != null
+          && event.atMicros() < failover.startedAtMicros() - REPORTED_LATE_MICROS) {
+        return Optional.empty();
+      }
+      if (isNews(event) && (failover == null || !isPartOf(failover, event))) {
+        return Optional.of(event);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Whether the failover explains the event: it belongs to the loss, or followed soon after without
+   * another cause.
+   */
+  private static boolean isPartOf(Failover failover, ClusterEvent event) {
+    long start = failover.startedAtMicros();
+    if (event.atMicros() <= start) {
+      return true;
+    }
+    if (event.weight() == Weight.NORMAL) {
+      return false;
+    }
+    Double served = failover.firstClientSuccessMs();
+    Double last = served == null ? failover.electedMs() : served;
+    long end = last == null ? Long.MAX_VALUE : start + (long) (last * 1_000);
+    if (event.cause() != null) {
+      return event.atMicros() <= Math.min(end, start + REPORTED_LATE_MICROS);
+    }
+    return last == null || event.atMicros() < end + AFTERMATH_MICROS;
+  }
+
+  private static boolean isNews(ClusterEvent event) {
+    if (event.title().key() == FactsMsg.MACHINE_PAUSED) {
+      // A pause that the user hardly notices must not replace the sentence about a fault.
+      return event.title().arguments().getFirst() instanceof Number seconds
+          && seconds.doubleValue() >= 1;
+    }
+    return switch (event.category()) {
+      case PROCESS ->
+          event.title().key() == FactsMsg.NODE_STARTED
+              || event.title().key() == FactsMsg.NODE_UNFROZEN
+              || event.weight() != Weight.NORMAL;
+      case LINK ->
+          event.weight() != Weight.NORMAL
+              || event.title().key() == FactsMsg.LINKS_HEALED
+              || event.title().key() == FactsMsg.LINK_HEALED;
+      case DETECTION -> event.weight() != Weight.NORMAL && !isScheduledBackup(event);
+      case ELECTION, COMMAND, FAULT, CLIENT, STATE, DEGRADATION, ALARM, NOTE -> false;
+    };
+  }
+
+  /** At the level High there is one every minute, which must not replace the news of a fault. */
+  private static boolean isScheduledBackup(ClusterEvent event) {
+    return event.title().key() == DetectionMsg.BACKUP_WRITTEN && event.cause() == null;
+  }
+
+  private static Headline happened(ClusterEvent event, ConsoleState state) {
+    Long down = state.service().downSinceMicros();
+    if (down != null && ServiceSentence.isUnserved(state) && !mayCauseOutage(event, down)) {
+      return new Headline(
+          ServiceSentence.leader(state), Math.max(down, event.atMicros()), true, null);
+    }
+    Text what = event.title();
+    if (what.key() == FactsMsg.NODE_STARTED) {
+      if (isFirstStart(event, state)) {
+        return normal(state);
+      }
+      what = Text.of(HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
+    } else if (what.key() == DetectionMsg.DAMAGE_FOUND) {
+      what = Text.of(HeadlineMsg.DAMAGE_FOUND, what.arguments().getFirst());
+    } else if (event.category() == Category.LINK && event.weight() != Weight.NORMAL) {
+      what = cutOff(event, state).orElse(what);
+    }
+    NodeId damaged =
+        event.category() == Category.DETECTION
+            ? event.nodes().stream().filter(state.detection()::isDamaged).findFirst().orElse(null)
+            : null;
+    return new Headline(
+        Wording.sentences(what, ServiceSentence.effect(state)),
+        event.atMicros(),
+        event.weight() == Weight.ABNORMAL,
+        damaged == null ? null : new RebuildNode(damaged));
+  }
+
+  private static boolean mayCauseOutage(ClusterEvent event, long sinceMicros) {
+    return event.weight() == Weight.ABNORMAL && sinceMicros < event.atMicros() + UNRELATED_MICROS;
+  }
+
+  /** Whether the node started with the cluster, and not after a failure. */
+  private static boolean isFirstStart(ClusterEvent start, ConsoleState state) {
+    return state.failovers().isEmpty()
+        && state.occurrencesDropped() == 0
+        && state.occurrences().stream()
+            .takeWhile(event -> event.sequence() < start.sequence())
+            .noneMatch(
+                event ->
+                    event.title().equals(start.title())
+                        || (event.category() == Category.PROCESS
+                            && event.weight() == Weight.ABNORMAL));
+  }
+
+  private static Optional<Text> cutOff(ClusterEvent event, ConsoleState state) {
+    List<NodeView> alone =
+        state.nodes().stream()
+            .filter(node -> node.cutOff() && event.nodes().contains(node.node()))
+            .toList();
+    if (alone.size() != 1) {
+      return Optional.empty();
+    }
+    NodeView node = alone.getFirst();
+    boolean polls =
+        node.counts() && node.role() == Role.FOLLOWER && state.service().leader() != null;
+    return Optional.of(
+        Text.of(polls ? HeadlineMsg.FOLLOWER_CUT_OFF : HeadlineMsg.NODE_CUT_OFF, node.node()));
+  }
+}

@@ -1,0 +1,5 @@
+/** The sentence that says what just happened and why. */
+@NullMarked
+package io.lifeboat.console.application.state.headline;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,181 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.Evidence;
+import io.lifeboat.console.application.state.VoteRoundView;
+import io.lifeboat.console.application.state.narration.NarrationHistory.Told;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the earlier facts that explain an event. It never guesses. */
+final class CauseFinder {
+  /** The kinds of facts in {@link #isLossOf}. */
+  private static final List<Class<? extends Fact>> LOSSES =
+      List.of(
+          Fact.NodeKilled.class,
+          Fact.NodeStopped.class,
+          Fact.NodeFrozen.class,
+          Fact.SteppedDown.class,
+          Fact.LinkCut.class,
+          Fact.LinkDisturbed.class);
+
+  private final NarrationContext context;
+  private final List<Evidence> found = new ArrayList<>();
+
+  CauseFinder(NarrationContext context) {
+    this.context = context;
+  }
+
+  private CauseFinder with(List<Told> events) {
+    for (Told told : events) {
+      with(told);
+    }
+    return this;
+  }
+
+  /** Each fact is listed once, in the order of the sequence numbers. */
+  private void add(Evidence evidence) {
+    int place = 0;
+    while (place < found.size() && found.get(place).sequence() < evidence.sequence()) {
+      place++;
+    }
+    if (place == found.size() || found.get(place).sequence() != evidence.sequence()) {
+      found.add(place, evidence);
+    }
+  }
+
+  /** The command that caused the event. */
+  CauseFinder asked() {
+    return asked(context.record().cause());
+  }
+
+  CauseFinder asked(@Nullable CommandId id) {
+    return id == null ? this : last(Fact.CommandRequested.class, f -> f.id().equals(id));
+  }
+
+  /** The latest matching fact. */
+  CauseFinder last(Predicate<Told> fits) {
+    return with(context.story().last(fits));
+  }
+
+  CauseFinder last(Class<? extends Fact> kind) {
+    return with(context.story().last(kind));
+  }
+
+  <F extends Fact> CauseFinder last(Class<F> kind, Predicate<F> fits) {
+    return with(context.story().last(kind, fits));
+  }
+
+  /** Adds this event, if there is one. */
+  CauseFinder with(@Nullable Told told) {
+    if (told != null) {
+      add(new Evidence(told.record().sequence(), told.record().atMicros(), told.title()));
+    }
+    return this;
+  }
+
+  /** The latest matching facts. */
+  <F extends Fact> CauseFinder all(Class<F> kind, Predicate<F> fits) {
+    return with(context.story().all(kind, fits));
+  }
+
+  /** The pre-votes that were granted in this round. */
+  CauseFinder promisesFor(VoteRoundView poll) {
+    return with(
+        told()
+            .last(
+                ClusterEvent.EVIDENCE, Fact.MessageAnswered.class, told -> isPromise(told, poll)));
+  }
+
+  private ToldEvents told() {
+    return context.story().told();
+  }
+
+  private static boolean isPromise(Told told, VoteRoundView poll) {
+    return told.fact() instanceof Fact.MessageAnswered f
+        && f.message() == MessageKind.POLL
+        && f.from().equals(poll.candidate())
+        && f.term() == poll.term()
+        && f.granted()
+        && told.record().atMicros() >= poll.sinceMicros();
+  }
+
+  /** The last time that links of this node were cut. */
+  CauseFinder cutOf(NodeId node) {
+    return with(
+        told()
+            .last(
+                1,
+                Fact.LinkCut.class,
+                told ->
+                    told.links().stream()
+                        .anyMatch(link -> link.from().equals(node) || link.to().equals(node))));
+  }
+
+  /** The facts that this command certainly caused. */
+  CauseFinder consequencesOf(@Nullable CommandId id) {
+    if (id == null) {
+      return this;
+    }
+    Told request = context.story().last(Fact.CommandRequested.class, f -> f.id().equals(id));
+    long from = request == null ? 0 : request.position();
+    return with(told().last(ClusterEvent.EVIDENCE, from, told -> id.equals(told.record().cause())));
+  }
+
+  /** When this node last heard from a leader. */
+  CauseFinder lastHeartbeat(NodeId node) {
+    FactRecord record = context.story().heard().get(node);
+    if (record != null && record.fact() instanceof Fact.LeaderHeard f) {
+      Text text = Text.of(FactsMsg.EVIDENCE_HEARD, f.node(), f.leader(), f.term());
+      add(new Evidence(record.sequence(), f.heardAtMicros(), text));
+    }
+    return this;
+  }
+
+  /** Why this leader was lost: its process ended, it stepped down, or its links were cut. */
+  CauseFinder lossOf(@Nullable NodeId leader) {
+    if (leader == null) {
+      return this;
+    }
+    Told latest = null;
+    Predicate<Told> isLoss = told -> isLossOf(told, leader);
+    for (Class<? extends Fact> kind : LOSSES) {
+      for (Told loss : told().last(1, kind, isLoss)) {
+        latest = latest == null || loss.position() > latest.position() ? loss : latest;
+      }
+    }
+    return with(latest);
+  }
+
+  private static boolean isLossOf(Told told, NodeId leader) {
+    return switch (told.fact()) {
+      case Fact.NodeKilled f -> f.node().equals(leader);
+      case Fact.NodeStopped f -> f.node().equals(leader);
+      case Fact.NodeFrozen f -> f.node().equals(leader);
+      case Fact.SteppedDown f -> f.node().equals(leader);
+      case Fact.LinkCut _ -> told.links().stream().anyMatch(link -> link.from().equals(leader));
+      case Fact.LinkDisturbed f -> !f.disturbances().isEmpty() && f.from().equals(leader);
+      default -> false;
+    };
+  }
+
+  /** The winner of this term. */
+  CauseFinder electionOf(long term) {
+    return all(Fact.LeaderElected.class, f -> f.term() == term);
+  }
+
+  /** The oldest first. If there are too many, only the latest are kept. */
+  List<Evidence> evidence() {
+    int tooMany = found.size() - ClusterEvent.EVIDENCE;
+    return List.copyOf(tooMany > 0 ? found.subList(tooMany, found.size()) : found);
+  }
+}

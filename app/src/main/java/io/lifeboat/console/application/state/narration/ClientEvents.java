@@ -1,0 +1,104 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.console.application.state.ClusterEvent.Category;
+import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Text;
+import java.time.Duration;
+import java.util.Set;
+
+/** Describes client requests and the availability of the service. */
+final class ClientEvents {
+  private ClientEvents() {}
+
+  static EventText workload(NarrationContext context, WorkloadSettings s) {
+    EventText event =
+        s.enabled()
+            ? client(
+                Weight.NORMAL,
+                Text.of(FactsMsg.WORKLOAD_ON, s.operationsPerSecond(), s.writePercent()),
+                Text.of(FactsMsg.WORKLOAD_ON_WHY, s.keys(), s.valueBytes()))
+            : client(
+                Weight.NOTICE, Text.of(FactsMsg.WORKLOAD_OFF), Text.of(FactsMsg.WORKLOAD_OFF_WHY));
+    return event.because(context.grounds().asked());
+  }
+
+  static EventText notKnown(NarrationContext context, Fact.OperationsNotKnown f) {
+    return client(
+            Weight.ABNORMAL,
+            Text.of(FactsMsg.NOT_KNOWN, f.count()),
+            Text.of(
+                FactsMsg.NOT_KNOWN_WHY,
+                f.count(),
+                context.msSince(f.firstStartedMicros()) / 1_000.0))
+        .because(loss(context).last(Fact.ServiceUnavailable.class));
+  }
+
+  static EventText unavailable(NarrationContext context, Fact.ServiceUnavailable f) {
+    return client(
+            Weight.ABNORMAL,
+            unavailable(context.after()),
+            Text.of(
+                FactsMsg.SERVICE_UNAVAILABLE_WHY,
+                context.since(f.sinceMicros()),
+                state(context.after().service())))
+        .because(loss(context));
+  }
+
+  /**
+   * A ready leader that clients cannot reach looks like a failure of the cluster, but is not one.
+   */
+  private static Text unavailable(ConsoleState state) {
+    ServiceView service = state.service();
+    NodeId leader = service.leader();
+    return leader != null
+            && service.leaderReady()
+            && service.margin() >= 0
+            && (state.links().stopsClients(NodeId.CLIENT, leader)
+                || state.links().stopsClients(leader, NodeId.CLIENT))
+        ? Text.of(FactsMsg.SERVICE_OUT_OF_REACH, leader, service.term())
+        : Text.of(FactsMsg.SERVICE_UNAVAILABLE);
+  }
+
+  /** The state of the leadership while the service is unavailable. */
+  private static Object state(ServiceView service) {
+    if (service.voters() > 0 && service.margin() < 0) {
+      return Text.of(
+          FactsMsg.SERVICE_NO_QUORUM, service.available(), service.voters(), service.quorum());
+    }
+    NodeId leader = service.leader();
+    if (leader == null) {
+      return Text.of(FactsMsg.SERVICE_NO_LEADER);
+    }
+    return service.leaderReady() ? "" : Text.of(FactsMsg.SERVICE_NOT_READY, leader, service.term());
+  }
+
+  static EventText available(NarrationContext context, Fact.ServiceAvailable f) {
+    return client(
+            Weight.NOTICE,
+            Text.of(FactsMsg.SERVICE_AVAILABLE, Duration.ofMillis(f.unavailableMs())),
+            Text.of(FactsMsg.SERVICE_AVAILABLE_WHY))
+        .because(
+            context
+                .grounds()
+                .last(Fact.ServiceUnavailable.class)
+                .last(Fact.LeaderReady.class)
+                .last(Fact.FirstWriteAcknowledged.class));
+  }
+
+  /** Why the last leader was lost. */
+  private static CauseFinder loss(NarrationContext context) {
+    NarrationHistory.Told ready = context.story().last(Fact.LeaderReady.class);
+    NodeId leader = ready != null && ready.fact() instanceof Fact.LeaderReady f ? f.node() : null;
+    return context.grounds().lossOf(leader);
+  }
+
+  private static EventText client(Weight weight, Text title, Text why) {
+    return EventText.of(Category.CLIENT, weight, title, why, Set.of(NodeId.CLIENT));
+  }
+}

@@ -1,0 +1,163 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ElectionsView;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.VoteRoundView;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Events that follow only from several facts together, reported as soon as they are certain. */
+final class DerivedEvents {
+  private DerivedEvents() {}
+
+  static List<EventText> of(NarrationContext context) {
+    if (changesOnlyFigures(context)) {
+      return List.of();
+    }
+    List<EventText> events = new ArrayList<>();
+    if (context.record().fact() instanceof Fact.LeaderElected f) {
+      twoLeaders(context, f, events);
+    }
+    staleLeaders(context, events);
+    splitVote(context, events);
+    VoteEvents.lostPoll(context).ifPresent(events::add);
+    SnapshotEvents.of(context).ifPresent(events::add);
+    return events;
+  }
+
+  /** A node that leads a lower term than the highest one with a winner. */
+  private static void staleLeaders(NarrationContext context, List<EventText> events) {
+    NodeId leader = context.after().service().leader();
+    for (NodeView node : context.after().nodes()) {
+      if (!node.staleLeader() || leader == null) {
+        continue;
+      }
+      boolean known = context.before().node(node.node()).map(NodeView::staleLeader).orElse(false);
+      if (!known) {
+        events.add(staleLeader(context, node, leader, context.after().service().term()));
+      }
+    }
+  }
+
+  private static EventText staleLeader(
+      NarrationContext context, NodeView stale, NodeId leader, long term) {
+    CauseFinder grounds =
+        context
+            .grounds()
+            .last(Fact.LeaderElected.class, f -> f.node().equals(stale.node()))
+            .lossOf(stale.node())
+            .electionOf(term)
+            .asked();
+    return EventText.election(
+            Weight.ABNORMAL,
+            Text.of(FactsMsg.STALE_LEADER, stale.node(), stale.term(), leader, term),
+            Text.of(FactsMsg.STALE_LEADER_WHY),
+            stale.node(),
+            leader)
+        .because(grounds);
+  }
+
+  private static void splitVote(NarrationContext context, List<EventText> events) {
+    ElectionsView.SplitVote split = context.after().elections().splitVote();
+    ElectionsView.SplitVote known = context.before().elections().splitVote();
+    if (split == null || (known != null && known.term() >= split.term())) {
+      return;
+    }
+    Map<NodeId, VoteRoundView> rounds = rounds(context.after(), split.term());
+    List<Text> votes =
+        rounds.values().stream()
+            .map(r -> Text.of(FactsMsg.CANDIDATE_VOTES, r.candidate(), r.granted().size()))
+            .toList();
+    int needed = rounds.values().stream().mapToInt(VoteRoundView::needed).max().orElse(0);
+    CauseFinder grounds =
+        context
+            .grounds()
+            .all(
+                Fact.RoleChanged.class, f -> f.role() == Role.CANDIDATE && f.term() == split.term())
+            .all(
+                Fact.MessageAnswered.class,
+                f -> f.message() == MessageKind.VOTE && f.term() == split.term())
+            .asked();
+    events.add(
+        EventText.of(
+                ClusterEvent.Category.ELECTION,
+                Weight.ABNORMAL,
+                Text.of(FactsMsg.SPLIT_VOTE, split.term(), votes, needed),
+                Text.of(FactsMsg.SPLIT_VOTE_WHY),
+                split.candidates())
+            .because(grounds));
+  }
+
+  /** The latest round of votes for each candidate in a term. */
+  private static Map<NodeId, VoteRoundView> rounds(ConsoleState state, long term) {
+    Map<NodeId, VoteRoundView> rounds = new TreeMap<>();
+    List<VoteRoundView> all = new ArrayList<>(state.elections().ended());
+    all.addAll(state.elections().running());
+    for (VoteRoundView round : all) {
+      if (round.kind() == MessageKind.VOTE && round.term() == term) {
+        rounds.put(round.candidate(), round);
+      }
+    }
+    return rounds;
+  }
+
+  private static void twoLeaders(
+      NarrationContext context, Fact.LeaderElected f, List<EventText> events) {
+    Set<NodeId> leaders = new TreeSet<>(Set.of(f.node()));
+    context
+        .story()
+        .all(Fact.LeaderElected.class, e -> e.term() == f.term())
+        .forEach(told -> leaders.add(((Fact.LeaderElected) told.fact()).node()));
+    if (leaders.size() < 2) {
+      return;
+    }
+    Set<NodeId> twice = new HashSet<>(context.after().members().voters());
+    Map<NodeId, VoteRoundView> rounds = rounds(context.after(), f.term());
+    for (NodeId leader : leaders) {
+      VoteRoundView round = rounds.get(leader);
+      twice.retainAll(round == null ? Set.of() : round.granted());
+    }
+    Object voted = twice.isEmpty() ? "" : Text.of(FactsMsg.VOTED_TWICE, Wording.of(twice));
+    CauseFinder grounds =
+        context
+            .grounds()
+            .electionOf(f.term())
+            .all(
+                Fact.MessageAnswered.class,
+                vote -> leaders.stream().anyMatch(l -> ElectionEvents.isVoteFor(vote, l, f.term())))
+            .last(Fact.SwitchChanged.class);
+    events.add(
+        EventText.of(
+                ClusterEvent.Category.ELECTION,
+                Weight.ABNORMAL,
+                Text.of(FactsMsg.TWO_LEADERS, f.term(), Wording.of(leaders)),
+                Text.of(FactsMsg.TWO_LEADERS_WHY, voted),
+                leaders)
+            .because(grounds));
+  }
+
+  /** Whether the fact is a level that left everything unchanged which the events here depend on. */
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
+  private static boolean changesOnlyFigures(NarrationContext context) {
+    ConsoleState before = context.before();
+    ConsoleState after = context.after();
+    return context.record().fact() instanceof Fact.Level
+        && before.service() == after.service()
+        && before.elections().splitVote() == after.elections().splitVote()
+        && before.logs().transfers().isEmpty();
+  }
+}

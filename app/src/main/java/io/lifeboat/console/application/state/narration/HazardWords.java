@@ -1,0 +1,48 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.SurroundingsMsg;
+
+/** The texts of a hazard. Their arguments are the node and the seconds. */
+public record HazardWords(MessageKey action, MessageKey request, MessageKey preview) {
+  public static HazardWords of(Hazard hazard) {
+    return switch (hazard) {
+      case LOSE_HOST ->
+          new HazardWords(
+              SurroundingsMsg.ACTION_LOSE_HOST,
+              SurroundingsMsg.DO_LOSE_HOST,
+              SurroundingsMsg.PREVIEW_LOSE_HOST);
+      case EXHAUST_MEMORY ->
+          new HazardWords(
+              SurroundingsMsg.ACTION_EXHAUST_MEMORY,
+              SurroundingsMsg.DO_EXHAUST_MEMORY,
+              SurroundingsMsg.PREVIEW_EXHAUST_MEMORY);
+      case FILL_DISK ->
+          new HazardWords(
+              SurroundingsMsg.ACTION_FILL_DISK,
+              SurroundingsMsg.DO_FILL_DISK,
+              SurroundingsMsg.PREVIEW_FILL_DISK);
+      case SKEW_CLOCK ->
+          new HazardWords(
+              SurroundingsMsg.ACTION_SKEW_CLOCK,
+              SurroundingsMsg.DO_SKEW_CLOCK,
+              SurroundingsMsg.PREVIEW_SKEW_CLOCK);
+      case EXPIRE_CERTIFICATE ->
+          new HazardWords(
+              SurroundingsMsg.ACTION_EXPIRE_CERTIFICATE,
+              SurroundingsMsg.DO_EXPIRE_CERTIFICATE,
+              SurroundingsMsg.PREVIEW_EXPIRE_CERTIFICATE);
+      case REPLACE_KEY ->
+          new HazardWords(
+              SurroundingsMsg.ACTION_REPLACE_KEY,
+              SurroundingsMsg.DO_REPLACE_KEY,
+              SurroundingsMsg.PREVIEW_REPLACE_KEY);
+      case STRANGER ->
+          new HazardWords(
+              SurroundingsMsg.ACTION_STRANGER,
+              SurroundingsMsg.DO_STRANGER,
+              SurroundingsMsg.PREVIEW_STRANGER);
+    };
+  }
+}

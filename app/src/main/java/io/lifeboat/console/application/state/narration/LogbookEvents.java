@@ -1,0 +1,90 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.LogbookCommand.ActOnAlarm;
+import io.lifeboat.cluster.command.LogbookCommand.BeginDrill;
+import io.lifeboat.cluster.command.LogbookCommand.BeginMalfunction;
+import io.lifeboat.cluster.command.LogbookCommand.Diagnose;
+import io.lifeboat.cluster.command.LogbookCommand.EndDrill;
+import io.lifeboat.cluster.command.LogbookCommand.GiveCue;
+import io.lifeboat.cluster.command.LogbookCommand.Housekeeping;
+import io.lifeboat.cluster.command.LogbookCommand.TakeHint;
+import io.lifeboat.cluster.command.LogbookCommand.WriteNote;
+import io.lifeboat.console.application.state.ClusterEvent.Category;
+import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.alarm.AlarmNames;
+import io.lifeboat.console.application.text.LogbookMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillWords;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Describes notes and the events of drills. */
+public final class LogbookEvents {
+  private LogbookEvents() {}
+
+  /** One sentence; null for entries that are reported elsewhere, such as responses to alarms. */
+  static @Nullable EventText describe(LogbookCommand said) {
+    return switch (said) {
+      case ActOnAlarm _ -> null;
+      case WriteNote c ->
+          event(
+              Weight.NOTICE,
+              asked(c),
+              c.bookmark() ? LogbookMsg.BOOKMARK_WHY : LogbookMsg.NOTE_WHY);
+      case BeginDrill c -> event(Weight.NOTICE, asked(c), LogbookMsg.DRILL_BEGUN_WHY);
+      case BeginMalfunction c -> event(Weight.NOTICE, asked(c), LogbookMsg.MALFUNCTION_WHY);
+      case GiveCue c -> event(Weight.NOTICE, asked(c), LogbookMsg.CUE_WHY);
+      case TakeHint c -> event(Weight.NORMAL, asked(c), LogbookMsg.HINT_WHY);
+      case Diagnose c -> event(Weight.NORMAL, asked(c), LogbookMsg.DIAGNOSIS_WHY);
+      case EndDrill c -> event(Weight.NOTICE, asked(c), LogbookMsg.DRILL_ENDED_WHY);
+      case Housekeeping c -> event(Weight.NORMAL, asked(c), LogbookMsg.CHECKPOINT_WHY);
+    };
+  }
+
+  /** The entry in a few words. */
+  public static Text asked(LogbookCommand said) {
+    return switch (said) {
+      case WriteNote c -> Text.of(c.bookmark() ? LogbookMsg.BOOKMARK : LogbookMsg.NOTE, c.text());
+      case ActOnAlarm c -> {
+        String id = c.alarm();
+        Object alarm =
+            id == null
+                ? Text.of(LogbookMsg.ALARMS_ALL)
+                : AlarmNames.title(id).map(Object.class::cast).orElse(id);
+        yield switch (c.act()) {
+          case ACKNOWLEDGE -> Text.of(LogbookMsg.ALARM_ACKNOWLEDGED, alarm);
+          case DISMISS -> Text.of(LogbookMsg.ALARM_DISMISSED, alarm);
+          case SHELVE -> Text.of(LogbookMsg.ALARM_SHELVED, alarm, c.shelveMinutes());
+          case UNSHELVE -> Text.of(LogbookMsg.ALARM_UNSHELVED, alarm);
+        };
+      }
+      case BeginDrill c ->
+          Text.of(
+              LogbookMsg.DRILL_BEGUN,
+              DrillWords.title(c.drill(), c.definition()),
+              String.valueOf(c.seed()));
+      case BeginMalfunction c ->
+          Text.of(LogbookMsg.MALFUNCTION, DrillWords.malfunction(c.malfunction(), c.nodes()));
+      // The id of a task, such as "diagnose-bug", can give its answer away.
+      case GiveCue _ -> Text.of(LogbookMsg.CUE);
+      case TakeHint c -> Text.of(LogbookMsg.HINT, c.hint());
+      case Diagnose c ->
+          Text.of(LogbookMsg.DIAGNOSIS, DrillWords.malfunction(c.malfunction(), c.nodes()));
+      case Housekeeping c ->
+          Text.of(c.begins() ? LogbookMsg.CHECKPOINT_BEGINS : LogbookMsg.CHECKPOINT_ENDS);
+      case EndDrill c ->
+          Text.of(
+              switch (c.reason()) {
+                case DONE -> LogbookMsg.DRILL_DONE;
+                case TIME_OVER -> LogbookMsg.DRILL_TIME_OVER;
+                case DATA_AT_RISK -> LogbookMsg.DRILL_DATA_AT_RISK;
+                case GIVEN_UP -> LogbookMsg.DRILL_GIVEN_UP;
+              });
+    };
+  }
+
+  private static EventText event(Weight weight, Text title, LogbookMsg why) {
+    return EventText.of(Category.NOTE, weight, title, Text.of(why), Set.of());
+  }
+}

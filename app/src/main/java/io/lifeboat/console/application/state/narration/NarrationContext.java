@@ -1,0 +1,95 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The context needed to describe one fact.
+ *
+ * @param before the state before it
+ * @param after the state after it
+ * @param story the events that were reported before it
+ * @param eventsDropped how many events have left the event log. The states have no current events
+ *     or alarms.
+ */
+public record NarrationContext(
+    FactRecord record,
+    ConsoleState before,
+    ConsoleState after,
+    NarrationHistory story,
+    long eventsDropped) {
+  private static final Comparator<NodeView> AHEAD =
+      Comparator.comparingLong(NodeView::term)
+          .thenComparing(node -> node.role() == Role.LEADER)
+          .thenComparing(node -> node.role() == Role.CANDIDATE);
+
+  long at() {
+    return record.atMicros();
+  }
+
+  /** The open group with this fact added, or a new one. */
+  Group group(Group.Key key) {
+    Group open = story.open(key, at(), eventsDropped);
+    return open == null ? Group.begin(key, at()) : open.again(at());
+  }
+
+  CauseFinder grounds() {
+    return new CauseFinder(this);
+  }
+
+  /** The command with this id, or null when it is no longer known. */
+  @Nullable Command command(@Nullable CommandId id) {
+    // The command is usually one of the latest.
+    List<CommandView> commands = after.commands();
+    for (int i = commands.size() - 1; id != null && i >= 0; i--) {
+      if (commands.get(i).id().equals(id)) {
+        return commands.get(i).command();
+      }
+    }
+    return null;
+  }
+
+  /** The command that certainly caused the fact, or null. */
+  @Nullable Command cause() {
+    return command(record.cause());
+  }
+
+  /** The time since then, in milliseconds. */
+  Duration since(long micros) {
+    return Duration.ofMillis(msSince(micros));
+  }
+
+  long msSince(long micros) {
+    return Math.max(0, at() - micros) / 1_000;
+  }
+
+  /**
+   * Another node that is in this term or a later one and can reach this node. If there are several,
+   * prefers the latest term, then a leader, then a candidate.
+   */
+  @Nullable NodeView aheadOf(NodeId node, long term) {
+    NodeView ahead = null;
+    for (NodeView other : before.nodes()) {
+      if (!other.node().equals(node)
+          && other.term() >= term
+          && (other.status().isUp() || other.status() == NodeStatus.FROZEN)
+          && !before.cutLinks().contains(new Link(other.node(), node))
+          && (ahead == null || AHEAD.compare(other, ahead) > 0)) {
+        ahead = other;
+      }
+    }
+    return ahead;
+  }
+}

@@ -1,0 +1,85 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.console.application.state.narration.NarrationHistory.Place;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The groups that may still grow, by key. Immutable. Adding a group copies only a few entries,
+ * because hundreds are open during failed elections.
+ */
+final class OpenGroups {
+  /** A limit far above what is useful to a reader. */
+  private static final int MOST = 256;
+
+  private static final int BUCKETS = 64;
+  private static final Place[] EMPTY = {};
+
+  static final OpenGroups NONE = new OpenGroups(emptyBuckets(), 0);
+
+  private final Place[][] buckets;
+  private final int size;
+
+  private OpenGroups(Place[][] buckets, int size) {
+    this.buckets = buckets;
+    this.size = size;
+  }
+
+  private static Place[][] emptyBuckets() {
+    Place[][] buckets = new Place[BUCKETS][];
+    Arrays.fill(buckets, EMPTY);
+    return buckets;
+  }
+
+  @Nullable Place get(Group.Key key) {
+    for (Place place : buckets[bucket(key)]) {
+      if (place.group().key().equals(key)) {
+        return place;
+      }
+    }
+    return null;
+  }
+
+  /** Adds a group at its position, and removes groups that can no longer grow. */
+  OpenGroups with(Place place) {
+    Group.Key key = place.group().key();
+    int bucket = bucket(key);
+    long now = place.group().lastMicros();
+    Place[] before = buckets[bucket];
+    Place[] after = open(before, now, key, 1);
+    after[after.length - 1] = place;
+    // The first compiler tier makes clone a call into the virtual machine.
+    Place[][] next = new Place[BUCKETS][];
+    System.arraycopy(buckets, 0, next, 0, BUCKETS);
+    next[bucket] = after;
+    int count = size - before.length + after.length;
+    return count > MOST ? cleared(next, now, place) : new OpenGroups(next, count);
+  }
+
+  private static OpenGroups cleared(Place[][] buckets, long now, Place last) {
+    int count = 0;
+    for (int i = 0; i < BUCKETS; i++) {
+      buckets[i] = open(buckets[i], now, null, 0);
+      count += buckets[i].length;
+    }
+    return count > MOST ? NONE.with(last) : new OpenGroups(buckets, count);
+  }
+
+  /** The open groups, in an array with room for more. */
+  private static Place[] open(Place[] places, long now, Group.@Nullable Key without, int room) {
+    Place[] open = new Place[places.length + room];
+    int count = 0;
+    for (Place place : places) {
+      if (place.group().isOpenAt(now) && !Objects.equals(place.group().key(), without)) {
+        open[count++] = place;
+      }
+    }
+    return count == places.length ? open : Arrays.copyOf(open, count + room);
+  }
+
+  private static int bucket(Group.Key key) {
+    int hash = key.hashCode();
+    return (hash ^ hash >>> 16) & (BUCKETS - 1);
+  }
+}

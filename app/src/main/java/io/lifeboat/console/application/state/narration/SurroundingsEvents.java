@@ -1,0 +1,73 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.SurroundingsView;
+import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Describes refused connections and other machines. */
+final class SurroundingsEvents {
+  private SurroundingsEvents() {}
+
+  static EventText refused(Fact.ConnectionRefused f) {
+    NodeId peer = f.peer();
+    SurroundingsMsg reason =
+        switch (f.reason()) {
+          case UNKNOWN_KEY -> SurroundingsMsg.UNKNOWN_KEY;
+          case WRONG_OWNER -> SurroundingsMsg.WRONG_OWNER;
+          case EXPIRED -> SurroundingsMsg.EXPIRED;
+          case NOT_YET_VALID -> SurroundingsMsg.NOT_YET_VALID;
+          case NOT_TLS -> SurroundingsMsg.NOT_TLS;
+          case HANDSHAKE_FAILED -> SurroundingsMsg.HANDSHAKE_FAILED;
+        };
+    return EventText.of(
+        ClusterEvent.Category.LINK,
+        ClusterEvent.Weight.ABNORMAL,
+        Text.of(
+            SurroundingsMsg.REFUSED,
+            Wording.of(f.by()),
+            peer == null ? SurroundingsMsg.A_STRANGER : Wording.of(peer),
+            reason),
+        Text.of(SurroundingsMsg.REFUSED_WHY),
+        peer == null ? List.of(f.by()) : List.of(f.by(), peer));
+  }
+
+  /** An event if a host has fallen silent or is back, otherwise null. */
+  static @Nullable EventText host(NarrationContext context, Fact.HostClock f) {
+    Fact.HostClock before = context.before().run().surroundings().clocks().get(f.host());
+    if (before == null || before.answers() == f.answers()) {
+      return null;
+    }
+    return EventText.of(
+        ClusterEvent.Category.LINK,
+        f.answers() ? ClusterEvent.Weight.NOTICE : ClusterEvent.Weight.ABNORMAL,
+        Text.of(f.answers() ? SurroundingsMsg.HOST_BACK : SurroundingsMsg.HOST_SILENT, f.host()),
+        Text.of(SurroundingsMsg.HOST_WHY),
+        List.of());
+  }
+
+  /** Adds the accuracy of the timestamp if the event was observed on another machine. */
+  static EventText timed(NarrationContext context, EventText event) {
+    SurroundingsView around = context.after().run().surroundings();
+    if (around.hosts().isEmpty()) {
+      return event;
+    }
+    return around.hosts().keySet().stream()
+        .filter(node -> node.value().equals(context.record().observer()))
+        .findFirst()
+        .flatMap(around::clockOf)
+        .map(
+            clock ->
+                event.explained(
+                    Text.of(
+                        SurroundingsMsg.TIME_UNCERTAIN,
+                        event.why(),
+                        clock.host(),
+                        clock.errorMicros() / 1_000.0)))
+        .orElse(event);
+  }
+}

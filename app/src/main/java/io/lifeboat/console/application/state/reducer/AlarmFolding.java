@@ -1,0 +1,258 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeMap;
+import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ClusterEvent.Category;
+import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DetectionView;
+import io.lifeboat.console.application.state.DetectionView.Soundness;
+import io.lifeboat.console.application.state.FilesView;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.SafetyView;
+import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.state.alarm.AlarmMsg;
+import io.lifeboat.console.application.state.alarm.AlarmState;
+import io.lifeboat.console.application.state.alarm.AlarmSubject;
+import io.lifeboat.console.application.state.alarm.AlarmTransition;
+import io.lifeboat.console.application.state.alarm.AlarmsView;
+import io.lifeboat.console.application.state.alarm.DamageKnown;
+import io.lifeboat.console.application.state.alarm.DegradationKnown;
+import io.lifeboat.console.application.state.alarm.ShelfTime;
+import io.lifeboat.console.application.state.alarm.Situation;
+import io.lifeboat.console.application.state.alarm.Situation.BrokenProperty;
+import io.lifeboat.console.application.state.alarm.Situation.Replica;
+import io.lifeboat.console.application.state.narration.EventText;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Extracts the data for alarms from the state, and adds alarm transitions to the event log. */
+final class AlarmFolding {
+  private AlarmFolding() {}
+
+  static Situation situation(ConsoleState state) {
+    return situation(state, damage(state), DegradationAlarms.known(state.degradation()));
+  }
+
+  /** The same, with two parts that are already known. */
+  static Situation situation(ConsoleState state, DamageKnown damage, DegradationKnown degradation) {
+    ServiceView service = state.service();
+    // All nodes are stopped on purpose, so no response is needed.
+    boolean rests = state.run().housekeeping();
+    return new Situation(
+        switch (state.phase()) {
+          case BLANK -> Situation.Phase.BLANK;
+          case STARTING -> Situation.Phase.STARTING;
+          case RUNNING ->
+              state.run().isComingUp() ? Situation.Phase.STARTING : Situation.Phase.RUNNING;
+          case STOPPED -> Situation.Phase.OVER;
+        },
+        state.electionTimeoutMs(),
+        state.heartbeatMs(),
+        rests || service.leader() != null,
+        service.voters(),
+        rests ? service.voters() : service.available(),
+        rests ? Quorum.margin(service.voters(), service.voters()) : service.margin(),
+        rests ? null : service.downSinceMicros(),
+        replicas(state),
+        rests ? Set.of() : down(state),
+        state.cutLinks(),
+        broken(state.safety()),
+        damage,
+        degradation,
+        fullDisks(state),
+        state.run().surroundings().certificates(),
+        nodes(state, node -> node.takesPart() && state.run().surroundings().isSilent(node.node())));
+  }
+
+  /** Members whose processes have ended, except quarantined ones, which have their own alarm. */
+  private static Set<NodeId> down(ConsoleState state) {
+    Set<NodeId> voters = state.members().voters();
+    return nodes(
+        state,
+        node ->
+            voters.contains(node.node())
+                && (node.status() == NodeStatus.KILLED
+                    || node.status() == NodeStatus.STOPPED
+                    || state.run().surroundings().isSilent(node.node())));
+  }
+
+  static List<BrokenProperty> broken(SafetyView safety) {
+    if (!safety.isBroken()) {
+      return List.of();
+    }
+    return safety.judgements().stream()
+        .filter(judgement -> judgement.verdict() == SafetyView.Verdict.BROKEN)
+        .map(
+            judgement ->
+                new BrokenProperty(
+                    judgement.property().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                    Text.of(SafetyReducer.name(judgement.property())),
+                    judgement.evidence()))
+        .toList();
+  }
+
+  static DamageKnown damage(ConsoleState state) {
+    DetectionView view = state.detection();
+    Fact.ReplicasDiffer difference = view.difference();
+    return new DamageKnown(
+        nodes(state, node -> view.filesOf(node.node()).isDamaged()),
+        nodes(state, node -> node.status() == NodeStatus.QUARANTINED),
+        nodes(state, node -> view.stateOf(node.node()).soundness() == Soundness.DAMAGED),
+        difference != null && difference.suspects().isEmpty(),
+        nodes(state, node -> repairFailed(view.repairs().get(node.node()))),
+        state.switchesOn().contains(SwitchName.SCRUBBING) ? scannedMicros(state) : NodeMap.empty());
+  }
+
+  private static NodeMap<Long> scannedMicros(ConsoleState state) {
+    NodeMap<Long> scanned = NodeMap.empty();
+    for (NodeView node : state.nodes()) {
+      FilesView files = state.detection().filesOf(node.node());
+      if (node.takesPart() && files.scan() != null) {
+        scanned = scanned.with(node.node(), files.scannedMicros());
+      }
+    }
+    return scanned;
+  }
+
+  private static Set<AlarmSubject.Disk> fullDisks(ConsoleState state) {
+    return state.logs().disks().isEmpty()
+        ? Set.of()
+        : state.logs().disks().values().stream()
+            .map(full -> new AlarmSubject.Disk(full.node(), full.disk()))
+            .collect(Collectors.toSet());
+  }
+
+  private static boolean repairFailed(DetectionView.@Nullable RepairView repair) {
+    return repair != null && repair.last().phase() == RepairPhase.FAILED;
+  }
+
+  private static Set<NodeId> nodes(ConsoleState state, Predicate<NodeView> which) {
+    NodeSet found = NodeSet.NONE;
+    for (NodeView node : state.nodes()) {
+      found = which.test(node) ? found.plus(node.node()) : found;
+    }
+    return found;
+  }
+
+  private static List<Replica> replicas(ConsoleState state) {
+    Set<NodeId> silent = state.run().surroundings().silent();
+    Replica[] replicas = new Replica[state.nodes().size()];
+    for (int i = 0; i < replicas.length; i++) {
+      NodeView node = state.nodes().get(i);
+      replicas[i] =
+          new Replica(
+              node.node(), node.takesPart() && !silent.contains(node.node()), node.staleLeader());
+    }
+    return List.of(replicas);
+  }
+
+  /** The operator's response to alarms in a fact, or null. */
+  static @Nullable AlarmAction action(Fact fact, AlarmsView alarms) {
+    if (!(fact instanceof Fact.CommandRequested asked)
+        || !(asked.command() instanceof LogbookCommand.ActOnAlarm act)) {
+      return null;
+    }
+    if (act.alarm() == null) {
+      return act.act() == LogbookCommand.AlarmAct.ACKNOWLEDGE
+          ? new AlarmAction.AcknowledgeAll()
+          : null;
+    }
+    return alarms
+        .find(act.alarm())
+        .map(
+            key ->
+                switch (act.act()) {
+                  case ACKNOWLEDGE -> new AlarmAction.Acknowledge(key);
+                  case DISMISS -> new AlarmAction.Dismiss(key);
+                  case SHELVE ->
+                      new AlarmAction.Shelve(key, ShelfTime.ofMinutes(act.shelveMinutes()));
+                  case UNSHELVE -> new AlarmAction.Unshelve(key);
+                })
+        .orElse(null);
+  }
+
+  /**
+   * One sentence about the transition of an alarm, with the sequence number of the last fact before
+   * it.
+   */
+  static ClusterEvent occurrence(AlarmTransition happened, long sequence) {
+    EventText text = text(happened);
+    return new ClusterEvent(
+        sequence,
+        happened.atMicros(),
+        Category.ALARM,
+        text.weight,
+        text.title,
+        text.explanation,
+        happened.alarm().subject().nodes(),
+        null);
+  }
+
+  private record EventText(Weight weight, Text title, Text explanation) {}
+
+  private static EventText text(AlarmTransition happened) {
+    Text title = happened.title();
+    // The event log already contains the end of the process.
+    boolean isKnown = happened.alarm().kind() == AlarmKind.NODE_DOWN;
+    return switch (happened.reason()) {
+      case RAISED ->
+          new EventText(
+              isKnown ? Weight.NORMAL : Weight.ABNORMAL,
+              Text.of(AlarmMsg.ALARM_RAISED, title),
+              Text.of(
+                  AlarmMsg.ALARM_RAISED_WHY,
+                  happened.alarm().kind().condition(),
+                  happened.alarm().kind().consequence(),
+                  happened.alarm().kind().guidance()));
+      case CLEARED ->
+          new EventText(
+              isKnown ? Weight.NORMAL : Weight.NOTICE,
+              Text.of(AlarmMsg.ALARM_CLEARED, title),
+              Text.of(
+                  happened.to() == AlarmState.RETURNED
+                      ? AlarmMsg.ALARM_CLEARED_WHY
+                      : AlarmMsg.ALARM_CLEARED_KNOWN_WHY));
+      case ACKNOWLEDGED ->
+          new EventText(
+              Weight.NORMAL,
+              Text.of(AlarmMsg.ALARM_ACKNOWLEDGED, title),
+              Text.of(AlarmMsg.ALARM_ACKNOWLEDGED_WHY));
+      case DISMISSED ->
+          new EventText(
+              Weight.NORMAL,
+              Text.of(AlarmMsg.ALARM_DISMISSED, title),
+              Text.of(AlarmMsg.ALARM_DISMISSED_WHY));
+      case SHELVED ->
+          new EventText(
+              Weight.NORMAL,
+              Text.of(AlarmMsg.ALARM_SHELVED, title),
+              Text.of(AlarmMsg.ALARM_SHELVED_WHY));
+      case UNSHELVED ->
+          new EventText(
+              Weight.NORMAL,
+              Text.of(AlarmMsg.ALARM_UNSHELVED, title),
+              Text.of(AlarmMsg.ALARM_BACK_WHY, happened.to().label()));
+      case SHELF_TIME_OVER ->
+          new EventText(
+              happened.to() == AlarmState.NORMAL ? Weight.NORMAL : Weight.NOTICE,
+              Text.of(AlarmMsg.ALARM_SHELF_TIME_OVER, title),
+              Text.of(AlarmMsg.ALARM_BACK_WHY, happened.to().label()));
+    };
+  }
+}

@@ -1,0 +1,211 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.history.HistoryNote;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the state of a running cluster. It processes facts on a separate thread, {@code
+ * console-state}, and publishes the latest state. Views read {@link #latest()} at their own pace.
+ * If no facts arrive, the thread wakes up for the next change of an alarm.
+ */
+public final class ConsoleStore implements AutoCloseable {
+  /** More facts than a busy cluster reports in a second. */
+  private static final int LEVELS_BOUND = 8_192;
+
+  private static final int OCCURRENCES_BOUND = 262_144;
+  private static final int ACTIONS_BOUND = 256;
+  private static final long CLOSE_LIMIT_MS = 2_000;
+  private static final long NANOS_PER_MICRO = 1_000;
+
+  /**
+   * The longest time a fact may take to arrive. An alarm that is due waits this long for late
+   * facts.
+   */
+  private static final long LATENESS_MICROS = 50_000;
+
+  private static final long PAUSE_NEWS_NANOS = 200_000_000;
+
+  private static final Logger log = LoggerFactory.getLogger(ConsoleStore.class);
+
+  private final FactInbox inbox;
+  private final BlockingQueue<AlarmAction> actions = new ArrayBlockingQueue<>(ACTIONS_BOUND);
+  private final Queue<HistoryNote> notes = new ConcurrentLinkedQueue<>();
+  private final FactClock clock;
+  private final AutoCloseable subscription;
+  private final Consumer<ConsoleState> listener;
+  private final Thread thread;
+  private final ConsoleReducer first;
+  private final RecentFacts recent = new RecentFacts();
+  private volatile ConsoleState latest;
+
+  private ConsoleStore(
+      Cluster cluster,
+      ConsoleReducer first,
+      FactInbox inbox,
+      FactClock clock,
+      Consumer<ConsoleState> listener) {
+    this.first = first;
+    this.latest = first.state();
+    this.inbox = inbox;
+    this.clock = clock;
+    this.listener = listener;
+    this.thread = new Thread(this::run, "console-state");
+    this.subscription = cluster.subscribe(inbox::offer);
+  }
+
+  /** Subscribes to this cluster. Do this before it starts, or the first facts will be missed. */
+  public static ConsoleStore of(Cluster cluster) {
+    return of(cluster, state -> {});
+  }
+
+  /** Subscribes for a trainee, whose facts do not show other actors' faults. */
+  public static ConsoleStore ofTrainee(Cluster cluster) {
+    return of(cluster, ConsoleReducer.ofTrainee(), new FactClock(System::nanoTime), state -> {});
+  }
+
+  /**
+   * Subscribes like {@link #of(Cluster)}, and reports each new state.
+   *
+   * @param listener called on this store's thread; it must neither block nor throw
+   */
+  public static ConsoleStore of(Cluster cluster, Consumer<ConsoleState> listener) {
+    return of(cluster, new FactClock(System::nanoTime), listener);
+  }
+
+  static ConsoleStore of(Cluster cluster, FactClock clock, Consumer<ConsoleState> listener) {
+    return of(cluster, ConsoleReducer.blank(), clock, listener);
+  }
+
+  private static ConsoleStore of(
+      Cluster cluster, ConsoleReducer first, FactClock clock, Consumer<ConsoleState> listener) {
+    FactInbox inbox = new FactInbox(LEVELS_BOUND, OCCURRENCES_BOUND);
+    ConsoleStore store = new ConsoleStore(cluster, first, inbox, clock, listener);
+    store.thread.start();
+    return store;
+  }
+
+  /** The latest state. Thread-safe. */
+  public ConsoleState latest() {
+    return latest;
+  }
+
+  /** The latest facts, for replaying a moment. */
+  public RecentFacts recentFacts() {
+    return recent;
+  }
+
+  /**
+   * Acknowledges or shelves alarms. Returns at once; a later state shows the effect. Thread-safe.
+   *
+   * @return false when it has no effect, because the store is closed or too many responses are
+   *     waiting
+   */
+  public boolean submit(AlarmAction action) {
+    boolean taken = thread.isAlive() && actions.offer(action);
+    inbox.wake();
+    return taken;
+  }
+
+  /** Shows a note of the run's recording in the event log. Thread-safe. */
+  public void show(HistoryNote note) {
+    notes.add(note);
+    inbox.wake();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // An unchanged state is the same object.
+  private void run() {
+    ConsoleReducer fold = first;
+    try {
+      for (FactInbox.Batch batch = take(fold); batch != null; batch = take(fold)) {
+        for (FactRecord record : batch.facts()) {
+          clock.observe(record.atMicros());
+          recent.take(fold, record);
+          fold = next(fold, record);
+        }
+        if (batch.dropped() > 0) {
+          log.warn("The console fell behind: {} facts are missing", batch.dropped());
+          fold = fold.missing(batch.dropped());
+        }
+        for (HistoryNote note = notes.poll(); note != null; note = notes.poll()) {
+          fold = fold.next(note);
+        }
+        fold = withActionsAndTime(fold);
+        if (fold.state() != latest) {
+          latest = fold.state();
+          listener.accept(latest);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Waits for facts, for the operator, or for the next change of an alarm. */
+  private FactInbox.@Nullable Batch take(ConsoleReducer fold) throws InterruptedException {
+    long due = fold.nextDueMicros();
+    if (due == Long.MAX_VALUE) {
+      return inbox.take(Long.MAX_VALUE);
+    }
+    long wait = Math.max(0, due + LATENESS_MICROS - clock.nowMicros()) * NANOS_PER_MICRO;
+    long before = System.nanoTime();
+    FactInbox.Batch batch = inbox.take(wait);
+    boolean overslept = System.nanoTime() - before - wait > LATENESS_MICROS * NANOS_PER_MICRO;
+    // After a pause of this machine, waits for the fact that reports it, which must come first.
+    return overslept && batch != null && batch.facts().isEmpty()
+        ? inbox.take(PAUSE_NEWS_NANOS)
+        : batch;
+  }
+
+  /** Processes the operator's responses and the passing of time. */
+  private ConsoleReducer withActionsAndTime(ConsoleReducer fold) {
+    ConsoleReducer attended = fold;
+    for (AlarmAction action = actions.poll(); action != null; action = actions.poll()) {
+      attended = attended.next(action, clock.nowMicros());
+    }
+    return attended.next(clock.nowMicros() - LATENESS_MICROS);
+  }
+
+  /**
+   * A fact that causes an error must not stop the updates, because the console would then look
+   * healthy. The error is logged and the gap is shown.
+   */
+  private static ConsoleReducer next(ConsoleReducer fold, FactRecord record) {
+    try {
+      return fold.next(record);
+    } catch (RuntimeException e) {
+      log.error("Fact {} could not be folded in: {}", record.sequence(), record.fact(), e);
+      return fold.missing(1);
+    }
+  }
+
+  /** Processes the remaining facts, then stops the thread. */
+  @Override
+  public void close() {
+    try {
+      subscription.close();
+    } catch (Exception e) {
+      throw new IllegalStateException("the cluster did not end the subscription", e);
+    } finally {
+      inbox.close();
+    }
+    try {
+      thread.join(CLOSE_LIMIT_MS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    if (thread.isAlive()) {
+      thread.interrupt();
+    }
+  }
+}

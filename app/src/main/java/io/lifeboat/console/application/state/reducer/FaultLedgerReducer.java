@@ -1,0 +1,127 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.ScanVerdict;
+import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.FaultsView;
+import io.lifeboat.console.application.state.InjectedDamage;
+import io.lifeboat.console.application.state.timeline.Chronicle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Updates the list of faults and the command log. */
+final class FaultLedgerReducer {
+  private static final long MICROS_PER_MS = 1_000;
+
+  private FaultLedgerReducer() {}
+
+  static FaultsView changed(
+      FaultsView before, Fact.FaultChanged f, long at, @Nullable CommandId cause) {
+    List<FaultView> next = new ArrayList<>(before.active());
+    int place = 0;
+    while (place < next.size() && !next.get(place).id().equals(f.id())) {
+      place++;
+    }
+    FaultView was = place < next.size() ? next.remove(place) : null;
+    if (f.phase().isActive()) {
+      next.add(place, now(was, f, at, cause));
+    }
+    List<InjectedDamage> damage = before.damage();
+    // A fault without evidence was reverted before it had an effect.
+    boolean acted = f.evidence() != null || (was != null && was.evidence() != null);
+    if (f.phase() == FaultPhase.COMPLETED
+        && acted
+        && InjectedDamage.isLeftBy(f.fault())
+        && !before.hidden()) {
+      damage = new ArrayList<>(damage);
+      for (NodeId node : f.targets()) {
+        damage.add(new InjectedDamage(f.id(), f.fault(), node, at));
+      }
+    }
+    return new FaultsView(next, damage, before.blockedReason(), before.hidden());
+  }
+
+  /** Records the progress of a repair. Only a completed repair removes damage. */
+  static FaultsView repaired(FaultsView before, Fact.RepairChanged f) {
+    return f.phase() != RepairPhase.COMPLETED
+        ? before
+        : without(
+            before, left -> left.node().equals(f.node()) && !(isRecords(f) && left.isInMemory()));
+  }
+
+  private static boolean isRecords(Fact.RepairChanged f) {
+    return f.repair() == RepairKind.RECORDS;
+  }
+
+  /** A scan that started after the damage and found nothing proves that it is repaired. */
+  static FaultsView scanned(FaultsView before, Fact.NodeScrubbed f, long at) {
+    boolean sound = f.verdict() == ScanVerdict.SOUND || f.verdict() == ScanVerdict.TORN_TAIL;
+    return !sound
+        ? before
+        : without(
+            before,
+            left ->
+                left.node().equals(f.node())
+                    && !left.isInMemory()
+                    && left.atMicros() < at - f.micros());
+  }
+
+  /** A restarted node rebuilds its state from the log. */
+  static FaultsView restarted(FaultsView before, NodeId node) {
+    return without(before, left -> left.node().equals(node) && left.isInMemory());
+  }
+
+  /** Called when a node's files were deleted. */
+  static FaultsView removed(FaultsView before, NodeId node) {
+    return without(before, left -> left.node().equals(node));
+  }
+
+  private static FaultsView without(FaultsView before, Predicate<InjectedDamage> gone) {
+    return before.damage().stream().noneMatch(gone)
+        ? before
+        : new FaultsView(
+            before.active(),
+            before.damage().stream().filter(gone.negate()).toList(),
+            before.blockedReason(),
+            before.hidden());
+  }
+
+  private static FaultView now(
+      @Nullable FaultView was, Fact.FaultChanged f, long at, @Nullable CommandId cause) {
+    Long remaining = f.remainingMs();
+    return new FaultView(
+        f.id(),
+        f.fault(),
+        f.targets(),
+        f.phase(),
+        was == null ? at : was.sinceMicros(),
+        remaining == null ? null : (Long) (at + remaining * MICROS_PER_MS),
+        f.evidence() != null || was == null ? f.evidence() : was.evidence(),
+        was == null ? cause : was.cause());
+  }
+
+  static FaultsView blocked(FaultsView before, @Nullable String reason) {
+    return new FaultsView(before.active(), before.damage(), reason, before.hidden());
+  }
+
+  static Chronicle<CommandView> completed(
+      Chronicle<CommandView> commands, CommandId id, Outcome outcome) {
+    for (int i = commands.size() - 1; i >= 0; i--) {
+      CommandView asked = commands.get(i);
+      if (asked.id().equals(id)) {
+        return commands.with(
+            i, new CommandView(id, asked.command(), asked.requestedAtMicros(), outcome));
+      }
+    }
+    return commands;
+  }
+}

@@ -1,0 +1,121 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.LinkTraffic;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkMap;
+import io.lifeboat.cluster.model.MessageCounts;
+import io.lifeboat.console.application.state.LinkView;
+import io.lifeboat.console.application.state.LinksView;
+import io.lifeboat.console.application.state.TrafficView;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Updates the state of links. */
+final class LinksReducer {
+  private LinksReducer() {}
+
+  static LinksView cut(LinksView before, Link link, boolean cut) {
+    Set<Link> links = new HashSet<>(before.cut());
+    boolean changed = cut ? links.add(link) : links.remove(link);
+    if (!changed) {
+      return before;
+    }
+    LinkView was = before.link(link.from(), link.to());
+    Map<Link, LinkView> known = new HashMap<>(before.known());
+    known.put(
+        link,
+        new LinkView(
+            link,
+            cut,
+            was.disturbances(),
+            was.last(),
+            was.total(),
+            was.lostLast(),
+            was.lostTotal(),
+            was.rttMicros(),
+            was.rttMaxMicros()));
+    return new LinksView(links, known, before.traffic(), before.inFlightTotal(), before.inFlight());
+  }
+
+  static LinksView disturbed(LinksView before, Fact.LinkDisturbed fact) {
+    Link link = new Link(fact.from(), fact.to());
+    LinkView was = before.link(link.from(), link.to());
+    Map<Link, LinkView> known = new HashMap<>(before.known());
+    known.put(
+        link,
+        new LinkView(
+            link,
+            was.cut(),
+            fact.disturbances(),
+            was.last(),
+            was.total(),
+            was.lostLast(),
+            was.lostTotal(),
+            was.rttMicros(),
+            was.rttMaxMicros()));
+    return new LinksView(
+        before.cut(), known, before.traffic(), before.inFlightTotal(), before.inFlight());
+  }
+
+  /** Applies a counting period. Links that it does not list had no messages. */
+  static LinksView traffic(LinksView before, Fact.Traffic fact) {
+    LinkMap.Builder<LinkView> known = new LinkMap.Builder<>();
+    for (LinkTraffic traffic : fact.links()) {
+      Link link = new Link(traffic.from(), traffic.to());
+      LinkView counted = known.get(link);
+      LinkView was = counted == null ? before.link(link.from(), link.to()) : counted;
+      MessageCounts sent = MessageCounts.copyOf(traffic.sent());
+      known.put(
+          link,
+          new LinkView(
+              link,
+              was.cut(),
+              was.disturbances(),
+              sent,
+              was.total().plus(sent),
+              traffic.lost(),
+              was.lostTotal() + traffic.lost(),
+              traffic.rttMicros(),
+              traffic.rttMaxMicros()));
+    }
+    LinkMap<LinkView> earlier = LinkMap.copyOf(before.known());
+    for (Link link : earlier.links()) {
+      if (known.get(link) == null) {
+        known.put(link, silent(Objects.requireNonNull(earlier.get(link))));
+      }
+    }
+    TrafficView traffic =
+        new TrafficView(before.traffic().number() + 1, fact.periodMs(), fact.links());
+    return new LinksView(
+        before.cut(), known.build(), traffic, before.inFlightTotal(), before.inFlight());
+  }
+
+  private static LinkView silent(LinkView view) {
+    boolean wasSilent =
+        view.last().isEmpty()
+            && view.lostLast() == 0
+            && view.rttMicros() == null
+            && view.rttMaxMicros() == null;
+    return wasSilent
+        ? view
+        : new LinkView(
+            view.link(),
+            view.cut(),
+            view.disturbances(),
+            MessageCounts.NONE,
+            view.total(),
+            0,
+            view.lostTotal(),
+            null,
+            null);
+  }
+
+  static LinksView inFlight(LinksView before, Fact.MessagesInFlight fact) {
+    return new LinksView(
+        before.cut(), before.known(), before.traffic(), fact.total(), fact.oldest());
+  }
+}

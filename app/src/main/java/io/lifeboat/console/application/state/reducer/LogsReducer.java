@@ -1,0 +1,170 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeMap;
+import io.lifeboat.console.application.state.LogsView;
+import io.lifeboat.console.application.state.NodeLog;
+import io.lifeboat.console.application.state.ReplicationView;
+import io.lifeboat.console.application.state.SnapshotTransfer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** Updates the state of logs. */
+final class LogsReducer {
+  private LogsReducer() {}
+
+  static LogsView shape(LogsView before, Fact.LogShape f) {
+    return change(
+        before,
+        f.node(),
+        log ->
+            new NodeLog(
+                f.node(),
+                f.firstIndex(),
+                f.snapshotIndex(),
+                f.lastIndex(),
+                log.commitIndex(),
+                log.appliedIndex(),
+                f.runs(),
+                log.fetched()));
+  }
+
+  static LogsView disk(LogsView before, Fact.DiskSpace f) {
+    Map<NodeId, Fact.DiskSpace> next = new HashMap<>(before.disks());
+    if (f.lacksSpace()) {
+      next.put(f.node(), f);
+    } else {
+      next.remove(f.node());
+    }
+    return new LogsView(
+        before.logs(), before.replication(), before.transfers(), next, before.slots());
+  }
+
+  /** Records that part of a snapshot was sent. */
+  static LogsView installing(LogsView before, Fact.MessageSent f, long atMicros) {
+    SnapshotTransfer was = before.transfers().get(f.to());
+    SnapshotTransfer now =
+        was != null && was.continuesWith(f.from(), atMicros)
+            ? was.plusPart(atMicros)
+            : new SnapshotTransfer(
+                f.from(), f.to(), atMicros, atMicros, 1, before.log(f.to()).lastIndex());
+    Map<NodeId, SnapshotTransfer> next = new HashMap<>(before.transfers());
+    next.put(f.to(), now);
+    return new LogsView(before.logs(), before.replication(), next, before.disks(), before.slots());
+  }
+
+  /** Ends all snapshot transfers to and from this node. */
+  static LogsView transferOver(LogsView before, NodeId node) {
+    Map<NodeId, SnapshotTransfer> next = new HashMap<>(before.transfers());
+    boolean changed =
+        next.values().removeIf(each -> each.to().equals(node) || each.from().equals(node));
+    return changed
+        ? new LogsView(before.logs(), before.replication(), next, before.disks(), before.slots())
+        : before;
+  }
+
+  static LogsView levels(LogsView view, Fact.NodeLevels f) {
+    SnapshotTransfer transfer = view.transfers().get(f.node());
+    LogsView before =
+        transfer != null && f.commitIndex() > transfer.lastIndex()
+            ? transferOver(view, f.node())
+            : view;
+    NodeLog log = before.log(f.node());
+    return with(
+        before,
+        new NodeLog(
+            f.node(),
+            log.firstIndex(),
+            log.snapshotIndex(),
+            f.lastLogIndex(),
+            f.commitIndex(),
+            f.appliedIndex(),
+            log.runs(),
+            log.fetched()));
+  }
+
+  static LogsView opened(LogsView before, NodeId node, long lastIndex) {
+    return change(
+        before,
+        node,
+        log ->
+            new NodeLog(
+                node,
+                log.firstIndex(),
+                log.snapshotIndex(),
+                lastIndex,
+                log.commitIndex(),
+                log.appliedIndex(),
+                log.runs(),
+                log.fetched()));
+  }
+
+  static LogsView compacted(LogsView before, Fact.LogCompacted f) {
+    return change(
+        before,
+        f.node(),
+        log ->
+            new NodeLog(
+                f.node(),
+                f.firstIndex(),
+                Math.max(log.snapshotIndex(), f.snapshotIndex()),
+                log.lastIndex(),
+                log.commitIndex(),
+                log.appliedIndex(),
+                log.runs(),
+                log.fetched()));
+  }
+
+  static LogsView fetched(LogsView before, Fact.LogEntries f) {
+    return change(
+        before,
+        f.node(),
+        log ->
+            new NodeLog(
+                f.node(),
+                log.firstIndex(),
+                log.snapshotIndex(),
+                log.lastIndex(),
+                log.commitIndex(),
+                log.appliedIndex(),
+                log.runs(),
+                log.fetched().plus(f.entries())));
+  }
+
+  static LogsView replication(LogsView before, Fact.Replication f, long atMicros) {
+    Map<NodeId, ReplicationView> next =
+        NodeMap.copyOf(before.replication())
+            .with(f.leader(), new ReplicationView(f.leader(), f.term(), f.members(), atMicros));
+    return new LogsView(before.logs(), next, before.transfers(), before.disks(), before.slots());
+  }
+
+  /** Drops a former leader's information about other members, which is out of date. */
+  static LogsView leadsNoMore(LogsView before, NodeId node) {
+    if (!before.replication().containsKey(node)) {
+      return before;
+    }
+    Map<NodeId, ReplicationView> next = NodeMap.copyOf(before.replication()).without(node);
+    return new LogsView(before.logs(), next, before.transfers(), before.disks(), before.slots());
+  }
+
+  /** Called when a node's files were deleted. */
+  static LogsView removed(LogsView before, NodeId node) {
+    Map<NodeId, NodeLog> next = NodeMap.copyOf(before.logs()).without(node);
+    return leadsNoMore(
+        new LogsView(
+            next, before.replication(), before.transfers(), before.disks(), before.slots()),
+        node);
+  }
+
+  private static LogsView change(LogsView before, NodeId node, UnaryOperator<NodeLog> change) {
+    return with(before, change.apply(before.log(node)));
+  }
+
+  private static LogsView with(LogsView before, NodeLog log) {
+    Map<NodeId, NodeLog> next = NodeMap.copyOf(before.logs()).with(log.node(), log);
+    return new LogsView(
+        next, before.replication(), before.transfers(), before.disks(), before.slots());
+  }
+}

@@ -1,0 +1,492 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.checker.SafetyChecker;
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.fact.FailoverTracker;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.CommandView;
+import io.lifeboat.console.application.state.ConsoleState.Phase;
+import io.lifeboat.console.application.state.DigestMatch;
+import io.lifeboat.console.application.state.ElectionsView;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.SafetyView;
+import io.lifeboat.console.application.state.SurroundingsView;
+import io.lifeboat.console.application.state.Topology;
+import io.lifeboat.console.application.state.timeline.TimelineMark;
+import io.lifeboat.console.application.state.timeline.TimelineReducer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One step of {@link ConsoleReducer}: processes one or more facts without alarms and events, and
+ * creates the next immutable state. Each subject has its own reducer. This class decides which
+ * subjects a fact concerns, and updates what depends on all of them. Use it on one thread only.
+ */
+// Unchanged parts are shared between states, and comparing their contents would take time.
+@SuppressWarnings("ReferenceEquality")
+public final class ReducerStep {
+  private final StateBuilder draft;
+
+  // What the verdicts and the failovers in the draft were last computed from
+  private SafetyChecker shownChecker;
+  private FailoverTracker shownTracker;
+
+  public ReducerStep(ConsoleReducer start) {
+    draft = new StateBuilder(start.state(), start.memory());
+    shownChecker = draft.checker;
+    shownTracker = draft.tracker;
+  }
+
+  /**
+   * Whether this is one of the frequent measurements. Events and alarms need no state between two
+   * of them, unless {@link #add} says so.
+   */
+  public static boolean isMeasurement(Fact fact) {
+    return fact instanceof Fact.NodeLevels
+        || fact instanceof Fact.LeaderHeard
+        || fact instanceof Fact.ReplicaDigest
+        || fact instanceof Fact.Replication
+        || fact instanceof Fact.LogBlock
+        || fact instanceof Fact.ClientTally
+        || fact instanceof Fact.WritesCounted
+        || fact instanceof Fact.Traffic
+        || fact instanceof Fact.ClientOperations
+        || fact instanceof Fact.LogShape
+        || fact instanceof Fact.Suspicions;
+  }
+
+  /**
+   * Processes a fact. If that fails, this step must not be used any more.
+   *
+   * @return false if it was a measurement that changed nothing which events or alarms read from the
+   *     state
+   */
+  public boolean add(FactRecord record) {
+    draft.sequence = record.sequence();
+    draft.at = record.atMicros();
+    draft.cause = record.cause();
+    boolean isMeasurement = isMeasurement(record.fact());
+    boolean wasTransferring = !draft.logs.transfers().isEmpty();
+    ElectionsView.SplitVote split = draft.elections.splitVote();
+    int nodes = draft.nodes.size();
+    draft.structureChanged = !isMeasurement && isStructural(record.fact());
+    fold(record);
+    draft.tracker = draft.tracker.next(record);
+    boolean isViolated = check(record);
+    if (draft.structureChanged) {
+      rejudge();
+      draft.digestsChanged = true;
+    }
+    return !isMeasurement
+        || draft.structureChanged
+        || isViolated
+        || wasTransferring
+        || split != draft.elections.splitVote()
+        || nodes != draft.nodes.size();
+  }
+
+  /** The state after all facts so far. */
+  public ConsoleReducer result() {
+    showVerdicts();
+    if (draft.digestsChanged) {
+      rejudgeDigests();
+      draft.digestsChanged = false;
+    }
+    if (!draft.tracker.hasFailoversOf(shownTracker)) {
+      draft.failovers = draft.tracker.failovers();
+    }
+    shownTracker = draft.tracker;
+    return draft.result();
+  }
+
+  private void fold(FactRecord record) {
+    if (draft.ledger.hidden()) {
+      reportedBy(record.observer());
+    }
+    // The cases are tested in order, so the frequent ones come first.
+    switch (record.fact()) {
+      case Fact.NodeLevels f -> RaftReducer.nodeLevels(draft, f);
+      case Fact.LeaderHeard f -> draft.elections = ElectionsReducer.leaderHeard(draft.elections, f);
+      case Fact.ReplicaDigest f -> {
+        draft.digests = draft.digests.plus(f.node(), f.index(), f.digest());
+        draft.digestsChanged = true;
+      }
+      case Fact.Replication f -> draft.logs = LogsReducer.replication(draft.logs, f, draft.at);
+      case Fact.LogBlock _, Fact.BallotOvertaken _, Fact.NodeDied _, Fact.ConnectionRefused _ -> {}
+      case Fact.ClientTally _ -> {}
+      case Fact.WritesCounted f -> draft.client = draft.client.with(f);
+      case Fact.Traffic f -> draft.links = LinksReducer.traffic(draft.links, f);
+      case Fact.ClientOperations f -> clientOperations(f);
+      case Fact.LogShape f -> draft.logs = LogsReducer.shape(draft.logs, f);
+      case Fact.Suspicions f -> suspicions(f);
+      case Fact.MessageSent f -> {
+        if (f.message() == MessageKind.INSTALL) {
+          draft.logs = LogsReducer.installing(draft.logs, f, draft.at);
+        }
+        VotesReducer.messageSent(draft, f);
+      }
+      case Fact.MessageAnswered f -> VotesReducer.answered(draft, f);
+      case Fact.ClusterStarting f -> NodeLivesReducer.starting(draft, f);
+      case Fact.ClusterStopped _ -> NodeLivesReducer.stopped(draft);
+      case Fact.FactsDropped _ -> draft.mark(TimelineMark.Kind.FACTS_MISSING, null);
+      case Fact.MachinePaused f -> draft.run = draft.run.paused(draft.at, f);
+      case Fact.NodeStarting f -> NodeLivesReducer.nodeStarting(draft, f.node());
+      case Fact.NodeStarted f -> NodeLivesReducer.nodeStarted(draft, f);
+      case Fact.NodeStartRefused f -> NodeLivesReducer.nodeStartRefused(draft, f);
+      case Fact.NodeStopped f -> NodeLivesReducer.nodeEnded(draft, f.node(), NodeStatus.STOPPED);
+      case Fact.NodeKilled f -> NodeLivesReducer.nodeEnded(draft, f.node(), NodeStatus.KILLED);
+      case Fact.NodeRemoved f -> NodeLivesReducer.nodeRemoved(draft, f.node());
+      case Fact.NodeFrozen f ->
+          draft.nodes.change(f.node(), card -> card.status = NodeStatus.FROZEN);
+      case Fact.NodeUnfrozen f ->
+          draft.nodes.change(f.node(), card -> card.status = NodeStatus.RUNNING);
+      case Fact.NodeAnswering f ->
+          surround(draft.run.surroundings().answering(f.node(), f.answers()));
+      case Fact.RoleChanged f -> RaftReducer.roleChanged(draft, f);
+      case Fact.TermAdvanced f -> draft.nodes.change(f.node(), card -> card.term = f.term());
+      case Fact.LeaderElected f -> RaftReducer.leaderElected(draft, f);
+      case Fact.LeaderReady f -> RaftReducer.leaderReady(draft, f);
+      case Fact.SteppedDown f -> RaftReducer.steppedDown(draft, f.node(), f.term());
+      case Fact.LogCompacted f -> RaftReducer.logCompacted(draft, f);
+      case Fact.NodesHosted f -> surround(draft.run.surroundings().with(f));
+      case Fact.ProcessFigures f -> surround(draft.run.surroundings().with(f));
+      case Fact.HostClock f -> surround(draft.run.surroundings().with(f));
+      case Fact.Certificates f -> surround(draft.run.surroundings().with(f));
+      case Fact.Slots f -> draft.logs = draft.logs.with(draft.logs.slots().with(f.row()));
+      case Fact.SlotsTakenOver f -> draft.logs = draft.logs.with(draft.logs.slots().with(f));
+      case Fact.LogEntries f -> draft.logs = LogsReducer.fetched(draft.logs, f);
+      case Fact.DiskSpace f -> draft.logs = LogsReducer.disk(draft.logs, f);
+      case Fact.VoteRefused f -> draft.mark(TimelineMark.Kind.VOTE_REFUSED, f.node());
+      case Fact.RecordWithheld f -> draft.mark(TimelineMark.Kind.DAMAGE, f.node());
+      case Fact.ConfigurationChanged f -> RaftReducer.configurationChanged(draft, f);
+      case Fact.MessageUnanswered f -> VotesReducer.unanswered(draft, f);
+      case Fact.MessagesInFlight f -> draft.links = LinksReducer.inFlight(draft.links, f);
+      case Fact.MessageActedOn f -> draft.mark(TimelineMark.Kind.MESSAGE, f.message().from());
+      case Fact.LinkCut f ->
+          draft.links = LinksReducer.cut(draft.links, new Link(f.from(), f.to()), true);
+      case Fact.LinkHealed f ->
+          draft.links = LinksReducer.cut(draft.links, new Link(f.from(), f.to()), false);
+      case Fact.LinkDisturbed f -> draft.links = LinksReducer.disturbed(draft.links, f);
+      case Fact.ScrubProgress f -> draft.detection = DetectionReducer.progress(draft.detection, f);
+      case Fact.NodeScrubbed f -> {
+        draft.detection = DetectionReducer.scanned(draft.detection, f, draft.at);
+        draft.ledger = FaultLedgerReducer.scanned(draft.ledger, f, draft.at);
+      }
+      case Fact.DamageFound f -> {
+        draft.detection = DetectionReducer.found(draft.detection, f, draft.at);
+        draft.mark(TimelineMark.Kind.DAMAGE, f.node());
+      }
+      case Fact.NodeQuarantined f -> NodeLivesReducer.quarantined(draft, f);
+      case Fact.JournalRecords f -> draft.detection = DetectionReducer.records(draft.detection, f);
+      case Fact.ReplicasAgree f ->
+          draft.detection = DetectionReducer.agree(draft.detection, f, draft.at);
+      case Fact.ReplicasDiffer f -> {
+        draft.detection = DetectionReducer.differ(draft.detection, f, draft.at);
+        f.suspects().forEach(node -> draft.mark(TimelineMark.Kind.DAMAGE, node));
+      }
+      case Fact.KeysDiffer f -> draft.detection = DetectionReducer.keys(draft.detection, f);
+      case Fact.RepairChanged f -> {
+        draft.detection = DetectionReducer.repair(draft.detection, f, draft.at);
+        draft.ledger = FaultLedgerReducer.repaired(draft.ledger, f);
+        draft.mark(TimelineMark.Kind.REPAIR, f.node());
+      }
+      case Fact.BackupWritten f ->
+          draft.detection = DetectionReducer.backedUp(draft.detection, f, draft.at);
+      case Fact.BackupChecked f -> draft.detection = DetectionReducer.checked(draft.detection, f);
+      case Fact.BackupRestored _ -> {}
+      case Fact.CommandRequested f -> commandRequested(f);
+      case Fact.CommandCompleted f -> {
+        draft.commands = FaultLedgerReducer.completed(draft.commands, f.id(), f.outcome());
+        draft.members = MembersReducer.completed(draft.members, f.id());
+      }
+      case Fact.FaultChanged f -> {
+        draft.ledger = FaultLedgerReducer.changed(draft.ledger, f, draft.at, draft.cause);
+        draft.timeline =
+            TimelineReducer.fault(draft.timeline, f, draft.cause, draft.at, draft.sequence);
+      }
+      case Fact.FaultsBlocked f ->
+          draft.ledger = FaultLedgerReducer.blocked(draft.ledger, f.reason());
+      case Fact.FaultsRearmed _ -> draft.ledger = FaultLedgerReducer.blocked(draft.ledger, null);
+      case Fact.SwitchChanged f -> switchChanged(f);
+      case Fact.DegradeSwitchChanged f ->
+          draft.degradation = DegradationReducer.turned(draft.degradation, f, draft.at);
+      case Fact.ServiceLevelChanged f ->
+          draft.degradation = DegradationReducer.level(draft.degradation, f, draft.at);
+      case Fact.TreatmentsChanged f ->
+          draft.degradation =
+              DegradationReducer.treated(draft.degradation, f, draft.sequence, draft.at);
+      case Fact.HealthMeasured f ->
+          draft.degradation = DegradationReducer.health(draft.degradation, f.health(), draft.at);
+      case Fact.BreakerChanged f ->
+          draft.degradation = DegradationReducer.breaker(draft.degradation, f.breaker());
+      case Fact.GatewayFigures f -> gatewayFigures(f);
+      case Fact.PolicyActivated f ->
+          draft.degradation = DegradationReducer.activated(draft.degradation, f, draft.at);
+      case Fact.PolicyFaulted f ->
+          draft.degradation = DegradationReducer.faulted(draft.degradation, f, draft.at);
+      case Fact.PolicyRecovered _ ->
+          draft.degradation = DegradationReducer.recovered(draft.degradation);
+      case Fact.ToleranceChanged f ->
+          draft.degradation = DegradationReducer.tolerance(draft.degradation, f.level());
+      case Fact.WorkloadChanged f -> {
+        draft.workload = f.settings();
+        draft.run = draft.run.asked(f.settings().enabled());
+      }
+      case Fact.OperationsNotKnown _, Fact.OperationHistory _, Fact.OperationsJudged _ -> {}
+      case Fact.FirstWriteAcknowledged _ -> draft.run = draft.run.served();
+      case Fact.ServiceUnavailable f -> {
+        draft.downSinceMicros = f.sinceMicros();
+        draft.timeline =
+            TimelineReducer.unavailable(draft.timeline, f.sinceMicros(), draft.sequence);
+      }
+      case Fact.ServiceAvailable _ -> {
+        draft.downSinceMicros = null;
+        draft.run = draft.run.served();
+        draft.timeline = TimelineReducer.available(draft.timeline, draft.at, draft.sequence);
+      }
+    }
+  }
+
+  /** Checks the safety properties with this fact. Returns whether it violates another one. */
+  boolean check(FactRecord record) {
+    SafetyChecker was = draft.checker;
+    draft.checker = was.next(record);
+    Fact fact = record.fact();
+    if ((draft.checker == was || draft.checker.violations() == was.violations())
+        && !(fact instanceof Fact.ClusterStarting || fact instanceof Fact.OperationsJudged)) {
+      return false;
+    }
+    SafetyView before = draft.safety;
+    showVerdicts();
+    if (fact instanceof Fact.ClusterStarting) {
+      draft.safety = OperationsReducer.started(draft.safety);
+    } else if (fact instanceof Fact.OperationsJudged judged) {
+      draft.safety = OperationsReducer.judged(draft.safety, judged, record);
+    }
+    List<ClusterEvent> broken =
+        SafetyReducer.broken(before, draft.safety, draft.at, draft.sequence);
+    for (ClusterEvent event : broken) {
+      draft.occurred(event);
+      draft.mark(TimelineMark.Kind.SAFETY_BROKEN, null);
+    }
+    return !broken.isEmpty();
+  }
+
+  private void showVerdicts() {
+    if (draft.checker != shownChecker) {
+      draft.safety = SafetyReducer.view(draft.safety, shownChecker, draft.checker);
+      shownChecker = draft.checker;
+    }
+  }
+
+  /** Frequent facts that affect neither leadership nor links nor the status of the service. */
+  private static boolean isStructural(Fact fact) {
+    return !(fact instanceof Fact.Level
+        || fact instanceof Fact.OperationHistory
+        || fact instanceof Fact.OperationsJudged
+        || fact instanceof Fact.MessageSent
+        || fact instanceof Fact.MessageAnswered
+        || fact instanceof Fact.MessageUnanswered);
+  }
+
+  void mark(TimelineMark.Kind kind, @Nullable NodeId node) {
+    draft.mark(kind, node);
+  }
+
+  void occurred(ClusterEvent occurrence) {
+    draft.occurred(occurrence);
+  }
+
+  private void surround(SurroundingsView next) {
+    draft.run = draft.run.with(next);
+    draft.structureChanged = true;
+  }
+
+  // Detection
+
+  private void reportedBy(String observer) {
+    for (NodeView node : draft.nodes.views()) {
+      if (node.node().value().equals(observer)) {
+        draft.reachability = draft.reachability.reportedBy(node.node(), draft.at);
+      }
+    }
+  }
+
+  /** A trainee does not see cut links or frozen nodes, but can see which nodes do not respond. */
+  private void reachable(Fact.Suspicions f) {
+    Reachability before = draft.reachability;
+    Set<NodeId> running = new HashSet<>();
+    for (NodeView node : draft.nodes.views()) {
+      if (node.takesPart()) {
+        running.add(node.node());
+      }
+    }
+    running.retainAll(draft.members.voters());
+    draft.reachability =
+        before.next(
+            f.links(),
+            running,
+            Quorum.of(draft.members.voters().size()),
+            leaderKnown(),
+            draft.run.electionTimeoutMs(),
+            draft.at);
+    draft.structureChanged |=
+        before.isComplete() != draft.reachability.isComplete()
+            || !before.unreachable().equals(draft.reachability.unreachable());
+  }
+
+  /**
+   * A newly suspected node gets a mark, for comparison with the time when Raft asks for pre-votes.
+   */
+  private void suspicions(Fact.Suspicions f) {
+    Set<NodeId> before = draft.detection.suspected();
+    draft.detection = DetectionReducer.suspicions(draft.detection, f);
+    for (NodeId node : draft.detection.suspected()) {
+      if (!before.contains(node)) {
+        draft.mark(TimelineMark.Kind.SUSPECTED, node);
+      }
+    }
+    draft.buffers = draft.buffers.suspicion(f, draft.at);
+    draft.trends = ClientsReducer.ofSuspicion(draft.trends, draft.buffers);
+    if (draft.ledger.hidden()) {
+      reachable(f);
+    }
+  }
+
+  // Commands and clients
+
+  private void commandRequested(Fact.CommandRequested f) {
+    draft.commands = draft.commands.plus(new CommandView(f.id(), f.command(), draft.at, null));
+    draft.members = MembersReducer.requested(draft.members, f.id(), f.command(), draft.at);
+    if (!(f.command() instanceof LogbookCommand)) {
+      draft.mark(TimelineMark.Kind.COMMAND, null);
+    } else if (f.command() instanceof LogbookCommand.WriteNote) {
+      draft.mark(TimelineMark.Kind.NOTE, null);
+    } else if (f.command() instanceof LogbookCommand.Housekeeping(boolean begins)) {
+      draft.run = draft.run.resting(begins);
+    }
+  }
+
+  private void switchChanged(Fact.SwitchChanged f) {
+    Set<SwitchName> next = new HashSet<>(draft.switchesOn);
+    if (f.on()) {
+      next.add(f.name());
+    } else {
+      next.remove(f.name());
+    }
+    draft.switchesOn = Set.copyOf(next);
+  }
+
+  private void gatewayFigures(Fact.GatewayFigures f) {
+    draft.degradation = DegradationReducer.figures(draft.degradation, f, draft.at);
+    draft.buffers = draft.buffers.figures(f, draft.at);
+    draft.trends = ClientsReducer.ofFigures(draft.trends, draft.buffers);
+  }
+
+  private void clientOperations(Fact.ClientOperations f) {
+    draft.client = ClientsReducer.operations(draft.client, f);
+    if (draft.run.unserved() && f.acknowledgedReads() + f.acknowledgedWrites() > 0) {
+      draft.run = draft.run.served();
+      draft.structureChanged = true;
+    }
+    draft.buffers = draft.buffers.operations(draft.client, draft.at);
+    draft.trends = ClientsReducer.ofOperations(draft.trends, draft.buffers);
+    draft.timeline = TimelineReducer.operations(draft.timeline, f, draft.at, draft.sequence);
+  }
+
+  // Dependent values
+
+  private void rejudge() {
+    draft.members = MembersReducer.current(draft.members, leaderKnown());
+    for (NodeView node : draft.nodes.views()) {
+      if (node.status() != NodeStatus.RUNNING
+          && draft.run.surroundings().silent().contains(node.node())) {
+        surround(draft.run.surroundings().answering(node.node(), true)); // that process has ended
+      }
+      boolean unreachable =
+          draft.reachability.unreachable().contains(node.node())
+              || draft.run.surroundings().isSilent(node.node());
+      if (unreachable != node.unreachable()) {
+        draft.nodes.change(node.node(), card -> card.unreachable = unreachable);
+      }
+    }
+    Topology topology = topology();
+    long highestTerm = draft.elected == null ? 0 : draft.elected.term();
+    for (NodeView node : draft.nodes.views()) {
+      boolean alive = node.status().isUp() || node.status() == NodeStatus.FROZEN;
+      boolean cutOff = topology.isCutOff(node.node());
+      boolean partlyCut = !cutOff && topology.isPartlyCut(node.node());
+      boolean stale = alive && node.role() == Role.LEADER && node.term() < highestTerm;
+      if (cutOff != node.cutOff()
+          || partlyCut != node.partlyCut()
+          || stale != node.staleLeader()
+          || (stale && node.ready())) {
+        NodeCard card = draft.nodes.card(node.node());
+        card.cutOff = cutOff;
+        card.partlyCut = partlyCut;
+        card.staleLeader = stale;
+        card.ready = card.ready && !stale;
+      }
+    }
+    draft.service =
+        Leaders.service(
+            draft.nodes.views(),
+            topology,
+            draft.elected,
+            draft.run.phase() == Phase.RUNNING && !draft.run.unserved(),
+            draft.degradation.isDegraded(),
+            !draft.ledger.hidden() || draft.reachability.isComplete(),
+            draft.downSinceMicros);
+    draft.timeline =
+        draft.run.phase() == Phase.STOPPED
+            ? TimelineReducer.over(draft.timeline, draft.at, draft.sequence)
+            : TimelineReducer.standing(
+                draft.timeline,
+                Leaders.moments(draft.nodes.views()),
+                Leaders.leadership(draft.service, draft.elected),
+                draft.at,
+                draft.sequence);
+  }
+
+  private @Nullable NodeId leaderKnown() {
+    return draft.elected == null || draft.elected.over() ? null : draft.elected.node();
+  }
+
+  private void rejudgeDigests() {
+    for (NodeView node : draft.nodes.views()) {
+      DigestBook.Judgement judgement = draft.digests.judge(node.node());
+      DigestMatch verdict =
+          node.status() == NodeStatus.RUNNING ? judgement.verdict() : DigestMatch.NOT_KNOWN;
+      if (node.digestIndex() != judgement.index()
+          || node.digestVerdict() != verdict
+          || !Objects.equals(node.digest(), judgement.digest())) {
+        NodeCard card = draft.nodes.card(node.node());
+        card.digestIndex = judgement.index();
+        card.digest = judgement.digest();
+        card.digestVerdict = verdict;
+      }
+    }
+  }
+
+  private Topology topology() {
+    NodeSet running = NodeSet.NONE;
+    for (NodeView node : draft.nodes.views()) {
+      running = node.countsWith(draft.run.algorithm()) ? running.plus(node.node()) : running;
+    }
+    return new Topology(
+        draft.members.voters(), running, draft.run.surroundings().unusable(draft.links.cut()));
+  }
+}

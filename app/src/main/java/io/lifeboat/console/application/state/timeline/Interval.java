@@ -1,0 +1,28 @@
+package io.lifeboat.console.application.state.timeline;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A period on the fact clock, with a value.
+ *
+ * @param toMicros when it ended, or null while it is open
+ * @param beganBy the sequence number of the fact that started it
+ * @param endedBy the sequence number of the fact that ended it, or null while it is open
+ */
+public record Interval<V>(
+    long fromMicros, @Nullable Long toMicros, V value, long beganBy, @Nullable Long endedBy) {
+
+  /** Whether it has not ended yet. */
+  public boolean isOpen() {
+    return toMicros == null;
+  }
+
+  /** Its end, or the given time while it is open. */
+  public long endMicros(long nowMicros) {
+    return toMicros == null ? Math.max(fromMicros, nowMicros) : toMicros;
+  }
+
+  Interval<V> closed(long atMicros, long sequence) {
+    return new Interval<>(fromMicros, Math.max(fromMicros, atMicros), value, beganBy, sequence);
+  }
+}

@@ -1,0 +1,81 @@
+package io.lifeboat.console.application.state.timeline;
+
+import io.lifeboat.cluster.model.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The timeline. Every lane has its own limit, and counts the periods that were dropped. Times are
+ * in microseconds on the fact clock.
+ *
+ * @param nodes the lanes of all nodes, including removed ones, ordered by number
+ * @param endedFaults faults that have ended, ordered by end time, bounded
+ * @param activeFaults active faults, ordered by start time
+ * @param clients the status of the service
+ * @param leadership the leaders
+ * @param marks in the order of their facts, bounded
+ */
+public record TimelineView(
+    List<NodeLanes> nodes,
+    Chronicle<FaultSpan> endedFaults,
+    List<FaultSpan> activeFaults,
+    Lane<ClientService> clients,
+    Lane<LeadershipSpan> leadership,
+    Chronicle<TimelineMark> marks) {
+
+  /** How many finished periods each lane keeps. */
+  public static final int INTERVALS = 8_192;
+
+  /** How many ended faults are kept. */
+  public static final int FAULTS = 1_024;
+
+  /** How many marks are kept. */
+  public static final int MARKS = 8_192;
+
+  public static final TimelineView NONE =
+      new TimelineView(
+          List.of(),
+          Chronicle.ofCapacity(FAULTS),
+          List.of(),
+          Lane.ofCapacity(INTERVALS),
+          Lane.ofCapacity(INTERVALS),
+          Chronicle.ofCapacity(MARKS));
+
+  public TimelineView {
+    nodes = List.copyOf(nodes);
+    activeFaults = List.copyOf(activeFaults);
+  }
+
+  public Optional<NodeLanes> lanes(NodeId node) {
+    return nodes.stream().filter(lanes -> lanes.node().equals(node)).findFirst();
+  }
+
+  /** The faults that overlap this range, ordered by start time. */
+  public List<FaultSpan> faultsWithin(long fromMicros, long toMicros) {
+    List<FaultSpan> found = new ArrayList<>();
+    for (int i = endedFaults.size() - 1; i >= 0; i--) {
+      FaultSpan fault = endedFaults.get(i);
+      if (fault.lastMicros() < fromMicros) {
+        break;
+      }
+      found.add(fault);
+    }
+    found.addAll(activeFaults);
+    found.removeIf(fault -> fault.fromMicros() > toMicros);
+    found.sort(Comparator.comparingLong(FaultSpan::fromMicros));
+    return found;
+  }
+
+  /** The marks in this range, in the order of their facts. */
+  public List<TimelineMark> marksWithin(long fromMicros, long toMicros) {
+    int first = marks.size();
+    while (first > 0 && marks.get(first - 1).atMicros() >= fromMicros) {
+      first--;
+    }
+    return marks.subList(first, marks.size()).stream()
+        .filter(mark -> mark.atMicros() <= toMicros)
+        .toList();
+  }
+}

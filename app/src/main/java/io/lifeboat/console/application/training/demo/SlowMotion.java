@@ -1,0 +1,140 @@
+package io.lifeboat.console.application.training.demo;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.reducer.PastMoment;
+import io.lifeboat.console.application.state.reducer.RecentFacts;
+import io.lifeboat.console.application.training.demo.Demo.Again;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * A moment of a failover in slow motion. It stands still at first, so that the audience can read
+ * what they are about to see, and stops on its last picture. Votes follow each other within
+ * milliseconds, so each gets a share of the playing time, however short it was.
+ */
+public final class SlowMotion {
+  private static final long STANDS_MICROS = 1_200_000;
+  private static final long BEFORE_MICROS = 300_000;
+  private static final long AFTER_MICROS = 1_000_000;
+
+  /** Of a longer time without a leader, only the end is shown. */
+  private static final long LONGEST_MICROS = 4_000_000;
+
+  /** The share of the playing time that goes to the steps of the election, in equal parts. */
+  private static final double STEPS_SHARE = 0.6;
+
+  /** Messages must still be seen to move. */
+  private static final double SLOWEST_PACE = 0.1;
+
+  private final PastMoment moment;
+  private final List<Long> stops;
+  private final long playMicros;
+
+  private SlowMotion(PastMoment moment, long from, long to, long playMicros) {
+    this.moment = moment;
+    this.playMicros = playMicros;
+    long start = Math.clamp(from, moment.startMicros(), moment.endMicros());
+    long end = Math.clamp(to, start, moment.endMicros());
+    TreeSet<Long> all = new TreeSet<>(List.of(start, end));
+    all.addAll(new TreeSet<>(moment.times(SlowMotion::isStep)).subSet(start, end));
+    stops = List.copyOf(all);
+  }
+
+  /**
+   * A moment of the last election in this state; empty if there is none or it is no longer kept.
+   *
+   * @param playMicros how long the motion takes
+   */
+  public static Optional<SlowMotion> of(
+      Again again, ConsoleState state, RecentFacts facts, long playMicros) {
+    return RecentFacts.lastElection(state)
+        .flatMap(last -> facts.around(last).map(moment -> of(again, last, moment, playMicros)));
+  }
+
+  private static SlowMotion of(Again again, Failover failover, PastMoment moment, long playMicros) {
+    long won = RecentFacts.electedMicros(failover);
+    long lost = Math.max(failover.startedAtMicros(), won - LONGEST_MICROS);
+    List<Long> changes = moment.times(fact -> !(fact instanceof Fact.Level));
+    long gone =
+        first(changes, lost, won, at -> !failover.lost().equals(moment.at(at).service().leader()))
+            .orElse(lost);
+    long asked = first(moment.times(SlowMotion::isStep), lost, won, at -> true).orElse(lost);
+    return switch (again) {
+      case SILENCE -> new SlowMotion(moment, gone, asked - 1, playMicros);
+      case VOTES -> new SlowMotion(moment, asked, won, playMicros);
+      case AFTERMATH -> new SlowMotion(moment, won, aftermath(moment, changes, won), playMicros);
+      case ELECTION ->
+          new SlowMotion(moment, lost - BEFORE_MICROS, won + BEFORE_MICROS, playMicros);
+    };
+  }
+
+  /** An old leader that does not know of the new one is worth stopping on. */
+  private static long aftermath(PastMoment moment, List<Long> changes, long won) {
+    long end = won + AFTER_MICROS;
+    Predicate<Long> hasTwoLeaders =
+        at -> moment.at(at).nodes().stream().anyMatch(NodeView::staleLeader);
+    return hasTwoLeaders.test(won)
+        ? first(changes, won, end, hasTwoLeaders.negate()).map(at -> at - 1).orElse(end)
+        : end;
+  }
+
+  private static Optional<Long> first(
+      List<Long> times, long from, long before, Predicate<Long> wanted) {
+    return times.stream().filter(at -> at >= from && at < before).filter(wanted).findFirst();
+  }
+
+  private static boolean isStep(Fact fact) {
+    return switch (fact) {
+      case Fact.MessageSent sent -> isVote(sent.message());
+      case Fact.MessageAnswered answer -> isVote(answer.message());
+      case Fact.RoleChanged change -> change.role() == Role.CANDIDATE;
+      case Fact.BallotOvertaken _ -> true;
+      default -> false;
+    };
+  }
+
+  private static boolean isVote(MessageKind kind) {
+    return kind == MessageKind.POLL || kind == MessageKind.VOTE;
+  }
+
+  /** The state to show after this much playing time. */
+  public ConsoleState at(long ranMicros) {
+    double left = (double) Math.max(0, ranMicros - STANDS_MICROS) / playMicros;
+    for (int i = 1; i < stops.size(); i++) {
+      long gap = stops.get(i) - stops.get(i - 1);
+      double share = STEPS_SHARE / (stops.size() - 1) + (1 - STEPS_SHARE) * gap / lengthMicros();
+      if (left < share) {
+        return moment.at(stops.get(i - 1) + (long) (gap * left / share));
+      }
+      left -= share;
+    }
+    return moment.at(stops.getLast());
+  }
+
+  private long lengthMicros() {
+    return Math.max(1, stops.getLast() - stops.getFirst());
+  }
+
+  /** How many times slower than the run it is, on average. */
+  public long slowedBy() {
+    return Math.max(1, Math.round((double) playMicros / lengthMicros()));
+  }
+
+  /** The speed of messages after this much playing time; 0 while it stands still. */
+  public double pace(long ranMicros) {
+    return ranMicros > STANDS_MICROS && !isOver(ranMicros)
+        ? Math.max(SLOWEST_PACE, 1.0 / slowedBy())
+        : 0;
+  }
+
+  public boolean isOver(long ranMicros) {
+    return ranMicros >= STANDS_MICROS + playMicros;
+  }
+}

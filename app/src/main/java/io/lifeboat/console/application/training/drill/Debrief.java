@@ -1,0 +1,279 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.alarm.AlarmTransition;
+import io.lifeboat.console.application.state.timeline.ClientService;
+import io.lifeboat.console.application.state.timeline.FaultSpan;
+import io.lifeboat.console.application.state.timeline.Interval;
+import io.lifeboat.console.application.state.timeline.LeadershipSpan;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillReducer.Course;
+import io.lifeboat.console.application.training.drill.TaskState.Stage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The debrief of a drill: what the trainee saw and did next to what really happened. Times are in
+ * microseconds on one clock. Computed from the facts alone.
+ *
+ * @param seen alarms, tasks and the trainee's actions, sorted by time
+ * @param truth what really happened, in three lanes
+ */
+public record Debrief(
+    Drill drill,
+    DrillScore score,
+    long fromMicros,
+    long toMicros,
+    List<Mark> seen,
+    List<Span> truth,
+    List<TaskState> tasks,
+    List<Effect> effects) {
+
+  /** The maximum number of consequences shown for an action. */
+  private static final int CONSEQUENCES = 8;
+
+  public Debrief {
+    seen = List.copyOf(seen);
+    truth = List.copyOf(truth);
+    tasks = List.copyOf(tasks);
+    effects = List.copyOf(effects);
+  }
+
+  /** An event that the trainee saw, or an action. */
+  public enum Seen {
+    ALARM,
+    CUE,
+    ACKNOWLEDGEMENT,
+    DIAGNOSIS,
+    ACTION
+  }
+
+  /**
+   * One moment.
+   *
+   * @param good null when it is neither good nor bad
+   */
+  public record Mark(long atMicros, Seen kind, Text words, @Nullable Boolean good) {}
+
+  /** A lane in the timeline of what really happened. */
+  public enum Lane {
+    BROKEN,
+    LEADER,
+    SERVICE
+  }
+
+  /**
+   * A period of time.
+   *
+   * @param bad whether it is undesirable
+   */
+  public record Span(long fromMicros, long toMicros, Lane lane, Text words, boolean bad) {}
+
+  /**
+   * The effect of an action.
+   *
+   * @param consequences facts that name the action as their cause
+   */
+  public record Effect(ActionTaken action, Text words, Text worth, List<Text> consequences) {
+    public Effect {
+      consequences = List.copyOf(consequences);
+    }
+  }
+
+  /** Creates the debrief of a finished drill. */
+  public static Debrief of(DrillReducer fold, Course course) {
+    Long ended = course.endMicros();
+    long to = ended == null ? course.nowMicros() : ended;
+    return new Debrief(
+        course.drill(),
+        Scoring.of(course),
+        course.begunMicros(),
+        to,
+        seen(fold, course, to),
+        truth(fold.truth(), course, to),
+        course.tasks(),
+        effects(fold.truth(), course));
+  }
+
+  /** Tasks that timed out without a response. */
+  public List<TaskState> missed() {
+    return tasks.stream()
+        .filter(task -> task.stage() == Stage.MISSED || task.stage() == Stage.LATE)
+        .toList();
+  }
+
+  // What the trainee saw
+
+  private static List<Mark> seen(DrillReducer fold, Course course, long to) {
+    List<Mark> marks = new ArrayList<>();
+    for (AlarmTransition each : fold.seen().alarms().history()) {
+      boolean within = each.atMicros() >= course.begunMicros() && each.atMicros() <= to;
+      if (within && each.reason() == AlarmTransition.Reason.RAISED) {
+        marks.add(new Mark(each.atMicros(), Seen.ALARM, each.title(), null));
+      }
+    }
+    for (TaskState task : course.tasks()) {
+      Long given = task.givenMicros();
+      if (given != null && task.task().standard() instanceof Standard.Timed) {
+        marks.add(
+            new Mark(
+                given,
+                Seen.CUE,
+                Text.of(DrillMsg.MARK_CUE, DrillWords.number(course.drill(), task.task().id())),
+                task.stage() == Stage.MET));
+      }
+    }
+    course
+        .acknowledged()
+        .forEach(
+            each ->
+                marks.add(
+                    new Mark(
+                        each.atMicros(),
+                        Seen.ACKNOWLEDGEMENT,
+                        Text.of(DrillMsg.MARK_ACKNOWLEDGED, each.alarm().title()),
+                        true)));
+    course
+        .diagnoses()
+        .forEach(
+            each ->
+                marks.add(
+                    new Mark(
+                        each.atMicros(),
+                        Seen.DIAGNOSIS,
+                        Text.of(
+                            each.right() ? DrillMsg.MARK_RIGHT : DrillMsg.MARK_WRONG,
+                            DrillWords.malfunction(each.malfunction(), each.nodes())),
+                        each.right())));
+    course
+        .actions()
+        .forEach(
+            each ->
+                marks.add(
+                    new Mark(
+                        each.atMicros(),
+                        Seen.ACTION,
+                        Text.of(DrillMsg.MARK_ACTION, DrillWords.action(each)),
+                        good(each))));
+    marks.sort(Comparator.comparingLong(Mark::atMicros));
+    return marks;
+  }
+
+  private static @Nullable Boolean good(ActionTaken action) {
+    if (action.endangered()) {
+      return false;
+    }
+    return switch (action.worth()) {
+      case NEEDED -> true;
+      case UNNECESSARY, SAFETY_LEVER -> false;
+      case LOOKED, REFUSED -> null;
+    };
+  }
+
+  // What really happened
+
+  private static List<Span> truth(ConsoleState truth, Course course, long to) {
+    List<Span> spans = new ArrayList<>();
+    for (BegunMalfunction each : course.malfunctions()) {
+      spans.add(
+          new Span(
+              each.atMicros(),
+              until(truth, course, each, to),
+              Lane.BROKEN,
+              DrillWords.malfunction(each.kind().word(), each.nodes()),
+              true));
+    }
+    for (Interval<LeadershipSpan> each :
+        truth.timeline().leadership().within(course.begunMicros(), to)) {
+      NodeId leader = each.value().leader();
+      spans.add(
+          new Span(
+              Math.max(course.begunMicros(), each.fromMicros()),
+              Math.min(to, each.endMicros(to)),
+              Lane.LEADER,
+              leader == null
+                  ? Text.of(DrillMsg.SPAN_NO_LEADER)
+                  : Text.of(DrillMsg.SPAN_LEADER, leader, String.valueOf(each.value().term())),
+              leader == null));
+    }
+    for (Interval<ClientService> each :
+        truth.timeline().clients().within(course.begunMicros(), to)) {
+      boolean bad = each.value() == ClientService.UNAVAILABLE;
+      spans.add(
+          new Span(
+              Math.max(course.begunMicros(), each.fromMicros()),
+              Math.min(to, each.endMicros(to)),
+              Lane.SERVICE,
+              Text.of(
+                  switch (each.value()) {
+                    case SERVED -> DrillMsg.SPAN_SERVED;
+                    case REFUSED -> DrillMsg.SPAN_REFUSED;
+                    case UNAVAILABLE -> DrillMsg.SPAN_UNAVAILABLE;
+                    case IDLE -> DrillMsg.SPAN_IDLE;
+                  }),
+              bad));
+    }
+    return spans;
+  }
+
+  /** The malfunction lasts until the last fault that it started on its nodes has ended. */
+  private static long until(ConsoleState truth, Course course, BegunMalfunction broken, long to) {
+    long next = to;
+    for (BegunMalfunction other : course.malfunctions()) {
+      if (other.atMicros() > broken.atMicros() && other.nodes().equals(broken.nodes())) {
+        next = Math.min(next, other.atMicros());
+      }
+    }
+    long last = Long.MIN_VALUE;
+    for (FaultSpan fault : truth.timeline().faultsWithin(broken.atMicros(), next)) {
+      boolean here =
+          fault.fromMicros() >= broken.atMicros()
+              && fault.fromMicros() < next
+              && (broken.nodes().isEmpty()
+                  || fault.targets().isEmpty()
+                  || fault.targets().stream().anyMatch(broken.nodes()::contains));
+      if (here) {
+        Long ended = fault.toMicros();
+        last = Math.max(last, ended == null ? to : ended);
+      }
+    }
+    return last == Long.MIN_VALUE ? to : Math.min(last, to);
+  }
+
+  // The effects of actions
+
+  private static List<Effect> effects(ConsoleState truth, Course course) {
+    List<Effect> effects = new ArrayList<>();
+    for (ActionTaken action : course.actions()) {
+      List<Text> consequences =
+          truth.occurrences().stream()
+              .filter(each -> action.id().equals(each.cause()))
+              .filter(each -> each.category() != ClusterEvent.Category.COMMAND)
+              .map(ClusterEvent::title)
+              .distinct()
+              .limit(CONSEQUENCES)
+              .toList();
+      effects.add(new Effect(action, DrillWords.action(action), worth(action), consequences));
+    }
+    return effects;
+  }
+
+  private static Text worth(ActionTaken action) {
+    if (action.endangered()) {
+      return Text.of(DrillMsg.WORTH_ENDANGERED);
+    }
+    return Text.of(
+        switch (action.worth()) {
+          case LOOKED -> DrillMsg.WORTH_LOOKED;
+          case REFUSED -> DrillMsg.WORTH_REFUSED;
+          case NEEDED -> DrillMsg.WORTH_NEEDED;
+          case UNNECESSARY -> DrillMsg.WORTH_UNNECESSARY;
+          case SAFETY_LEVER -> DrillMsg.WORTH_SAFETY_LEVER;
+        });
+  }
+}

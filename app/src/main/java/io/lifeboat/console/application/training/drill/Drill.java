@@ -1,0 +1,139 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Access;
+import io.lifeboat.cluster.command.AccessRole;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.scenario.Step;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A drill: its initial cluster, the malfunctions, the trainee's tasks, and the scoring.
+ *
+ * @param text the complete file
+ * @param preparation the steps before the start
+ * @param actions commands that may be necessary; all others that change the cluster cost points
+ */
+public record Drill(
+    String id,
+    String text,
+    Grade grade,
+    Phrase title,
+    Phrase story,
+    Beginning beginning,
+    List<Step> preparation,
+    List<Draw> malfunctions,
+    List<DrillTask> tasks,
+    List<Needed> actions,
+    Limits limits,
+    Penalties penalties,
+    Rule rule) {
+
+  /** The default penalties. */
+  public static final Penalties USUAL_PENALTIES = new Penalties(2, 10, 3, 9, 15, 10);
+
+  public Drill {
+    preparation = List.copyOf(preparation);
+    malfunctions = List.copyOf(malfunctions);
+    tasks = List.copyOf(tasks);
+    actions = List.copyOf(actions);
+  }
+
+  /**
+   * The initial cluster.
+   *
+   * @param policy the file name of the degradation policy, or null for the built-in one
+   */
+  public record Beginning(
+      int nodes,
+      int electionTimeoutMs,
+      int heartbeatMs,
+      boolean flushOnCommit,
+      int segmentKb,
+      WorkloadSettings workload,
+      ToleranceLevel tolerance,
+      @Nullable String policy,
+      Algorithm algorithm,
+      Hosting hosting) {
+
+    /**
+     * The configuration of the cluster, with a temporary directory. The caller loads the policy.
+     */
+    public ClusterConfig config(long seed) {
+      return ClusterConfig.defaults(seed)
+          .withSize(nodes)
+          .withTimeouts(electionTimeoutMs, heartbeatMs)
+          .withFlushOnCommit(flushOnCommit)
+          .withSegmentKb(segmentKb)
+          .withWorkload(workload)
+          .withTolerance(tolerance)
+          .withAlgorithm(algorithm)
+          .withHosting(hosting)
+          .withAccess(Access.FULL.withRole(AccessRole.OPERATOR));
+    }
+  }
+
+  /**
+   * A command that may be necessary.
+   *
+   * @param command its name, such as "start"
+   * @param anywhere whether it is allowed on any node, not only on those with a malfunction
+   */
+  public record Needed(String command, boolean anywhere) {}
+
+  /**
+   * The limits of the drill.
+   *
+   * @param abortWhenDataAtRisk whether it ends before acknowledged data could be lost
+   */
+  public record Limits(long timeMs, boolean abortWhenDataAtRisk) {}
+
+  /**
+   * The penalties in points.
+   *
+   * @param unnecessaryAction for each unnecessary command
+   * @param mostForActions the limit for all of them
+   * @param wrongDiagnosis for each wrong diagnosis
+   * @param mostForDiagnoses the limit for all of them
+   * @param quorumEndangered for each command that caused the loss of the quorum
+   * @param safetyLever for using <em>Heal all</em>
+   */
+  public record Penalties(
+      int unnecessaryAction,
+      int mostForActions,
+      int wrongDiagnosis,
+      int mostForDiagnoses,
+      int quorumEndangered,
+      int safetyLever) {}
+
+  /**
+   * An explanation for the debrief.
+   *
+   * @param section a source, such as "Raft §5.2"
+   */
+  public record Rule(Phrase words, String section) {}
+
+  /** The malfunctions for this seed, sorted by time. */
+  public List<Malfunction> drawn(long seed) {
+    return Draw.draw(malfunctions, seed);
+  }
+
+  /** Whether the seed chooses malfunctions. */
+  public boolean isDrawn() {
+    return malfunctions.stream().anyMatch(draw -> draw.count() < draw.of().size());
+  }
+
+  public Optional<DrillTask> task(String name) {
+    return tasks.stream().filter(task -> task.id().equals(name)).findFirst();
+  }
+
+  /** The sum of all points. */
+  public int points() {
+    return tasks.stream().mapToInt(DrillTask::points).sum();
+  }
+}

@@ -1,0 +1,19 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.console.application.policy.ShippedPolicies;
+import java.util.Optional;
+
+/** Creates the configuration of a drill's cluster. */
+public final class DrillCluster {
+  private DrillCluster() {}
+
+  /** The configuration with a temporary directory; empty when its policy is not a built-in one. */
+  public static Optional<ClusterConfig> config(Drill drill, long seed) {
+    ClusterConfig config = drill.beginning().config(seed);
+    String policy = drill.beginning().policy();
+    return policy == null
+        ? Optional.of(config)
+        : ShippedPolicies.find(policy).map(config::withPolicy);
+  }
+}

@@ -1,0 +1,182 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.alarm.Pauses;
+import io.lifeboat.console.application.state.reducer.ConsoleReducer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the state of a drill from the facts alone, so the run, its recording and a report have
+ * the same score. Pure and immutable. Without a drill it only keeps the state of the cluster.
+ *
+ * <p>It keeps two states: one from all facts, which decides the score, and one from the facts that
+ * the trainee sees ({@link TraineeView}), with the alarms that the trainee can know. Without facts,
+ * time only changes alarms, and both states handle that.
+ */
+public final class DrillReducer {
+  private static final DrillReducer BLANK =
+      new DrillReducer(ConsoleReducer.blank(), TraineeView.START, ConsoleReducer.ofTrainee(), null);
+
+  private final ConsoleReducer truth;
+  private final TraineeView filter;
+  private final ConsoleReducer seen;
+  private final @Nullable Course course;
+
+  private DrillReducer(
+      ConsoleReducer truth, TraineeView filter, ConsoleReducer seen, @Nullable Course course) {
+    this.truth = truth;
+    this.filter = filter;
+    this.seen = seen;
+    this.course = course;
+  }
+
+  /** The state before the first fact. */
+  public static DrillReducer blank() {
+    return BLANK;
+  }
+
+  /**
+   * The progress of a drill since it started.
+   *
+   * @param tasks the tasks in the order of the drill
+   * @param unservedMicros how long no client request was acknowledged, excluding the current
+   *     interval
+   * @param unservedSinceMicros the start of the current interval, or null
+   * @param acknowledged when the trainee acknowledged alarms, oldest first
+   * @param riskMicros when acknowledged data was put at risk, or null
+   * @param missing how many facts are missing
+   * @param deadlineMicros when the time is up; pauses of the machine postpone it
+   */
+  public record Course(
+      Drill drill,
+      long seed,
+      long begunMicros,
+      List<TaskState> tasks,
+      List<ActionTaken> actions,
+      List<BegunMalfunction> malfunctions,
+      List<Diagnosis> diagnoses,
+      List<Acknowledged> acknowledged,
+      SoundCopyCount copies,
+      long unservedMicros,
+      @Nullable Long unservedSinceMicros,
+      @Nullable Long riskMicros,
+      long missing,
+      @Nullable DrillEnd end,
+      @Nullable Long endMicros,
+      long nowMicros,
+      long deadlineMicros,
+      Pauses pauses) {
+    public Course {
+      tasks = List.copyOf(tasks);
+      actions = List.copyOf(actions);
+      malfunctions = List.copyOf(malfunctions);
+      diagnoses = List.copyOf(diagnoses);
+      acknowledged = List.copyOf(acknowledged);
+    }
+
+    Course withMissing(long count) {
+      return new Course(
+          drill,
+          seed,
+          begunMicros,
+          tasks,
+          actions,
+          malfunctions,
+          diagnoses,
+          acknowledged,
+          copies,
+          unservedMicros,
+          unservedSinceMicros,
+          riskMicros,
+          count,
+          end,
+          endMicros,
+          nowMicros,
+          deadlineMicros,
+          pauses);
+    }
+
+    /** How long the service has been unavailable so far. */
+    public long unservedMicros(long nowMicros) {
+      Long since = unservedSinceMicros;
+      return unservedMicros
+          + (since == null ? 0 : Math.max(0, nowMicros - since - pauses.lostSince(since)));
+    }
+  }
+
+  /** The trainee acknowledged a raised alarm. */
+  public record Acknowledged(
+      io.lifeboat.console.application.state.alarm.AlarmKey alarm,
+      long raisedMicros,
+      long atMicros) {}
+
+  /** The state from all facts. */
+  public ConsoleState truth() {
+    return truth.state();
+  }
+
+  /** The state that the trainee sees. */
+  public ConsoleState seen() {
+    return seen.state();
+  }
+
+  /** The drill, or null before its start. */
+  public @Nullable Course course() {
+    return course;
+  }
+
+  /** The state after another fact. Facts after the end of a drill do not change it. */
+  public DrillReducer next(FactRecord record) {
+    ConsoleReducer nextTruth = truth.next(record);
+    TraineeView.Step step = filter.next(record);
+    ConsoleReducer due = seen.next(record.atMicros());
+    FactRecord visible = step.seen();
+    ConsoleReducer nextSeen = visible == null ? due : due.next(visible);
+    Moment moment = new Moment(record, truth.state(), nextTruth.state(), due.state());
+    return new DrillReducer(
+        nextTruth, step.view(), nextSeen, DrillCourseReducer.next(course, moment));
+  }
+
+  /**
+   * The state after a gap of this many facts. The score may then be wrong, and is flagged
+   * accordingly.
+   */
+  public DrillReducer missing(long count) {
+    Course so = course;
+    return new DrillReducer(
+        truth.missing(count),
+        filter,
+        seen.missing(count),
+        so == null || so.end() != null ? so : so.withMissing(so.missing() + count));
+  }
+
+  /**
+   * The state after some time without a fact. Only alarms change, not the score.
+   *
+   * @param nowMicros on the fact clock
+   */
+  public DrillReducer at(long nowMicros) {
+    return new DrillReducer(truth.next(nowMicros), filter, seen.next(nowMicros), course);
+  }
+
+  /** The next time at which {@link #at} changes the state, unless further facts arrive. */
+  public long nextDueMicros() {
+    return Math.min(truth.nextDueMicros(), seen.nextDueMicros());
+  }
+
+  /**
+   * One fact with the states before and after it.
+   *
+   * @param traineeBefore the trainee's state just before it, including alarms that were due
+   */
+  record Moment(
+      FactRecord record, ConsoleState before, ConsoleState after, ConsoleState traineeBefore) {
+
+    long at() {
+      return record.atMicros();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A running drill as the trainee may see it. Times are in microseconds on the fact clock.
+ *
+ * @param begunMicros when it started, or null before
+ * @param untilMicros when its time ends, or null before the start
+ * @param tasks the tasks that were given, and the conditions that must hold throughout
+ * @param nodes the nodes that a diagnosis can name
+ * @param obstacle why it could not start, or null
+ * @param points the points so far
+ * @param score the score, after the end
+ */
+public record DrillView(
+    String id,
+    long seed,
+    Grade grade,
+    Phrase title,
+    Phrase story,
+    Phase phase,
+    long nowMicros,
+    @Nullable Long begunMicros,
+    @Nullable Long untilMicros,
+    List<TaskState> tasks,
+    List<Diagnosis> diagnoses,
+    List<NodeId> nodes,
+    @Nullable Text obstacle,
+    @Nullable DrillEnd end,
+    int points,
+    @Nullable DrillScore score) {
+  public DrillView {
+    tasks = List.copyOf(tasks);
+    diagnoses = List.copyOf(diagnoses);
+    nodes = List.copyOf(nodes);
+  }
+
+  /** The phases of a drill. */
+  public enum Phase {
+    /** The cluster is not in the initial state yet. */
+    WAITING,
+    /** The preparation is running. */
+    PREPARING,
+    RUNNING,
+    OVER,
+    /** It could not start. */
+    FAILED
+  }
+
+  /** The state before the first fact. */
+  static DrillView waiting(Drill drill, long seed) {
+    return new DrillView(
+        drill.id(),
+        seed,
+        drill.grade(),
+        drill.title(),
+        drill.story(),
+        Phase.WAITING,
+        0,
+        null,
+        null,
+        List.of(),
+        List.of(),
+        List.of(),
+        null,
+        null,
+        0,
+        null);
+  }
+
+  /** The remaining time; null before the start. */
+  public @Nullable Long leftMicros() {
+    Long until = untilMicros;
+    return until == null ? null : (Long) Math.max(0, until - nowMicros);
+  }
+}

@@ -1,0 +1,84 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Text;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** One of the three things that a trainee should take from a drill. */
+public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
+  private static final int BEFORE_THE_RULE = 2;
+
+  /** The kinds of lessons. */
+  public enum Kind {
+    MISSED,
+    DONE,
+    RULE
+  }
+
+  /** What cost the most points, then what earned the most, and last the rule behind the drill. */
+  public static List<Lesson> of(Debrief debrief) {
+    Stream<Lesson> costly =
+        debrief.score().lines().stream()
+            .filter(line -> line.kind() != DrillScore.Kind.FLOOR && cost(line) > 0)
+            .sorted(Comparator.comparingInt(line -> -cost(line)))
+            .flatMap(line -> missed(line, debrief).stream());
+    Stream<Lesson> done =
+        debrief.tasks().stream()
+            .filter(task -> task.stage() == TaskState.Stage.MET)
+            .sorted(Comparator.comparingInt(task -> -task.points()))
+            .map(
+                task ->
+                    new Lesson(Kind.DONE, Text.of(DrillMsg.LESSON_DONE), words(task.task().met())));
+    Lesson rule =
+        new Lesson(
+            Kind.RULE, Text.of(DrillMsg.DEBRIEF_RULE), words(debrief.drill().rule().words()));
+    return Stream.concat(Stream.concat(costly, done).limit(BEFORE_THE_RULE), Stream.of(rule))
+        .toList();
+  }
+
+  private static Function<Language, Text> words(Phrase phrase) {
+    return language -> Text.of(DrillMsg.TASK_LINE, phrase.in(language));
+  }
+
+  private static int cost(DrillScore.Line line) {
+    return line.of() - line.points();
+  }
+
+  /** A task that never started teaches nothing. */
+  private static Optional<Lesson> missed(DrillScore.Line line, Debrief debrief) {
+    Text heading = Text.of(DrillMsg.LESSON_MISSED, cost(line));
+    if (line.kind() != DrillScore.Kind.TASK) {
+      return Optional.of(
+          new Lesson(
+              Kind.MISSED,
+              heading,
+              language ->
+                  Text.of(
+                      DrillMsg.LESSON_LINE,
+                      DrillWords.subject(line, debrief.drill()),
+                      line.why())));
+    }
+    return debrief.tasks().stream()
+        .filter(
+            task ->
+                task.task().id().equals(line.subject()) && task.stage() != TaskState.Stage.WAITING)
+        .findFirst()
+        .map(
+            task ->
+                new Lesson(
+                    Kind.MISSED,
+                    heading,
+                    language ->
+                        task.stage() == TaskState.Stage.LATE
+                            ? Text.of(
+                                DrillMsg.LESSON_LATE,
+                                task.task().cue().words().in(language),
+                                line.why())
+                            : Text.of(DrillMsg.TASK_LINE, task.task().notMet().in(language))));
+  }
+}

@@ -1,0 +1,23 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.scenario.Step;
+import java.util.List;
+
+/**
+ * A malfunction, which is hidden from the trainee. A role in its steps keeps referring to the node
+ * it first resolved to.
+ *
+ * @param steps the steps, sorted by their time after the start of the drill
+ * @param repairedAfterMs how long after a correct diagnosis another team repairs it, for example
+ *     the network team; 0 if the trainee must repair it
+ */
+public record Malfunction(MalfunctionKind kind, List<Step> steps, long repairedAfterMs) {
+  public Malfunction {
+    steps = List.copyOf(steps);
+  }
+
+  /** When it starts, in milliseconds after the start of the drill. */
+  public long atMs() {
+    return steps.getFirst().atMs();
+  }
+}

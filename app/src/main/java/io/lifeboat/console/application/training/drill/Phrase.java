@@ -1,0 +1,28 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.scenario.Fields;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Translated;
+import java.util.List;
+
+/** A text of a drill in both languages. */
+public record Phrase(String english, String chinese) implements Translated {
+  /** The field names of both languages, for readers of files. */
+  public static final List<String> FIELDS = List.of("en", "zh");
+
+  /** Reads a text from its fields in an object. */
+  public static Phrase read(Fields fields, int mostChars) throws BadScenarioException {
+    return new Phrase(
+        fields.text("en", "a text in English", mostChars),
+        fields.text("zh", "a text in Chinese", mostChars));
+  }
+
+  @Override
+  public String in(Language language) {
+    return switch (language) {
+      case ENGLISH -> english;
+      case CHINESE -> chinese;
+    };
+  }
+}

@@ -1,0 +1,110 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.history.History;
+import io.lifeboat.cluster.history.HistoryDamagedException;
+import io.lifeboat.cluster.history.HistoryLine;
+import io.lifeboat.cluster.history.HistoryNote;
+import io.lifeboat.cluster.history.HistoryTape;
+import io.lifeboat.cluster.history.ParsedAhead;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The score of a recorded drill, computed from its facts.
+ *
+ * @param course the drill at its end, or at the end of the readable part; null when there is none
+ * @param end how the recording ends
+ * @param damage why it could not be read completely, or null
+ * @param noted how many facts are missing up to the drill's end, according to the recording
+ * @param thinned whether facts were left out for lack of space, up to the drill's end
+ */
+public record RecordedScore(
+    DrillReducer.@Nullable Course course,
+    History.End end,
+    HistoryDamagedException.@Nullable Damage damage,
+    long noted,
+    boolean thinned) {
+
+  /**
+   * Reads a recording, up to the first damage.
+   *
+   * @throws IOException when it cannot be read, or is no recording
+   */
+  public static RecordedScore of(Path file) throws IOException {
+    try (HistoryTape tape = HistoryTape.open(file);
+        CourseReader course = new CourseReader()) {
+      Reading reading = new Reading(tape, DrillTraces.in(tape), course);
+      HistoryDamagedException.Damage damage = null;
+      try {
+        boolean torn = ParsedAhead.read(tape, reading::take);
+        reading.end = torn && reading.end == History.End.OPEN ? History.End.TORN : reading.end;
+      } catch (HistoryDamagedException e) {
+        damage = e.damage();
+        reading.end = History.End.DAMAGED;
+      }
+      List<HistoryNote> notes = reading.notes;
+      long noted =
+          notes.stream()
+              .filter(note -> note.note() == HistoryNote.Kind.FACTS_MISSING)
+              .mapToLong(HistoryNote::count)
+              .sum();
+      boolean thinned =
+          notes.stream()
+              .anyMatch(
+                  note ->
+                      note.note() == HistoryNote.Kind.LEVELS_LEFT_OUT
+                          || note.note() == HistoryNote.Kind.FULL);
+      return new RecordedScore(course.course(), reading.end, damage, noted, thinned);
+    }
+  }
+
+  /** The result so far. Notes count up to the end of the drill. */
+  private static final class Reading {
+    private final HistoryTape tape;
+    private final List<HistoryNote> notes = new ArrayList<>();
+    private final DrillTraces traces;
+    private final CourseReader course;
+    private History.End end = History.End.OPEN;
+    private long lastSequence;
+
+    Reading(HistoryTape tape, DrillTraces traces, CourseReader course) {
+      this.tape = tape;
+      this.traces = traces;
+      this.course = course;
+    }
+
+    void take(HistoryLine read, long line) throws HistoryDamagedException {
+      if (end == History.End.CLOSED) {
+        throw tape.damaged(line, 1, "something follows the closing line");
+      }
+      switch (read) {
+        case HistoryLine.OfFact(FactRecord record) -> {
+          if (record.sequence() <= lastSequence) {
+            throw tape.damaged(
+                line, 1, "fact " + record.sequence() + " follows fact " + lastSequence);
+          }
+          lastSequence = record.sequence();
+          if (traces.mayHoldDrill()) {
+            course.take(record, traces.mayAcknowledgeFrom(line));
+          }
+        }
+        case HistoryLine.OfNote(HistoryNote note) -> {
+          end = note.note() == HistoryNote.Kind.CLOSED ? History.End.CLOSED : end;
+          if (!course.isOver()) {
+            notes.add(note);
+          }
+        }
+      }
+    }
+  }
+
+  /** The score; empty when there was no drill. */
+  public Optional<DrillScore> score() {
+    return Optional.ofNullable(course).map(Scoring::of);
+  }
+}

@@ -1,0 +1,74 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The requirement of a task, which facts alone can verify. */
+public sealed interface Standard {
+
+  /** A requirement that must be met within a time limit. */
+  sealed interface Timed extends Standard {}
+
+  /** A condition that must hold throughout the drill. */
+  sealed interface Standing extends Standard {}
+
+  /**
+   * The trainee acknowledges one of these alarms.
+   *
+   * @param alarms empty for any alarm
+   */
+  record Acknowledge(Set<AlarmKind> alarms) implements Timed {
+    public Acknowledge {
+      alarms = Set.copyOf(alarms);
+    }
+
+    boolean asksFor(AlarmKind alarm) {
+      return alarms.isEmpty() || alarms.contains(alarm);
+    }
+  }
+
+  /**
+   * The trainee gives the correct diagnosis with the right nodes.
+   *
+   * @param kind the malfunction; null for all of the drill
+   */
+  record Diagnose(@Nullable MalfunctionKind kind) implements Timed {}
+
+  /** The trainee successfully uses one of these commands. */
+  record Act(List<String> commands) implements Timed {
+    public Act {
+      commands = List.copyOf(commands);
+    }
+  }
+
+  /** One of these service levels is in force. */
+  record Level(Set<ServiceLevel> levels) implements Timed {
+    public Level {
+      levels = Set.copyOf(levels);
+    }
+  }
+
+  /** The service is available for some time. */
+  record Restore(long heldMs) implements Timed {}
+
+  /** Every member runs and takes part for some time. */
+  record NodesRunning(long heldMs) implements Timed {}
+
+  /** At least this many more members may fail. */
+  record Margin(int least, long heldMs) implements Timed {}
+
+  /** All members were compared after the task was given, agree, and are undamaged. */
+  record ReplicasAgree() implements Timed {}
+
+  /** No injected fault or damage is left. */
+  record NothingBroken(long heldMs) implements Timed {}
+
+  /** The service is unavailable for no longer than this in total. */
+  record KeepServing(long mostMs) implements Standing {}
+
+  /** No acknowledged write was put at risk. */
+  record KeepData() implements Standing {}
+}

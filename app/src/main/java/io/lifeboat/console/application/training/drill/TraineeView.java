@@ -1,0 +1,256 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.fact.LinkTraffic;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.LinkSuspicion;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts that the operator of a real cluster would have: reports of nodes over a management
+ * network, which no fault here cuts; results of client requests; measurements and scans; and the
+ * operator's own commands. Other actors' commands and cut links are hidden, and frozen nodes only
+ * appear silent.
+ *
+ * <p>A stopped process is visible, as to any service manager. Facts keep their numbers, so the
+ * numbers have gaps.
+ *
+ * @param frozen frozen nodes, which report nothing
+ * @param own the trainee's commands
+ * @param ownFaults the faults that these commands injected
+ */
+public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ownFaults) {
+
+  /** The state before the first fact. */
+  public static final TraineeView START = new TraineeView(Set.of(), Set.of(), Set.of());
+
+  public TraineeView {
+    frozen = Set.copyOf(frozen);
+    own = Set.copyOf(own);
+    ownFaults = Set.copyOf(ownFaults);
+  }
+
+  /**
+   * The state after another fact.
+   *
+   * @param seen the fact as the trainee sees it, or null when it is hidden
+   */
+  public record Step(TraineeView view, @Nullable FactRecord seen) {}
+
+  public Step next(FactRecord record) {
+    TraineeView after = after(record);
+    Fact fact = after.seen(record);
+    if (fact == null) {
+      return new Step(after, null);
+    }
+    CommandId cause = record.cause();
+    return new Step(
+        after,
+        new FactRecord(
+            record.sequence(),
+            record.atMicros(),
+            record.observer(),
+            cause != null && after.own.contains(cause) ? cause : null,
+            fact));
+  }
+
+  private TraineeView after(FactRecord record) {
+    return switch (record.fact()) {
+      case Fact.NodeFrozen f -> new TraineeView(with(frozen, f.node()), own, ownFaults);
+      case Fact.NodeUnfrozen f -> awake(f.node());
+      case Fact.NodeKilled f -> awake(f.node());
+      case Fact.NodeStopped f -> awake(f.node());
+      case Fact.NodeStarting f -> awake(f.node());
+      case Fact.CommandRequested f ->
+          f.actor() == Actor.OPERATOR
+              ? new TraineeView(frozen, with(own, f.id()), ownFaults)
+              : this;
+      case Fact.FaultChanged f ->
+          f.phase() == FaultPhase.INJECTING && isOwn(record.cause())
+              ? new TraineeView(frozen, own, with(ownFaults, f.id()))
+              : this;
+      default -> this;
+    };
+  }
+
+  private TraineeView awake(NodeId node) {
+    if (!frozen.contains(node)) {
+      return this;
+    }
+    Set<NodeId> next = new HashSet<>(frozen);
+    next.remove(node);
+    return new TraineeView(next, own, ownFaults);
+  }
+
+  private static <T> Set<T> with(Set<T> set, T one) {
+    Set<T> next = new HashSet<>(set);
+    next.add(one);
+    return next;
+  }
+
+  private boolean isOwn(@Nullable CommandId cause) {
+    return cause != null && own.contains(cause);
+  }
+
+  private @Nullable Fact seen(FactRecord record) {
+    Fact fact = record.fact();
+    return switch (fact) {
+      // Commands of others, and their names
+      case Fact.NodeFrozen _, Fact.NodeUnfrozen _ -> null;
+      case Fact.NodeAnswering f -> f;
+      case Fact.LinkCut _, Fact.LinkHealed _, Fact.LinkDisturbed _ -> null;
+      case Fact.MessagesInFlight _, Fact.MessageActedOn _ -> null;
+      case Fact.FaultChanged f -> ownFaults.contains(f.id()) ? f : null;
+      case Fact.CommandRequested f -> isSeen(f) ? f : null;
+      case Fact.CommandCompleted f ->
+          own.contains(f.id()) ? new Fact.CommandCompleted(f.id(), seen(f.outcome())) : null;
+      case Fact.FaultsBlocked f -> isOwn(record.cause()) ? f : null;
+      case Fact.FaultsRearmed f -> isOwn(record.cause()) ? f : null;
+      case Fact.WorkloadChanged f -> record.cause() == null || isOwn(record.cause()) ? f : null;
+
+      // Reports of nodes
+      case Fact.RoleChanged f -> by(f.node(), f);
+      case Fact.TermAdvanced f -> by(f.node(), f);
+      case Fact.LeaderElected f -> by(f.node(), f);
+      case Fact.LeaderReady f -> by(f.node(), f);
+      case Fact.SteppedDown f -> by(f.node(), f);
+      case Fact.NodeLevels f -> by(f.node(), f);
+      case Fact.LogCompacted f -> by(f.node(), f);
+      case Fact.LogShape f -> by(f.node(), f);
+      case Fact.LogBlock f -> by(f.node(), f);
+      case Fact.LogEntries f -> by(f.node(), f);
+      case Fact.Replication f -> by(f.leader(), f);
+      case Fact.LeaderHeard f -> by(f.node(), f);
+      case Fact.VoteRefused f -> by(f.node(), f);
+      case Fact.DiskSpace f -> f;
+      case Fact.ConfigurationChanged f -> by(f.node(), f);
+      case Fact.MessageSent f -> by(f.from(), f);
+      case Fact.MessageAnswered f -> by(f.from(), f);
+      case Fact.MessageUnanswered f -> by(f.from(), f);
+      case Fact.ReplicaDigest f -> by(f.node(), f);
+      case Fact.Traffic f -> traffic(f);
+      case Fact.Suspicions f -> suspicions(f);
+
+      // Observations and actions from outside
+      case Fact.ClusterStarting _,
+          Fact.NodeDied _,
+          Fact.ConnectionRefused _,
+          Fact.NodesHosted _,
+          Fact.ProcessFigures _,
+          Fact.HostClock _,
+          Fact.Certificates _,
+          Fact.Slots _,
+          Fact.SlotsTakenOver _,
+          Fact.BallotOvertaken _,
+          Fact.ClusterStopped _,
+          Fact.FactsDropped _,
+          Fact.MachinePaused _,
+          Fact.NodeStarting _,
+          Fact.NodeStarted _,
+          Fact.NodeStartRefused _,
+          Fact.NodeStopped _,
+          Fact.NodeKilled _,
+          Fact.NodeRemoved _,
+          Fact.ScrubProgress _,
+          Fact.NodeScrubbed _,
+          Fact.DamageFound _,
+          Fact.RecordWithheld _,
+          Fact.NodeQuarantined _,
+          Fact.JournalRecords _,
+          Fact.ReplicasAgree _,
+          Fact.ReplicasDiffer _,
+          Fact.KeysDiffer _,
+          Fact.RepairChanged _,
+          Fact.BackupWritten _,
+          Fact.BackupChecked _,
+          Fact.BackupRestored _,
+          Fact.SwitchChanged _,
+          Fact.DegradeSwitchChanged _,
+          Fact.ServiceLevelChanged _,
+          Fact.TreatmentsChanged _,
+          Fact.HealthMeasured _,
+          Fact.BreakerChanged _,
+          Fact.GatewayFigures _,
+          Fact.PolicyActivated _,
+          Fact.PolicyFaulted _,
+          Fact.PolicyRecovered _,
+          Fact.ToleranceChanged _,
+          Fact.ClientOperations _,
+          Fact.ClientTally _,
+          Fact.WritesCounted _,
+          Fact.OperationsNotKnown _,
+          Fact.OperationHistory _,
+          Fact.OperationsJudged _,
+          Fact.FirstWriteAcknowledged _,
+          Fact.ServiceUnavailable _,
+          Fact.ServiceAvailable _ ->
+          fact;
+    };
+  }
+
+  /**
+   * Whether a logbook entry is visible: the trainee's own entries and those meant for the trainee
+   * are. Automatic responses to alarms are hidden. So is the start of the drill, which names the
+   * drill and contains its malfunctions.
+   */
+  private boolean isSeen(Fact.CommandRequested asked) {
+    return asked.actor() == Actor.OPERATOR
+        || asked.command() instanceof LogbookCommand.GiveCue
+        || asked.command() instanceof LogbookCommand.Housekeeping
+        || (asked.command() instanceof LogbookCommand.ActOnAlarm
+            && asked.actor() != Actor.INSTRUCTOR)
+        || asked.command() instanceof LogbookCommand.EndDrill;
+  }
+
+  /**
+   * A refusal must not reveal why a node does not respond: from outside, a frozen process and a cut
+   * link look the same.
+   */
+  private Outcome seen(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Ok ok -> ok;
+      case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), seen(fail.detail()));
+      case Outcome.Info info -> new Outcome.Info(seen(info.detail()));
+    };
+  }
+
+  private String seen(String detail) {
+    String seen =
+        detail.replace(Explanation.ALL_MUST_BE_LINKED.with(), Explanation.ALL_MUST_ANSWER.with());
+    for (NodeId node : frozen) {
+      String silent = Explanation.DOES_NOT_ANSWER.with(node);
+      // Recordings of earlier versions call a frozen node not running.
+      seen =
+          seen.replace(Explanation.IS_FROZEN.with(node), silent)
+              .replace(Explanation.NOT_RUNNING.with(node), silent);
+    }
+    return seen;
+  }
+
+  private @Nullable Fact by(NodeId node, Fact fact) {
+    return frozen.contains(node) ? null : fact;
+  }
+
+  /** The sending node counts the messages of a link. */
+  private Fact traffic(Fact.Traffic f) {
+    List<LinkTraffic> told =
+        f.links().stream().filter(link -> !frozen.contains(link.from())).toList();
+    return new Fact.Traffic(f.periodMs(), told);
+  }
+
+  private Fact suspicions(Fact.Suspicions f) {
+    List<LinkSuspicion> told =
+        f.links().stream().filter(link -> !frozen.contains(link.by())).toList();
+    return new Fact.Suspicions(told);
+  }
+}

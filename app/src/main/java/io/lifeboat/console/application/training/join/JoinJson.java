@@ -1,0 +1,89 @@
+package io.lifeboat.console.application.training.join;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.lifeboat.cluster.history.FactJson;
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.Cue;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.Phrase;
+import io.lifeboat.console.application.training.drill.Standard;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.StdConverter;
+
+/**
+ * Converts messages to lines and back. A text travels in both languages, and a drill as its file.
+ */
+final class JoinJson {
+  private static final Messages ENGLISH = Messages.of(Language.ENGLISH);
+  private static final Messages CHINESE = Messages.of(Language.CHINESE);
+  private static final JsonMapper MAPPER =
+      FactJson.with(JoinMessage.class, Standard.class, Cue.When.class)
+          .rebuild()
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .addMixIn(Standard.class, Named.class)
+          .addMixIn(Cue.When.class, Named.class)
+          .addMixIn(Text.class, AsPhrase.class)
+          .addMixIn(Drill.class, AsFile.class)
+          .build();
+
+  private JoinJson() {}
+
+  static String write(JoinMessage message) {
+    return MAPPER.writeValueAsString(message);
+  }
+
+  static <T extends JoinMessage> T read(String line, Class<T> type) {
+    return MAPPER.readValue(line, type);
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
+  interface Named {}
+
+  @JsonSerialize(converter = ToPhrase.class)
+  @JsonDeserialize(converter = FromPhrase.class)
+  interface AsPhrase {}
+
+  @JsonSerialize(converter = ToFile.class)
+  @JsonDeserialize(converter = FromFile.class)
+  interface AsFile {}
+
+  static final class ToPhrase extends StdConverter<Text, Phrase> {
+    @Override
+    public Phrase convert(Text text) {
+      return new Phrase(ENGLISH.format(text), CHINESE.format(text));
+    }
+  }
+
+  static final class FromPhrase extends StdConverter<Phrase, Text> {
+    @Override
+    public Text convert(Phrase phrase) {
+      return Text.of(SurroundingsMsg.PLAIN, phrase);
+    }
+  }
+
+  static final class ToFile extends StdConverter<Drill, String> {
+    @Override
+    public String convert(Drill drill) {
+      return drill.text();
+    }
+  }
+
+  static final class FromFile extends StdConverter<String, Drill> {
+    @Override
+    public Drill convert(String text) {
+      try {
+        return DrillParser.parse("drill", text);
+      } catch (BadScenarioException e) {
+        throw new IllegalArgumentException(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.lifeboat.console.application.training.join;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.ClusterReport;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.training.drill.Debrief;
+import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.MalfunctionKind;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The messages between an instructor's console and a trainee's window. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
+sealed interface JoinMessage {
+  /** Increment this whenever these messages change. */
+  int VERSION = 1;
+
+  /** A message from the trainee. */
+  sealed interface Up extends JoinMessage {}
+
+  /** A message from the instructor's console. */
+  sealed interface Down extends JoinMessage {}
+
+  record Submit(long id, Command command) implements Up {}
+
+  record TakeHint(String task) implements Up {}
+
+  record Diagnose(MalfunctionKind kind, List<NodeId> nodes) implements Up {}
+
+  record GiveUp() implements Up {}
+
+  record Welcome(int version) implements Down {}
+
+  record Seen(FactRecord fact) implements Down {}
+
+  record Completed(long id, Outcome outcome) implements Down {}
+
+  record Standing(boolean held, ClusterReport report, @Nullable DrillView drill) implements Down {}
+
+  record Debriefed(Debrief debrief) implements Down {}
+}

@@ -1,0 +1,247 @@
+package io.lifeboat.console.application.state.headline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.OperatorCommand.RenewCertificates;
+import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.BackupInfo;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.FilePart;
+import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.model.FindingKind;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.console.application.command.QuorumForecast;
+import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.reducer.ConsoleReducer;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What the sentence under the ring says, from facts alone. */
+class HeadlineTest {
+  private static final NodeId N2 = NodeId.of(2);
+
+  private static String said(Facts facts) {
+    return Messages.of(Language.ENGLISH).format(headline(facts).sentence());
+  }
+
+  private static Headline headline(Facts facts) {
+    return Headline.of(facts.fold().state());
+  }
+
+  private static Facts leaderKilled() {
+    return Facts.healthy(5)
+        .pause(5_000)
+        .requested("c1", new KillNode(NodeId.of(1), 0))
+        .fault("f1", FaultKind.KILL, 1, FaultPhase.INJECTING, null)
+        .add(new Fact.NodeKilled(NodeId.of(1)), "c1")
+        .fault("f1", FaultKind.KILL, 1, FaultPhase.RUNNING, null);
+  }
+
+  @Test
+  void aCalmClusterSaysWhoLeads() {
+    assertThat(said(Facts.starting(3))).isEqualTo("The nodes elect their first leader.");
+    assertThat(said(Facts.healthy(5))).isEqualTo("n1 leads. 5 of 5 nodes run.");
+  }
+
+  @Test
+  void onlyARequestedBackupIsNews() {
+    Fact written =
+        new Fact.BackupWritten(new BackupInfo("b1", 600, 214, 18_912, "2026-07-01T10:00:00Z"), 31);
+
+    assertThat(said(Facts.healthy(5).add(written))).isEqualTo("n1 leads. 5 of 5 nodes run.");
+    assertThat(said(Facts.healthy(5).add(written, "c1"))).startsWith("A backup is written");
+  }
+
+  @Test
+  void aLostLeaderIsOneSentenceUntilSomethingElseHappens() {
+    assertThat(said(leaderKilled()))
+        .isEqualTo("n1 died. There is no leader; the nodes are electing one.");
+    Facts elected =
+        leaderKilled()
+            .pause(600)
+            .asks(2, 3, MessageKind.VOTE, 2)
+            .ready(2, 2)
+            .add(new Fact.FirstWriteAcknowledged(N2, 2))
+            .add(new Fact.ServiceAvailable(512));
+    assertThat(said(elected)).startsWith("n1 died. n2 was elected after 0.6 s. ");
+    Facts back =
+        elected
+            .pause(5_000)
+            .fault("f1", FaultKind.KILL, 1, FaultPhase.COMPLETED, null)
+            .add(new Fact.NodeStarting(NodeId.of(1)))
+            .add(new Fact.NodeStarted(NodeId.of(1), 2, 10));
+    assertThat(said(back)).startsWith("n1 runs again. The cluster keeps working; ");
+  }
+
+  @Test
+  void aClusterThatHasNotServedYetIsNotSaidToKeepWorking() {
+    Facts facts =
+        Facts.starting(5)
+            .add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT))
+            .ready(1, 1)
+            .pause(5_000)
+            .killed(2);
+
+    assertThat(said(facts)).endsWith("n1 leads now.");
+    assertThat(said(facts.add(new Fact.FirstWriteAcknowledged(NodeId.of(1), 1))))
+        .contains("keeps working");
+  }
+
+  @Test
+  void anElectionTooShortToShowHasNoTime() {
+    Facts elected = leaderKilled().pause(10).asks(2, 3, MessageKind.VOTE, 2).ready(2, 2);
+
+    assertThat(said(elected)).startsWith("n1 died. n2 leads now. ");
+  }
+
+  @Test
+  void withoutAQuorumItSaysWhatIsMissing() {
+    Facts facts = Facts.healthy(5).pause(5_000).killed(1).killed(2).killed(3);
+    assertThat(said(facts))
+        .contains("No leader can be elected: 2 of 5 nodes reach each other, 3 are needed.");
+  }
+
+  @Test
+  void silentDamageOffersTheScanThenTheRebuild() {
+    Facts damaged =
+        Facts.healthy(5)
+            .pause(5_000)
+            .fault("f1", FaultKind.FILES, 2, FaultPhase.INJECTING, null)
+            .fault("f1", FaultKind.FILES, 2, FaultPhase.VERIFIED, null, "1 bit", "c1")
+            .fault("f1", FaultKind.FILES, 2, FaultPhase.COMPLETED, null);
+    assertThat(said(damaged)).isEqualTo("A part of the files of n2 was damaged. Not detected yet.");
+    assertThat(headline(damaged).offer()).isEqualTo(new ScrubNode(N2));
+    assertThat(damaged.fold().state().ledger().damage()).hasSize(1);
+
+    Finding finding =
+        new Finding(
+            FilePart.JOURNAL, FindingKind.CORRUPT_RECORD, "raft.log", 5L, 64, 158, "a", "b", 1);
+    damaged.add(new Fact.DamageFound(N2, ScanOccasion.ON_DEMAND, List.of(finding), 1));
+    assertThat(headline(damaged).offer()).isEqualTo(new RebuildNode(N2));
+
+    damaged.add(
+        new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "rebuilt", null));
+    assertThat(damaged.fold().state().ledger().damage()).isEmpty();
+  }
+
+  @Test
+  void leaderThatLosesItsFollowersIsNotCalledDead() {
+    assertThat(said(Facts.healthy(3).pause(5_000).killed(2).pause(5_000).killed(3)))
+        .startsWith("n3 is killed. The leader n1 lost its majority. No leader can be elected");
+  }
+
+  @Test
+  void newFaultReplacesSentenceAboutRepair() {
+    Facts facts =
+        Facts.healthy(5)
+            .pause(5_000)
+            .add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null))
+            .pause(1_000)
+            .add(new Fact.ServiceUnavailable(5_500_000));
+    assertThat(said(facts)).isEqualTo("n1 leads, but clients get no answer.");
+
+    facts.fault("f1", FaultKind.LOAD_BURST, 1, FaultPhase.INJECTING, null);
+    assertThat(said(facts)).isEqualTo("Fault injected: load burst. Clients get no answer.");
+  }
+
+  @Test
+  void lossDuringFaultNamesThatFault() {
+    Facts facts =
+        Facts.healthy(5)
+            .pause(5_000)
+            .fault("f1", FaultKind.LOAD_BURST, 1, FaultPhase.INJECTING, null)
+            .pause(3_000)
+            .ready(2, 2);
+
+    assertThat(said(facts)).startsWith("n1 lost the leadership during a fault: load burst.");
+  }
+
+  @Test
+  void refusedCertificatesAreNamedAndRenewalIsOffered() {
+    List<Link> refused = List.of(new Link(N2, NodeId.of(1)), new Link(NodeId.of(3), NodeId.of(1)));
+    Facts facts =
+        Facts.healthy(3)
+            .pause(5_000)
+            .add(new Fact.Certificates(List.of(), refused, Map.of()))
+            .pause(600)
+            .ready(2, 2);
+
+    assertThat(said(facts)).startsWith("n1 lost its connections because certificates are refused.");
+    assertThat(headline(facts).offer()).isEqualTo(new RenewCertificates());
+  }
+
+  @Test
+  void isolatedFollowerCannotRaiseTerm() {
+    assertThat(said(Facts.healthy(5).pause(5_000).isolated(3, 5)))
+        .startsWith("n3 is cut off. Its pre-votes get no answer, so it cannot raise the term.");
+  }
+
+  @Test
+  void silentProcessCountsAsLost() {
+    Facts facts = Facts.healthy(3).pause(5_000).add(new Fact.NodeAnswering(N2, false));
+
+    assertThat(said(facts))
+        .isEqualTo("n2 does not answer. The cluster keeps working, but no further node may fail.");
+    assertThat(QuorumForecast.of(new KillNode(NodeId.of(3), 0), facts.state()).quorumHolds())
+        .isFalse();
+    assertThat(facts.add(new Fact.NodeAnswering(N2, true)).state().service().margin()).isOne();
+  }
+
+  @Test
+  void traineeGetsNoOffer() {
+    Facts facts = Facts.healthy(3).pause(5_000).add(new Fact.NodeQuarantined(N2, "damage"));
+    facts.add(
+        new Fact.DamageFound(
+            N2,
+            ScanOccasion.ON_DEMAND,
+            List.of(
+                new Finding(
+                    FilePart.JOURNAL,
+                    FindingKind.CORRUPT_RECORD,
+                    "raft.log",
+                    5L,
+                    64,
+                    158,
+                    "a",
+                    "b",
+                    1)),
+            1));
+    ConsoleReducer trainee = ConsoleReducer.ofTrainee();
+    for (FactRecord record : facts.records()) {
+      trainee = trainee.next(record);
+    }
+
+    assertThat(headline(facts).offer()).isEqualTo(new RebuildNode(N2));
+    assertThat(Headline.of(trainee.state()).offer()).isNull();
+  }
+
+  @Test
+  void recoveringPaxosNodeDoesNotCountTowardsQuorum() {
+    List<NodeId> nodes = List.of(NodeId.of(1), N2, NodeId.of(3));
+    Facts facts =
+        new Facts().add(new Fact.ClusterStarting(nodes, 500, 100, false, 42, Algorithm.PAXOS));
+    nodes.forEach(node -> facts.add(new Fact.NodeStarted(node, 0, 0)));
+    facts.ready(1, 11);
+    assertThat(facts.state().service().margin()).isOne();
+
+    facts.add(new Fact.RoleChanged(N2, Role.PROMOTABLE, 0));
+
+    assertThat(facts.state().service().margin()).isZero();
+  }
+}

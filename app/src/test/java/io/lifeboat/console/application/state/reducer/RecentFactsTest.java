@@ -1,0 +1,54 @@
+package io.lifeboat.console.application.state.reducer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.Facts;
+import org.junit.jupiter.api.Test;
+
+class RecentFactsTest {
+  private final RecentFactsFixture recent = new RecentFactsFixture();
+
+  @Test
+  void aMomentLooksAgainAsItDidForwardsAndBackwards() {
+    Facts facts = Facts.healthy(3).pause(1_200).killed(1).pause(1_200).ready(2, 2).pause(900);
+    recent.fold(facts);
+    FactRecord middle = facts.records().get(facts.records().size() - 4);
+    PastMoment moment = recent.facts().around(facts.state().failovers().getLast()).orElseThrow();
+    ConsoleReducer again = ConsoleReducer.blank();
+    for (FactRecord each : facts.records()) {
+      again = again.next(each);
+      if (each.atMicros() >= middle.atMicros()) {
+        ConsoleState shown = moment.at(each.atMicros());
+        assertThat(shown.nodes()).isEqualTo(again.state().nodes());
+        assertThat(shown.service()).isEqualTo(again.state().service());
+      }
+    }
+    assertThat(moment.endMicros()).isEqualTo(again.state().nowMicros());
+    assertThat(moment.at(middle.atMicros()).nowMicros()).isEqualTo(middle.atMicros());
+  }
+
+  @Test
+  void theLastElectionIsKeptLongAfterAllOtherFacts() {
+    Facts facts = Facts.healthy(3).killed(1).pause(600).ready(2, 2);
+    Failover first = facts.state().failovers().getLast();
+    passAnHour(facts);
+
+    PastMoment moment = recent.facts().around(first).orElseThrow();
+    assertThat(moment.at(first.startedAtMicros()).service().leader()).isNull();
+    assertThat(moment.endMicros() - moment.startMicros()).isLessThan(2 * RecentFacts.KEPT_MICROS);
+
+    passAnHour(facts.killed(2).pause(600).ready(3, 3));
+    assertThat(recent.facts().around(first)).as("only the last one").isEmpty();
+    assertThat(recent.facts().has(facts.state().failovers().getLast())).isTrue();
+  }
+
+  private void passAnHour(Facts facts) {
+    for (int i = 0; i < 3_600; i++) {
+      facts.pause(1_000).digest(3, i, "3fa9");
+    }
+    recent.fold(facts);
+  }
+}

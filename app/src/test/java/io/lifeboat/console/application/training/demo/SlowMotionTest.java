@@ -1,0 +1,63 @@
+package io.lifeboat.console.application.training.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.reducer.RecentFactsFixture;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class SlowMotionTest {
+  private static final long PLAY_MICROS = 10_000_000;
+  private static final long FRAME_MICROS = 100_000;
+
+  private final RecentFactsFixture recent = new RecentFactsFixture();
+
+  private SlowMotion motion(Demo.Again again, Facts facts) {
+    return SlowMotion.of(again, recent.fold(facts).state(), recent.facts(), PLAY_MICROS)
+        .orElseThrow();
+  }
+
+  @Test
+  void eachVoteStaysLongEnoughToBeSeenEvenAfterALongWait() {
+    Facts facts =
+        Facts.healthy(5).killed(1).pause(500).asks(2, 3, MessageKind.POLL, 1).pause(2_000);
+    for (int voter = 3; voter <= 5; voter++) {
+      facts.asks(2, voter, MessageKind.VOTE, 2).answers(2, voter, MessageKind.VOTE, 2, true);
+    }
+    SlowMotion votes = motion(Demo.Again.VOTES, facts.ready(2, 2));
+
+    Map<Long, Long> framesOfEachPicture =
+        LongStream.iterate(0, ran -> !votes.isOver(ran), ran -> ran + FRAME_MICROS)
+            .boxed()
+            .collect(
+                Collectors.groupingBy(ran -> votes.at(ran).lastSequence(), Collectors.counting()));
+
+    assertThat(framesOfEachPicture.values().stream().filter(frames -> frames >= 5))
+        .hasSizeGreaterThanOrEqualTo(6);
+    assertThat(votes.at(2 * PLAY_MICROS).service().leader()).isEqualTo(NodeId.of(2));
+  }
+
+  @Test
+  void theAftermathOfAnIsolationStopsWhileThereAreTwoLeaders() {
+    Facts facts =
+        Facts.healthy(5)
+            .isolated(1, 5)
+            .add(new Fact.RoleChanged(NodeId.of(2), Role.CANDIDATE, 2))
+            .pause(600)
+            .ready(2, 2)
+            .pause(400);
+    facts.add(new Fact.RoleChanged(NodeId.of(1), Role.FOLLOWER, 1)).pause(900).digest(2, 1, "3fa9");
+
+    ConsoleState last = motion(Demo.Again.AFTERMATH, facts).at(2 * PLAY_MICROS);
+
+    assertThat(last.nodes().getFirst().staleLeader()).isTrue();
+  }
+}

@@ -1,0 +1,102 @@
+package io.lifeboat.console.application.training.join;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.process.Lines;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillSession;
+import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.ShippedDrills;
+import io.lifeboat.console.application.training.instructor.LedExercise;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A trainee at the socket of a real exercise. */
+@Timeout(300)
+class JoinTest {
+  @TempDir Path data;
+  private final List<String> wire = new CopyOnWriteArrayList<>();
+  private final List<JoinMessage> received = new CopyOnWriteArrayList<>();
+
+  @Test
+  void theTraineePlaysWithoutSeeingTheAnswers() throws Exception {
+    Drill drill = ShippedDrills.shipped("the-leader-dies");
+    Path file = ExerciseSocket.in(data);
+    try (EmbeddedCluster cluster = new EmbeddedCluster(drill.beginning().config(7));
+        DrillSession session = DrillSession.of(cluster, drill, 7);
+        var _ = new ExerciseSocket(file, new LedExercise(cluster), session)) {
+      cluster.start().toCompletableFuture().join();
+      try (SocketChannel channel = Relay.connect(file)) {
+        Lines out = new Lines("test", Channels.newOutputStream(channel));
+        Thread.ofPlatform()
+            .daemon()
+            .start(
+                () ->
+                    Lines.read(
+                        Channels.newInputStream(channel),
+                        line -> {
+                          wire.add(line);
+                          received.add(JoinJson.read(line, JoinMessage.Down.class));
+                        }));
+        await(JoinMessage.Seen.class, seen -> seen.fact().fact() instanceof Fact.ClusterStarting);
+        await(
+            JoinMessage.Standing.class,
+            now ->
+                now.drill().phase() == DrillView.Phase.RUNNING && !now.drill().tasks().isEmpty());
+        cluster
+            .submit(new NemesisCommand.IsolateNode(NodeId.of(2), 0), Actor.INSTRUCTOR)
+            .outcome()
+            .toCompletableFuture()
+            .join();
+        out.send(JoinJson.write(new JoinMessage.Submit(1, new NemesisCommand.RevertFault("f1"))));
+        await(
+            JoinMessage.Completed.class,
+            done ->
+                done.outcome() instanceof Outcome.Fail fail
+                    && fail.reason() == FailReason.NOT_ALLOWED);
+        await(
+            JoinMessage.Seen.class,
+            seen ->
+                seen.fact().fact() instanceof Fact.CommandRequested asked
+                    && asked.command() instanceof NemesisCommand.RevertFault);
+        assertThat(String.join("\n", wire))
+            .doesNotContain("isolate", "ISOLATE", "link-cut", "leader-killed", "LEADER_KILLED")
+            .doesNotContain(drill.tasks().stream().map(task -> task.notMet().english()).toList());
+        out.send(JoinJson.write(new JoinMessage.GiveUp()));
+        await(
+            JoinMessage.Debriefed.class,
+            end ->
+                end.debrief().drill().id().equals(drill.id())
+                    && Messages.strict(Language.CHINESE)
+                        .format(end.debrief().score().lines().getFirst().why())
+                        .matches(".*\\p{IsHan}.*"));
+        out.close();
+      }
+    }
+    assertThat(file).doesNotExist();
+  }
+
+  private <T> void await(Class<T> kind, Predicate<T> which) {
+    Awaitility.await(kind.getSimpleName())
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> received.stream().filter(kind::isInstance).map(kind::cast).anyMatch(which));
+  }
+}
