@@ -50,7 +50,7 @@ class ReleasedApiTest {
   private static List<String> missing(List<String> lines) {
     Set<String> present =
         lines.stream()
-            .map(line -> line.split(":")[0])
+            .map(line -> line.split(":", 2)[0])
             .distinct()
             .flatMap(ReleasedApiTest::linesOf)
             .collect(Collectors.toSet());
