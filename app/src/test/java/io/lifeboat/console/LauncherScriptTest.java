@@ -94,7 +94,7 @@ class LauncherScriptTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "open x.lifeboat", "instruct", "smoke", "drill the-storm", "--seed 3"})
-  void whatOpensAWindowSaysThatThereIsNoDisplay(String line) throws Exception {
+  void windowCommandsReportMissingDisplay(String line) throws Exception {
     Ended ended = run(Map.of(), line.isEmpty() ? new String[0] : line.split(" "));
     assertThat(ended.code()).isEqualTo(69);
     assertThat(ended.text()).contains("needs a display").hasLineCount(1);
@@ -102,21 +102,21 @@ class LauncherScriptTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--lang zh scenarios", "drill check x.json", "run x", "smoke --help"})
-  void whatOpensNoneNeedsNoDisplay(String line) throws Exception {
+  void headlessCommandsRunWithoutDisplay(String line) throws Exception {
     Ended ended = run(Map.of(), line.split(" "));
     assertThat(ended.code()).isZero();
     assertThat(ended.text()).startsWith("java ").endsWith("Launcher " + line + "\n");
   }
 
   @Test
-  void withoutALanguageJavaCanStillNameEveryFile() throws Exception {
+  void upgradesOnlyCLocaleToUtf8() throws Exception {
     assertThat(run(Map.of("LC_ALL", "C"), "scenarios").text()).startsWith("java C.UTF-8 ");
     assertThat(run(Map.of("LC_ALL", "zh_CN.GB18030"), "scenarios").text())
         .startsWith("java zh_CN.GB18030 ");
   }
 
   @Test
-  void theStartCacheIsUsedWithTheJdkThatMadeIt() throws Exception {
+  void usesAotCacheOnlyWithMatchingJdk() throws Exception {
     Path built = root.resolve("target/launcher").resolve(BUILD);
     Files.writeString(built.resolve("start.aot"), "");
     assertThat(run(Map.of(), "scenarios").text()).contains("-XX:AOTCache=" + built);
@@ -126,7 +126,7 @@ class LauncherScriptTest {
   }
 
   @Test
-  void startCacheIsMadeAfterTheFirstWindowHasClosed() throws Exception {
+  void buildsAotCacheAfterFirstWindowCloses() throws Exception {
     Path tried = root.resolve("target/launcher").resolve(BUILD).resolve("start.jdk");
     Files.delete(tried);
     Path calls = directory.resolve("calls");
@@ -148,7 +148,7 @@ class LauncherScriptTest {
   /** The stubs of macOS call the Java in JAVA_HOME, and so themselves if that is /usr. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void stubOfMacOsIsNotTakenForAJdk(boolean namedAsHome) throws Exception {
+  void ignoresMacOsJavaStub(boolean namedAsHome) throws Exception {
     Path usr = directory.resolve("usr");
     String stub =
         """
@@ -178,7 +178,7 @@ class LauncherScriptTest {
     "Darwin, x86_64, mac",
     "Darwin, aarch64, mac-aarch64"
   })
-  void archiveNeedsOnlyARuntimeAndTakesItsLibraries(
+  void portableArchiveRunsOnJreWithBundledLibraries(
       String system, String processor, String platform) throws Exception {
     root = directory.resolve("救生艇 (1) [usb]");
     copy("packaging/portable", root);
@@ -214,7 +214,7 @@ class LauncherScriptTest {
   }
 
   @Test
-  void aWindowWithAClusterAndAReplayGetTheirOwnFlags() throws Exception {
+  void usesSeparateJvmFlagsForWindowAndReplay() throws Exception {
     // The headless platform needs no display.
     Map<String, String> headless = Map.of("LIFEBOAT_JAVA_OPTS", "-Dglass.platform=Headless");
     assertThat(run(headless, "--seed", "3").text()).contains("window.args");
@@ -226,13 +226,13 @@ class LauncherScriptTest {
   }
 
   @Test
-  void aCollectorThatTheUserChoseStaysTheOnlyOne() throws Exception {
+  void respectsUserChosenGarbageCollector() throws Exception {
     Ended ended = run(Map.of("LIFEBOAT_JAVA_OPTS", "-XX:+UseSerialGC"), "report", "x.lifeboat");
     assertThat(ended.text()).contains("UseSerialGC").doesNotContain("replay.args");
   }
 
   @Test
-  void aChangedSourceIsBuiltAndAFailureSaid() throws Exception {
+  void rebuildsChangedSourcesAndReportsBuildFailure() throws Exception {
     Path source = Files.writeString(root.resolve("pom.xml"), "");
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(100)));
     Ended ended = run(Map.of(), "scenarios");
@@ -242,7 +242,7 @@ class LauncherScriptTest {
   }
 
   @Test
-  void whereItMayNotWriteItSaysSoAndEnds() throws Exception {
+  void exitsWithErrorWhenTargetIsUnwritable() throws Exception {
     Path target = root.resolve("target");
     Files.move(target, root.resolve("elsewhere"));
     Files.writeString(target, "no folder");
@@ -252,7 +252,7 @@ class LauncherScriptTest {
   }
 
   @Test
-  void greenRunPrintsOnlyItsSummary() throws Exception {
+  void passingTestRunPrintsOnlySummary() throws Exception {
     script(
         root.resolve("mvnw"),
         """
@@ -274,7 +274,7 @@ class LauncherScriptTest {
   }
 
   @Test
-  void testsSayHowLongTheyTakeAndEndAsMavenDoes() throws Exception {
+  void testCommandPrintsEstimateAndReturnsMavenExitCode() throws Exception {
     Files.createDirectories(root.resolve("app/src/test/java"));
     Files.createDirectories(root.resolve("cluster-core/src/test/java"));
     Ended ended = run(Map.of(), "test", "-B");

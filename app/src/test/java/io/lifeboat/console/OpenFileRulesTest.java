@@ -22,7 +22,7 @@ class OpenFileRulesTest {
   @TempDir Path folder;
 
   @Test
-  void findsChangesOfAnOpenFile() throws IOException {
+  void detectsChangesToOpenFile() throws IOException {
     Path file = Files.writeString(Files.createDirectory(folder.resolve("n1")).resolve("a"), "a");
     Path next = Files.writeString(folder.resolve("b"), "b");
     try (var _ = FileChannel.open(file);
@@ -37,7 +37,7 @@ class OpenFileRulesTest {
   }
 
   @Test
-  void findsChangesOfAMappedFile() throws IOException {
+  void detectsChangesToMappedFile() throws IOException {
     Path file = Files.writeString(folder.resolve("a"), "abc");
     try (Arena arena = Arena.ofConfined()) {
       try (FileChannel channel =

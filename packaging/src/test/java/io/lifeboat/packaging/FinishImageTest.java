@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class FinishImageTest {
   @Test
-  void addsTheCacheWithTheLineEndsOfTheSettings() {
+  void addsCacheOptionPreservingLineEndings() {
     String settings = "[JavaOptions]\njava-options=-Xmx1g\n";
     String expected = FinishImage.withCache(settings, "a.aot");
 

@@ -33,7 +33,7 @@ class LicencesTest {
         "{\"license\": {}}",
         ""
       })
-  void refusesWhatIsNotOnTheList(String licences) throws IOException {
+  void rejectsLicenceNotOnAllowlist(String licences) throws IOException {
     Path bill = bill(licences);
 
     assertThatThrownBy(() -> check(bill))
@@ -48,7 +48,7 @@ class LicencesTest {
         "{\"license\": {\"id\": \"MIT\"}}",
         "{\"license\": {\"name\": \"The 3-Clause BSD License\"}}"
       })
-  void writesTheTextsOfTheOthers(String licences) throws IOException {
+  void writesThirdPartyLicenceTexts(String licences) throws IOException {
     Path jar = Files.createDirectories(directory.resolve("jars")).resolve("canary-1.0.jar");
     try (OutputStream out = Files.newOutputStream(jar);
         JarOutputStream entries = new JarOutputStream(out)) {
@@ -66,7 +66,7 @@ class LicencesTest {
   }
 
   @Test
-  void everyAllowedLicenceHasItsText() throws IOException {
+  void everyAllowedLicenceHasText() throws IOException {
     Licences.Rules rules =
         JsonMapper.shared()
             .readValue(Files.readString(FOLDER.resolve("rules.json")), Licences.Rules.class);

@@ -19,7 +19,7 @@ class LinuxFilesTest {
   private static final Path LINUX = Path.of("linux");
 
   @Test
-  void theDesktopEntryIsWholeInBothLanguages() throws IOException {
+  void desktopEntryIsCompleteInBothLanguages() throws IOException {
     Map<String, String> entry = desktopEntry();
 
     assertThat(entry)
@@ -34,7 +34,7 @@ class LinuxFilesTest {
   }
 
   @Test
-  void theTypesOfFilesAreThoseTheDesktopEntryOpens() throws Exception {
+  void mimeTypesMatchDesktopEntry() throws Exception {
     Element info =
         DocumentBuilderFactory.newDefaultInstance()
             .newDocumentBuilder()

@@ -18,7 +18,7 @@ class StartedTest {
   @TempDir private Path home;
 
   @Test
-  void keepsWhatWasPrintedAndWhen() {
+  void capturesOutputWithTimestamps() {
     Started started = run(Duration.ofMinutes(1), "-version");
 
     assertThat(started.soundOutput("java")).contains("version");
@@ -27,7 +27,7 @@ class StartedTest {
   }
 
   @Test
-  void aFailureIsLoud() {
+  void failureThrowsWithExitCodeAndOutput() {
     Started started = run(Duration.ofMinutes(1), "no.such.Program");
 
     assertThatThrownBy(() -> started.soundOutput("the program"))
@@ -37,14 +37,14 @@ class StartedTest {
   }
 
   @Test
-  void whatHangsIsEnded() {
+  void killsHangingProcess() {
     assertThatThrownBy(() -> run(Duration.ofSeconds(1), "-cp", classes(), Hanging.class.getName()))
         .isInstanceOf(BuildFailure.class)
         .hasMessageContaining("not within 1 s");
   }
 
   @Test
-  void nothingOfThisMachineIsOnThePath() {
+  void environmentExcludesHostPathAndJavaHome() {
     Map<String, String> environment = Headless.environment(home, "-Da=b");
 
     assertThat(environment).doesNotContainKey("JAVA_HOME");

@@ -31,7 +31,7 @@ final class ConsoleArchitectureTest {
       House.bare(() -> new ClassFileImporter().importPath(House.mainClasses()));
 
   @TestFactory
-  Stream<DynamicTest> noJavaFxOutsideTheWindow() {
+  Stream<DynamicTest> noJavaFxOutsideUi() {
     return guarded(
         ConsoleRules.noJavaFxOutsideTheWindow(CONSOLE),
         ConsoleRules.noJavaFxOutsideTheWindow(Canaries.ROOT),
@@ -47,7 +47,7 @@ final class ConsoleArchitectureTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> windowKnowsPortAndValuesOnly() {
+  Stream<DynamicTest> uiUsesOnlyClusterPortAndValues() {
     return guarded(
         ConsoleRules.windowKnowsPortAndValuesOnly(CONSOLE, CLUSTER),
         ConsoleRules.windowKnowsPortAndValuesOnly(Canaries.ROOT, Canaries.ROOT + ".cluster"),
@@ -55,7 +55,7 @@ final class ConsoleArchitectureTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> applicationKnowsNoSurface() {
+  Stream<DynamicTest> applicationDoesNotDependOnOuterLayers() {
     return guarded(
         ConsoleRules.applicationKnowsNoSurface(CONSOLE),
         ConsoleRules.applicationKnowsNoSurface(Canaries.ROOT),
@@ -63,7 +63,7 @@ final class ConsoleArchitectureTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> stateKnowsNeitherReducerNorNarration() {
+  Stream<DynamicTest> stateDoesNotDependOnReducerOrNarration() {
     return guarded(
         ConsoleRules.stateKnowsNeitherReducerNorNarration(CONSOLE),
         ConsoleRules.stateKnowsNeitherReducerNorNarration(Canaries.ROOT),
@@ -71,7 +71,7 @@ final class ConsoleArchitectureTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> windowKnowsNoWiring() {
+  Stream<DynamicTest> uiDoesNotDependOnCliOrBootstrap() {
     return guarded(
         ConsoleRules.windowKnowsNoWiring(CONSOLE),
         ConsoleRules.windowKnowsNoWiring(Canaries.ROOT),
@@ -79,7 +79,7 @@ final class ConsoleArchitectureTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> noCyclesInTheWindowNorTheCommandLine() {
+  Stream<DynamicTest> noPackageCyclesInUiOrCli() {
     return guarded(
         ConsoleRules.noCyclesInTheWindowNorTheCommandLine(CONSOLE),
         ConsoleRules.noCyclesInTheWindowNorTheCommandLine(Canaries.ROOT),
@@ -87,7 +87,7 @@ final class ConsoleArchitectureTest {
   }
 
   @Test
-  void looksAtTheClassesOfTheConsole() {
+  void scansOnlyConsoleMainClasses() {
     assertThat(CLASSES).isNotEmpty();
     assertThat(CLASSES).allMatch(each -> each.getPackageName().startsWith(CONSOLE));
     assertThat(CLASSES.contain(ConsoleArchitectureTest.class)).isFalse();

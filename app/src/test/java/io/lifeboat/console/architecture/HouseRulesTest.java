@@ -79,7 +79,7 @@ final class HouseRulesTest {
   }
 
   @Test
-  void looksAtMainAndTestClassesOfBothModules() {
+  void scansMainAndTestClassesOfBothModules() {
     assertThat(CLASSES.contain("io.lifeboat.cluster.Cluster")).isTrue();
     assertThat(CLASSES.contain("io.lifeboat.cluster.architecture.ClusterArchitectureTest"))
         .isTrue();

@@ -18,7 +18,7 @@ class GraphicsCardTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"dri/renderD128", "nvidiactl", "dxg"})
-  void isFoundByItsDevice(String device) throws IOException {
+  void detectsCardByDeviceFile(String device) throws IOException {
     Path file = devices.resolve(device);
     Files.createDirectories(file.getParent());
     Files.createFile(file);
@@ -27,7 +27,7 @@ class GraphicsCardTest {
   }
 
   @Test
-  void aScreenAloneIsNone() throws IOException {
+  void ignoresDisplayOnlyDevice() throws IOException {
     Files.createDirectories(devices.resolve("dri"));
     Files.createFile(devices.resolve("dri/card0"));
 

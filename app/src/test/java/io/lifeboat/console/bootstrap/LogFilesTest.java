@@ -33,7 +33,7 @@ class LogFilesTest {
   }
 
   @Test
-  void keepsOwnInformationInTheFileOnly() throws IOException {
+  void writesOwnInfoMessagesOnlyToFile() throws IOException {
     LoggerContext context = context();
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.setLevel(ch.qos.logback.classic.Level.WARN);
@@ -56,7 +56,7 @@ class LogFilesTest {
   }
 
   @Test
-  void whatJavaLogsGoesWhereAllElseIsLogged() {
+  void routesJavaUtilLoggingToMainLog() {
     Logger javafx = (Logger) LoggerFactory.getLogger("javafx.test");
     ListAppender<ILoggingEvent> heard = new ListAppender<>();
     heard.start();
@@ -82,7 +82,7 @@ class LogFilesTest {
   }
 
   @Test
-  void neverGrowsBeyondItsBound() throws IOException {
+  void neverExceedsSizeLimit() throws IOException {
     LoggerContext context = context();
     keep(context);
     for (int i = 0; i < 2_000; i++) {
@@ -102,7 +102,7 @@ class LogFilesTest {
   }
 
   @Test
-  void consolesAtTheSameTimeDoNotShareAFile() throws IOException {
+  void concurrentConsolesUseSeparateFiles() throws IOException {
     for (int i = 1; i <= 4; i++) {
       LoggerContext context = context();
       assertThat(keep(context)).isNotNull();

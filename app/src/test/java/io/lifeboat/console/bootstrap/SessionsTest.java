@@ -94,7 +94,7 @@ class SessionsTest {
   }
 
   @Test
-  void heavyLoadIsLoweredWhileSetAside() throws Exception {
+  void heavyLoadIsReducedWhileInBackground() throws Exception {
     assertThat(ask(new LoadBurst(10, 0))).isInstanceOf(Outcome.Ok.class);
     assertThat(ask(new HotKey(50, 0))).isInstanceOf(Outcome.Ok.class);
     await(() -> faults().size() == 2);
@@ -108,7 +108,7 @@ class SessionsTest {
   }
 
   @Test
-  void ownSessionReturnsWhenTheOtherCannotBeCreated() {
+  void restoresOwnSessionWhenReplacementFails() {
     assertThatThrownBy(
             () ->
                 sessions.replace(
@@ -135,7 +135,7 @@ class SessionsTest {
   }
 
   @Test
-  void newClusterClosesTheOldOne() {
+  void newClusterClosesPreviousCluster() {
     try (Session next = sessions.replaceOwn(own, new ClusterChoice(Algorithm.PAXOS, 3, false))) {
       assertThat(next.seen().config().algorithm()).isEqualTo(Algorithm.PAXOS);
       assertThat(phase(own)).isEqualTo(Phase.STOPPED);

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 
 class UncaughtErrorsTest {
   @Test
-  void shutdownHookOfJavaFxCanBeReached() throws ReflectiveOperationException {
+  void javaFxShutdownHookIsAccessible() throws ReflectiveOperationException {
     assertThat(ToolkitLifecycle.shutdownHookField().getType()).isEqualTo(Thread.class);
   }
 
   @Test
-  void aRejectedTaskIsAnErrorWhileTheProgramRunsAndOnlyTheFirstErrorIsShown() {
+  void reportsRejectedTaskWhileRunningAndShowsOnlyFirstError() {
     List<Throwable> shown = new ArrayList<>();
     UncaughtErrors errors = new UncaughtErrors(shown::add);
     Throwable first = new RejectedExecutionException("planted");

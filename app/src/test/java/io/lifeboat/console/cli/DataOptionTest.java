@@ -52,7 +52,7 @@ class DataOptionTest {
 
   @ParameterizedTest
   @CsvSource({"--nodes, 5, cluster of 3 nodes", "--algorithm, raft, a Paxos cluster"})
-  void contradictionIsRefusedInOneLineBeforeAnyWindow(String option, String value, String words)
+  void rejectsConflictingOptionBeforeOpeningWindow(String option, String value, String words)
       throws IOException {
     note(HIGH_PAXOS);
 
@@ -63,7 +63,7 @@ class DataOptionTest {
   }
 
   @Test
-  void olderDirectoryShowsItsLevelByHistoryOrKeys() throws IOException {
+  void infersLegacyDirectoryLevelFromHistoryOrKeys() throws IOException {
     note("nodes=3\n");
     open();
     Files.writeString(
@@ -79,7 +79,7 @@ class DataOptionTest {
   }
 
   @Test
-  void editedNoteIsReadOrItsMistakeNamed() throws IOException {
+  void readsEditedPropertiesOrReportsError() throws IOException {
     Path file = note("");
     Files.writeString(file, "\ufeffnodes = 3 \r\ntolerance=High \r\n", StandardCharsets.UTF_16LE);
     open();
@@ -92,7 +92,7 @@ class DataOptionTest {
   }
 
   @Test
-  void runKeepsItsLevelInDirectoryForNextRun(@TempDir Path folder) throws IOException {
+  void runPersistsToleranceLevelForNextRun(@TempDir Path folder) throws IOException {
     String scenario =
         Files.writeString(
                 folder.resolve("short.json"),

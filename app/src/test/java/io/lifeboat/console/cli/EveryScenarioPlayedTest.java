@@ -57,7 +57,7 @@ class EveryScenarioPlayedTest {
   /** Scenarios with steps that Paxos does not offer are refused, and leave no recording. */
   @Test
   @Tag("slow")
-  void sentencesAboutPaxosAreTrue() throws IOException {
+  void narrationIsAccurateForPaxosRuns() throws IOException {
     run(ShippedScenarios.NAMES, "--algorithm", "paxos");
     assertSentencesAreTrue();
   }
@@ -65,7 +65,7 @@ class EveryScenarioPlayedTest {
   @ParameterizedTest
   @EnumSource
   @Tag("slow")
-  void sentencesAboutHuntedRunsAreTrue(Algorithm algorithm) throws IOException {
+  void narrationIsAccurateForGeneratedRuns(Algorithm algorithm) throws IOException {
     PlanGenerator generator = new PlanGenerator(algorithm, false, null);
     List<String> files = new ArrayList<>();
     for (long seed = FIRST_DRAWN_SEED; seed < FIRST_DRAWN_SEED + DRAWN; seed++) {

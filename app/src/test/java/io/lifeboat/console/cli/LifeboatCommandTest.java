@@ -75,7 +75,7 @@ class LifeboatCommandTest {
   // The console
 
   @Test
-  void withoutASubcommandTheConsoleOpensWithTheDefaults() {
+  void opensConsoleWithDefaultsWithoutSubcommand() {
     assertThat(execute("--lang", "en")).isEqualTo(7);
 
     ClusterConfig config = opened.getFirst().cluster();
@@ -89,7 +89,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void algorithmHostingAndRoleReachTheConsole() {
+  void passesAlgorithmHostingAndRoleToConsole() {
     execute("--algorithm", "Paxos", "--processes", "--role", "Viewer");
     ClusterConfig config = opened.getFirst().cluster();
     assertThat(List.<Object>of(config.algorithm(), config.hosting(), config.access().role()))
@@ -97,13 +97,13 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void aStepThatTheClusterDoesNotOfferIsRefusedBeforeTheRun() {
+  void rejectsUnsupportedStepBeforeRun() {
     assertThat(execute("run", "split-vote", "--algorithm", "paxos", "--lang", "en")).isEqualTo(2);
     assertThat(err.toString()).contains("(split-vote) cannot run: Paxos has no terms");
   }
 
   @Test
-  void theCertificatesOfAStoppedClusterAreRenewed() throws IOException {
+  void renewsCertificatesOfStoppedCluster() throws IOException {
     assertThat(execute("renew-certificates", directory.toString())).isEqualTo(2);
     IdentityFiles files = IdentityFiles.in(directory);
     Identity before = files.open("n1", 1, Instant.now());
@@ -112,7 +112,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void theExitCodeSaysWhetherAnAuditLogIsIntact() throws IOException {
+  void exitCodeReflectsAuditLogIntegrity() throws IOException {
     Path log;
     try (var _ = new AuditFile(directory);
         Stream<Path> files = Files.list(directory)) {
@@ -126,7 +126,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void everyOptionReachesTheConsole() {
+  void passesEveryOptionToConsole() {
     execute(
         "--nodes=3",
         "--data",
@@ -165,7 +165,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void aToleranceLevelBringsItsNumberOfNodes() {
+  void toleranceLevelSetsNodeCount() {
     execute("--tolerance", "none");
 
     ClusterConfig config = opened.getFirst().cluster();
@@ -174,7 +174,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void theHeartbeatFollowsTheElectionTimeout() {
+  void derivesHeartbeatFromElectionTimeout() {
     execute("--election-timeout", "150");
 
     assertThat(opened.getFirst().cluster().heartbeatMs()).isEqualTo(30);
@@ -216,7 +216,7 @@ class LifeboatCommandTest {
             + " lifeboat drill check --help.",
         "scenarios all|unknown argument: all. See lifeboat scenarios --help.",
       })
-  void aMistakeIsOneLine(String arguments, String line) {
+  void reportsUsageErrorInOneLine(String arguments, String line) {
     List<String> words = new ArrayList<>(List.of(arguments.split(" ", -1)));
     if (!words.contains("--lang")) {
       words.addAll(0, List.of("--lang", "en"));
@@ -229,13 +229,13 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void aDataDirectoryThatIsAFileIsAMistake() {
+  void rejectsFileAsDataDirectory() {
     assertThat(execute("--lang", "en", "--data", scenario.toString())).isEqualTo(2);
     assertThat(err.toString()).isEqualTo("lifeboat: " + scenario + " is not a directory\n");
   }
 
   @Test
-  void aScenarioThatIsNowhereIsAMistakeThatNamesThoseThereAre() {
+  void unknownScenarioErrorListsShippedScenarios() {
     assertThat(execute("--lang", "en", "run", "nowhere.json")).isEqualTo(2);
     assertThat(err.toString())
         .startsWith(
@@ -246,7 +246,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void aBadScenarioIsNamedByFileLineAndColumn() throws IOException {
+  void reportsInvalidScenarioWithFileLineAndColumn() throws IOException {
     Files.writeString(scenario, "{\n  \"name\": 7\n}\n");
 
     assertThat(execute("run", scenario.toString())).isEqualTo(2);
@@ -257,7 +257,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void aLongValueIsNotRepeatedWhole() throws IOException {
+  void truncatesLongValuesInErrors() throws IOException {
     String longWord = "x".repeat(100_000);
     for (List<String> arguments :
         List.of(
@@ -276,7 +276,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void aScenarioIsCheckedWithoutARun() throws IOException {
+  void validatesScenarioWithoutRunning() throws IOException {
     assertThat(execute("--lang", "en", "run", "--check", "leader-loss")).isZero();
     assertThat(out.toString())
         .startsWith("leader-loss: scenario “leader-loss”, ")
@@ -302,7 +302,7 @@ class LifeboatCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"en", "zh"})
-  void helpIsThereInBothLanguages(String language) {
+  void printsHelpInBothLanguages(String language) {
     assertThat(execute("--lang", language, "--help")).isZero();
     assertThat(out.toString())
         .contains(
@@ -325,7 +325,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void helpOfRunTellsTheExitCodes() {
+  void runHelpListsExitCodes() {
     assertThat(execute("--lang", "en", "run", "--help")).isZero();
     assertThat(out.toString())
         .contains("--report", "--seed", "--repeat", "--history")
@@ -335,7 +335,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void theVersionNamesWhatItConsistsOf() {
+  void versionListsComponentVersions() {
     assertThat(execute("--version")).isZero();
     assertThat(out.toString().lines())
         .satisfiesExactly(
@@ -350,7 +350,7 @@ class LifeboatCommandTest {
   // Runs
 
   @Test
-  void aRunIsToldAndJudged() {
+  void runPrintsEventsAndVerdict() {
     assertThat(execute("--lang", "en", "run", scenario.toString(), "--seed", "7")).isZero();
     assertThat(out.toString())
         .startsWith(
@@ -369,20 +369,20 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void aRunIsToldInChinese() {
+  void runPrintsOutputInChinese() {
     assertThat(execute("run", scenario.toString(), "--lang", "zh")).isZero();
     assertThat(out.toString()).contains("mine：测试。", "结论：成立。").doesNotContain("⟦");
   }
 
   @Test
-  void verboseTellsEverything() {
+  void verbosePrintsDetailedEvents() {
     execute("--lang", "en", "run", scenario.toString(), "--verbose");
 
     assertThat(out.toString()).contains("becomes a candidate");
   }
 
   @Test
-  void whatIsBrokenEndsWithOneAndWhatIsNotKnownWithThree() {
+  void exitsOneWhenBrokenAndThreeWhenUnknown() {
     audit = CompletableFuture.completedFuture(new WriteAudit(4, 0, 2, 0, 0, List.of("k1")));
     assertThat(execute("--lang", "en", "run", scenario.toString())).isEqualTo(1);
     assertThat(out.toString()).contains("Verdict: broken.", "2 acknowledged writes lost");
@@ -393,7 +393,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void theReportGoesToAFile() throws IOException {
+  void writesReportToFile() throws IOException {
     Path report = directory.resolve("out.json");
     execute("--lang", "en", "run", scenario.toString(), "--report", report.toString());
     JsonNode json = JsonMapper.shared().readTree(Files.readString(report));
@@ -404,7 +404,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void aReportOnStandardOutputIsAloneThere() {
+  void reportOnStdoutMovesOtherOutputToStderr() {
     execute("--lang", "en", "run", scenario.toString(), "--report", "-");
 
     assertThat(JsonMapper.shared().readTree(out.toString()).get("nodes").intValue()).isEqualTo(3);
@@ -412,7 +412,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void nothingOfAnotherKindIsReplaced() throws IOException {
+  void refusesToOverwriteUnrelatedFiles() throws IOException {
     String before = Files.readString(scenario);
     Path letter = Files.writeString(directory.resolve("letter"), "Dear Sir or Madam");
     String own = scenario.toString();
@@ -434,7 +434,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void aScenarioIsFoundHoweverItIsNamedAndSaved() throws IOException {
+  void findsScenarioRegardlessOfPathFormAndEncoding() throws IOException {
     Files.write(
         scenario, ("\uFEFF" + Files.readString(scenario)).getBytes(StandardCharsets.UTF_16LE));
     String plain = scenario.toString();
@@ -452,7 +452,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void aTypingMistakeIsAnsweredWithTheNearestName() {
+  void suggestsClosestNameForTypo() {
     execute("run", directory.resolve("min.json").toString(), "--lang", "en");
     execute("run", "leeder-loss", "--lang", "en");
     execute("open", directory.resolve("Mine.jsn").toString(), "--lang", "en");
@@ -465,13 +465,13 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void aFileWithoutACommandIsOpenedOrAnswered() {
+  void scenarioFileWithoutSubcommandSuggestsRun() {
     assertThat(execute(scenario.toString(), "--lang", "en")).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).contains("is a scenario; start it with: lifeboat run ");
   }
 
   @Test
-  void textsOfUsersStayTextInTheTerminal() throws IOException {
+  void escapesControlCharactersInUserText() throws IOException {
     Files.writeString(
         scenario, Files.readString(scenario).replace("A test.", "A\\u001b[2J\\ntest.\\u202e"));
     execute("run", scenario.toString(), "--lang", "en");
@@ -482,7 +482,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void anOutputThatTakesNothingIsNoSuccess() {
+  void failsWhenOutputIsUnwritable() {
     Writer full =
         new Writer() {
           @Override
@@ -507,7 +507,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void theHistoryHoldsEveryFact() throws IOException {
+  void historyContainsEveryFact() throws IOException {
     Path history = directory.resolve("history.jsonl");
     execute("--lang", "en", "run", scenario.toString(), "--history", history.toString());
 
@@ -518,7 +518,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void anErrorOfTheProgramIsNotTakenForAVerdict() {
+  void internalErrorHasDistinctExitCode() {
     LifeboatCommand failing =
         new LifeboatCommand(
             options -> 0,
@@ -542,7 +542,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void everyShippedScenarioIsSoundShortAndListed() throws Exception {
+  void everyShippedScenarioIsValidShortAndListed() throws Exception {
     for (String name : ShippedScenarios.NAMES) {
       var shipped = ShippedScenarios.shipped(name);
 
@@ -562,7 +562,7 @@ class LifeboatCommandTest {
   }
 
   @Test
-  void terminalsWithoutAnEncodingGetUtf8() {
+  void terminalWithoutEncodingDefaultsToUtf8() {
     assertThat(Terminal.charset("US-ASCII")).isEqualTo(StandardCharsets.UTF_8);
     assertThat(Terminal.charset("")).isEqualTo(StandardCharsets.UTF_8);
     assertThat(Terminal.charset("ISO-8859-1")).isEqualTo(StandardCharsets.ISO_8859_1);

@@ -25,7 +25,7 @@ class OpenFilesTest {
   /** Paxos replaces its file for a rebuild as it does for a compaction. */
   @ParameterizedTest
   @EnumSource(Algorithm.class)
-  void noFileIsRemovedWhileItIsOpen(Algorithm algorithm, @TempDir Path folder) throws IOException {
+  void neverDeletesOpenFiles(Algorithm algorithm, @TempDir Path folder) throws IOException {
     List<String> steps = new ArrayList<>();
     for (int i = 0; i < SEGMENT_FILLING_WRITES; i++) {
       steps.add("`client-write`, `key`: `k`, `value`: `" + "v".repeat(10_000) + "`");

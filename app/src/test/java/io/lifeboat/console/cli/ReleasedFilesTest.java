@@ -59,7 +59,7 @@ class ReleasedFilesTest {
   }
 
   @Test
-  void filesOfNodesAndBackupsAreSound() {
+  void nodeFilesAndBackupsAreIntact() {
     assertThat(execute("--lang", "en", "scrub", file("data"))).isZero();
     assertThat(out.toString()).contains("3 nodes are sound of 3.");
     assertThat(execute("--lang", "en", "backup", "verify", file("data"))).isZero();
@@ -67,7 +67,7 @@ class ReleasedFilesTest {
   }
 
   @Test
-  void aClusterGoesOnFromItsData() throws Exception {
+  void clusterResumesFromReleasedData() throws Exception {
     Queue<Fact> facts = new ConcurrentLinkedQueue<>();
     CompletableFuture<Fact.LeaderReady> ready = new CompletableFuture<>();
     ClusterConfig config =
@@ -116,7 +116,7 @@ class ReleasedFilesTest {
   }
 
   @Test
-  void whatAUserMadeIsThere() throws IOException {
+  void loadsReleasedUserFiles() throws IOException {
     Path config = directory.resolve("user/config/lifeboat");
     Path data = directory.resolve("user/data/lifeboat");
 

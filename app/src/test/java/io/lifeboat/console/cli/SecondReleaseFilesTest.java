@@ -42,7 +42,7 @@ class SecondReleaseFilesTest {
   }
 
   @Test
-  void raftDirectoryIsSoundAndKeepsItsKeys() {
+  void raftDirectoryIsIntactAndKeepsItsKeys() {
     assertThat(output("scrub", file("data-raft-high"))).contains("3 nodes are sound of 3.");
     assertThat(sample(THREE_NODES.withTolerance(ToleranceLevel.HIGH), "data-raft-high"))
         .contains("raft-high-34639ca");
@@ -83,7 +83,7 @@ class SecondReleaseFilesTest {
   }
 
   @Test
-  void recordingsAreJudgedAndScored() throws IOException {
+  void recordingsAreCheckedAndScored() throws IOException {
     List<String> recordings = files("user/data/lifeboat/recordings");
 
     assertThat(recordings).hasSize(4).allSatisfy(recording -> output("check-history", recording));

@@ -44,7 +44,7 @@ class AlarmsTest extends GuiTest {
   }
 
   @Test
-  void theBannerComesWithTheAlarmAndGoesWithItsAcknowledgement() {
+  void bannerShowsOnAlarmAndHidesOnAcknowledgement() {
     assertThat(isThere("alarm-banner")).isFalse();
     loseTwo();
     await("the banner", () -> isThere("alarm-banner"));
@@ -59,7 +59,7 @@ class AlarmsTest extends GuiTest {
   }
 
   @Test
-  void oneKeyAcknowledgesTheHighestAndSaysWhenThereIsNone() {
+  void shortcutAcknowledgesHighestAlarmOrReportsNone() {
     press(KeyCode.A);
     await("why nothing happens", () -> textOf("message").startsWith("There is no alarm"));
     loseTwo();
@@ -78,7 +78,7 @@ class AlarmsTest extends GuiTest {
   }
 
   @Test
-  void whatToDoIsOpenedAndLeadsToTheDisplayThatHelps() throws Exception {
+  void guidanceOpensAndLinksToRelevantView() throws Exception {
     cluster.submit(new IsolateNode(N1, 0));
     for (int other = 2; other <= 5; other++) {
       cluster.tell(new Fact.LinkHealed(N1, NodeId.of(other)));
@@ -103,7 +103,7 @@ class AlarmsTest extends GuiTest {
   }
 
   @Test
-  void theListShelvesAndTakesBack() {
+  void listShelvesAndUnshelvesAlarm() {
     loseTwo();
     click("show-alarms");
     await("a line for it", () -> rows() == 1);
@@ -123,7 +123,7 @@ class AlarmsTest extends GuiTest {
   }
 
   @Test
-  void acknowledgeAllIsInTheListAndInThePalette() {
+  void acknowledgeAllIsAvailableInListAndPalette() {
     loseTwo();
     cluster.submit(new KillNode(NodeId.of(3), 0));
     cluster.calm(3);
@@ -141,7 +141,7 @@ class AlarmsTest extends GuiTest {
 
   @Tag("slow")
   @Test
-  void picturesToLookAt() throws Exception {
+  void capturesAlarmScreenshots() throws Exception {
     click("show-alarms");
     shot("alarms-empty-en-light-1440x900");
     cluster.submit(new IsolateNode(N1, 0));

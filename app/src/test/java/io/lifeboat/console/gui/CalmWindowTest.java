@@ -36,7 +36,7 @@ class CalmWindowTest extends GuiTest {
   }
 
   @Test
-  void aNewFigureNeedsNoNewNodes() throws Exception {
+  void valueUpdateCreatesNoSceneNodes() throws Exception {
     awaitCommit(500_000);
     Set<Node> before = everything();
 
@@ -55,7 +55,7 @@ class CalmWindowTest extends GuiTest {
   }
 
   @Test
-  void noCaretBlinksAfterItsFieldIsLeft() throws Exception {
+  void caretStopsBlinkingAfterFocusLoss() throws Exception {
     press(KeyCode.CONTROL, KeyCode.K);
     type("logs");
     await("a blinking caret", () -> isBlinking("palette-field"));

@@ -82,7 +82,7 @@ class ComparisonPanelTest extends GuiTest {
   }
 
   @Test
-  void cancelGivesUpTheRun() throws Exception {
+  void cancelAbortsRun() throws Exception {
     runs =
         (scenario, config, variant) -> {
           new CountDownLatch(1).await();
@@ -96,7 +96,7 @@ class ComparisonPanelTest extends GuiTest {
   }
 
   @Test
-  void showsBothAlgorithmsAtTheSameTime() throws Exception {
+  void showsBothAlgorithmsSideBySide() throws Exception {
     runs =
         (scenario, config, variant) -> {
           ComparedRun run = ComparedRuns.run(scenario.name(), config.seed(), variant);

@@ -26,7 +26,7 @@ class ComparisonShotsTest extends GuiTest {
   }
 
   @Test
-  void pages() throws Exception {
+  void capturesComparisonPages() throws Exception {
     compared(1_000, 700);
     shot("comparison-empty-en-light-1000x700");
     size(1_900, 1_060);

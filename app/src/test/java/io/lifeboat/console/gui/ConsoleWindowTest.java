@@ -47,7 +47,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void killOnTheLeadersFaceplateShowsTheNewLeader() {
+  void killingLeaderFromFaceplateShowsNewLeader() {
     press(KeyCode.DIGIT1);
     await("the leader's faceplate", () -> textOf("face-role").equals("Leader"));
 
@@ -60,7 +60,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void anActionSaysWhatItWillDoAndWhyItCannot() {
+  void actionShowsPreviewOrDisabledReason() {
     press(KeyCode.DIGIT1);
     await("the leader's faceplate", () -> textOf("face-role").equals("Leader"));
     hover("action-kill");
@@ -72,7 +72,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void theLanguageChangesWithoutARestart() {
+  void switchesLanguageWithoutRestart() {
     click("language");
     await("Chinese words", () -> describe("n1").startsWith("n1  领导者"));
     assertThat(textOf("overview-caption")).contains("每秒");
@@ -83,7 +83,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void noSingleKeyBreaksAnythingUntilItIsAllowed() {
+  void singleKeyFaultsRequirePresentationMode() {
     press(KeyCode.DIGIT2);
     press(KeyCode.K);
     await("why not", () -> textOf("message").contains("works only in presentation mode"));
@@ -98,7 +98,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void enterInAnUntouchedPaletteBreaksNothingEither() {
+  void enterInUntouchedPaletteInjectsNoFault() {
     press(KeyCode.DIGIT2);
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
@@ -114,7 +114,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void thePaletteKnowsWhichNodeLeads() {
+  void paletteResolvesCurrentLeader() {
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("kill leader");
@@ -124,7 +124,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void theNameOfAPanelShowsItInThisWindow() throws Exception {
+  void panelNameInPaletteShowsPanelInMainWindow() throws Exception {
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("hosts");
@@ -134,7 +134,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void aDetachedPanelStartsWithoutAFocusedButton() throws Exception {
+  void detachedPanelStartsWithoutFocusedButton() throws Exception {
     click("show-hosts");
     click("detach-page");
 
@@ -151,7 +151,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void digitsOfAnInputMethodNeverReachThePalette() throws Exception {
+  void paletteIgnoresInputMethodDigits() throws Exception {
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     compose("ting", "");
@@ -207,7 +207,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void onlyAClickANumberOrEnterSelectsANode() throws Exception {
+  void onlyClickDigitOrEnterSelectsNode() throws Exception {
     press(KeyCode.DIGIT3);
     onFx(
         () -> {
@@ -223,7 +223,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void thePaletteRunsACommandByAFewLetters() {
+  void paletteRunsCommandFromPartialName() {
     press(KeyCode.DIGIT2);
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
@@ -243,7 +243,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void theFilterIsReachedByAKeyAndNarrowsTheList() throws Exception {
+  void shortcutFocusesFilterAndNarrowsList() throws Exception {
     int all = state().occurrences().size();
     type("/");
     type("leader");
@@ -260,7 +260,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void anOccurrenceOpensIntoItsExplanation() throws Exception {
+  void occurrenceExpandsToShowExplanation() throws Exception {
     press(KeyCode.N);
     await("the explanation", () -> isThere("detail-explanation"));
     press(KeyCode.ESCAPE);
@@ -268,7 +268,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void aFrozenDisplayStaysAsItIsAndSaysSo() {
+  void frozenDisplayStopsUpdatingAndShowsMarker() {
     await("who leads on the screen", () -> describe("n1").contains("Leader"));
     press(KeyCode.SPACE);
     await("the mark", () -> isThere("past-mark"));
@@ -281,7 +281,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void healAllBringsEverythingBackAndLocksNothing() {
+  void healAllRestoresClusterWithoutBlockingFaults() {
     cluster.submit(new KillNode(N1, 0));
     awaitLeader(N2);
     cluster.submit(new DamageFiles(NodeId.of(3), FileDamage.FLIP_BITS, 0, 1, false));
@@ -298,7 +298,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void textSizeFollowsTheKeysAndNothingLeavesTheSmallestWindow() throws Exception {
+  void shortcutsResizeTextAndControlsFitSmallestWindow() throws Exception {
     onFx(
         () -> {
           stage().setWidth(1000);
@@ -323,7 +323,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void theHelpSheetComesAndGoes() {
+  void helpSheetOpensAndCloses() {
     type("?");
     await("the help sheet", () -> isThere("help"));
     press(KeyCode.ESCAPE);
@@ -331,7 +331,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void aFailoverIsOneRowThatOpens() throws Exception {
+  void failoverAppearsAsOneExpandableRow() throws Exception {
     cluster.submit(new KillNode(NodeId.of(1), 0));
     awaitLeader(NodeId.of(2));
     awaitFrames();
@@ -351,7 +351,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void panelsGetTheirSizesBackAfterASmallWindow() throws Exception {
+  void restoresPanelSizesAfterWindowShrinksAndGrows() throws Exception {
     Bounds before = ringAt(1440, 900);
     ringAt(1000, 700);
     assertThat(ringAt(1440, 900)).isEqualTo(before);
@@ -367,7 +367,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void aScreenReaderCanOperateTheRingTheMatricesAndTheLogs() throws Exception {
+  void screenReaderCanOperateRingMatricesAndLogs() throws Exception {
     perform("node-n3", AccessibleAction.FIRE);
     assertThat(console().display().selected()).isEqualTo(NodeId.of(3));
     click("show-detection");
@@ -400,7 +400,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void aDetachedPanelHasTheKeysOfTheWindow() throws Exception {
+  void detachedPanelSupportsMainWindowShortcuts() throws Exception {
     click("show-hosts");
     click("detach-page");
 
@@ -416,7 +416,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void thePanelsThatAnOlderVersionSavedAreOpened() throws Exception {
+  void opensPanelsSavedByOlderVersion() throws Exception {
     onFx(
         () -> {
           console()
@@ -440,7 +440,7 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
-  void otherPagesStartWithoutSideAndDockAndRememberThem() {
+  void eachPageRemembersWhichPanelsAreOpen() {
     click("show-detection");
     await("a whole page", () -> !isThere("side") && !isThere("deck-dock"));
     click("toggle-side");

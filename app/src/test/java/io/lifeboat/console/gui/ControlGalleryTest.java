@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class ControlGalleryTest extends GuiTest {
   @Test
-  void showsOurControlsInAllTheirStates() throws Exception {
+  void showsCustomControlsInAllStates() throws Exception {
     openAlone(ControlGallery::new, 1000, 900);
 
     assertThat(all("role-mark", RoleMark.class))

@@ -87,7 +87,7 @@ class DegradationShotsTest extends GuiTest {
   }
 
   @Test
-  void switchboard() throws Exception {
+  void capturesSwitchboard() throws Exception {
     degraded(1440, 900);
     shot("degradation-en-light-1440x900");
     theme(Theme.DARK);
@@ -109,7 +109,7 @@ class DegradationShotsTest extends GuiTest {
   }
 
   @Test
-  void burstOnARealCluster() throws Exception {
+  void capturesBurstOnRealCluster() throws Exception {
     EmbeddedCluster real =
         new EmbeddedCluster(
             ClusterConfig.defaults(7)
@@ -140,7 +140,7 @@ class DegradationShotsTest extends GuiTest {
   }
 
   @Test
-  void pages() throws Exception {
+  void capturesDegradationPages() throws Exception {
     degraded(1440, 900);
     click("degradation-page-gateway");
     shot("degradation-gateway-en-light-1440x900");

@@ -53,7 +53,7 @@ class DegradationTest extends GuiTest {
   }
 
   @Test
-  void aSwitchIsForcedByKeyboardAndWhatThePolicyWantsStaysSeen() throws Exception {
+  void forcingSwitchByKeyboardKeepsPolicyChoiceVisible() throws Exception {
     assertThat(textOf("in-force-stale-reads")).isEqualTo("in force: not known");
     cluster.tell(
         new Fact.DegradeSwitchChanged(
@@ -130,7 +130,7 @@ class DegradationTest extends GuiTest {
   }
 
   @Test
-  void theMatrixTheLevelAndTheDecisionsAreRead() throws Exception {
+  void showsMatrixServiceLevelAndDecisions() throws Exception {
     assertThat(textOf("degradation-level")).isEqualTo("The service level is not known yet");
     cluster.tell(
         new Fact.TreatmentsChanged(

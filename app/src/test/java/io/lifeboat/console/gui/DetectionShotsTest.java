@@ -48,7 +48,7 @@ class DetectionShotsTest extends GuiTest {
   }
 
   @Test
-  void nodes() throws Exception {
+  void capturesNodesPage() throws Exception {
     damaged(1440, 900);
     shot("detection-nodes-en-light-1440x900");
     cluster.tell(new Fact.NodeStopped(N2));
@@ -68,7 +68,7 @@ class DetectionShotsTest extends GuiTest {
   }
 
   @Test
-  void pages() throws Exception {
+  void capturesDetectionPages() throws Exception {
     damaged(1440, 900);
     click("detection-page-journal");
     await("its segments", () -> isThere("segment-2"));
@@ -104,7 +104,7 @@ class DetectionShotsTest extends GuiTest {
   }
 
   @Test
-  void damageOnPurpose() throws Exception {
+  void capturesDamageInjection() throws Exception {
     damaged(1440, 900);
     click("show-faults");
     click("family-data");

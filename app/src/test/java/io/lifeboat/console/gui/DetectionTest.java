@@ -45,7 +45,7 @@ class DetectionTest extends GuiTest {
   }
 
   @Test
-  void damageIsFoundByAScrubAndSeenInTheMatrix() throws Exception {
+  void scrubFindsDamageAndMatrixShowsIt() throws Exception {
     await("nothing yet", () -> textOf("detection-summary").startsWith("Nothing was checked yet"));
     cluster.submit(new DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, false));
     click("part-n2-journal");
@@ -71,7 +71,7 @@ class DetectionTest extends GuiTest {
   }
 
   @Test
-  void aDamagedRecordIsReadAndItsWrongByteIsToldByACopy() throws Exception {
+  void comparingCorruptRecordWithCopyLocatesBadByte() throws Exception {
     cluster.submit(new DamageFiles(N2, FileDamage.FLIP_BITS, 1_912, 1, false));
     cluster.submit(new ScrubNode(N2));
     press(KeyCode.DIGIT2);
@@ -90,7 +90,7 @@ class DetectionTest extends GuiTest {
   }
 
   @Test
-  void aReplicaThatDiffersIsShownKeyByKey() throws Exception {
+  void showsDivergentReplicaKeyByKey() throws Exception {
     cluster.submit(new ChangeState(N2, "", false));
     click("detection-page-replicas");
     await(
@@ -106,7 +106,7 @@ class DetectionTest extends GuiTest {
   }
 
   @Test
-  void aLongVerdictTakesNothingFromTheParts() throws Exception {
+  void longVerdictDoesNotShrinkPartCells() throws Exception {
     click("detection-scrub-all");
     await("all", () -> textOf("detection-summary").startsWith("No known damage"));
     Finding changed =
@@ -130,7 +130,7 @@ class DetectionTest extends GuiTest {
   }
 
   @Test
-  void theMatrixIsReachedByKeyboard() throws Exception {
+  void matrixIsKeyboardAccessible() throws Exception {
     onFx(
         () -> {
           find("detection-matrix").requestFocus();
@@ -147,7 +147,7 @@ class DetectionTest extends GuiTest {
   }
 
   @Test
-  void aSwitchSaysWhatItMeans() throws Exception {
+  void switchDescribesCurrentSetting() throws Exception {
     reveal("switch-auto-repair");
     assertThat(textOf("words-auto-repair")).isEqualTo("An operator has to start repairs.");
     click("switch-auto-repair");
@@ -157,7 +157,7 @@ class DetectionTest extends GuiTest {
   }
 
   @Test
-  void aBackupIsWrittenAndVerified() {
+  void writesAndVerifiesBackup() {
     click("detection-back-up");
     await("asked", () -> cluster.asked().contains(new BackUp()));
     click("detection-page-history");
@@ -167,7 +167,7 @@ class DetectionTest extends GuiTest {
   }
 
   @Test
-  void theLaboratoryShowsThatParityMissesTwoBits() {
+  void labShowsParityMissesDoubleBitFlips() {
     click("detection-page-laboratory");
     await("the form", () -> isThere("lab-run"));
     click("lab-run");
@@ -177,7 +177,7 @@ class DetectionTest extends GuiTest {
   }
 
   @Test
-  void damageOfTheLastMajorityIsAskedForTwice() throws Exception {
+  void damagingLastMajorityRequiresConfirmation() throws Exception {
     click("show-cluster");
     click("show-faults");
     click("family-data");

@@ -144,7 +144,7 @@ class DrillByClicksTest extends GuiTest {
 
   @Test
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
-  void aDrillFromTheListToTheDebriefAndItsScoreFromTheRecording() throws Exception {
+  void playsDrillToDebriefAndScoresRecording() throws Exception {
     openConsole();
     chooseDrill();
     acknowledge();

@@ -111,7 +111,7 @@ class DrillViewsTest extends GuiTest {
   }
 
   @Test
-  void aDrillFromTheListToTheDebriefByClicks() throws Exception {
+  void clicksThroughDrillFromListToDebrief() throws Exception {
     openPane(900, 800);
     begin();
     assertThat(textOf("drill-title")).isEqualTo("Respond to your first alarm");
@@ -165,7 +165,7 @@ class DrillViewsTest extends GuiTest {
   }
 
   @Test
-  void nothingIsLostByGivingUpButWhatWasNotDone() throws Exception {
+  void givingUpRequiresConfirmationAndShowsDebrief() throws Exception {
     openPane(900, 800);
     begin();
     reveal("drill-give-up");
@@ -185,7 +185,7 @@ class DrillViewsTest extends GuiTest {
   }
 
   @Test
-  void whatBreaksIsNowhereToBeReadBeforeItIsNamed() throws Exception {
+  void hidesMalfunctionUntilDiagnosed() throws Exception {
     openPane(900, 800);
     begin();
     breakIt();
@@ -195,7 +195,7 @@ class DrillViewsTest extends GuiTest {
   }
 
   @Test
-  void allOfItIsThereInChinese() throws Exception {
+  void showsDrillInChinese() throws Exception {
     openPane(900, 800);
     onFx(
         () -> {
@@ -209,7 +209,7 @@ class DrillViewsTest extends GuiTest {
   }
 
   @Test
-  void aDrillIsWrittenJudgedAndSaved() throws Exception {
+  void editsValidatesAndSavesDrill() throws Exception {
     openPane(900, 800);
     until("the drills", () -> isThere("drill-start-the-leader-dies"));
     click("drill-page-editor");
@@ -246,7 +246,7 @@ class DrillViewsTest extends GuiTest {
   }
 
   @Test
-  void nothingIsCutOffInANarrowPanel() throws Exception {
+  void narrowPanelClipsNothing() throws Exception {
     openPane(420, 400);
     begin();
     awaitFrames();

@@ -16,7 +16,7 @@ import org.testfx.util.WaitForAsyncUtils;
 
 class ErrorDialogTest {
   @Test
-  void itsButtonSpeaksTheLanguageOfTheConsoleAndClosesIt() throws Exception {
+  void buttonUsesConsoleLanguageAndClosesDialog() throws Exception {
     FxToolkit.registerPrimaryStage();
     CompletableFuture<Boolean> closed = new CompletableFuture<>();
     String label =

@@ -49,7 +49,7 @@ class FailoverTest extends GuiTest {
   }
 
   @Test
-  void theLastOnesAreThereNewestFirstWithTheirSpread() {
+  void listsRecentFailoversNewestFirstWithSpread() {
     assertThat(table().getItems())
         .extracting(row -> row.failover().number())
         .containsExactly(3, 2, 1);
@@ -58,7 +58,7 @@ class FailoverTest extends GuiTest {
   }
 
   @Test
-  void choosingOneTakesTheTimelineThere() throws Exception {
+  void selectingFailoverJumpsToTimeline() throws Exception {
     onFx(
         () -> {
           table().requestFocus();
@@ -75,7 +75,7 @@ class FailoverTest extends GuiTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void inASmallWindowNoFigureIsCutShort(Language language) throws Exception {
+  void smallWindowTruncatesNoValues(Language language) throws Exception {
     for (int i = 0; i < 8; i++) {
       NodeId leader = NodeId.of(i % 2 == 0 ? 2 : 1);
       cluster.submit(new KillNode(leader, 0));
@@ -119,7 +119,7 @@ class FailoverTest extends GuiTest {
   }
 
   @Test
-  void theTableIsCopiedAsText() throws Exception {
+  void copiesTableAsText() throws Exception {
     click("failover-copy");
     String copied = onFx(() -> String.valueOf(Clipboard.getSystemClipboard().getString()));
     assertThat(copied).startsWith("No.\tLeader · term").contains("n1 · 3 → n2 · 4");

@@ -30,7 +30,7 @@ class FaultStripTest extends GuiTest {
   }
 
   @Test
-  void pointingPreviewsThePartitionThatAClickCauses() {
+  void hoverPreviewsPartitionAndClickInjectsIt() {
     hover("quick-split-network");
     await("the forecast", () -> textOf("previewed-side-n1").equals("No quorum: 2 of 5"));
     assertThat(isThere("quick-preview")).isTrue();
@@ -46,7 +46,7 @@ class FaultStripTest extends GuiTest {
   }
 
   @Test
-  void eachButtonFindsAHealthyTarget() {
+  void eachButtonPicksHealthyTarget() {
     click("quick-slow-link");
     await("the slow link", () -> !state().links().link(N1, N5).isWhole());
     click("quick-damage-data");
@@ -58,7 +58,7 @@ class FaultStripTest extends GuiTest {
   }
 
   @Test
-  void aChipThatEndsUnderThePointerKeepsItsPlace() throws Exception {
+  void endedChipKeepsPositionWhileHovered() throws Exception {
     cluster.submit(new IsolateNode(N5, 0));
     cluster.submit(new IsolateNode(NodeId.of(4), 0));
     await("both", () -> isThere("chip-f2"));
@@ -77,7 +77,7 @@ class FaultStripTest extends GuiTest {
   }
 
   @Test
-  void theLastElectionIsReplayedLongAfterItAndEscapeReturns() {
+  void replaysLastElectionMuchLaterAndEscapeReturnsLive() {
     await("nothing to replay", () -> find("replay-slowly").isDisabled());
     click("quick-kill-leader");
     awaitLeader(N2);

@@ -113,7 +113,7 @@ class FixedPlacesTest extends GuiTest {
 
   @ParameterizedTest
   @CsvSource({"1440, 900", "1000, 700"})
-  void aPointMeetsTheSameControlBeforeDuringAndAfterAFault(int width, int height) throws Exception {
+  void controlsStayInPlaceThroughoutFault(int width, int height) throws Exception {
     openWindow(width, height);
     Map<Page, Map<String, Place>> before = placesOfAllPages();
     Point2D isolate = at("action-isolate", 0.5, 0.5);
@@ -140,7 +140,7 @@ class FixedPlacesTest extends GuiTest {
   }
 
   @Test
-  void theActionOfTheBandKeepsItsVerbUnderThePointer() throws Exception {
+  void headlineActionKeepsLabelWhileHovered() throws Exception {
     openWindow(1440, 900);
     cluster.submit(new DamageFiles(N4, FileDamage.FLIP_BITS, 0, 1, false));
     await("the offer", () -> textOf("headline-offer").equals("Scan files of n4"));
@@ -156,7 +156,7 @@ class FixedPlacesTest extends GuiTest {
   }
 
   @Test
-  void aControlThatMovesIsFound() throws Exception {
+  void detectsMovedControl() throws Exception {
     openWindow(1440, 900);
     Map<String, Place> before = places();
     onFx(

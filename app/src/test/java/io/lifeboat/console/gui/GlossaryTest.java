@@ -25,7 +25,7 @@ class GlossaryTest extends GuiTest {
   }
 
   @Test
-  void helpBeginsWithWhatIsOnTheScreenAndATermIsFoundByAFewLetters() throws Exception {
+  void helpOpensOnCurrentViewAndSearchesByPrefix() throws Exception {
     press(KeyCode.F1);
     await("what the ring shows", () -> textOf("glossary-name").equals("Cluster"));
     assertThat(textOf("glossary-meaning")).contains("ring");
@@ -45,7 +45,7 @@ class GlossaryTest extends GuiTest {
   }
 
   @Test
-  void anExplanationLinksToItsTerms() throws Exception {
+  void explanationLinksToGlossaryTerms() throws Exception {
     press(KeyCode.N);
     await("an explanation", () -> isThere("detail-explanation"));
     Hyperlink link = (Hyperlink) onFx(() -> find("occurrence-detail").lookup(".hyperlink"));

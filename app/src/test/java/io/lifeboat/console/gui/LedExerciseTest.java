@@ -132,7 +132,7 @@ class LedExerciseTest extends GuiTest {
 
   @Test
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
-  void aFaultUnseenAHoldAnInitialConditionAndTheWayBack() throws Exception {
+  void instructorInjectsHiddenFaultPausesCheckpointsAndExits() throws Exception {
     openExercise();
     VisitedConsole recorded = console;
     shot("instructor-window");

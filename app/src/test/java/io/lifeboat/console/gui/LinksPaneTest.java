@@ -38,7 +38,7 @@ class LinksPaneTest extends GuiTest {
   }
 
   @Test
-  void aCellIsSelectedCutAndHealed() throws Exception {
+  void selectsCutsAndHealsCell() throws Exception {
     assertThat(isThere("flights-empty")).isTrue();
     click("cell-n1-n2");
     await("its name", () -> textOf("link-title").equals("n1 → n2"));
@@ -53,7 +53,7 @@ class LinksPaneTest extends GuiTest {
   }
 
   @Test
-  void aRowIsSelectedAndSetUpInTheForm() {
+  void selectedRowPrefillsFaultForm() {
     click("matrix-from-n2");
     await("its row", () -> textOf("link-title").equals("links from n2"));
     click("link-set-up");
@@ -63,7 +63,7 @@ class LinksPaneTest extends GuiTest {
   }
 
   @Test
-  void theArrowKeysGoFromCellToCell() throws Exception {
+  void arrowKeysMoveBetweenCells() throws Exception {
     onFx(
         () -> {
           find("link-matrix").requestFocus();
@@ -77,7 +77,7 @@ class LinksPaneTest extends GuiTest {
   }
 
   @Test
-  void aHeldMessageIsDroppedAndOneReleasedByKeyboard() throws Exception {
+  void dropsAndReleasesHeldMessagesByKeyboard() throws Exception {
     cluster.submit(new HoldMessages(Set.of(new Link(N1, N2)), Set.of(MessageKind.APPEND), 0));
     long now = state().nowMicros();
     cluster.tell(
@@ -108,7 +108,7 @@ class LinksPaneTest extends GuiTest {
   }
 
   @Test
-  void theNextMessageOfTheSelectedLinkIsCaught() {
+  void catchesNextMessageOnSelectedLink() {
     click("cell-n2-n1");
     click("catch-duplicate");
 

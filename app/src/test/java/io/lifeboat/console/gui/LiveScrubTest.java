@@ -28,7 +28,7 @@ class LiveScrubTest extends GuiTest {
   }
 
   @Test
-  void theFrozenDisplayGoesBackAndTheClusterGoesOn() {
+  void rewindsFrozenDisplayWhileClusterKeepsRunning() {
     assertThat(isThere("replay-bar")).isFalse();
     cluster.submit(new KillNode(N1, 0));
     awaitLeader(N2);
@@ -53,7 +53,7 @@ class LiveScrubTest extends GuiTest {
   }
 
   @Test
-  void aNoteGoesIntoTheLogbookOfTheRun() {
+  void writesNoteToRunLogbook() {
     press(KeyCode.SPACE);
     await("the bar", () -> isThere("replay-bar"));
     await("the recording", () -> !textOf("replay-position").isEmpty());

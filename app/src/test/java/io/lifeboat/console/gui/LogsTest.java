@@ -88,7 +88,7 @@ class LogsTest extends GuiTest {
   }
 
   @Test
-  void everyNodeHasARowAndAnEntryIsReadFromItsOwnJournal() throws Exception {
+  void showsRowPerNodeAndReadsEntryFromItsJournal() throws Exception {
     openOnLogs(1440, 900);
     clickRow(0, 0.5);
     await("the first row", () -> chosen().startsWith("n1, index "));
@@ -116,7 +116,7 @@ class LogsTest extends GuiTest {
   }
 
   @Test
-  void theNextDifferenceIsFoundAndSaid() throws Exception {
+  void findsAndDescribesNextDifference() throws Exception {
     openOnLogs(1440, 900);
     assertThat(textOf("log-compared"))
         .startsWith("One part differs from the log of n2, leader of term 2");
@@ -129,7 +129,7 @@ class LogsTest extends GuiTest {
   }
 
   @Test
-  void keysChooseMoveZoomAndFollow() throws Exception {
+  void keysSelectMoveZoomAndFollow() throws Exception {
     openOnLogs(1440, 900);
     focus("log-canvas");
     press(KeyCode.DOWN);
@@ -157,7 +157,7 @@ class LogsTest extends GuiTest {
   }
 
   @Test
-  void anIndexIsJumpedToAndTheWholeOfMillionsShown() throws Exception {
+  void jumpsToIndexAndFitsMillionsOfEntries() throws Exception {
     openOnLogs(1440, 900);
     focus("log-index");
     type("2500000");
@@ -176,7 +176,7 @@ class LogsTest extends GuiTest {
   }
 
   @Test
-  void theTabKeyReachesEveryControl() throws Exception {
+  void tabKeyReachesEveryControl() throws Exception {
     openOnLogs(1440, 900);
     focus("log-follow");
     for (String next :
@@ -195,7 +195,7 @@ class LogsTest extends GuiTest {
   }
 
   @Test
-  void thePaletteOpensIt() throws Exception {
+  void paletteOpensLogsPanel() throws Exception {
     openOnLogs(1440, 900);
     click("show-links");
     press(KeyCode.CONTROL, KeyCode.K);
@@ -208,7 +208,7 @@ class LogsTest extends GuiTest {
   }
 
   @Test
-  void theVotesOfTheLastElectionAreTold() throws Exception {
+  void showsVotesOfLastElection() throws Exception {
     openOnLogs(1440, 900);
 
     await(
@@ -220,7 +220,7 @@ class LogsTest extends GuiTest {
   }
 
   @Test
-  void aSplitVoteIsCalledOutAndIsHistoryOnceALaterTermHasALeader() throws Exception {
+  void flagsSplitVoteUntilLaterTermElectsLeader() throws Exception {
     openOnLogs(1440, 900);
     cluster.tell(new Fact.RoleChanged(N2, Role.CANDIDATE, 3));
     cluster.tell(new Fact.RoleChanged(N3, Role.CANDIDATE, 3));
@@ -249,7 +249,7 @@ class LogsTest extends GuiTest {
   }
 
   @Test
-  void whileNothingIsKnownItSaysSo() throws Exception {
+  void showsEmptyStateWithoutData() throws Exception {
     cluster = new ScriptedCluster(3, false);
     open(cluster, 1440, 900);
     await("the deck", () -> isThere("show-logs"));
@@ -265,7 +265,7 @@ class LogsTest extends GuiTest {
   }
 
   @Test
-  void inALowWindowAllRowsAreInSightAndTheRestIsScrolledTo() throws Exception {
+  void shortWindowShowsAllRowsAndScrollsToDetails() throws Exception {
     openOnLogs(1000, 700);
     assertThat(isInside(find("log-canvas"))).isTrue();
     language(Language.CHINESE);

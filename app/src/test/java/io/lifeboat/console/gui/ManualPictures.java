@@ -92,7 +92,7 @@ class ManualPictures extends GuiTest {
   }
 
   @Test
-  void failover() throws Exception {
+  void recordsFailoverAnimation() throws Exception {
     openConsole(FIVE);
     hover("overview");
     film(2);
@@ -110,7 +110,7 @@ class ManualPictures extends GuiTest {
   }
 
   @Test
-  void faults() throws Exception {
+  void capturesFaultViews() throws Exception {
     openConsole(FIVE);
     click("show-faults");
     hover("quick-split-network");
@@ -148,14 +148,14 @@ class ManualPictures extends GuiTest {
   }
 
   @Test
-  void surroundings() throws Exception {
+  void capturesHostsAndSecurityPages() throws Exception {
     openConsole(FIVE.withSize(3).withTolerance(ToleranceLevel.HIGH).withHosting(Hosting.PROCESSES));
     takePage("hosts");
     takePage("security");
   }
 
   @Test
-  void paxos() throws Exception {
+  void capturesPaxosLogs() throws Exception {
     openConsole(FIVE.withAlgorithm(Algorithm.PAXOS));
     click("quick-kill-leader");
     await("another leader", () -> textOf("headline").contains("was elected"));
@@ -164,7 +164,7 @@ class ManualPictures extends GuiTest {
   }
 
   @Test
-  void drills() throws Exception {
+  void capturesDrillViews() throws Exception {
     openConsole(FIVE);
     size(1440, 900);
     takePage("drills");
@@ -175,7 +175,7 @@ class ManualPictures extends GuiTest {
   }
 
   @Test
-  void trainee() throws Exception {
+  void capturesTraineeWindow() throws Exception {
     openConsole(FIVE.withSize(3));
     Stage instructor = stage();
     click("show-drills");

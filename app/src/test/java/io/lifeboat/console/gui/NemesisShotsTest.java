@@ -72,7 +72,7 @@ class NemesisShotsTest extends GuiTest {
   }
 
   @Test
-  void ringAndLinks() throws Exception {
+  void capturesRingAndLinks() throws Exception {
     disturbed(1440, 900);
     shot("ring-links-en-light-1440x900");
     click("show-links");
@@ -94,7 +94,7 @@ class NemesisShotsTest extends GuiTest {
   }
 
   @Test
-  void panelOfFaults() throws Exception {
+  void capturesFaultsPanel() throws Exception {
     disturbed(1440, 900);
     click("show-faults");
     click("family-links");

@@ -41,7 +41,7 @@ class NemesisViewTest extends GuiTest {
   }
 
   @Test
-  void aDelayIsChosenPreviewedAndInjected() throws Exception {
+  void selectsPreviewsAndInjectsDelay() throws Exception {
     click("family-links");
     choose("fault-type", "Delay messages");
     await(
@@ -74,7 +74,7 @@ class NemesisViewTest extends GuiTest {
   }
 
   @Test
-  void aNumberOutOfRangeSaysWhatIsNeeded() {
+  void outOfRangeNumberShowsValidRange() {
     click("family-links");
     choose("fault-type", "Lose messages");
     click("links-of-n1");
@@ -89,7 +89,7 @@ class NemesisViewTest extends GuiTest {
   }
 
   @Test
-  void aRoleIsResolvedAndItsBearersAreShown() {
+  void resolvesRoleAndShowsMatchingNodes() {
     choose("target-role", "a minority");
     await("who that is", () -> textOf("inject").matches("Kill n\\d and n\\d"));
     String said = textOf("inject");
@@ -103,7 +103,7 @@ class NemesisViewTest extends GuiTest {
   }
 
   @Test
-  void aShapeWithANameFillsTheForm() {
+  void presetFillsForm() {
     click("presets");
     click("preset-isolate-leader");
     await("its button", () -> textOf("inject").equals("Isolate n1"));
@@ -114,7 +114,7 @@ class NemesisViewTest extends GuiTest {
   }
 
   @Test
-  void twoGroupsAreCutFromEachOther() {
+  void partitionsTwoGroups() {
     click("family-links");
     choose("fault-type", "Partition");
     click("group-A-n1");
@@ -128,7 +128,7 @@ class NemesisViewTest extends GuiTest {
   }
 
   @Test
-  void theLedgerShowsAndRevertsOneFault() {
+  void ledgerShowsAndRevertsSingleFault() {
     cluster.submit(new KillNode(N2, 0));
     cluster.submit(new PartitionNodes(Set.of(N1), Set.of(N3), 0));
     await("how many", () -> textOf("faults-active").equals("Active · 2"));
@@ -147,7 +147,7 @@ class NemesisViewTest extends GuiTest {
   }
 
   @Test
-  void theKeyboardAloneInjectsAFault() throws Exception {
+  void injectsFaultUsingOnlyKeyboard() throws Exception {
     onFx(
         () -> {
           find("family-processes").requestFocus();

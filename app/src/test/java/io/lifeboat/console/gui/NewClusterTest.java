@@ -10,7 +10,7 @@ import org.testfx.api.FxToolkit;
 /** The whole console on real clusters. */
 class NewClusterTest extends GuiTest {
   @Test
-  void aPaxosClusterReplacesTheRaftClusterAndHasItsOwnViews() throws Exception {
+  void paxosClusterReplacesRaftClusterAndShowsPaxosViews() throws Exception {
     FxToolkit.registerPrimaryStage();
     Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
     VisitedConsole console = VisitedConsole.open(ClusterConfig.defaults(7).withSize(3), folder);

@@ -124,7 +124,7 @@ class PagesFitTest extends GuiTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void allShippedDrillsAreInSightInTheDefaultWindow(Language language) throws Exception {
+  void allShippedDrillsAreVisibleInDefaultWindow(Language language) throws Exception {
     openWithAllPages(new ScriptedCluster(5, true), 1440, 900);
     language(language);
     click("show-drills");

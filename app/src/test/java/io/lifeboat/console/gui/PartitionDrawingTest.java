@@ -25,7 +25,7 @@ class PartitionDrawingTest extends GuiTest {
   }
 
   @Test
-  void aLineAcrossTheRingSeparatesItsTwoSides() throws Exception {
+  void lineAcrossRingPartitionsNodes() throws Exception {
     drawTo(at("overview", 0.42, 0.95), at("overview", 0.42, 0.05));
     await("the two sides", () -> isThere("cut-preview"));
     await(
@@ -51,7 +51,7 @@ class PartitionDrawingTest extends GuiTest {
   }
 
   @Test
-  void escapeForgetsTheLine() {
+  void escapeCancelsLine() {
     drawTo(at("overview", 0.42, 0.95), at("overview", 0.42, 0.05));
     await("the two sides", () -> isThere("cut-preview"));
 
@@ -63,7 +63,7 @@ class PartitionDrawingTest extends GuiTest {
   }
 
   @Test
-  void aLineThroughANodeIsRefusedInWords() throws Exception {
+  void rejectsLineThroughNodeWithMessage() throws Exception {
     drawTo(at("overview", 0.1, 0.95), at("node-n1", 0.5, 0.5));
     await(
         "why not",

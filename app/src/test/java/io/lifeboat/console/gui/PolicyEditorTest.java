@@ -36,7 +36,7 @@ class PolicyEditorTest extends GuiTest {
   }
 
   @Test
-  void aMistakeIsToldAtItsLineAndAClickGoesThere() throws Exception {
+  void marksErrorLineAndJumpsToItOnClick() throws Exception {
     assertThat(text()).startsWith("-- Conservative");
     type("k = nothere");
     press(KeyCode.ENTER);
@@ -66,7 +66,7 @@ class PolicyEditorTest extends GuiTest {
   }
 
   @Test
-  void anExampleIsOpenedAndTried() throws Exception {
+  void opensAndDryRunsExample() throws Exception {
     click("policy-examples");
     click("example-cost-first-lua");
     await("opened", () -> text().startsWith("-- Cost first"));
@@ -91,7 +91,7 @@ class PolicyEditorTest extends GuiTest {
   }
 
   @Test
-  void whatIsChangedIsNotLostUnasked() throws Exception {
+  void promptsBeforeDiscardingUnsavedChanges() throws Exception {
     type("x");
     Path mine = folder.resolve("mine.lua");
     Files.writeString(mine, "function decide(r, h)\n  return \"FULL\"\nend\n");
@@ -129,7 +129,7 @@ class PolicyEditorTest extends GuiTest {
   }
 
   @Test
-  void theEditorWorksInAWindowOfItsOwn() throws Exception {
+  void editorWorksInDetachedWindow() throws Exception {
     click("detach-page");
     await("away", () -> !stage().getScene().equals(find("policy-code").getScene()));
     // The headless platform gives the keyboard to both windows at once, so nothing is typed here.
@@ -145,7 +145,7 @@ class PolicyEditorTest extends GuiTest {
 
   @Test
   @Tag("slow")
-  void pythonIsCheckedOnceItIsThere() throws Exception {
+  void checksPythonPolicyOnceInterpreterStarts() throws Exception {
     click("policy-language-python");
     await("Python", () -> text().startsWith("# Conservative"));
     await("starting, or there", () -> !textOf("policy-state").startsWith("Checking"));
@@ -162,7 +162,7 @@ class PolicyEditorTest extends GuiTest {
   }
 
   @Test
-  void everyPartFitsTheSmallestWindow() throws Exception {
+  void everyControlFitsSmallestWindow() throws Exception {
     for (String id : List.of("policy-code", "policy-state", "policy-save-as", "policy-name")) {
       assertThat(isInside(find(id))).as(id).isTrue();
     }

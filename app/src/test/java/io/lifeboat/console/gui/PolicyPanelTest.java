@@ -108,7 +108,7 @@ class PolicyPanelTest extends GuiTest {
   }
 
   @Test
-  void whatWouldChangeIsShownBeforeAnythingDoes() throws Exception {
+  void previewsChangesBeforeActivation() throws Exception {
     click("policy-examples");
     click("example-cost-first-lua");
     await("judged", () -> textOf("policy-name").equals("cost-first.lua"));
@@ -130,7 +130,7 @@ class PolicyPanelTest extends GuiTest {
   }
 
   @Test
-  void anEarlierVersionIsComparedAndRolledBackTo() throws Exception {
+  void comparesAndRollsBackToEarlierVersion() throws Exception {
     activateByFact(Draft.shipped("cost-first", ScriptLanguage.LUA), "bob");
     click("policy-page-versions");
     await("both", () -> ((ListView<?>) find("versions")).getItems().size() == 2);
@@ -158,7 +158,7 @@ class PolicyPanelTest extends GuiTest {
   }
 
   @Test
-  void recordedMeasurementsAreSteppedThrough() throws Exception {
+  void stepsThroughRecordedMeasurements() throws Exception {
     click("policy-examples");
     click("example-availability-first-lua");
     await("judged", () -> textOf("policy-name").equals("availability-first.lua"));
@@ -179,7 +179,7 @@ class PolicyPanelTest extends GuiTest {
   }
 
   @Test
-  void aFaultyTextIsMarkedAndCannotBeActivated() throws Exception {
+  void marksInvalidPolicyAndBlocksActivation() throws Exception {
     onFx(
         () -> {
           find("policy-code").requestFocus();

@@ -13,7 +13,7 @@ class PolicyShotsTest extends GuiTest {
   private final ScriptedCluster cluster = new ScriptedCluster(5, true);
 
   @Test
-  void editor() throws Exception {
+  void capturesPolicyEditor() throws Exception {
     open(cluster, 1440, 900);
     awaitLeader(NodeId.of(1));
     click("show-policies");

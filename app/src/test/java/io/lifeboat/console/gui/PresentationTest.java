@@ -34,7 +34,7 @@ class PresentationTest extends GuiTest {
   }
 
   @Test
-  void showsOnlyTheEssentialAndGivesAllBackAfterwards() throws Exception {
+  void showsOnlyEssentialsAndRestoresLayoutOnExit() throws Exception {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);
@@ -72,7 +72,7 @@ class PresentationTest extends GuiTest {
   }
 
   @Test
-  void theCaptionTellsWhatHappensAndAClickerGoesBackInIt() throws Exception {
+  void captionDescribesEventsAndClickerStepsBack() throws Exception {
     present(1440, 900);
     press(KeyCode.DIGIT1);
     press(KeyCode.K);
@@ -89,7 +89,7 @@ class PresentationTest extends GuiTest {
   }
 
   @Test
-  void thePointerFollowsTheMouseOnlyWhilePresenting() throws Exception {
+  void pointerFollowsMouseOnlyWhilePresenting() throws Exception {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);
@@ -112,7 +112,7 @@ class PresentationTest extends GuiTest {
   }
 
   @Test
-  void nothingIsCutOffInASmallWindow() throws Exception {
+  void clipsNothingInSmallWindow() throws Exception {
     present(1000, 700);
     press(KeyCode.DIGIT1);
     press(KeyCode.K);
@@ -150,7 +150,7 @@ class PresentationTest extends GuiTest {
   }
 
   @Test
-  void aDemonstrationIsLedByAClickerForwardAndBackAndMendsWhatItBroke() throws Exception {
+  void clickerStepsThroughDemoAndFaultsAreReverted() throws Exception {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);
@@ -194,7 +194,7 @@ class PresentationTest extends GuiTest {
   }
 
   @Test
-  void theAudienceChoosesTheVictim() throws Exception {
+  void audienceChoosesVictim() throws Exception {
     present(1440, 900);
     press(KeyCode.V);
     await("the question", () -> textOf("caption-title").equals("Which node shall we kill?"));
@@ -210,7 +210,7 @@ class PresentationTest extends GuiTest {
   }
 
   @Test
-  void aDemonstrationWaitsForTheAudienceAndEndsWithItsFigures() throws Exception {
+  void demoWaitsForAudienceAndEndsWithStatistics() throws Exception {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RealClusterTest extends GuiTest {
 
   @Test
-  void killOnTheLeaderIsFollowedByANewLeaderOnScreen() throws Exception {
+  void showsNewLeaderAfterLeaderIsKilled() throws Exception {
     open(new EmbeddedCluster(ClusterConfig.defaults(7)), 1440, 900);
     await("the cluster coming up on screen", () -> isThere("node-n5"));
     await("a leader that is ready", () -> state().service().leaderReady());

@@ -81,7 +81,7 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
-  void itIsMarkedAndCannotBeCommanded() {
+  void labelsRecordingAndDisablesCommands() {
     assertThat(textOf("recording-mark")).isEqualTo("Recording");
     assertThat(opened.stage().getTitle()).isEqualTo("night-shift.lifeboat – recording – Lifeboat");
     press(KeyCode.END);
@@ -96,7 +96,7 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
-  void theSmallestWindowShowsItsTopAndItsBottom() throws Exception {
+  void smallestWindowShowsTopAndBottom() throws Exception {
     Scene scene = opened.stage().getScene();
     resize(1000, 700);
     await("the small window", () -> scene.getRoot().getLayoutBounds().getHeight() <= 700);
@@ -125,7 +125,7 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
-  void itPlaysAndPausesByKeyAndButton() {
+  void playsAndPausesByKeyAndButton() {
     type("]");
     await("twice as fast", () -> opened.player().standing().speed().factor() == 2);
     press(KeyCode.SPACE);
@@ -137,7 +137,7 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
-  void aPointOfTheLineIsShown() {
+  void clickOnTrackSeeksToThatMoment() {
     hoverAt("replay-track", 0.5, 0.7);
     clickHere();
     await("half-way", () -> Math.abs(moment() - end / 2) < end / 20);
@@ -150,7 +150,7 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
-  void itStepsAndJumps() throws Exception {
+  void stepsThroughEventsAndJumpsToLandmarks() throws Exception {
     press(KeyCode.RIGHT);
     await("the first occurrence", () -> moment() == 1_000);
     type("n");
@@ -181,7 +181,7 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
-  void bookmarksAndNotesAreKeptBesideIt() throws Exception {
+  void savesBookmarksAndNotesBesideRecording() throws Exception {
     press(KeyCode.END);
     at(end);
     press(KeyCode.B);
@@ -206,7 +206,7 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
-  void thePaletteAndTheHelpKnowIt() {
+  void paletteAndHelpWorkDuringReplay() {
     type("?");
     await("the help", () -> isThere("help"));
     press(KeyCode.ESCAPE);
@@ -218,7 +218,7 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
-  void aReportOfItIsAMenuAway() throws Exception {
+  void exportsReportFromMenu() throws Exception {
     files.next = folder.resolve("night-shift.html");
     onFx(
         () -> {
@@ -231,7 +231,7 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
-  void theListOpensNamesExportsAndDeletes() throws Exception {
+  void listOpensRenamesExportsAndDeletesRecordings() throws Exception {
     press(KeyCode.CONTROL, KeyCode.O);
     await("the list", () -> isThere("recordings-table"));
     await("the row", () -> table().getItems().size() == 1);

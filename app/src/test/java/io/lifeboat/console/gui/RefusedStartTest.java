@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RefusedStartTest extends GuiTest {
 
   @Test
-  void aDataDirectoryInUse() throws Exception {
+  void reportsDataDirectoryInUse() throws Exception {
     open(
         ScriptedCluster.refusing(new DataDirectoryException("in use by another instance")),
         1000,
@@ -21,7 +21,7 @@ class RefusedStartTest extends GuiTest {
   }
 
   @Test
-  void anyOtherReason() throws Exception {
+  void reportsGenericErrorForOtherStartFailures() throws Exception {
     open(ScriptedCluster.refusing(new IOException("no port is free")), 1000, 700);
 
     await("the message", () -> said.contains("LB-003 The cluster could not be started."));

@@ -175,7 +175,7 @@ class ReturnFromDrillTest extends GuiTest {
 
   @Test
   @Tag("slow")
-  void clusterOfProcessesReturnsWithFaultsEventsAndSelection() throws Exception {
+  void processClusterReturnsWithFaultsEventsAndSelection() throws Exception {
     leaveDrillEarlyAndFindEverythingAgain(FIVE.withHosting(Hosting.PROCESSES), "processes");
   }
 

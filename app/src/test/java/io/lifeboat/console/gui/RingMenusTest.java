@@ -47,7 +47,7 @@ class RingMenusTest extends GuiTest {
         "menu-data",
         "menu-detection"
       })
-  void theMenuAndEachFamilyFitTheSmallestWindow(String family) throws Exception {
+  void menuAndSubmenusFitSmallestWindow(String family) throws Exception {
     rightClick("node-n2");
     await("the menu", () -> menus().size() == 1);
     click(family);
@@ -67,7 +67,7 @@ class RingMenusTest extends GuiTest {
   }
 
   @Test
-  void everythingThatCanBeDoneToANodeIsInAFamily() throws Exception {
+  void everyNodeActionIsInSubmenu() throws Exception {
     rightClick("node-n2");
     await("the menu", () -> menus().size() == 1);
 
@@ -99,7 +99,7 @@ class RingMenusTest extends GuiTest {
   }
 
   @Test
-  void aFamilyIsOpenedAndAnActionChosenByKeyboardAlone() throws Exception {
+  void opensSubmenuAndChoosesActionByKeyboard() throws Exception {
     onFx(
         () -> {
           find("node-n2").requestFocus();

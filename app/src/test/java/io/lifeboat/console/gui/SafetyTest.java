@@ -32,7 +32,7 @@ class SafetyTest extends GuiTest {
   }
 
   @Test
-  void whatWasComparedHoldsAndTheRestIsNotKnown() throws Exception {
+  void checkedPropertiesHoldAndOthersAreUnknown() throws Exception {
     await("one leader a term", () -> textOf("verdict-election-safety").startsWith("Holds"));
     assertThat(textOf("evidence-election-safety")).contains("One term had a leader: 1.");
     assertThat(textOf("verdict-leader-completeness")).isEqualTo("Not known");
@@ -44,7 +44,7 @@ class SafetyTest extends GuiTest {
   }
 
   @Test
-  void twoLeadersOfOneTermBreakElectionSafetyForGood() {
+  void twoLeadersInOneTermPermanentlyViolateElectionSafety() {
     cluster.tell(new Fact.LeaderElected(NodeId.of(2), 1));
     await("broken", () -> textOf("verdict-election-safety").startsWith("Broken since"));
     assertThat(textOf("safety-summary")).startsWith("One of the six");
@@ -56,7 +56,7 @@ class SafetyTest extends GuiTest {
   }
 
   @Test
-  void operationsWithoutALegalOrderAreDrawn() throws Exception {
+  void drawsNonLinearizableOperations() throws Exception {
     cluster.tell(
         JudgedOperations.asFact(
             LinearizabilityChecker.judge(
@@ -99,7 +99,7 @@ class SafetyTest extends GuiTest {
   }
 
   @Test
-  void theVoteGuardIsASwitchThatSaysWhatItDoes() throws Exception {
+  void voteGuardSwitchTogglesAndExplainsState() throws Exception {
     cluster.tell(new Fact.SwitchChanged(SwitchName.VOTE_GUARD, true));
     await("on", () -> textOf("vote-guard-words").startsWith("On:"));
     reveal("vote-guard");

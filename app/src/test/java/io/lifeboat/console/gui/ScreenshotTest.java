@@ -36,14 +36,14 @@ class ScreenshotTest extends GuiTest {
   }
 
   @Test
-  void calm() throws Exception {
+  void capturesHealthyCluster() throws Exception {
     open(cluster, 1440, 900);
     awaitLeader(NodeId.of(1));
     shot("calm-en-light-1440x900");
   }
 
   @Test
-  void sizesThemesAndLanguages() throws Exception {
+  void capturesSizesThemesAndLanguages() throws Exception {
     troubled(1440, 900);
     shot("fault-en-light-1440x900");
     language(Language.CHINESE);
@@ -60,7 +60,7 @@ class ScreenshotTest extends GuiTest {
   }
 
   @Test
-  void comingUp() throws Exception {
+  void capturesStartingCluster() throws Exception {
     ScriptedCluster slow = new ScriptedCluster(5, false);
     open(slow, 1000, 700);
     await("nodes", () -> state().nodes().size() == 5);
@@ -68,7 +68,7 @@ class ScreenshotTest extends GuiTest {
   }
 
   @Test
-  void everyMark() throws Exception {
+  void capturesEveryNodeMark() throws Exception {
     ScriptedCluster nine = new ScriptedCluster(9, true);
     open(nine, 1440, 900);
     awaitLeader(NodeId.of(1));
@@ -92,7 +92,7 @@ class ScreenshotTest extends GuiTest {
   }
 
   @Test
-  void panelsAndOverlays() throws Exception {
+  void capturesPanelsAndOverlays() throws Exception {
     troubled(1440, 900);
     click("show-faults");
     shot("faults-en-light");
@@ -111,7 +111,7 @@ class ScreenshotTest extends GuiTest {
   }
 
   @Test
-  void timeline() throws Exception {
+  void capturesTimeline() throws Exception {
     troubled(1440, 900);
     click("show-timeline");
     cluster.submit(new FreezeNode(NodeId.of(3), 0));
@@ -145,7 +145,7 @@ class ScreenshotTest extends GuiTest {
   }
 
   @Test
-  void failovers() throws Exception {
+  void capturesFailovers() throws Exception {
     manyFailovers();
     click("show-failovers");
     await("failovers", () -> isThere("failover-rows"));

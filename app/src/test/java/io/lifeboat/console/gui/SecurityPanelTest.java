@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class SecurityPanelTest extends GuiTest {
   @Test
-  void anOperatorRenewsCertificatesButCannotBreakThem() throws Exception {
+  void operatorCanRenewButNotBreakCertificates() throws Exception {
     open(
         new EmbeddedCluster(
             ClusterConfig.defaults(7)

@@ -19,7 +19,7 @@ class SmokeVisitTest extends GuiTest {
   private final AtomicBoolean quit = new AtomicBoolean();
 
   @Test
-  void killsTheLeaderAndClosesWhenThereIsAnother() throws Exception {
+  void killsLeaderAndClosesAfterFailover() throws Exception {
     ScriptedCluster cluster = new ScriptedCluster(5, false);
     open(cluster, 1000, 700);
     onFx(

@@ -40,7 +40,7 @@ class TallyTest extends GuiTest {
   }
 
   @Test
-  void wordsAreUsedWhereThereIsRoom() throws Exception {
+  void usesWordsWhenSpaceAllows() throws Exception {
     open(cluster, 1920, 1080);
     awaitLeader(NodeId.of(1));
     asked(3);
@@ -50,7 +50,7 @@ class TallyTest extends GuiTest {
   }
 
   @Test
-  void onASmallRingFiguresCoverNoNode() throws Exception {
+  void talliesCoverNoNodeOnSmallRing() throws Exception {
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
     press(KeyCode.CONTROL, KeyCode.EQUALS);
@@ -73,7 +73,7 @@ class TallyTest extends GuiTest {
   }
 
   @Test
-  void withLargeTextFiguresWithoutRoomAreLeftOut() throws Exception {
+  void omitsTalliesThatDoNotFitWithLargeText() throws Exception {
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
     for (int i = 0; i < 3; i++) {
@@ -88,7 +88,7 @@ class TallyTest extends GuiTest {
   }
 
   @Test
-  void theTallyDoesNotHideItsNodeFromTheMouse() throws Exception {
+  void tallyDoesNotBlockMouseFromNode() throws Exception {
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
     asked(3);

@@ -50,7 +50,7 @@ class TimelineTest extends GuiTest {
   }
 
   @Test
-  void onlyTheChosenContentIsThereAndThePaletteFindsTheOthers() {
+  void showsOnlySelectedPanelAndPaletteOpensOthers() {
     assertThat(isThere("trends")).isFalse();
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
@@ -65,7 +65,7 @@ class TimelineTest extends GuiTest {
   }
 
   @Test
-  void pointingTellsTheFactsOfThatMoment() {
+  void hoverShowsFactsAtThatMoment() {
     point(0.5, 1.5 / 6);
     await("who led", () -> facts().contains("n1 leads term 1."));
     point(0.97, 2.5 / 6);
@@ -76,7 +76,7 @@ class TimelineTest extends GuiTest {
   }
 
   @Test
-  void aClickSelectsTheNodeAndOpensTheExplanation() {
+  void clickSelectsNodeAndOpensExplanation() {
     point(0.97, 3.5 / 6);
     clickHere();
     await("the node", () -> N2.equals(display().selected()));
@@ -87,7 +87,7 @@ class TimelineTest extends GuiTest {
   }
 
   @Test
-  void keysMoveAndFollow() {
+  void keysPanAndResumeFollowing() {
     assertThat(follows()).isTrue();
     point(0.5, 0.5);
     clickHere();
@@ -104,12 +104,12 @@ class TimelineTest extends GuiTest {
   }
 
   @Test
-  void whatIsChosenIsKept() {
+  void remembersSelectedPanel() {
     assertThat(console().window().layout().chosenPanels()).containsEntry("dock", "timeline");
   }
 
   @Test
-  void faultsAreBehindTheTrendsAndSayTheirNames() throws Exception {
+  void drawsLabeledFaultsBehindTrends() throws Exception {
     click("show-trends");
     awaitFrames(); // the chart answers the pointer only once it has a state
     hoverAt("trends", 0.95, 0.2);

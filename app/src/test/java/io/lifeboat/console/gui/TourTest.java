@@ -45,7 +45,7 @@ class TourTest extends GuiTest {
   }
 
   @Test
-  void endsWithALeaderKilledAndTheReasonRead() throws Exception {
+  void endsAfterKillingLeaderAndReadingExplanation() throws Exception {
     firstStart(1000, 700);
     shot("tour-1-en");
     click("tour-next");
@@ -92,7 +92,7 @@ class TourTest extends GuiTest {
   }
 
   @Test
-  void enterPressesNextAndNoButtonBehindTheCard() throws Exception {
+  void enterAdvancesTourWithoutPressingCoveredButton() throws Exception {
     firstStart(1440, 900);
     focus("action-stop");
     press(KeyCode.ENTER);
@@ -115,7 +115,7 @@ class TourTest extends GuiTest {
   }
 
   @Test
-  void canBePassedOverAndTakenAgain() throws Exception {
+  void canBeSkippedAndRestarted() throws Exception {
     firstStart(1440, 900);
     press(KeyCode.ESCAPE);
     assertThat(isThere("tour-callout")).isFalse();
@@ -131,7 +131,7 @@ class TourTest extends GuiTest {
   }
 
   @Test
-  void isNotThereForWhoKnowsTheConsole() throws Exception {
+  void staysHiddenForReturningUsers() throws Exception {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1000, 700);
     awaitLeader(N1);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The icon's files are what its vector source draws. To make them anew: {@code ./mvnw test -pl app
- * -am -Dtest=IconsTest#write -Dicons.write=true -Dsurefire.failIfNoSpecifiedTests=false}.
+ * -am -Dtest=IconsTest#writesIconFiles -Dicons.write=true -Dsurefire.failIfNoSpecifiedTests=false}.
  */
 class IconsTest {
   private static final Path ICONS =
@@ -38,7 +38,7 @@ class IconsTest {
 
   @Test
   @EnabledIfSystemProperty(named = "icons.write", matches = "true")
-  void write() throws IOException {
+  void writesIconFiles() throws IOException {
     SortedMap<Integer, byte[]> pngs = new TreeMap<>();
     for (int size : SIZES) {
       ByteArrayOutputStream png = new ByteArrayOutputStream();
@@ -53,7 +53,7 @@ class IconsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {16, 24, 32, 48, 64, 128, 256, 512})
-  void everySizeIsDrawnFromTheSource(int size) throws IOException {
+  void everySizeMatchesSource(int size) throws IOException {
     BufferedImage kept = ImageIO.read(file(size).toFile());
 
     assertThat(kept.getWidth()).isEqualTo(size);
@@ -61,7 +61,7 @@ class IconsTest {
   }
 
   @Test
-  void aChangedSourceIsNoticed() throws IOException {
+  void detectsChangedSource() throws IOException {
     VectorIcon without =
         new VectorIcon(icon.side(), icon.circles().subList(0, icon.circles().size() - 1));
 
@@ -72,7 +72,7 @@ class IconsTest {
   }
 
   @Test
-  void windowsAndMacGetTheSamePictures() throws IOException {
+  void windowsAndMacIconsContainSameImages() throws IOException {
     SortedMap<Integer, byte[]> pngs = new TreeMap<>();
     for (int size : SIZES) {
       pngs.put(size, Files.readAllBytes(file(size)));
@@ -83,7 +83,7 @@ class IconsTest {
   }
 
   @Test
-  void fiveNodesCanBeToldApartInTheSmallest() {
+  void fiveNodesStayDistinctAtSmallestSize() {
     BufferedImage small = icon.draw(16);
 
     icon.circles().stream()

@@ -52,23 +52,23 @@ class WordingTest {
   }
 
   @Test
-  void englishMessagesUseTheFieldsWords() throws IOException {
+  void englishMessagesUseStandardTerms() throws IOException {
     assertThat(offences(messages(false), ENGLISH, "(?i)\\b(", ")\\b")).isEmpty();
   }
 
   @Test
-  void chineseMessagesUseOneWordForOneThing() throws IOException {
+  void chineseMessagesUseConsistentTerms() throws IOException {
     assertThat(offences(messages(true), CHINESE, "(", ")")).isEmpty();
   }
 
   @Test
-  void drillsScenariosAndDemonstrationsUseTheSameWords() throws IOException {
+  void drillsScenariosAndDemosUseSameTerms() throws IOException {
     assertThat(offences(jsonTexts("en"), ENGLISH, "(?i)\\b(", ")\\b")).isEmpty();
     assertThat(offences(jsonTexts("zh"), CHINESE, "(", ")")).isEmpty();
   }
 
   @Test
-  void aRiddleIsFound() {
+  void detectsDiscouragedWording() {
     assertThat(offences(Map.of("x", "Nobody was told."), ENGLISH, "(?i)\\b(", ")\\b")).hasSize(2);
     assertThat(offences(Map.of("x", "安全闸已合上"), CHINESE, "(", ")")).hasSize(1);
   }

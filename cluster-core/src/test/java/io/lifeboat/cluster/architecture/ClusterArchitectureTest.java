@@ -75,7 +75,7 @@ final class ClusterArchitectureTest {
   }
 
   @Test
-  void looksAtTheClassesOfTheHouse() {
+  void importsProductionClassesOnly() {
     assertThat(HOUSE_CLASSES.contain(HOUSE + ".Cluster")).isTrue();
     assertThat(HOUSE_CLASSES.contain(ClusterArchitectureTest.class)).isFalse();
   }

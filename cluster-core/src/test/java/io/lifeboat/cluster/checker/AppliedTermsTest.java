@@ -28,7 +28,7 @@ class AppliedTermsTest {
   }
 
   @Test
-  void appliedUncommittedEntryIsFoundInEitherOrder() {
+  void detectsAppliedUncommittedEntryInEitherOrder() {
     assertThat(check(applied(N2, 500), NEW_LOG, applied(N1, 11), OLD_LOG))
         .isEqualTo(new Contradiction.DifferentEntries(N2, N1, 11, 11, List.of(2L, 4L)));
     assertThat(check(applied(N1, 11), OLD_LOG, applied(N2, 500), NEW_LOG))
@@ -36,12 +36,12 @@ class AppliedTermsTest {
   }
 
   @Test
-  void entryThatWasNotAppliedMayDiffer() {
+  void unappliedEntryMayDiffer() {
     assertThat(check(applied(N2, 500), NEW_LOG, applied(N1, 10), OLD_LOG)).isNull();
   }
 
   @Test
-  void restartForgetsAppliedIndex() {
+  void restartResetsAppliedIndex() {
     assertThat(check(applied(N2, 500), NEW_LOG, applied(N1, 500), Facts.started(N1), OLD_LOG))
         .isNull();
   }

@@ -12,13 +12,13 @@ class AvailabilityTrackerTest {
   private final AvailabilityTracker tracker = new AvailabilityTracker();
 
   @Test
-  void isZeroWhileNothingIsReported() {
+  void isZeroWithoutReports() {
     assertThat(tracker.unavailableMs(0, END)).isZero();
     assertThat(tracker.isUnavailable()).isFalse();
   }
 
   @Test
-  void addsUpTheIntervals() {
+  void sumsIntervals() {
     tracker.accept(at(1, 2_500_000, new Fact.ServiceUnavailable(2_000_000)));
     tracker.accept(at(2, 2_640_000, new Fact.ServiceAvailable(640)));
     tracker.accept(at(3, 9_500_000, new Fact.ServiceUnavailable(9_000_000)));
@@ -28,7 +28,7 @@ class AvailabilityTrackerTest {
   }
 
   @Test
-  void countsAnOpenIntervalToTheEnd() {
+  void countsOpenIntervalUntilEnd() {
     tracker.accept(at(1, 98_500_000, new Fact.ServiceUnavailable(98_000_000)));
 
     assertThat(tracker.isUnavailable()).isTrue();
@@ -36,7 +36,7 @@ class AvailabilityTrackerTest {
   }
 
   @Test
-  void countsOnlyWhatFallsBetweenTheTwoMoments() {
+  void clipsIntervalsToRequestedRange() {
     tracker.accept(at(1, 1_500_000, new Fact.ServiceUnavailable(1_000_000)));
     tracker.accept(at(2, 3_000_000, new Fact.ServiceAvailable(2_000)));
     tracker.accept(at(3, 9_500_000, new Fact.ServiceUnavailable(9_000_000)));
@@ -46,7 +46,7 @@ class AvailabilityTrackerTest {
   }
 
   @Test
-  void aRepeatedReportDoesNotShortenTheInterval() {
+  void duplicateReportDoesNotShortenInterval() {
     tracker.accept(at(1, 1_500_000, new Fact.ServiceUnavailable(1_000_000)));
     tracker.accept(at(2, 2_500_000, new Fact.ServiceUnavailable(2_000_000)));
     tracker.accept(at(3, 3_000_000, new Fact.ServiceAvailable(2_000)));
@@ -55,7 +55,7 @@ class AvailabilityTrackerTest {
   }
 
   @Test
-  void anEndWhoseBeginningIsMissingStillCounts() {
+  void countsIntervalWithMissingStart() {
     tracker.accept(at(2, 2_640_000, new Fact.ServiceAvailable(640)));
 
     assertThat(tracker.unavailableMs(0, END)).isEqualTo(640);

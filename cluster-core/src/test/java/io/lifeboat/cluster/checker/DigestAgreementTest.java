@@ -38,7 +38,7 @@ class DigestAgreementTest {
   }
 
   @Test
-  void holdsWhenAllRunningReplicasReportTheSameAtOneIndex() {
+  void holdsWhenRunningReplicasMatchAtSameIndex() {
     agreeAtSeven();
 
     assertThat(checker.agreement()).isEqualTo(new DigestAgreement.Agreement(true, 7L));
@@ -48,7 +48,7 @@ class DigestAgreementTest {
   }
 
   @Test
-  void holdsWhereAllWereComparedAnewThoughNotAllHaveReportedThatIndex() {
+  void holdsOnFullComparisonDespiteMissingIndexReports() {
     told(
         digest(N1, 7, "aa"),
         digest(N2, 8, "ab"),
@@ -65,7 +65,7 @@ class DigestAgreementTest {
   }
 
   @Test
-  void isBrokenWhenStatesDifferThatWereComputedAnewThoughTheKeptDigestsAreEqual() {
+  void failsWhenRecomputedDigestsDifferButStoredOnesMatch() {
     agreeAtSeven();
     told(
         new Fact.ReplicasDiffer(
@@ -79,7 +79,7 @@ class DigestAgreementTest {
   }
 
   @Test
-  void isBrokenWhenTwoDifferAtOneIndexAtAnyTime() {
+  void failsWhenTwoReplicasEverDifferAtSameIndex() {
     told(
         digest(N1, 7, "aa"),
         digest(N2, 7, "ab"),
@@ -94,7 +94,7 @@ class DigestAgreementTest {
   }
 
   @Test
-  void doesNotTellWhileOneLags() {
+  void isUnknownWhileReplicaLags() {
     thirdLags();
 
     assertThat(checker.agreement()).isEqualTo(new DigestAgreement.Agreement(null, null));
@@ -103,7 +103,7 @@ class DigestAgreementTest {
   }
 
   @Test
-  void leavesOutWhoDoesNotRunAndSaysSo() {
+  void excludesAndReportsStoppedReplicas() {
     thirdLags();
     told(new Fact.NodeKilled(N3));
 
@@ -112,7 +112,7 @@ class DigestAgreementTest {
   }
 
   @Test
-  void aFrozenReplicaIsLeftOutUntilItRunsAgain() {
+  void excludesFrozenReplicaUntilResumed() {
     thirdLags();
     told(new Fact.NodeFrozen(N3));
     assertThat(checker.result().verdict()).isEqualTo(Verdict.HOLDS);
@@ -122,7 +122,7 @@ class DigestAgreementTest {
   }
 
   @Test
-  void aRestartedReplicaMustReportAgain() {
+  void restartedReplicaMustReportAgain() {
     agreeAtSeven();
     told(new Fact.NodeStopped(N3), new Fact.NodeStarting(N3), started(N3));
     assertThat(checker.result().evidence()).contains("n3 reported none");
@@ -132,14 +132,14 @@ class DigestAgreementTest {
   }
 
   @Test
-  void oneReplicaLeftOfSeveralHasNothingToCompareWith() {
+  void lastRemainingReplicaHasNothingToCompare() {
     told(digest(N1, 7, "aa"), new Fact.NodeStopped(N2), new Fact.NodeStopped(N3));
 
     assertThat(checker.result().verdict()).isEqualTo(Verdict.NOT_KNOWN);
   }
 
   @Test
-  void aSingleReplicaAgreesWithItself() {
+  void singleReplicaAgreesWithItself() {
     DigestAgreement single = new DigestAgreement();
     feed(single::accept, starting(N1), started(N1), digest(N1, 4, "aa"));
 

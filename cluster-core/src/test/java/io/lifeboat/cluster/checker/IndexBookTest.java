@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class IndexBookTest {
 
   @Test
-  void isASortedMapOfTheHighestKeys() {
+  void behavesAsSortedMapOfHighestKeys() {
     for (long seed = 0; seed < 50; seed++) {
       Random random = new Random(seed);
       IndexBook<String> book = IndexBook.ofCapacity(300);
@@ -41,7 +41,7 @@ class IndexBookTest {
   }
 
   @Test
-  void whatWasForgottenIsNotTakenAgain() {
+  void ignoresReinsertOfEvictedKey() {
     IndexBook<String> book = IndexBook.ofCapacity(64);
     for (long key = 1; key <= 200; key++) {
       book = book.with(key, "v" + key);
@@ -52,7 +52,7 @@ class IndexBookTest {
   }
 
   @Test
-  void theOneBeforeStaysAsItWas() {
+  void updateLeavesPreviousVersionUnchanged() {
     IndexBook<String> one = IndexBook.<String>ofCapacity(64).with(5, "a");
     IndexBook<String> two = one.with(5, "b").with(7, "c");
     assertThat(one.get(5)).isEqualTo("a");

@@ -35,7 +35,7 @@ class LeaderPerTermTest {
   }
 
   @Test
-  void isBrokenByTwoLeadersInOneTermWhoeverObservedThem() {
+  void failsOnTwoLeadersInTermFromAnyObserver() {
     CheckResult result =
         result(
             new Fact.LeaderElected(N1, 18),
@@ -49,7 +49,7 @@ class LeaderPerTermTest {
   }
 
   @Test
-  void anAcknowledgementByASecondLeaderBreaksIt() {
+  void failsOnAcknowledgementBySecondLeader() {
     assertThat(
             result(new Fact.LeaderReady(N1, 4, 9), new Fact.FirstWriteAcknowledged(N2, 4))
                 .verdict())
@@ -57,13 +57,13 @@ class LeaderPerTermTest {
   }
 
   @Test
-  void doesNotTellWithoutALeader() {
+  void isUnknownWithoutLeader() {
     assertThat(result(new Fact.RoleChanged(N1, Role.FOLLOWER, 1)).verdict())
         .isEqualTo(Verdict.NOT_KNOWN);
   }
 
   @Test
-  void doesNotTellWhenFactsAreMissing() {
+  void isUnknownWhenFactsAreMissing() {
     CheckResult result = result(new Fact.LeaderElected(N1, 1), new Fact.FactsDropped(3));
 
     assertThat(result.verdict()).isEqualTo(Verdict.NOT_KNOWN);
@@ -71,7 +71,7 @@ class LeaderPerTermTest {
   }
 
   @Test
-  void aSampledBeliefIsNotEvidence() {
+  void ignoresSampledLeaderBelief() {
     assertThat(
             result(new Fact.LeaderElected(N1, 2), new Fact.NodeLevels(Facts.N3, 2, N2, 1, 1, 1))
                 .verdict())

@@ -48,7 +48,7 @@ class LeaderlessServiceTest {
   }
 
   @Test
-  void onlyPeriodsThatLieWhollyInATimeWithoutALeaderCount() {
+  void countsOnlyFullyLeaderlessPeriods() {
     feed(
         health(true),
         period(figures(RequestKind.WRITE, 100, 0, 0, 0, 0)),
@@ -66,7 +66,7 @@ class LeaderlessServiceTest {
   }
 
   @Test
-  void readsOfAllKindsAreReadsAndAnOperatorsOwnAreNobodys() {
+  void countsAllReadKindsAndIgnoresAdminRequests() {
     feed(
         health(false),
         period(),
@@ -80,7 +80,7 @@ class LeaderlessServiceTest {
   }
 
   @Test
-  void whileThereIsALeaderNothingCounts() {
+  void countsNothingWhileLeaderExists() {
     feed(health(true), period(), period(figures(RequestKind.WRITE, 9, 9, 9, 9, 9)));
     assertThat(service.of(true)).isEqualTo(NOTHING);
   }

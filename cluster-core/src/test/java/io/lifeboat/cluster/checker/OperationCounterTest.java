@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class OperationCounterTest {
   @Test
-  void addsUpThePeriods() {
+  void sumsPeriods() {
     OperationCounter counter = new OperationCounter();
     feed(
         counter::accept,

@@ -39,7 +39,7 @@ class ReactionTrackerTest {
   }
 
   @Test
-  void withoutAFaultThereIsNoReaction() {
+  void reportsNoReactionWithoutFault() {
     at(1, asks(MessageKind.VOTE));
     at(2, new Fact.FirstWriteAcknowledged(N1, 1));
     at(3, fault(FaultPhase.RUNNING));
@@ -47,7 +47,7 @@ class ReactionTrackerTest {
   }
 
   @Test
-  void whatCameBeforeTheFaultIsNoReactionToIt() {
+  void ignoresEventsBeforeFault() {
     at(1, asks(MessageKind.VOTE));
     at(2, new Fact.FirstWriteAcknowledged(N1, 1));
     at(1_000, fault(FaultPhase.INJECTING));
@@ -55,7 +55,7 @@ class ReactionTrackerTest {
   }
 
   @Test
-  void theFirstThatNoticedCounts() {
+  void usesEarliestDetection() {
     at(1_000, fault(FaultPhase.INJECTING));
     at(1_001, fault(FaultPhase.RUNNING));
     at(1_002, asks(MessageKind.CONFIGURE));
@@ -70,7 +70,7 @@ class ReactionTrackerTest {
   }
 
   @Test
-  void anybodyMayNotice() {
+  void acceptsDetectionFromAnySource() {
     for (Fact noticed :
         List.of(
             asks(MessageKind.VOTE),
@@ -86,7 +86,7 @@ class ReactionTrackerTest {
   }
 
   @Test
-  void itIsGotOverWhenWritesAreAcknowledgedAndTheServiceIsThere() {
+  void recoveryRequiresAcknowledgedWriteAndAvailableService() {
     at(1_000, fault(FaultPhase.INJECTING));
     at(1_300, new Fact.ServiceUnavailable(1_010_000));
     assertThat(tracker.reaction().recoveredMs()).isNull();
@@ -97,14 +97,14 @@ class ReactionTrackerTest {
   }
 
   @Test
-  void aServiceThatNeverWentAwayIsGotOverWithTheFirstWrite() {
+  void recoversOnFirstWriteIfServiceStayedAvailable() {
     at(1_000, fault(FaultPhase.INJECTING));
     at(1_240, new Fact.FirstWriteAcknowledged(N2, 2));
     assertThat(tracker.reaction().recoveredMs()).isEqualTo(240);
   }
 
   @Test
-  void oneThatGoesAwayAgainIsNotGotOver() {
+  void secondOutageResetsRecovery() {
     at(1_000, fault(FaultPhase.INJECTING));
     at(1_300, new Fact.ServiceUnavailable(1_010_000));
     at(1_700, new Fact.ServiceAvailable(690));

@@ -31,7 +31,7 @@ class SafetyPropertiesTest {
   }
 
   @Test
-  void nothingIsBrokenInAClusterThatKeepsTheRules() {
+  void correctClusterViolatesNoProperty() {
     Map<SafetyProperty, Integer> held = new EnumMap<>(SafetyProperty.class);
     for (long seed = 0; seed < SEEDS; seed++) {
       RaftModel model = new RaftModel(seed);
@@ -52,7 +52,7 @@ class SafetyPropertiesTest {
   }
 
   @Test
-  void losingLevelsOnTheWayBreaksNothing() {
+  void droppedLevelFactsCauseNoFalseViolation() {
     for (long seed = 0; seed < SEEDS; seed++) {
       RaftModel model = new RaftModel(seed);
       model.run(STEPS);
@@ -99,7 +99,7 @@ class SafetyPropertiesTest {
 
   @ParameterizedTest(name = "{0} breaks {1}")
   @MethodSource("waysToBreakIt")
-  void whateverIsBrokenIsFound(String name, SafetyProperty broken, Predicate<RaftModel> how) {
+  void detectsEveryInjectedViolation(String name, SafetyProperty broken, Predicate<RaftModel> how) {
     int found = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
       RaftModel model = new RaftModel(seed);

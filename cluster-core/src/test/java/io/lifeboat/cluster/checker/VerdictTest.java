@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 
 class VerdictTest {
   @Test
-  void brokenOutweighsNotKnownOutweighsHolds() {
+  void ranksBrokenOverUnknownOverHolds() {
     assertThat(Verdict.overall(List.of(HOLDS, NOT_KNOWN, BROKEN))).isEqualTo(BROKEN);
     assertThat(Verdict.overall(List.of(HOLDS, NOT_KNOWN))).isEqualTo(NOT_KNOWN);
     assertThat(Verdict.overall(List.of(HOLDS, HOLDS))).isEqualTo(HOLDS);
   }
 
   @Test
-  void nothingCheckedIsNotKnown() {
+  void isUnknownWithoutChecks() {
     assertThat(Verdict.overall(List.of())).isEqualTo(NOT_KNOWN);
   }
 }

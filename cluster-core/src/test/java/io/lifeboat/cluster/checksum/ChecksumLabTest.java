@@ -37,7 +37,7 @@ class ChecksumLabTest {
     "XXH3_64, '', 2d06800538d394c2",
     "SHA_256, abc, ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
   })
-  void valuesAreThoseOfTheirDefinitions(ChecksumAlgorithm algorithm, String text, String expected) {
+  void checksumsMatchReferenceValues(ChecksumAlgorithm algorithm, String text, String expected) {
     byte[] value = algorithm.of(text.getBytes(StandardCharsets.US_ASCII));
     assertThat(HexFormat.of().formatHex(value)).isEqualTo(expected);
   }
@@ -51,12 +51,12 @@ class ChecksumLabTest {
   }
 
   @Test
-  void nothingMissesASingleFlippedBit() {
+  void everyAlgorithmDetectsSingleBitFlip() {
     assertThat(run(ErrorKind.ONE_BIT, 0).rows()).allMatch(row -> row.missed() == 0);
   }
 
   @Test
-  void theByteSumMissesEverySwap() {
+  void byteSumMissesAllSwaps() {
     for (ErrorKind kind : List.of(ErrorKind.SWAPPED_BYTES, ErrorKind.SWAPPED_BLOCKS)) {
       LabReport report = run(kind, 0);
       assertThat(report.counted()).isBetween(TRIALS / 2L, (long) TRIALS);
@@ -70,7 +70,7 @@ class ChecksumLabTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 8, 9, 16, 31, 32})
-  void cyclicCodesFindEveryBurstNoLongerThanThemselves(int bits) {
+  void crcDetectsAllBurstsUpToItsWidth(int bits) {
     LabReport report = run(ErrorKind.BURST, bits);
     assertThat(row(report, ChecksumAlgorithm.CRC_32).missed()).isZero();
     assertThat(row(report, ChecksumAlgorithm.CRC_32C).missed()).isZero();
@@ -79,7 +79,7 @@ class ChecksumLabTest {
 
   @ParameterizedTest
   @EnumSource(ErrorKind.class)
-  void whatIsMeasuredIsWhatTheorySays(ErrorKind kind) {
+  void measuredMissRatesMatchTheory(ErrorKind kind) {
     int[] bursts = {1, 2, 3, 7, 8, 9, 10, 16, 17, 40};
     for (int burst : kind == ErrorKind.BURST ? bursts : new int[] {0}) {
       LabReport report = run(kind, burst);
@@ -99,7 +99,7 @@ class ChecksumLabTest {
   @EnumSource(
       value = ChecksumAlgorithm.class,
       names = {"CRC_32", "CRC_32C"})
-  void aCyclicCodeNeverMissesTwoSwappedBytes(ChecksumAlgorithm crc) {
+  void crcDetectsAllTwoByteSwaps(ChecksumAlgorithm crc) {
     assertThat(Theory.of(crc, ErrorKind.SWAPPED_BYTES, 0, new byte[200]).rate()).isZero();
     // Every difference of two bytes at every distance; where they stand makes no difference.
     for (int distance = 1; distance < 64; distance++) {
@@ -158,7 +158,7 @@ class ChecksumLabTest {
   }
 
   @Test
-  void whatAMisdirectedWriteMayPutThereIsCounted() {
+  void computesMisdirectedWriteTheoryFromCandidateBlocks() {
     byte[] input = {1, 2, 3, 4};
     List<byte[]> others = List.of(new byte[] {4, 3, 2, 1}, new byte[] {9, 9, 9, 9}, input);
     LabReport report = new ChecksumLab(input, others).run(ErrorKind.MISDIRECTED_WRITE, 0, 10, 1, 0);
@@ -168,7 +168,7 @@ class ChecksumLabTest {
   }
 
   @Test
-  void manyDifferentPagesAreMissedAsOftenAsChanceHasIt() {
+  void missRateOverManyPagesMatchesChance() {
     long[] missed = new long[ChecksumAlgorithm.values().length];
     for (int i = 0; i < TRIALS; i++) {
       byte[] bytes = random(i);
@@ -189,7 +189,7 @@ class ChecksumLabTest {
   }
 
   @Test
-  void whatChangesNothingIsNoError() {
+  void skipsTrialsThatLeaveDataUnchanged() {
     byte[] equal = new byte[64];
     LabReport report = new ChecksumLab(equal, List.of()).run(ErrorKind.SWAPPED_BYTES, 0, 1_000, 1);
     assertThat(report.counted()).isZero();
@@ -197,7 +197,7 @@ class ChecksumLabTest {
   }
 
   @Test
-  void aMisdirectedWriteBringsWhatIsThereElsewhere() {
+  void misdirectedWriteSubstitutesAnotherBlock() {
     byte[] input = "the record that should be here".getBytes(StandardCharsets.US_ASCII);
     byte[] permuted = "eht record that should be here".getBytes(StandardCharsets.US_ASCII);
     LabReport report =
@@ -209,20 +209,20 @@ class ChecksumLabTest {
   }
 
   @Test
-  void theSameSeedMakesTheSameErrors() {
+  void sameSeedProducesSameErrors() {
     assertThat(run(ErrorKind.TWO_BITS, 0).rows().stream().map(LabReport.Row::missed))
         .isEqualTo(run(ErrorKind.TWO_BITS, 0).rows().stream().map(LabReport.Row::missed).toList());
   }
 
   @Test
-  void speedsAreMeasured() {
+  void measuresThroughput() {
     LabReport report = lab.run(ErrorKind.ONE_BIT, 0, 1, 1);
     assertThat(report.rows())
         .allMatch(row -> row.gbPerSecond() > 0.01 && row.gbPerSecond() < 1_000);
   }
 
   @Test
-  void whatCannotBeIsRefused() {
+  void rejectsInvalidArguments() {
     assertThatThrownBy(() -> new ChecksumLab(new byte[1], List.of()))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> run(ErrorKind.BURST, 0)).isInstanceOf(IllegalArgumentException.class);

@@ -53,7 +53,7 @@ class DigestVerdictTest {
   }
 
   @Property
-  void onlyWhoDiffersFromMoreThanHalfOfAllMembersIsSuspected(
+  void suspectsOnlyNodesDifferingFromClusterMajority(
       @ForAll("someDigests") List<String> digests, @ForAll @IntRange(max = 3) int silent) {
     int members = digests.size() + silent;
     Map<NodeId, String> reported = new HashMap<>();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class KeyDifferencesTest {
 
   @Property(tries = 60)
-  void findsExactlyTheKeysThatDifferAndLooksAtFew(
+  void findsOnlyDifferingKeysWithFewComparisons(
       @ForAll long seed,
       @ForAll @IntRange(max = 4_000) int keys,
       @ForAll @IntRange(max = 6) int changes) {
@@ -68,7 +68,7 @@ class KeyDifferencesTest {
   }
 
   @Test
-  void ofTenThousandKeysAHandfulIsComparedToFindOne() {
+  void findsOneOfTenThousandKeysWithFewComparisons() {
     TreeMap<String, Versioned> sound = new TreeMap<>();
     for (int i = 0; i < 10_000; i++) {
       sound.put("run-1/k" + i, new Versioned("value " + i, i, 1));
@@ -88,7 +88,7 @@ class KeyDifferencesTest {
   }
 
   @Test
-  void aKeyThatIsNotThereIsToldAsNothing() {
+  void reportsMissingKeyAsNull() {
     KeyDifferences found =
         KeyDifferences.between(
             tree(Map.of()), tree(Map.of("k", new Versioned("x".repeat(61), 3, 1))));

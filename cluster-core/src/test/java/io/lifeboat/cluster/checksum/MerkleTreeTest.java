@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class MerkleTreeTest {
 
   @Property(tries = 200)
-  void findsExactlyTheLeavesThatDifferWithFewComparisons(
+  void findsExactlyDifferingLeavesWithFewComparisons(
       @ForAll long seed, @ForAll @Size(max = 12) Set<@IntRange(max = 1023) Integer> changed) {
     long[] leaves = new java.util.Random(seed).longs(1024).toArray();
     MerkleTree one = MerkleTree.of(leaves);
@@ -32,7 +32,7 @@ class MerkleTreeTest {
   }
 
   @Test
-  void leavesThatChangePlacesChangeTheRoot() {
+  void swappingLeavesChangesRoot() {
     MerkleTree one = MerkleTree.of(new long[] {1, 2, 3, 4});
     assertThat(one.root()).isNotEqualTo(MerkleTree.of(new long[] {2, 1, 3, 4}).root());
     assertThat(one.root()).isNotEqualTo(MerkleTree.of(new long[] {3, 4, 1, 2}).root());
@@ -42,7 +42,7 @@ class MerkleTreeTest {
   }
 
   @Test
-  void onlyTreesOfOneShapeAreCompared() {
+  void comparesOnlyTreesOfSameShape() {
     assertThatThrownBy(() -> MerkleTree.of(new long[3]))
         .isInstanceOf(IllegalArgumentException.class);
     MerkleTree two = MerkleTree.of(new long[2]);

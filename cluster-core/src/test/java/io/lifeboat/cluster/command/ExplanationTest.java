@@ -13,14 +13,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ExplanationTest {
   @ParameterizedTest
   @EnumSource
-  void isFoundAgainInItsText(Explanation explanation) {
+  void roundTripsThroughText(Explanation explanation) {
     Object[] arguments = explanation.sampleArguments();
     assertThat(Explanation.find(explanation.with(arguments)))
         .contains(new Found(explanation, List.of(arguments)));
   }
 
   @Test
-  void hasAnotherExplanationAsAnArgument() {
+  void acceptsNestedExplanationAsArgument() {
     String reason =
         Explanation.FILES_LEFT_WITH_FINDINGS.with(
             Explanation.RECORDS_BEHIND.with(
@@ -46,7 +46,7 @@ class ExplanationTest {
   }
 
   @Test
-  void leavesUsersValuesAsTheyAre() {
+  void leavesUserValuesUnchanged() {
     for (String value : List.of("n1 is not running", "n2 is quarantined: x", "no value; a")) {
       String returned = new ReadAnswer(value, 7, null).words();
       assertThat(Explanation.find(returned))
@@ -69,7 +69,7 @@ class ExplanationTest {
   }
 
   @Test
-  void needsAllItsArguments() {
+  void requiresAllArguments() {
     assertThatThrownBy(Explanation.NOT_RUNNING::with).hasMessageContaining("1 arguments");
   }
 }

@@ -18,7 +18,7 @@ class ReadAnswerTest {
         "x (index 5)",
         "x (index 5), as n2 has it; may be behind"
       })
-  void whatIsSaidIsReadBack(String value) {
+  void roundTripsThroughText(String value) {
     ReadAnswer linearizable = new ReadAnswer(value, 7, null);
     ReadAnswer stale = new ReadAnswer(value, 7, NodeId.of(2));
     assertThat(ReadAnswer.of(new Outcome.Ok(linearizable.words()))).isEqualTo(linearizable);
@@ -26,7 +26,7 @@ class ReadAnswerTest {
   }
 
   @Test
-  void anAbsentKeyHasNoValue() {
+  void absentKeyHasNoValue() {
     ReadAnswer none = new ReadAnswer(null, 0, null);
     assertThat(none.words()).isEqualTo("no value");
     assertThat(ReadAnswer.of(new Outcome.Ok("no value"))).isEqualTo(none);
@@ -35,7 +35,7 @@ class ReadAnswerTest {
   }
 
   @Test
-  void withoutAnAnswerThereIsNone() {
+  void returnsNullForOutcomeWithoutAnswer() {
     assertThat(ReadAnswer.of(new Outcome.Fail(FailReason.NO_LEADER, "v (index 7)"))).isNull();
     assertThat(ReadAnswer.of(new Outcome.Info("v (index 7)"))).isNull();
     assertThat(ReadAnswer.of(Outcome.Ok.PLAIN)).isNull();

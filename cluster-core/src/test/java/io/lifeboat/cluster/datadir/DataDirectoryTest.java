@@ -23,7 +23,7 @@ class DataDirectoryTest {
   @TempDir Path temp;
 
   @Test
-  void aSecondInstanceIsRefusedAndTheFirstOneKeepsItsFiles() throws IOException {
+  void rejectsSecondInstanceAndKeepsExistingFiles() throws IOException {
     try (DataDirectory first = DataDirectory.open(temp, 5)) {
       assertThatThrownBy(() -> DataDirectory.open(temp, 5))
           .isInstanceOf(DataDirectoryException.class)
@@ -35,7 +35,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void aRefusedSecondInstanceDoesNotGiveBackTheLockOfTheFirst() throws Exception {
+  void rejectedSecondInstanceDoesNotReleaseLock() throws Exception {
     try (DataDirectory first = DataDirectory.open(temp, 5)) {
       assertThatThrownBy(() -> DataDirectory.open(temp, 5))
           .isInstanceOf(DataDirectoryException.class);
@@ -59,7 +59,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void aClusterOfAnotherSizeIsRefused() throws IOException {
+  void rejectsDifferentClusterSize() throws IOException {
     DataDirectory.open(temp, 3).close();
     assertThatThrownBy(() -> DataDirectory.open(temp, 5))
         .isInstanceOf(DataDirectoryException.class)
@@ -69,7 +69,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void aFileInThePlaceOfTheDirectoryIsRefusedInOneSentence() throws IOException {
+  void rejectsFileAsDirectoryWithOneSentenceMessage() throws IOException {
     Path file = Files.writeString(temp.resolve("file"), "not a directory");
     assertThatThrownBy(() -> DataDirectory.open(file, 5))
         .isInstanceOf(DataDirectoryException.class)
@@ -77,7 +77,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void aTemporaryDirectoryIsRemovedWithAllThatIsInIt() throws IOException {
+  void deletesTemporaryDirectoryRecursively() throws IOException {
     DataDirectory directory = DataDirectory.open(null, 5);
     Path root = directory.root();
     Files.createDirectories(root.resolve("n1"));
@@ -87,7 +87,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void whatAKilledProcessLeftBehindIsRemovedByTheNext() throws IOException {
+  void nextStartRemovesLeftoversOfKilledProcess() throws IOException {
     Path left = Files.createTempDirectory("lifeboat-cluster-");
     Files.writeString(left.resolve("lifeboat.lock"), "");
     try (DataDirectory next = DataDirectory.open(null, 5)) {
@@ -97,7 +97,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void aDirectoryThatAKilledProcessHadSetAsideIsRemovedByTheNext() throws IOException {
+  void nextStartRemovesSetAsideDirectoryOfKilledProcess() throws IOException {
     Path left = Files.createTempDirectory("lifeboat-cluster-");
     Files.writeString(Files.createDirectory(left.resolve("n1")).resolve("n1-1.log"), "log");
     Path claim = Files.createFile(left.resolveSibling(left.getFileName() + ".claim"));
@@ -109,7 +109,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void aDirectoryThatIsSetAsideSurvivesOtherStartsUntilItIsRemoved() throws IOException {
+  void setAsideDirectorySurvivesOtherStartsUntilRemoved() throws IOException {
     DataDirectory own = DataDirectory.open(null, 5);
     Path claim = own.root().resolveSibling(own.root().getFileName() + ".claim");
     own.leave();
@@ -130,7 +130,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void clustersThatStartTogetherClearUpOneAfterTheOther() throws Exception {
+  void concurrentStartsCleanUpSequentially() throws Exception {
     for (int left = 0; left < 20; left++) {
       Files.createFile(Files.createTempDirectory("lifeboat-cluster-").resolve("lifeboat.lock"));
     }

@@ -35,14 +35,14 @@ class BuiltInPolicyTest {
   }
 
   @Test
-  void whenAllIsWellItGivesEverything() {
+  void servesEverythingWhenHealthy() {
     assertThat(BuiltInPolicy.table(health(true, true, 200, 0.02)))
         .isEqualTo(BuiltInPolicy.everything());
     assertThat(BuiltInPolicy.everything()).isEqualTo(Tables.all(Treatment.FULL));
   }
 
   @Test
-  void underOverloadBatchMakesRoom() {
+  void shedsBatchRequestsUnderOverload() {
     PolicyTable table = BuiltInPolicy.table(health(true, true, 201, 0.5));
     for (RequestClass each : RequestClass.values()) {
       assertThat(table.treatment(each))
@@ -51,7 +51,7 @@ class BuiltInPolicyTest {
   }
 
   @Test
-  void onAFullDiskNothingIsWrittenAndEverythingRead() {
+  void fullDiskRejectsWritesAndServesReads() {
     PolicyTable table = BuiltInPolicy.table(health(true, true, 0, 0.019));
     for (RequestClass each : RequestClass.values()) {
       assertThat(table.treatment(each))
@@ -60,7 +60,7 @@ class BuiltInPolicyTest {
   }
 
   @Test
-  void whatCannotBeConfirmedYetWaits() {
+  void queuesRequestsAwaitingConfirmation() {
     PolicyTable table = BuiltInPolicy.table(health(true, false, 0, 0.5));
     for (RequestClass each : RequestClass.values()) {
       assertThat(table.treatment(each))
@@ -72,7 +72,7 @@ class BuiltInPolicyTest {
   }
 
   @Property
-  void theMoreImportantNeverGetsLess(
+  void higherPriorityNeverGetsWorseTreatment(
       @ForAll boolean quorum,
       @ForAll boolean leader,
       @ForAll @IntRange(max = 600) int queue,

@@ -28,7 +28,7 @@ class DecisionsTest {
   }
 
   @Test
-  void writesRefusedForWantOfAQuorumCanBeMadeToWait() {
+  void canQueueWritesRejectedForLackOfQuorum() {
     assertThat(decide(false, Map.of()).decision(WRITE))
         .isEqualTo(new Decision(Treatment.READ_ONLY, TreatmentCause.NO_QUORUM));
     assertThat(
@@ -38,7 +38,7 @@ class DecisionsTest {
   }
 
   @Test
-  void noSwitchPromisesAWriteWithoutAQuorum() {
+  void noSwitchServesWritesWithoutQuorum() {
     assertThat(
             decide(false, Map.of(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_OFF))
                 .decision(WRITE))
@@ -46,7 +46,7 @@ class DecisionsTest {
   }
 
   @Test
-  void aChosenLevelStandsInForThePolicy() {
+  void chosenLevelOverridesPolicy() {
     DecisionTable table =
         Decisions.decide(
             Tables.all(Treatment.SHED), ServiceLevel.REDUCED, Map.of(), Tables.health(true));
@@ -56,7 +56,7 @@ class DecisionsTest {
   }
 
   @Property(tries = 500)
-  void whateverIsAskedForTheFloorHolds(@ForAll long seed) {
+  void floorHoldsForAnyPolicyLevelAndSwitches(@ForAll long seed) {
     Random random = new Random(seed);
     Map<DegradeSwitch, SwitchPosition> positions = new EnumMap<>(DegradeSwitch.class);
     for (DegradeSwitch each : DegradeSwitch.values()) {

@@ -26,7 +26,7 @@ class DegradeSwitchesTest {
   }
 
   @Property(tries = 300)
-  void nothingChangesWhileThePolicyDecides(@ForAll long seed) {
+  void changesNothingWhilePolicyDecides(@ForAll long seed) {
     DecisionTable table = Tables.random(seed);
     assertThat(DegradeSwitches.force(table, Map.of())).isEqualTo(table);
     for (DegradeSwitch name : DegradeSwitch.values()) {
@@ -35,14 +35,14 @@ class DegradeSwitchesTest {
   }
 
   @Property(tries = 300)
-  void aSwitchThatIsForcedTwiceDoesNothingMore(
+  void forcingSwitchIsIdempotent(
       @ForAll long seed, @ForAll DegradeSwitch name, @ForAll SwitchPosition position) {
     DecisionTable once = with(Tables.random(seed), name, position);
     assertThat(with(once, name, position)).isEqualTo(once);
   }
 
   @Property(tries = 300)
-  void whatIsForcedOffIsNotShownAsOn(@ForAll long seed, @ForAll DegradeSwitch name) {
+  void forcedOffSwitchIsNotShownAsOn(@ForAll long seed, @ForAll DegradeSwitch name) {
     DecisionTable table = with(Tables.random(seed), name, SwitchPosition.FORCED_OFF);
     // Writes that are all shed are refused, whoever did it: no switch of its own undoes that.
     if (name != DegradeSwitch.READ_ONLY) {
@@ -51,7 +51,7 @@ class DegradeSwitchesTest {
   }
 
   @Property(tries = 300)
-  void aSwitchChangesOnlyWhatItSaysItDid(@ForAll long seed, @ForAll DegradeSwitch name) {
+  void switchIsRecordedAsCauseOfExactlyItsChanges(@ForAll long seed, @ForAll DegradeSwitch name) {
     DecisionTable before = Tables.random(seed);
     DecisionTable after = with(before, name, SwitchPosition.FORCED_ON);
     for (RequestClass request : RequestClass.values()) {
@@ -63,7 +63,7 @@ class DegradeSwitchesTest {
   }
 
   @Test
-  void eachSwitchForcedOnAHealthyServiceIsShownAsOn() {
+  void switchForcedOnHealthyServiceShowsAsOn() {
     for (DegradeSwitch name : DegradeSwitch.values()) {
       if (name != DegradeSwitch.QUEUE_WRITES) { // nothing waits while nothing is refused
         DecisionTable table =
@@ -74,7 +74,7 @@ class DegradeSwitchesTest {
   }
 
   @Test
-  void writesWaitInsteadOfBeingRefused() {
+  void queueWritesOverridesReadOnly() {
     DecisionTable table =
         DegradeSwitches.force(
             Tables.level(ServiceLevel.NORMAL),
@@ -90,7 +90,7 @@ class DegradeSwitchesTest {
   }
 
   @Test
-  void scansThatAreNotToBePausedAreServedThoughThePolicyShedsThem() {
+  void forcingScanPauseOffOverridesPolicyShedding() {
     DecisionTable reduced = Tables.level(ServiceLevel.REDUCED);
     assertThat(reduced.treatment(BATCH_SCAN)).isEqualTo(Treatment.SHED);
     DecisionTable table = with(reduced, DegradeSwitch.PAUSE_SCANS, SwitchPosition.FORCED_OFF);

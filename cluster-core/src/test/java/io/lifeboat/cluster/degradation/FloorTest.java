@@ -12,7 +12,7 @@ import net.jqwik.api.Property;
 class FloorTest {
 
   @Property(tries = 500)
-  void withoutAQuorumNothingThatNeedsOneIsPromised(@ForAll long seed) {
+  void neverServesQuorumRequestsWithoutQuorum(@ForAll long seed) {
     DecisionTable before = Tables.random(seed);
     DecisionTable table = Floor.under(before, Tables.health(false));
     for (RequestClass request : RequestClass.values()) {
@@ -26,7 +26,7 @@ class FloorTest {
   }
 
   @Property(tries = 500)
-  void adminIsServedWhateverAnybodyWants(@ForAll long seed, @ForAll boolean hasQuorum) {
+  void alwaysServesAdminRequests(@ForAll long seed, @ForAll boolean hasQuorum) {
     DecisionTable table = Floor.under(Tables.random(seed), Tables.health(hasQuorum));
     for (RequestClass request : RequestClass.values()) {
       if (request.kind() == RequestKind.ADMIN) {
@@ -36,7 +36,7 @@ class FloorTest {
   }
 
   @Property(tries = 500)
-  void withAQuorumEverythingElseIsLeftToThePolicy(@ForAll long seed) {
+  void defersToPolicyWithQuorum(@ForAll long seed) {
     DecisionTable before = Tables.random(seed);
     DecisionTable table = Floor.under(before, Tables.health(true));
     for (RequestClass request : RequestClass.values()) {
@@ -47,7 +47,7 @@ class FloorTest {
   }
 
   @Property(tries = 1)
-  void theFloorSaysThatItWasTheFloor() {
+  void reportsNoQuorumAsCause() {
     DecisionTable table =
         Floor.under(DecisionTable.of(Tables.all(Treatment.FULL)), Tables.health(false));
     assertThat(table.decision(RequestClass.values().getFirst()))
@@ -55,7 +55,7 @@ class FloorTest {
   }
 
   @Property(tries = 1)
-  void aStaleWriteIsNoWayAroundIt() {
+  void staleReadTreatmentDoesNotLetWritesBypassFloor() {
     DecisionTable table =
         Floor.under(DecisionTable.of(Tables.all(Treatment.STALE_READ)), Tables.health(false));
     for (RequestClass request : RequestClass.values()) {

@@ -42,7 +42,7 @@ class GatewayRulesTest {
   }
 
   @Test
-  void classYieldsOnlyIfLoadIsTheReason() throws Exception {
+  void classYieldsOnlyWhenCausedByLoad() throws Exception {
     for (Treatment each : new Treatment[] {Treatment.QUEUED, Treatment.SHED}) {
       assertThat(atEntry(when("h.queueDepth > 200", each), OVERLOADED, null))
           .isEqualTo(Treatment.FULL);
@@ -60,14 +60,14 @@ class GatewayRulesTest {
   }
 
   @Test
-  void sheddingWithoutAQueueIsStrict() throws Exception {
+  void sheddingWithoutQueueIsStrict() throws Exception {
     assertThat(
             atEntry(when("h.p99Millis > 1", Treatment.SHED), SampleHealth.HEALTHY.health(), null))
         .isEqualTo(Treatment.SHED);
   }
 
   @Test
-  void faultWithoutLoadLeavesTheTableStrict() throws Exception {
+  void faultWithoutLoadKeepsTableStrict() throws Exception {
     assertThat(atEntry("if h.queueDepth > 0 then return 'SHED' end", OVERLOADED, null))
         .isEqualTo(Treatment.SHED);
   }

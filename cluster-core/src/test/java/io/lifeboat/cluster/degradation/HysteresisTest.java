@@ -20,7 +20,7 @@ class HysteresisTest {
   }
 
   @Test
-  void degradesAtOnceAndComesBackAfterACalmWhile() {
+  void degradesImmediatelyAndRecoversAfterCalmPeriod() {
     assertThat(at(0, Treatment.FULL)).isEqualTo(Treatment.FULL);
     assertThat(at(100, Treatment.SHED)).isEqualTo(Treatment.SHED);
     assertThat(at(200, Treatment.FULL)).isEqualTo(Treatment.SHED);
@@ -29,7 +29,7 @@ class HysteresisTest {
   }
 
   @Test
-  void aRelapseBeginsTheWhileAnew() {
+  void relapseRestartsCalmPeriod() {
     at(0, Treatment.SHED);
     at(100, Treatment.FULL);
     at(CALM_MICROS - 100, Treatment.SHED);
@@ -38,7 +38,7 @@ class HysteresisTest {
   }
 
   @Test
-  void getsNoMoreThanTheLeastThatWasWantedMeanwhile() {
+  void recoversOnlyToWorstTreatmentDuringCalmPeriod() {
     at(0, Treatment.SHED);
     at(100, Treatment.FULL);
     at(200, Treatment.STALE_READ);
@@ -48,7 +48,7 @@ class HysteresisTest {
   }
 
   @Property(tries = 300)
-  void neverGivesMoreThanIsWanted(@ForAll long seed) {
+  void neverExceedsRequestedTreatment(@ForAll long seed) {
     Random random = new Random(seed);
     Hysteresis any = new Hysteresis(50);
     long now = 0;

@@ -18,7 +18,7 @@ class QueuePeakTest {
   }
 
   @Test
-  void longOverloadKeepsItsPeakUntilTheQueueWasEmptyForThreeSeconds() {
+  void holdsPeakUntilQueueIsEmptyForThreeSeconds() {
     measure(1, 250, true);
     assertThat(measure(600, 5, true)).isEqualTo(250);
     assertThat(measure(29, 0, true)).isEqualTo(250);
@@ -27,14 +27,14 @@ class QueuePeakTest {
   }
 
   @Test
-  void stallOfTheMachineIsSoonForgotten() {
+  void peakFromMachineStallExpiresQuickly() {
     micros += 5_000_000;
     assertThat(measure(1, 250, true)).isEqualTo(250);
     assertThat(measure(4, 0, true)).isZero();
   }
 
   @Test
-  void waitingForALeaderIsNoOverload() {
+  void waitingForLeaderIsNotOverload() {
     assertThat(measure(50, 250, false)).isEqualTo(250);
     assertThat(measure(1, 0, true)).isZero();
   }

@@ -17,12 +17,12 @@ class ServiceLevelsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aLevelsTableHasThatLevel(ServiceLevel level) {
+  void levelRoundTripsThroughTable(ServiceLevel level) {
     assertThat(ServiceLevels.of(Tables.level(level))).isEqualTo(level);
   }
 
   @Test
-  void eachLevelGivesNoClassMoreThanTheOneBefore() {
+  void lowerLevelNeverImprovesAnyClass() {
     // Read-only keeps the reads of batch, which reduced sheds, so the two are not compared.
     for (List<ServiceLevel> pair :
         List.of(
@@ -39,7 +39,7 @@ class ServiceLevelsTest {
   }
 
   @Test
-  void oneQueuedWriteIsEnoughNotToBeReadOnly() {
+  void oneQueuedWriteClassMeansReducedNotReadOnly() {
     RequestClass critical = Tables.of(RequestKind.WRITE, RequestPriority.CRITICAL);
     DecisionTable table =
         DecisionTable.of(
@@ -52,7 +52,7 @@ class ServiceLevelsTest {
   }
 
   @Test
-  void adminRequestsDoNotHideThatNobodyIsServed() {
+  void reportsEmergencyWhenOnlyAdminIsServed() {
     DecisionTable table =
         DecisionTable.of(
             Tables.policy(
@@ -61,7 +61,7 @@ class ServiceLevelsTest {
   }
 
   @Test
-  void onlyAnOperatorTakesTheServiceOutOfUse() {
+  void operatorCanSelectMaintenanceLevel() {
     assertThat(ServiceLevels.of(Decisions.byHand(ServiceLevel.MAINTENANCE, Map.of())))
         .isEqualTo(ServiceLevel.MAINTENANCE);
   }

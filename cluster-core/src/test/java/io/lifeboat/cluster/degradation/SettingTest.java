@@ -17,7 +17,7 @@ class SettingTest {
   }
 
   @Test
-  void nothingIsInForceAtFirst() {
+  void isInitiallyUnset() {
     assertThat(setting.current()).isNull();
     assertThat(setting.inForce(0)).isNull();
     assertThat(setting.isLocal()).isFalse();
@@ -25,7 +25,7 @@ class SettingTest {
   }
 
   @Test
-  void aLocalOneIsInForceUntilWhatIsReplicatedIsAsNew() {
+  void localValueAppliesUntilReplicatedValueCatchesUp() {
     ChosenLevel here = level(ServiceLevel.EMERGENCY, 1_000, null);
     setting.learn(level(ServiceLevel.REDUCED, 500, null));
     setting.turnHere(here);
@@ -45,7 +45,7 @@ class SettingTest {
   }
 
   @Test
-  void whatIsOverIsNotInForceAndIsStillKnown() {
+  void expiredValueIsInactiveButRetained() {
     ChosenLevel here = level(ServiceLevel.EMERGENCY, 1_000, 2_000L);
     setting.turnHere(here);
     assertThat(setting.inForce(1_999)).isEqualTo(here);
@@ -55,7 +55,7 @@ class SettingTest {
   }
 
   @Property
-  void whoeverTurnedItLaterWins(
+  void latestChangeWins(
       @ForAll @LongRange(min = 0, max = 9) long hereSince,
       @ForAll @LongRange(min = 0, max = 9) long thereSince,
       @ForAll boolean learnedFirst) {

@@ -18,14 +18,14 @@ class SwitchBoardTest {
   }
 
   @Test
-  void aPositionEndsByItself() {
+  void forcedPositionExpires() {
     board.learn(NAME, force(SwitchPosition.FORCED_ON, 1_000, 2_000L));
     assertThat(board.positions(1_999)).containsEntry(NAME, SwitchPosition.FORCED_ON);
     assertThat(board.positions(2_000)).isEmpty();
   }
 
   @Test
-  void whatIsTurnedHereHoldsUntilItIsReplicated() {
+  void localChangeAppliesUntilReplicated() {
     SwitchForce here = force(SwitchPosition.FORCED_ON, 1_000, null);
     board.turnHere(NAME, here);
     assertThat(board.positions(1_000)).containsEntry(NAME, SwitchPosition.FORCED_ON);
@@ -41,7 +41,7 @@ class SwitchBoardTest {
   }
 
   @Test
-  void whoeverTurnedItLaterWins() {
+  void latestChangeWins() {
     board.turnHere(NAME, force(SwitchPosition.FORCED_ON, 1_000, null));
     board.learn(NAME, force(SwitchPosition.AUTO, 1_500, null));
     assertThat(board.positions(1_600)).isEmpty();
@@ -49,7 +49,7 @@ class SwitchBoardTest {
   }
 
   @Test
-  void aPositionThatWouldEndBeforeItBeginsIsRefused() {
+  void rejectsExpiryNotAfterStart() {
     assertThatThrownBy(() -> force(SwitchPosition.FORCED_ON, 1_000, 1_000L))
         .isInstanceOf(IllegalArgumentException.class);
   }

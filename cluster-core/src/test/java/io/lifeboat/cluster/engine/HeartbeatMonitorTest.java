@@ -17,7 +17,7 @@ class HeartbeatMonitorTest {
   private final HeartbeatMonitor hearing = new HeartbeatMonitor(N1, 100, () -> nowMicros);
 
   @Test
-  void aFollowerSuspectsItsLeaderAloneUntilItHearsAnother() {
+  void followerMonitorsOnlyLastHeardLeader() {
     assertThat(hearing.suspicions(MEMBERS, false)).as("it has heard nobody").isEmpty();
     for (int i = 0; i < 20; i++) {
       hearing.heardLeader(N2);
@@ -43,7 +43,7 @@ class HeartbeatMonitorTest {
   }
 
   @Test
-  void aLeaderSuspectsWhoeverDoesNotAnswerFromTheTimeItLeads() {
+  void leaderSuspectsFollowersSilentSinceElection() {
     hearing.heardFollower(N2);
     passMs(60_000);
     hearing.leads();

@@ -29,19 +29,19 @@ class PhiAccrualTest {
     "10, 7.619853024e-24",
     "20, 2.753624119e-89"
   })
-  void phiIsTheLogarithmOfTheNormalTail(double z, double tail) {
+  void phiIsNegativeLogOfNormalTail(double z, double tail) {
     assertThat(PhiAccrual.phi(100 + 20 * z, 100, 20))
         .isCloseTo(-Math.log10(tail), within(1e-6 * Math.max(1, -Math.log10(tail))));
   }
 
   @Test
-  void neverLeavesItsRange() {
+  void phiStaysWithinBounds() {
     assertThat(PhiAccrual.phi(1e12, 100, 20)).isEqualTo(PhiAccrual.HIGHEST);
     assertThat(PhiAccrual.phi(0, 1e6, 20)).isZero();
   }
 
   @Property
-  void suspicionOnlyGrowsWhileItIsSilent(
+  void phiNeverDecreasesDuringSilence(
       @ForAll long seed, @ForAll @DoubleRange(min = 0, max = 5_000) double silentMs) {
     PhiAccrual detector = beating(seed, 100, 20);
     double last = 20_000;
@@ -52,7 +52,7 @@ class PhiAccrualTest {
   }
 
   @Property(tries = 50)
-  void aLivingOneIsSuspectedAsRarelyAsItSays(@ForAll long seed) {
+  void falsePositiveRateMatchesPhi(@ForAll long seed) {
     Random random = new Random(seed);
     PhiAccrual detector = new PhiAccrual(100, 1);
     double now = 0;
@@ -70,14 +70,14 @@ class PhiAccrualTest {
   }
 
   @Test
-  void aDeadOneIsFoundLongBeforeFiveIntervals() {
+  void detectsDeadNodeWithinFiveIntervals() {
     PhiAccrual detector = beating(7, 100, 5);
     assertThat(detector.phi(20_000 + 100)).isLessThan(1.5);
     assertThat(detector.phi(20_000 + 500)).isGreaterThan(8);
   }
 
   @Property(tries = 50)
-  void trafficBetweenHeartbeatsDoesNotMakeItImpatient(
+  void trafficBetweenHeartbeatsDoesNotShortenExpectedInterval(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 20) int betweenMs) {
     PhiAccrual detector = new PhiAccrual(100, 50);
     double now = 0;
@@ -90,7 +90,7 @@ class PhiAccrualTest {
   }
 
   @Test
-  void aLongSilenceDoesNotBecomeRegularity() {
+  void longSilenceDoesNotSkewExpectedInterval() {
     PhiAccrual detector = beating(3, 100, 5);
     double before = detector.phi(20_000 + 400);
     detector.onHeartbeat(20_000 + 60_000);
@@ -101,7 +101,7 @@ class PhiAccrualTest {
   }
 
   @Test
-  void silenceBeforeItWasToBeHeardTellsNothing() {
+  void ignoresSilenceBeforeMonitoringBegins() {
     PhiAccrual detector = new PhiAccrual(100, 50);
     assertThat(detector.phi(1e6)).isZero();
     detector.begin(1_000_000);

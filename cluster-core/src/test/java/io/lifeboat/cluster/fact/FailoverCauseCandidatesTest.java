@@ -17,7 +17,7 @@ class FailoverCauseCandidatesTest {
   }
 
   @Test
-  void aLeaderWhoseDiskHasSpaceAgainGivesWayForItsRestart() {
+  void attributesFailoverToRestartAfterDiskSpaceRecovers() {
     assertThat(causeAfter(new Fact.DiskSpace(N1, "/data", 1, 10))).isNull();
     assertThat(causeAfter(new Fact.DiskSpace(N1, "/data", 50, 10)))
         .isEqualTo(FailoverCause.RESTART);

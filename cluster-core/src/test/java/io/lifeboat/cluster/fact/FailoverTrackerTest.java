@@ -581,7 +581,7 @@ class FailoverTrackerTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("gaps")
-  void countsWhatClientsFelt(String behaviour, String facts, String expected) {
+  void measuresClientImpact(String behaviour, String facts, String expected) {
     FailoverTracker tracker = FailoverTracker.start();
     for (FactRecord record : parse(BEGIN + facts)) {
       tracker = tracker.next(record);
@@ -601,7 +601,7 @@ class FailoverTrackerTest {
   }
 
   @Test
-  void keepsTheLastHundredAndNumbersOn() {
+  void keepsLastHundredFailoversAndContinuesNumbering() {
     String facts =
         IntStream.rangeClosed(1, 130)
             .mapToObj(
@@ -629,7 +629,7 @@ class FailoverTrackerTest {
   }
 
   @Test
-  void levelsCostNothing() {
+  void nodeLevelsLeaveTrackerUnchanged() {
     FailoverTracker tracker = FailoverTracker.start();
     Fact levels = new Fact.NodeLevels(NodeId.of(1), 1, null, 1, 1, 1);
     assertThat(tracker.next(new FactRecord(1, 0, "n1", null, levels))).isSameAs(tracker);

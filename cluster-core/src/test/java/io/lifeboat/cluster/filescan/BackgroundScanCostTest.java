@@ -30,7 +30,7 @@ class BackgroundScanCostTest {
   private static final Duration TURN = Duration.ofSeconds(10);
 
   @Test
-  void scrubbingAndComparingCostLittle() throws Exception {
+  void scrubbingAndComparingHaveLowOverhead() throws Exception {
     WorkloadSettings full = new WorkloadSettings(true, 5_000, 50, 20_000, 100);
     ClusterConfig config = ClusterConfig.defaults(20_261_123).withSize(3).withWorkload(full);
     AtomicLong acknowledged = new AtomicLong();

@@ -57,7 +57,7 @@ class DispatchTest {
   // Order
 
   @Test
-  void underOverloadTheCriticalGoFirstAndBatchIsEvictedFirst() {
+  void overloadPrioritizesCriticalAndEvictsBatchFirst() {
     dispatch.arm(true, false);
     fillSessions();
     List<CompletableFuture<OperationResult>> batch = new ArrayList<>();
@@ -94,7 +94,7 @@ class DispatchTest {
   }
 
   @Test
-  void aFullQueueThatIsAnsweredAtOnceEmptiesItself() {
+  void fullQueueDrainsOnSynchronousResponses() {
     dispatch.arm(true, false);
     List<CompletableFuture<OperationResult>> all = fillSessions();
     for (int i = 0; i < Dispatch.QUEUE; i++) {
@@ -109,7 +109,7 @@ class DispatchTest {
   }
 
   @Test
-  void withoutLimitsNothingWaits() {
+  void queuesNothingWithoutLimits() {
     dispatch.arm(false, true);
     for (int i = 0; i < 3 * Dispatch.IN_FLIGHT; i++) {
       write(BATCH, "b" + i);
@@ -120,7 +120,7 @@ class DispatchTest {
   }
 
   @Test
-  void whoWaitsTooLongIsTold() {
+  void queuedRequestTimesOutAsOverloaded() {
     dispatch.arm(true, false);
     fillSessions();
     CompletableFuture<OperationResult> waiting = write(NORMAL, "n");
@@ -134,7 +134,7 @@ class DispatchTest {
   }
 
   @Test
-  void whatHasNoTimeLeftIsNotSentAnyMore() {
+  void doesNotSendExpiredRequest() {
     dispatch.arm(true, false);
     fillSessions();
     CompletableFuture<OperationResult> late = write(NORMAL, "late");
@@ -147,7 +147,7 @@ class DispatchTest {
   }
 
   @Test
-  void whatIsSentFromTheQueueHasOnlyTheTimeThatIsLeft() {
+  void dequeuedRequestGetsOnlyRemainingTimeout() {
     dispatch.arm(true, false);
     fillSessions();
     write(NORMAL, "n");
@@ -158,7 +158,7 @@ class DispatchTest {
   }
 
   @Test
-  void readsThatWaitGoToTheReplicasOnceTheirClassIsStale() {
+  void queuedReadsGoToReplicasOnceStaleReadsApply() {
     dispatch.arm(true, false);
     fillSessions();
     CompletableFuture<OperationResult> read = read(NORMAL, "r");
@@ -176,7 +176,7 @@ class DispatchTest {
   }
 
   @Test
-  void whatAnOperatorNeedsDoesNotQueue() {
+  void adminRequestsBypassQueue() {
     dispatch.arm(true, true);
     fillSessions();
     dispatch.carry(new RequestClass(RequestKind.ADMIN, BATCH), new Operation.Mark(7));
@@ -186,7 +186,7 @@ class DispatchTest {
   // Spare capacity
 
   @Test
-  void spareCapacityEndsWithAShortQueueOrAShortWait() {
+  void spareCapacityIsLimitedByQueueLengthAndWait() {
     dispatch.arm(true, false);
     fillSessions();
     for (int i = 1; i < Dispatch.SHORT_QUEUE; i++) {
@@ -208,7 +208,7 @@ class DispatchTest {
   // Retries
 
   @Test
-  void aWriteOfUnknownFateIsNeverSentAgain() {
+  void neverRetriesWriteWithUnknownOutcome() {
     dispatch.arm(true, true);
     CompletableFuture<OperationResult> write = write(CRITICAL, "w");
     sessions.answer(NOT_KNOWN);
@@ -218,7 +218,7 @@ class DispatchTest {
   }
 
   @Test
-  void whatHadNoEffectIsSentAgainAfterABackoffFourTimesAtMost() throws Exception {
+  void retriesWithBackoffUpToFourAttempts() throws Exception {
     dispatch.arm(true, true);
     CompletableFuture<OperationResult> write = write(NORMAL, "w");
     for (int attempt = 1; attempt < 4; attempt++) {
@@ -239,7 +239,7 @@ class DispatchTest {
   }
 
   @Test
-  void aReadWithoutAnAnswerIsAskedAgainWhateverTheLimits() throws Exception {
+  void retriesUnansweredReadRegardlessOfLimits() throws Exception {
     for (boolean limits : new boolean[] {true, false}) {
       dispatch.arm(limits, true);
       CompletableFuture<OperationResult> read = read(NORMAL, "r");
@@ -253,7 +253,7 @@ class DispatchTest {
   }
 
   @Test
-  void nothingIsSentAgainWhileRetriesAreNotArmed() {
+  void doesNotRetryWhenRetriesAreDisabled() {
     dispatch.arm(true, false);
     CompletableFuture<OperationResult> read = read(NORMAL, "r");
     assertThat(sessions.limitsMs).containsExactly(TIMEOUT_MS);
@@ -262,7 +262,7 @@ class DispatchTest {
   }
 
   @Test
-  void nothingIsSentAgainAfterTheDeadline() throws Exception {
+  void doesNotRetryAfterDeadline() throws Exception {
     dispatch.arm(true, true);
     CompletableFuture<OperationResult> hopeless = read(NORMAL, "hopeless");
     sessions.passMs(TIMEOUT_MS - 10);
@@ -280,7 +280,7 @@ class DispatchTest {
   }
 
   @Test
-  void nothingIsSentAgainWithoutABudget() {
+  void doesNotRetryWhenBudgetIsExhausted() {
     dispatch.arm(true, true);
     int spare = dispatch.budget().left();
     // Each of these requests adds a tenth of a retry and wants a whole one.
@@ -304,7 +304,7 @@ class DispatchTest {
   // The breaker
 
   @Test
-  void theBreakerOpensWhenHalfOfTwentyCameToNothingAndProbesCloseIt() {
+  void breakerOpensWhenHalfFailAndClosesAfterProbes() {
     dispatch.arm(true, false);
     for (int i = 0; i < 19; i++) {
       write(NORMAL, "w" + i);
@@ -345,7 +345,7 @@ class DispatchTest {
   }
 
   @Test
-  void probesThatComeToNothingOpenItAgainAndOnesThatSayNothingGiveTheirPlaceBack() {
+  void failedProbesReopenBreakerAndInconclusiveProbesReleasePermits() {
     openBreaker();
     sessions.passMs(2_001);
     for (int i = 0; i < 20; i++) {
@@ -362,7 +362,7 @@ class DispatchTest {
   }
 
   @Test
-  void whatWasSentBeforeItOpenedIsNoProbe() {
+  void requestsSentBeforeBreakerOpenedAreNotProbes() {
     dispatch.arm(true, false);
     List<CompletableFuture<OperationResult>> old = new ArrayList<>();
     for (int i = 0; i < Dispatch.IN_FLIGHT; i++) {
@@ -395,7 +395,7 @@ class DispatchTest {
   }
 
   @Test
-  void fewerThanHalfDoNotOpenIt() {
+  void breakerStaysClosedBelowFiftyPercentFailures() {
     dispatch.arm(true, false);
     for (int i = 0; i < 100; i++) {
       write(CRITICAL, "w" + i);
@@ -406,7 +406,7 @@ class DispatchTest {
   }
 
   @Test
-  void lookingAtTheBreakerChangesNothing() {
+  void viewingBreakerHasNoSideEffects() {
     openBreaker();
     sessions.passMs(2_001);
     BreakerView before = breaker.view();
@@ -420,7 +420,7 @@ class DispatchTest {
   }
 
   @Test
-  void withoutLimitsTheBreakerHasNoSay() {
+  void bypassesBreakerWithoutLimits() {
     openBreaker();
     dispatch.arm(false, false);
     assertThat(write(NORMAL, "w")).isNotDone();
@@ -430,7 +430,7 @@ class DispatchTest {
 
   /** A thread of the library would keep the process alive. */
   @Test
-  void theBreakerStartsNoThreadThatOutlastsTheProgram() {
+  void breakerStartsOnlyDaemonThreads() {
     openBreaker();
     sessions.passMs(2_001);
     write(NORMAL, "probe");
@@ -443,7 +443,7 @@ class DispatchTest {
   // The end
 
   @Test
-  void atTheEndAllThatWaitsEnds() throws Exception {
+  void closeFailsAllWaitingRequests() throws Exception {
     dispatch.arm(true, true);
     CompletableFuture<OperationResult> backingOff = read(CRITICAL, "again");
     sessions.answer(NO_LEADER);
@@ -463,7 +463,7 @@ class DispatchTest {
   }
 
   @Test
-  void aTimerThatTakesNothingAnyMoreEndsTheRequest() {
+  void failsRequestWhenRetryTimerIsShutDown() {
     dispatch.arm(true, true);
     timer.shutdownNow();
     CompletableFuture<OperationResult> read = read(NORMAL, "r");

@@ -119,7 +119,7 @@ class EveryRequestEndsTest {
   }
 
   @Property(tries = 300)
-  void onceAndIsCountedOnce(
+  void completesAndCountsEachRequestOnce(
       @ForAll long seed,
       @ForAll @IntRange(min = 1, max = 600) int steps,
       @ForAll boolean limits,
@@ -209,7 +209,7 @@ class EveryRequestEndsTest {
   }
 
   @Test
-  void alsoWhenAskingFails() throws Exception {
+  void completesRequestsWhenSubmissionFails() throws Exception {
     Run run = new Run();
     Gateway broken =
         new Gateway(
@@ -252,7 +252,7 @@ class EveryRequestEndsTest {
 
   @Test
   @Timeout(300)
-  void alsoWhenManyThreadsAskAndOthersAnswer() throws Exception {
+  void completesRequestsUnderConcurrentLoad() throws Exception {
     Run run = new Run();
     try (ExecutorService answering = Executors.newFixedThreadPool(3);
         ExecutorService asking = Executors.newFixedThreadPool(4)) {
@@ -305,7 +305,7 @@ class EveryRequestEndsTest {
   }
 
   @Test
-  void aWriteIsNeverStale() {
+  void rejectsWriteUnderStaleReadTreatment() {
     Run run = new Run();
     try {
       run.gateway.decide(GatewayRules.strict(table(request -> Treatment.STALE_READ)));

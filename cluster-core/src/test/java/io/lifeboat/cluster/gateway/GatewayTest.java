@@ -49,7 +49,7 @@ class GatewayTest {
   }
 
   @Test
-  void talliesAddUpOverPeriods() {
+  void talliesAccumulateAcrossPeriods() {
     write();
     read();
     answer(ok(1));
@@ -82,7 +82,7 @@ class GatewayTest {
   }
 
   @Test
-  void theTallyBeforeAFirstWriteLeavesItOut() {
+  void tallyPrecedingFirstWriteExcludesThatWrite() {
     write();
     answer(ok(1));
     read();
@@ -98,7 +98,7 @@ class GatewayTest {
   }
 
   @Test
-  void whatIsNotKnownIsToldOnceAPeriodByLeader() {
+  void reportsUnknownOutcomesOncePerPeriodByLeader() {
     write();
     write();
     write();
@@ -119,7 +119,7 @@ class GatewayTest {
   }
 
   @Test
-  void saysNothingTwiceWhileNobodyAsks() {
+  void emitsNoDuplicateReportsWhileIdle() {
     gateway.report();
     int told = facts.told.size();
     gateway.report();

@@ -50,7 +50,7 @@ class LowRateTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 10})
-  void theBreakerClosesOnceProbesWereAnsweredHoweverSeldomTheyCome(int perSecond) {
+  void breakerClosesAfterSuccessfulProbesAtAnyRate(int perSecond) {
     dispatch.arm(true, false);
     openBreaker();
     sessions.answerAtOnce(operation -> OK);
@@ -69,7 +69,7 @@ class LowRateTest {
   }
 
   @Test
-  void aBreakerThatNoRequestHasAskedForLongIsClosed() {
+  void openBreakerClosesAfterIdlePeriod() {
     dispatch.arm(true, false);
     openBreaker();
     passMs(10_000);
@@ -83,7 +83,7 @@ class LowRateTest {
   }
 
   @Test
-  void aHalfOpenBreakerWithTooFewProbesIsClosedWhenTheLoadStops() {
+  void halfOpenBreakerClosesWhenLoadStops() {
     dispatch.arm(true, false);
     openBreaker();
     passMs(2_100);
@@ -98,7 +98,7 @@ class LowRateTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void everyRequestGetsAllItsAttemptsHoweverLongItTakes(int perSecond) throws Exception {
+  void everyRequestGetsAllAttemptsDuringLongOutage(int perSecond) throws Exception {
     dispatch.arm(false, true);
     sessions.answerAtOnce(operation -> NO_LEADER);
     for (int i = 0; i < SECONDS * perSecond; i++) {
@@ -113,7 +113,7 @@ class LowRateTest {
   }
 
   @Test
-  void theBudgetThatTimeGivesIsSmall() {
+  void timeBasedRetryBudgetIsCapped() {
     RetryBudget budget = new RetryBudget(sessions::nanos);
     sessions.passMs(3_600_000);
     int taken = 0;

@@ -52,7 +52,7 @@ class OverloadTest {
 
   @ParameterizedTest
   @MethodSource("overloads")
-  void steadyOverloadReducesOnceAndUsesTheCapacity(String policy, Load load) throws Exception {
+  void steadyOverloadDegradesOnceAndUsesFullCapacity(String policy, Load load) throws Exception {
     SimulatedBurst burst = run(policy, load.burst());
 
     assertThat(burst.levels).containsExactly(REDUCED, NORMAL);
@@ -65,13 +65,13 @@ class OverloadTest {
 
   @ParameterizedTest
   @FieldSource("POLICIES")
-  void loadBelowTheCapacityDegradesNothing(String policy) throws Exception {
+  void loadBelowCapacityCausesNoDegradation(String policy) throws Exception {
     assertThat(run(policy, new SimulatedBurst(1_000, 900, MIXED)).levels).isEmpty();
   }
 
   @ParameterizedTest
   @FieldSource("POLICIES")
-  void criticalRequestsBeyondTheCapacityCauseNoOutage(String policy) throws Exception {
+  void criticalRequestsBeyondCapacityCauseNoOutage(String policy) throws Exception {
     SimulatedBurst burst = run(policy, new SimulatedBurst(200, 5_000, MIXED));
 
     assertThat(burst.levels).containsExactly(REDUCED, NORMAL);
@@ -82,7 +82,7 @@ class OverloadTest {
 
   @ParameterizedTest
   @FieldSource("POLICIES")
-  void killedLeaderCostsOnlyItsElection(String policy) throws Exception {
+  void killedLeaderCausesOutageOnlyDuringElection(String policy) throws Exception {
     for (int capacity : new int[] {1_000, 4_500}) {
       SimulatedBurst burst = new SimulatedBurst(capacity, 5_000, MIXED);
       burst.killsLeader = true;
@@ -111,7 +111,7 @@ class OverloadTest {
   }
 
   @Test
-  void findsAQueueThatDoesNotDrain() throws Exception {
+  void detectsQueueThatNeverDrains() throws Exception {
     SimulatedBurst burst = new SimulatedBurst(1_000, 2_000, RequestMix.PLAIN);
     burst.defect = Defect.NO_CLASS_YIELDS;
     run("conservative", burst);
@@ -121,7 +121,7 @@ class OverloadTest {
   }
 
   @Test
-  void findsAPolicyThatFlaps() throws Exception {
+  void detectsFlappingPolicy() throws Exception {
     SimulatedBurst burst = new SimulatedBurst(1_000, 1_500, MIXED);
     burst.defect = Defect.POLICY_SEES_MOMENTARY_QUEUE;
 

@@ -18,7 +18,7 @@ class RequestQueueTest {
   private static final long NEVER = Long.MAX_VALUE / 2;
 
   @Test
-  void theMoreImportantComesFirstAndThenTheEarlier() {
+  void ordersByPriorityThenArrival() {
     RequestQueue<String> queue = new RequestQueue<>(10, 0);
     queue.offer(BATCH, "b1", NEVER);
     queue.offer(NORMAL, "n1", NEVER);
@@ -30,7 +30,7 @@ class RequestQueueTest {
   }
 
   @Test
-  void onlyCriticalRequestsUseTheReserve() {
+  void onlyCriticalRequestsUseReserve() {
     RequestQueue<String> queue = new RequestQueue<>(1, 1);
     queue.offer(NORMAL, "n1", NEVER);
     assertThat(queue.offer(NORMAL, "n2", NEVER)).isEqualTo("n2");
@@ -46,7 +46,7 @@ class RequestQueueTest {
   }
 
   @Test
-  void whoMattersMoreTakesThePlaceOfTheNewestThatMattersLeast() {
+  void higherPriorityEvictsNewestLowestPriorityRequest() {
     RequestQueue<String> queue = new RequestQueue<>(3, 0);
     queue.offer(BATCH, "b1", NEVER);
     queue.offer(BATCH, "b2", NEVER);
@@ -61,7 +61,7 @@ class RequestQueueTest {
   }
 
   @Test
-  void whoWaitedTooLongIsTakenOut() {
+  void removesExpiredRequests() {
     RequestQueue<String> queue = new RequestQueue<>(3, 0);
     queue.offer(NORMAL, "late", 10);
     queue.offer(CRITICAL, "patient", 20);
@@ -74,7 +74,7 @@ class RequestQueueTest {
   private record Numbered(int number, RequestPriority priority) {}
 
   @Property(tries = 300)
-  void nobodyIsLostNobodyIsDoubledAndTheBoundHolds(
+  void staysBoundedWithoutLosingOrDuplicatingRequests(
       @ForAll @IntRange(min = 1, max = 8) int capacity, @ForAll List<RequestPriority> arrivals) {
     RequestQueue<Numbered> queue = new RequestQueue<>(capacity, 0);
     List<Numbered> came = new ArrayList<>();

@@ -32,7 +32,7 @@ class WaitingRequestsTest {
   private final WaitingRequests holding = new WaitingRequests(PATIENCE_MS, sessions::nanos);
 
   @Test
-  void whatWaitsIsServedOnceItsClassIs() {
+  void servesHeldRequestsOnceClassIsAllowed() {
     CompletableFuture<OperationResult> write = hold(WRITE, "w");
     CompletableFuture<OperationResult> read = hold(READ, "r");
     release(request -> Treatment.QUEUED);
@@ -52,7 +52,7 @@ class WaitingRequestsTest {
   }
 
   @Test
-  void whatWaitsIsRefusedWithTheReasonOnceItsClassIs() {
+  void failsHeldRequestsWithReasonOnceClassIsRejected() {
     CompletableFuture<OperationResult> write = hold(WRITE, "w");
     CompletableFuture<OperationResult> read = hold(READ, "r");
     release(request -> request.equals(WRITE) ? Treatment.READ_ONLY : Treatment.SHED);
@@ -64,7 +64,7 @@ class WaitingRequestsTest {
   }
 
   @Test
-  void patienceEnds() {
+  void heldRequestTimesOut() {
     CompletableFuture<OperationResult> write = hold(WRITE, "w");
     sessions.passMs(PATIENCE_MS - 1);
     release(request -> Treatment.QUEUED);
@@ -78,7 +78,7 @@ class WaitingRequestsTest {
   }
 
   @Test
-  void theMoreImportantAreServedFirstAndTakeThePlaceOfTheLess() {
+  void higherPriorityIsServedFirstAndEvictsLower() {
     List<CompletableFuture<OperationResult>> batch = new ArrayList<>();
     for (int i = 0; i < WaitingRequests.CAPACITY; i++) {
       batch.add(hold(new RequestClass(RequestKind.WRITE, RequestPriority.BATCH), "b" + i));
@@ -95,7 +95,7 @@ class WaitingRequestsTest {
   }
 
   @Test
-  void atTheEndNothingWaitsAnyMore() {
+  void closeFailsHeldAndLaterRequests() {
     CompletableFuture<OperationResult> write = hold(WRITE, "w");
     holding.close();
     assertThat(write).isCompletedWithValue(AskedSessions.fail(Reason.CLOSED));

@@ -23,7 +23,7 @@ class FactJsonTest {
   private static final String GOLDEN = "every-kind.jsonl";
 
   @Test
-  void writesEveryKindAsTheGoldenFileSays() throws IOException {
+  void outputMatchesGoldenFileForEveryKind() throws IOException {
     String lines =
         SampleFacts.all().stream()
             .map(FactJson::toLine)
@@ -35,14 +35,14 @@ class FactJsonTest {
   }
 
   @Test
-  void readsEveryKindBackFromTheGoldenFile() throws IOException {
+  void readsEveryKindFromGoldenFile() throws IOException {
     List<FactRecord> read = golden().lines().map(FactJson::fromLine).toList();
 
     assertThat(read).isEqualTo(SampleFacts.all());
   }
 
   @Test
-  void samplesHoldEveryKindOfFactCommandAndOutcome() {
+  void samplesCoverEveryFactCommandAndOutcomeKind() {
     Set<Class<?>> seen =
         SampleFacts.all().stream()
             .map(FactRecord::fact)
@@ -65,7 +65,7 @@ class FactJsonTest {
   }
 
   @Test
-  void anyFactOfAnyKindSurvivesTheTrip() throws ReflectiveOperationException {
+  void roundTripsRandomFactsOfEveryKind() throws ReflectiveOperationException {
     RandomFacts random = new RandomFacts(20_260_401);
     for (int round = 1; round <= 40; round++) {
       for (Class<?> kind : FactJson.kinds(Fact.class)) {
@@ -106,7 +106,7 @@ class FactJsonTest {
             + " 1|follows",
         "{\"sequence\":1,|ends too early",
       })
-  void refusesWhatIsNotExactlyOneFact(String line, String named) {
+  void rejectsMalformedFactLine(String line, String named) {
     assertThatThrownBy(() -> FactJson.fromLine(line))
         .isInstanceOf(MalformedFactException.class)
         .hasMessageContaining(named);

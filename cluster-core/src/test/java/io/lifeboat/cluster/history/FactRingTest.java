@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class FactRingTest {
   @Test
-  void keepsTheLatestAndCountsWhatItDropped() {
+  void keepsLatestFactsAndCountsDropped() {
     List<FactRecord> facts = SampleFacts.all();
     FactRing ring = new FactRing(3);
     facts.forEach(ring::onFact);
@@ -18,7 +18,7 @@ class FactRingTest {
   }
 
   @Test
-  void dropsNothingWhileThereIsRoom() {
+  void dropsNothingBelowCapacity() {
     FactRing ring = new FactRing(1_000);
     SampleFacts.all().forEach(ring::onFact);
 

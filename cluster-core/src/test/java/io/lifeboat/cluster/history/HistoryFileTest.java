@@ -35,7 +35,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void readsBackWhatWasWritten() throws IOException {
+  void roundTripsFacts() throws IOException {
     write(SampleFacts.all(), HistoryWriter.DEFAULT_MAX_BYTES, 1_000);
     History history = HistoryReader.read(file);
 
@@ -46,7 +46,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void levelsReachTheFileWithoutAnEventOrAnEnd() throws IOException {
+  void flushesLevelsWithoutEventOrClose() throws IOException {
     NodeId node = NodeId.of(1);
     Fact levels = new Fact.NodeLevels(node, 1, node, 7, 7, 7);
     try (HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES)) {
@@ -59,7 +59,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void readsWhatOtherProgramsMakeOfIt() throws IOException {
+  void readsFileReformattedByOtherTools() throws IOException {
     write(SampleFacts.all(), HistoryWriter.DEFAULT_MAX_BYTES, 1_000);
     String text = Files.readString(file);
     String otherOrder =
@@ -108,7 +108,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void beginsWithAVersionedHeaderThatNamesNoMachine() throws IOException {
+  void writesVersionedHeaderWithoutHostDetails() throws IOException {
     write(List.of(), HistoryWriter.DEFAULT_MAX_BYTES, 1_000);
 
     assertThat(Files.readAllLines(file))
@@ -118,7 +118,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void notesWhereFactsAreMissing() throws IOException {
+  void recordsNoteForMissingFacts() throws IOException {
     List<FactRecord> facts = new ArrayList<>(SampleFacts.all());
     facts.subList(3, 6).clear();
     write(facts, HistoryWriter.DEFAULT_MAX_BYTES, 1_000);
@@ -130,7 +130,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void everyFactThatFoundNoRoomInTheQueueIsAccountedFor() throws IOException {
+  void accountsForEveryFactDroppedByFullQueue() throws IOException {
     int offered = 20_000;
     HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES, 4, NOON);
     try (writer) {
@@ -152,7 +152,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void leavesOutOperationsThenLevelsAndEventsOnlyAtTheBound() throws IOException {
+  void sizeLimitDropsOperationsThenLevelsThenEvents() throws IOException {
     long maxBytes = 20_000;
     List<FactRecord> facts = new ArrayList<>();
     for (int i = 1; i <= 200; i++) {
@@ -189,7 +189,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void aTornLastLineIsLeftOutAndNamed() throws IOException {
+  void skipsAndReportsTornLastLine() throws IOException {
     write(SampleFacts.all(), HistoryWriter.DEFAULT_MAX_BYTES, 1_000);
     List<String> lines = Files.readAllLines(file);
     String kept = String.join("\n", lines.subList(0, 6)) + "\n";
@@ -200,14 +200,14 @@ class HistoryFileTest {
   }
 
   @Test
-  void aHistoryStillBeingWrittenIsOpen() throws IOException {
+  void reportsUnfinishedHistoryAsOpen() throws IOException {
     Files.writeString(file, "{\"lifeboatHistory\":1}\n" + FactJson.toLine(killed(1)) + "\n");
 
     assertThat(HistoryReader.read(file).end()).isEqualTo(History.End.OPEN);
   }
 
   @Test
-  void aDamagedLineIsRefusedWithItsPlace() throws IOException {
+  void rejectsDamagedLineAndReportsPosition() throws IOException {
     damageLine(4);
 
     assertThatThrownBy(() -> HistoryReader.read(file))
@@ -216,7 +216,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void canBeReadUpToTheDamage() throws IOException {
+  void readsUpToDamagedLine() throws IOException {
     damageLine(4);
     History history = HistoryReader.readUpToDamage(file);
 
@@ -226,7 +226,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void aFactOutOfOrderIsDamage() throws IOException {
+  void rejectsOutOfOrderFact() throws IOException {
     String line = FactJson.toLine(killed(7)) + "\n";
     Files.writeString(file, "{\"lifeboatHistory\":1}\n" + line + line);
 
@@ -235,7 +235,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void whatFollowsTheClosingLineIsDamage() throws IOException {
+  void rejectsContentAfterClosingLine() throws IOException {
     write(List.of(killed(1)), HistoryWriter.DEFAULT_MAX_BYTES, 10);
     Files.writeString(file, Files.readString(file) + FactJson.toLine(killed(2)) + "\n");
 
@@ -244,7 +244,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void refusesAnotherVersionAnEmptyFileAndAnyOtherFile() throws IOException {
+  void rejectsUnknownVersionAndEmptyOrUnrelatedFiles() throws IOException {
     Files.writeString(file, "{\"lifeboatHistory\":2}\n");
     assertThatThrownBy(() -> HistoryReader.open(file))
         .hasMessage("run.jsonl:1:1: version 2 of the format is not known here, only version 1");
@@ -261,7 +261,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void aFileThatCannotBeWrittenIsSaidAtOnce() {
+  void failsFastOnUnwritableFile() {
     assertThatThrownBy(() -> HistoryWriter.open(directory, 1_000)).isInstanceOf(IOException.class);
   }
 
@@ -293,7 +293,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void failureReachesAListenerThatComesLater() throws IOException {
+  void notifiesLateListenerOfFailure() throws IOException {
     HistoryWriter writer =
         HistoryWriter.open(
             file,
@@ -312,7 +312,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void readsLinesLongerThanTheBufferButNoEndlessOne() throws IOException {
+  void readsLinesLongerThanBufferUpToLimit() throws IOException {
     String padded = FactJson.toLine(killed(1)) + " ".repeat(200_000);
     Files.writeString(file, "{\"lifeboatHistory\":1}\n" + padded + "\n" + " ".repeat(5_000_000));
 

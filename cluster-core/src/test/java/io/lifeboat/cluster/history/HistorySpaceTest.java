@@ -16,7 +16,7 @@ class HistorySpaceTest {
   private final HistorySpace space = new HistorySpace(HistoryWriter.DEFAULT_MAX_BYTES, () -> free);
 
   @Test
-  void dayAndAMillionMoreWritesFitWhole() {
+  void fitsFullDayPlusMillionWrites() {
     long day = 8 * 60 * 1_700_000L;
     long millionWrites = 1_000_000 * 250L;
 
@@ -25,7 +25,7 @@ class HistorySpaceTest {
   }
 
   @Test
-  void nearlyFullDiskLeavesOnlyEvents() {
+  void keepsOnlyEventsWhenDiskIsNearlyFull() {
     assertThat(space.grewTo(HistorySpace.DISK_CHECK_BYTES)).isNull();
     free = HistorySpace.DISK_RESERVE - 1;
 

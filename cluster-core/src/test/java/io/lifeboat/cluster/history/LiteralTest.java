@@ -9,7 +9,7 @@ class LiteralTest {
   private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
 
   @Test
-  void everyByteOfATextOfAnyLengthIsComparedAndNoOther() {
+  void comparesExactlyLiteralBytesAtAnyLength() {
     for (int length = 1; length <= LETTERS.length(); length++) {
       String text = LETTERS.substring(0, length);
       Literal literal = new Literal(text);

@@ -46,7 +46,7 @@ class WrittenFactsTest {
           Fact.SwitchChanged.class);
 
   @Test
-  void whatIsReadIsWhatFactJsonReads() throws ReflectiveOperationException {
+  void parsesSameFactsAsFactJson() throws ReflectiveOperationException {
     RandomFacts random = new RandomFacts(7);
     for (Class<?> kind : FactJson.kinds(Fact.class)) {
       for (int i = 1; i <= 20; i++) {
@@ -60,7 +60,7 @@ class WrittenFactsTest {
   }
 
   @Test
-  void theSamplesOfFrequentFactsAreAllRead() {
+  void parsesAllFrequentFactSamples() {
     for (FactRecord fact : SampleFacts.all()) {
       if (FREQUENT.contains(fact.fact().getClass())) {
         assertThat(read(FactJson.toLine(fact))).as(FactJson.toLine(fact)).isEqualTo(fact);
@@ -69,7 +69,7 @@ class WrittenFactsTest {
   }
 
   @Test
-  void aDecimalIsReadAsJavaReadsIt() {
+  void decimalParsingMatchesParseDouble() {
     Random random = new Random(5);
     int direct = 0;
     for (int i = 0; i < 20_000; i++) {
@@ -89,7 +89,7 @@ class WrittenFactsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1", "1.", ".5", "01.5", "1.5.2", "-1.5", "1.0E-4"})
-  void otherNumbersAreLeftToFactJson(String phi) {
+  void defersOtherNumberFormatsToFactJson(String phi) {
     assertThat(read(withPhi(phi))).isNull();
   }
 
@@ -102,7 +102,7 @@ class WrittenFactsTest {
 
   /** One changed byte is either refused by both, or read in the same way by both. */
   @Test
-  void whatDiffersByOneByteIsNeverUnderstoodInAnotherWay() {
+  void neverDisagreesWithFactJsonOnSingleByteMutations() {
     Random random = new Random(11);
     byte[] likely = "0123456789\"{}[]:,.- nabc".getBytes(StandardCharsets.US_ASCII);
     for (FactRecord fact : SampleFacts.all()) {

@@ -58,7 +58,7 @@ class HuntTest implements HuntListener {
   }
 
   @Test
-  void huntEndsWhenItsTimeIsUp() throws Exception {
+  void huntStopsAtTimeLimit() throws Exception {
     HuntProgress end =
         hunt(
             Duration.ofMinutes(1),
@@ -74,7 +74,7 @@ class HuntTest implements HuntListener {
   }
 
   @Test
-  void runsWithoutVerdictAreNoFindings() throws Exception {
+  void inconclusiveRunsProduceNoFindings() throws Exception {
     HuntProgress end =
         hunt(null, 4, 1, (plan, _) -> trial(plan, List.of(), List.of(), "Too busy."));
 
@@ -83,7 +83,7 @@ class HuntTest implements HuntListener {
   }
 
   @Test
-  void traceOfSeveralRunsGoesToTheOneThatShowsItAlone() throws Exception {
+  void attributesSharedTraceToRunReproducingItAlone() throws Exception {
     CountDownLatch together = new CountDownLatch(2);
 
     hunt(
@@ -103,7 +103,7 @@ class HuntTest implements HuntListener {
   }
 
   @Test
-  void findingIsReportedBeforeAnInterruptionEndsItsShrinking() {
+  void reportsFindingBeforeShrinkingIsInterrupted() {
     interruptAtFinding = true;
 
     assertThatThrownBy(
@@ -115,7 +115,7 @@ class HuntTest implements HuntListener {
   }
 
   @Test
-  void runIsGivenUpAtItsLimit() throws Exception {
+  void abandonsRunAtTimeLimit() throws Exception {
     Plan plan = new PlanGenerator(Algorithm.RAFT, false, null).draw(1);
     TrialPool.Runner endless =
         (_, _) -> {
@@ -131,7 +131,7 @@ class HuntTest implements HuntListener {
   }
 
   @Test
-  void clustersAreAdmittedOneByOneWhileProcessorsHaveTime() {
+  void admitsClustersSequentiallyWhileCpuHasHeadroom() {
     double[] load = {0.1};
     Headroom headroom = new Headroom(() -> load[0], nanos::get);
     List<Boolean> admitted = new ArrayList<>();

@@ -28,7 +28,7 @@ class PlanGeneratorTest {
   }
 
   @Test
-  void everyKindOfStepAndEventIsDrawn() {
+  void generatesEveryStepAndEventKind() {
     Set<String> words = new HashSet<>(Set.of("lose-host")); // needs other machines
     Set<Object> events = new HashSet<>();
     for (DrawnStep step : steps(RAFT)) {
@@ -52,7 +52,7 @@ class PlanGeneratorTest {
   }
 
   @Test
-  void noPlanBreaksPromiseByDesign() {
+  void noPlanViolatesGuaranteesByDesign() {
     for (DrawnStep step : steps(RAFT)) {
       assertThat(step.fields()).doesNotContainKey("evenIfLast");
       switch (step.word()) {
@@ -75,7 +75,7 @@ class PlanGeneratorTest {
   }
 
   @Test
-  void onlyOfferedStepsAreDrawnForEverySize() {
+  void generatesOnlySupportedStepsForEveryClusterSize() {
     for (int nodes = 1; nodes <= 9; nodes++) {
       for (Plan plan : plans(new PlanGenerator(Algorithm.PAXOS, false, nodes), 15)) {
         assertThat(plan.scenario().nodes()).isEqualTo(nodes);

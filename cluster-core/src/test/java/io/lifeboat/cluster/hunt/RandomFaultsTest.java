@@ -27,7 +27,7 @@ class RandomFaultsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void drawnFaultsBreakNoPromise(long seed) throws Exception {
+  void randomFaultsViolateNoGuarantee(long seed) throws Exception {
     Algorithm algorithm = seed % 3 == 0 ? Algorithm.PAXOS : Algorithm.RAFT;
     Plan plan = new PlanGenerator(algorithm, false, null).draw(seed);
     Scenario scenario = plan.scenario();

@@ -16,7 +16,7 @@ class ShrinkerTest {
   private int tried;
 
   @Test
-  void keepsExactlyTheStepsThatFaultNeeds() throws Exception {
+  void keepsOnlyStepsNeededToReproduceFailure() throws Exception {
     List<DrawnStep> steps = new ArrayList<>();
     for (int id = 1; id <= 30; id++) {
       steps.add(step(id, id * 3_000L, "compare"));
@@ -34,7 +34,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void revertFollowsItsFaultAndNodeKeepsItsAddition() throws Exception {
+  void keepsFaultAndAddNodeStepsNeededByRevert() throws Exception {
     Plan plan =
         plan(
             List.of(
@@ -51,7 +51,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void faultAndItsEndGoTogether() throws Exception {
+  void removesFaultAndRecoveryStepTogether() throws Exception {
     Plan plan =
         plan(
             List.of(
@@ -67,7 +67,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void planThatNeverFailsAgainStaysAsItIs() throws Exception {
+  void leavesNonReproduciblePlanUnchanged() throws Exception {
     Plan plan = new PlanGenerator(Algorithm.RAFT, false, null).draw(1);
 
     assertThat(shrink(plan, _ -> false)).isEqualTo(plan);

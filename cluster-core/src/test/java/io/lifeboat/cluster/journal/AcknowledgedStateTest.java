@@ -16,7 +16,7 @@ class AcknowledgedStateTest {
   @TempDir Path node;
 
   @Test
-  void whatWasSaidLastIsThereAfterTheProcessIsGone() throws IOException {
+  void latestStateSurvivesRestart() throws IOException {
     assertThat(AcknowledgedState.read(N1, node)).isEmpty();
     AcknowledgedState mark = AcknowledgedState.open(N1, node);
     mark.isIn(3, NodeId.of(2));
@@ -38,7 +38,7 @@ class AcknowledgedStateTest {
   }
 
   @Test
-  void aTornWriteLeavesWhatWasSaidBeforeAndTwoDamagedPlacesAreDamage() throws IOException {
+  void toleratesTornWriteButRejectsTwoDamagedCopies() throws IOException {
     AcknowledgedState mark = AcknowledgedState.open(N1, node);
     mark.has(1);
     mark.has(2);
@@ -59,7 +59,7 @@ class AcknowledgedStateTest {
   }
 
   @Test
-  void recordsThatMayHaveChangedAreToldOnce() throws IOException {
+  void reportsPossiblyChangedRecordsOnce() throws IOException {
     AcknowledgedState mark = AcknowledgedState.open(N1, node);
     mark.has(10);
     assertThat(mark.news()).isEqualTo(new AcknowledgedState.News(Long.MAX_VALUE, 10));

@@ -48,14 +48,14 @@ class FileCorruptorTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 17})
-  void flippedBits(int bits) throws IOException {
+  void flippedBitsAreDetected(int bits) throws IOException {
     Damage damage = FileCorruptor.flip(node, FileCorruptor.Choice.ANY, bits, 11);
     assertThat(damage.changedBits()).isEqualTo(bits);
     assertThat(detected(damage, FilePart.JOURNAL).index()).isEqualTo(damage.index());
   }
 
   @Test
-  void theSameSeedDoesTheSame() throws IOException {
+  void sameSeedFlipsSameBits() throws IOException {
     Damage first = FileCorruptor.flip(node, FileCorruptor.Choice.ANY, 3, 99);
     Damage undone =
         FileCorruptor.flip(
@@ -65,14 +65,14 @@ class FileCorruptorTest {
   }
 
   @Test
-  void aTornTail() throws IOException {
+  void tornTailIsDetected() throws IOException {
     Damage damage = FileCorruptor.tearTail(node, 4);
     assertThat(detected(damage, FilePart.JOURNAL).index()).isEqualTo(442);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 77, 230, 442})
-  void aZeroedPage(long index) throws IOException {
+  void zeroedPageIsDetected(long index) throws IOException {
     Damage damage = FileCorruptor.zeroPage(node, FileCorruptor.Choice.record(index), 1);
     Finding finding = detected(damage, FilePart.JOURNAL);
     assertThat(finding.index()).isEqualTo(damage.index());
@@ -80,7 +80,7 @@ class FileCorruptorTest {
   }
 
   @Test
-  void aMisdirectedRecordOfTheSameLengthKeepsEveryChecksumRight() throws IOException {
+  void sameLengthMisdirectedRecordIsDetectedDespiteValidChecksums() throws IOException {
     Map<Long, RecordPlaces.Place> seen = new java.util.HashMap<>();
     for (RecordPlaces.Place place : RecordPlaces.of(node)) {
       RecordPlaces.Place other = seen.putIfAbsent(place.bytes(), place);
@@ -95,14 +95,14 @@ class FileCorruptorTest {
   }
 
   @Test
-  void aMisdirectedRecordOfAnotherLength() throws IOException {
+  void differentLengthMisdirectedRecordIsDetectedAsCorrupt() throws IOException {
     Damage damage = FileCorruptor.misdirect(node, 1, 200);
     assertThat(detected(damage, FilePart.JOURNAL).kind()).isEqualTo(FindingKind.CORRUPT_RECORD);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void aSnapshotAHeaderAndBothVotes(long seed) throws IOException {
+  void snapshotHeaderAndVoteDamageIsDetected(long seed) throws IOException {
     for (FileCorruptor.SnapshotPlace where : FileCorruptor.SnapshotPlace.values()) {
       Damage damage = FileCorruptor.damageSnapshot(node, where, seed);
       assertThat(detected(damage, FilePart.SNAPSHOT).kind()).isEqualTo(FindingKind.BAD_SNAPSHOT);
@@ -119,7 +119,7 @@ class FileCorruptorTest {
   }
 
   @Test
-  void itReachesAFileThatTheEngineHasMapped() throws IOException {
+  void corruptsFileMappedByEngine() throws IOException {
     try (TestJournal journal = new TestJournal(node)) {
       assertThat(journal.log().openReader(442).next().index()).isEqualTo(442);
       FileCorruptor.flip(node, FileCorruptor.Choice.record(442), 1, 1);
@@ -128,7 +128,7 @@ class FileCorruptorTest {
   }
 
   @Test
-  void whatIsNotThereCannotBeDamaged() {
+  void rejectsMissingRecordAndExcessiveBitCount() {
     assertThatThrownBy(() -> FileCorruptor.flip(node, FileCorruptor.Choice.record(443), 1, 1))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("443");

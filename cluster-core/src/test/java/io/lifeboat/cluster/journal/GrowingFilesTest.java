@@ -23,7 +23,7 @@ class GrowingFilesTest {
   @TempDir Path node;
 
   @Test
-  void recordChecksumsStayBoundedAndFindMisdirectedRecord() throws IOException {
+  void recordChecksumsStayBoundedAndDetectMisdirectedRecord() throws IOException {
     RecordChecksums.prepare(N1, node);
     try (TestJournal journal = new TestJournal(node, 256 * 1024)) {
       for (long last = 10_000; last <= 60_000; last += 10_000) {
@@ -79,7 +79,7 @@ class GrowingFilesTest {
   }
 
   @Test
-  void zeroedSegmentWithAcknowledgedEntriesIsDamage() throws IOException {
+  void reportsZeroedSegmentWithAcknowledgedEntriesAsDamaged() throws IOException {
     TestJournal.write(node);
     Files.write(SegmentFile.list(node).getLast().file(), new byte[TestJournal.SEGMENT_BYTES]);
 
@@ -95,7 +95,7 @@ class GrowingFilesTest {
   }
 
   @Test
-  void scanThatMeetsCompactionIsRepeated() throws IOException {
+  void retriesScanAfterConcurrentCompaction() throws IOException {
     TestJournal.write(node);
     Path first = SegmentFile.list(node).getFirst().file();
     AtomicInteger scans = new AtomicInteger();

@@ -38,7 +38,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aSoundJournalIsReadToItsEnd() throws IOException {
+  void readsIntactJournalToEnd() throws IOException {
     TestJournal.write(node);
     ScanResult result = scan();
     assertThat(result.findings()).isEmpty();
@@ -52,14 +52,14 @@ class JournalScannerTest {
   }
 
   @Test
-  void aFolderWithoutAJournalIsNotSound() throws IOException {
+  void folderWithoutJournalIsNotIntact() throws IOException {
     assertThat(scan().verdict()).isEqualTo(ScanVerdict.NO_JOURNAL);
     assertThat(JournalScanner.scan(node.resolve("nowhere"), ScanOptions.stopped()).verdict())
         .isEqualTo(ScanVerdict.NO_JOURNAL);
   }
 
   @Test
-  void aFreshJournalIsSound() throws IOException {
+  void freshJournalIsIntact() throws IOException {
     try (TestJournal journal = new TestJournal(node)) {
       assertThat(journal.log().writer().getLastIndex()).isZero();
     }
@@ -69,7 +69,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void damageInTheMiddleHidesWhatIsBehindIt() throws IOException {
+  void corruptRecordHidesLaterRecords() throws IOException {
     TestJournal.write(node);
     FileCorruptor.flip(node, FileCorruptor.Choice.record(100), 1, 5);
     ScanResult result = scan();
@@ -84,7 +84,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void whatTheScannerCallsHiddenTheEngineDoesNotRead() throws IOException {
+  void readableIndexMatchesEngineLastIndex() throws IOException {
     TestJournal.write(node);
     FileCorruptor.flip(node, FileCorruptor.Choice.record(100), 1, 5);
     ScanResult result = scan();
@@ -94,7 +94,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aWriteThatWasCutShortIsATornTail() throws IOException {
+  void reportsPartialWriteAsTornTail() throws IOException {
     TestJournal.write(node);
     Damage damage = FileCorruptor.tearTail(node, 3);
     ScanResult result = scan();
@@ -106,7 +106,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aTailThatWasSealedIsNotTornButDamaged() throws IOException {
+  void reportsSealedTailAsDamagedNotTorn() throws IOException {
     TestJournal.write(node);
     assertThat(Sealing.stopped(node, Sealing.Known.NOTHING).sealed()).isTrue();
     FileCorruptor.tearTail(node, 3);
@@ -116,7 +116,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aTailThatIsGoneAltogetherIsMissedWhenItWasSealed() throws IOException {
+  void detectsMissingSealedTail() throws IOException {
     TestJournal.write(node);
     Sealing.stopped(node, Sealing.Known.NOTHING);
     RecordPlaces.Place last = RecordPlaces.of(node).getLast();
@@ -131,7 +131,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aSegmentThatIsGoneIsMissed() throws IOException {
+  void detectsMissingSegment() throws IOException {
     TestJournal.write(node);
     Files.delete(node.resolve("n1-2.log"));
     ScanResult result = scan();
@@ -142,7 +142,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void theFirstSegmentThatIsGoneLeavesAMissingPrefix() throws IOException {
+  void reportsMissingFirstSegmentAsMissingPrefix() throws IOException {
     TestJournal.write(node);
     Files.delete(node.resolve("n1-1.log"));
     ScanResult result = scan();
@@ -151,7 +151,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aCompactedLogNeedsItsSnapshot() throws IOException {
+  void compactedLogRequiresSnapshot() throws IOException {
     try (TestJournal journal = new TestJournal(node)) {
       journal.initialize(1);
       journal.put(1, 400, 20, 200);
@@ -170,7 +170,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aSnapshotThatWasNeverCompletedIsHarmlessUnlessItIsNeeded() throws IOException {
+  void incompleteSnapshotIsHarmlessUnlessRequired() throws IOException {
     TestJournal.write(node);
     try (TestJournal journal = new TestJournal(node)) {
       journal.snapshot(300, false);
@@ -182,7 +182,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aSnapshotThatAFullDiskCutShortIsHarmlessUnlessItWasComplete() throws IOException {
+  void truncatedSnapshotIsHarmlessUnlessMarkedComplete() throws IOException {
     TestJournal.write(node);
     Path snapshot = node.resolve("n1-300.snapshot");
     Files.write(snapshot, new byte[0]);
@@ -196,7 +196,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void whatTheEngineLeavesBehindATruncatedEndIsNoDamage() throws IOException {
+  void ignoresLeftoversAfterLogTruncation() throws IOException {
     try (TestJournal journal = new TestJournal(node)) {
       journal.initialize(1);
       journal.put(1, 10, 100, 100);
@@ -213,7 +213,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aFileThatWasCutIsATornTailOrMore() throws IOException {
+  void reportsFileTruncatedInLastRecordAsTornTail() throws IOException {
     TestJournal.write(node);
     RecordPlaces.Place last = RecordPlaces.of(node).getLast();
     try (RandomAccessFile file = new RandomAccessFile(last.file().toFile(), "rw")) {
@@ -225,7 +225,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aHeaderThatCannotBeIsFound() throws IOException {
+  void detectsInvalidHeader() throws IOException {
     TestJournal.write(node);
     FileCorruptor.damageHeader(node, 1);
     ScanResult result = scan();
@@ -234,7 +234,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aTermThatIsBehindTheLogOrTheVoteIsLost() throws IOException {
+  void reportsStaleTermOrMissingVoteAsLostVote() throws IOException {
     TestJournal.write(node);
     try (TestJournal journal = new TestJournal(node)) {
       journal.vote(2, "n2");
@@ -247,7 +247,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void aConfigurationThatCannotBeReadIsFound() throws IOException {
+  void detectsUnreadableConfiguration() throws IOException {
     TestJournal.write(node);
     try (RandomAccessFile file = new RandomAccessFile(node.resolve("n1.conf").toFile(), "rw")) {
       file.seek(1);
@@ -257,7 +257,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void findingsAreBoundedAndAllAreCounted() throws IOException {
+  void capsFindingsButCountsAll() throws IOException {
     TestJournal.write(node);
     for (int index = 10; index <= 60; index += 10) {
       FileCorruptor.flip(node, FileCorruptor.Choice.record(index), 1, index);
@@ -270,7 +270,7 @@ class JournalScannerTest {
   }
 
   @Test
-  void ofARunningNodeNothingBehindTheIndexIsJudged() throws IOException {
+  void ignoresRecordsBeyondIndexOnRunningNode() throws IOException {
     TestJournal.write(node);
     FileCorruptor.flip(node, FileCorruptor.Choice.record(300), 2, 5);
     assertThat(JournalScanner.scan(node, ScanOptions.running(299)).verdict())

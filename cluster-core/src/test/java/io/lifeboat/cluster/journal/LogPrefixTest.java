@@ -13,14 +13,14 @@ class LogPrefixTest {
   @TempDir Path directory;
 
   @Test
-  void aNodeThatNeverRanHasNoLogAndMissesNothing() throws IOException {
+  void neverStartedNodeHasNoLogAndNoGap() throws IOException {
     LogPrefix prefix = LogPrefix.read(directory.resolve("n1"));
     assertThat(prefix).isEqualTo(new LogPrefix(0, 0));
     assertThat(prefix.isMissing()).isFalse();
   }
 
   @Test
-  void aLogThatBeginsAtOneMissesNothing() throws IOException {
+  void logStartingAtIndexOneHasNoGap() throws IOException {
     segment("n1-1.log", 1);
     segment("n1-2.log", 340);
     assertThat(LogPrefix.read(directory)).isEqualTo(new LogPrefix(1, 0));
@@ -28,7 +28,7 @@ class LogPrefixTest {
   }
 
   @Test
-  void aLogThatBeginsLaterNeedsACompleteSnapshotUpToThere() throws IOException {
+  void logStartingLaterRequiresCompleteCoveringSnapshot() throws IOException {
     segment("n1-2.log", 329);
     assertThat(LogPrefix.read(directory).isMissing()).isTrue();
     snapshot("n1-327.snapshot", 327, true);

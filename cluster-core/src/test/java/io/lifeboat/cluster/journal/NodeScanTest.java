@@ -31,7 +31,7 @@ class NodeScanTest {
   }
 
   @Test
-  void aTornRecordMayStartOnlyIfItWasCertainlyNotAcknowledged() throws IOException {
+  void toleratesTornRecordOnlyIfProvablyUnacknowledged() throws IOException {
     TestJournal.write(node);
     long last = RecordPlaces.of(node).getLast().index();
     assertThat(last).isEqualTo(LAST);
@@ -45,7 +45,7 @@ class NodeScanTest {
   }
 
   @Test
-  void aLogThatEndsSoundlyBeforeWhatWasAcknowledgedIsDamaged() throws IOException {
+  void detectsCleanLogEndBeforeAcknowledgedIndex() throws IOException {
     TestJournal.write(node);
     mark(LAST, 3);
     assertThat(scan().verdict()).isEqualTo(ScanVerdict.SOUND);
@@ -56,7 +56,7 @@ class NodeScanTest {
   }
 
   @Test
-  void theEngineMustBeInTheTermItWasInAndMayHaveForgottenItsVote() throws IOException {
+  void requiresMatchingTermButToleratesForgottenVote() throws IOException {
     TestJournal.write(node);
     mark(LAST, 3);
     assertThat(scan().verdict()).isEqualTo(ScanVerdict.SOUND);
@@ -67,7 +67,7 @@ class NodeScanTest {
   }
 
   @Test
-  void anEmptyFolderIsALossWhereTheNodeTookPart() throws IOException {
+  void reportsEmptyFolderAsDamagedIfNodeParticipated() throws IOException {
     assertThat(scan().verdict()).isEqualTo(ScanVerdict.DAMAGED);
     assertThat(NodeScan.beforeStart(N1, node, ScanOptions.stopped(), false).verdict())
         .isEqualTo(ScanVerdict.NO_JOURNAL);
@@ -77,7 +77,7 @@ class NodeScanTest {
   }
 
   @Test
-  void aRecordInAnothersPlaceIsFoundThoughItsChecksumIsRight() throws IOException {
+  void detectsMisplacedRecordWithValidChecksum() throws IOException {
     TestJournal.write(node);
     mark(LAST, 3);
     RecordChecksums.prepare(N1, node);

@@ -27,7 +27,7 @@ class ScanThroughputTest {
   @TempDir Path node;
 
   @Test
-  void scanningIsLimitedByTheChecksum() throws IOException {
+  void scanThroughputIsBoundByChecksum() throws IOException {
     try (TestJournal journal = new TestJournal(node, 32 * 1024 * 1024)) {
       journal.put(1, RECORDS, 100, 300);
       journal.vote(1, "n1");

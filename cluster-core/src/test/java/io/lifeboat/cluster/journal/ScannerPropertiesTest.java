@@ -67,14 +67,14 @@ class ScannerPropertiesTest {
   }
 
   @Property(tries = 400, afterFailure = AfterFailureMode.RANDOM_SEED)
-  void anyOneFlippedBitInAnyRecordIsFound(
+  void detectsSingleBitFlipInAnyRecord(
       @ForAll @IntRange(max = BILLION) int which, @ForAll @IntRange(max = BILLION) int bit)
       throws IOException {
     flipOneBit(original, places.get(which % places.size()), bit);
   }
 
   @Property(tries = 300, afterFailure = AfterFailureMode.RANDOM_SEED)
-  void alsoWhenAllRecordsAreOfOneLength(
+  void detectsHeaderBitFlipInEqualLengthRecords(
       @ForAll @IntRange(max = BILLION) int which, @ForAll @IntRange(max = 63) int bitOfHeader)
       throws IOException {
     List<RecordPlaces.Place> equal = RecordPlaces.of(equalLengths);
@@ -100,7 +100,7 @@ class ScannerPropertiesTest {
   }
 
   @Property(tries = 200, afterFailure = AfterFailureMode.RANDOM_SEED)
-  void manyFlippedBitsInAnyRecordAreFound(
+  void detectsMultipleBitFlipsInAnyRecord(
       @ForAll @IntRange(max = BILLION) int which,
       @ForAll @IntRange(min = 2, max = 40) int bits,
       @ForAll long seed)
@@ -118,7 +118,7 @@ class ScannerPropertiesTest {
   }
 
   @Property(tries = 200, afterFailure = AfterFailureMode.RANDOM_SEED)
-  void anyFlippedBitOfAnyFileIsFoundOnceItWasSealed(
+  void detectsBitFlipInAnySealedFile(
       @ForAll @IntRange(max = BILLION) int file, @ForAll @IntRange(max = BILLION) int bit)
       throws IOException {
     TestJournal.copy(original, node);
@@ -141,7 +141,7 @@ class ScannerPropertiesTest {
   }
 
   @Property(tries = 200, afterFailure = AfterFailureMode.RANDOM_SEED)
-  void aCutAnywhereIsFoundOnceItWasSealed(
+  void detectsAnyTruncationAfterSealing(
       @ForAll @IntRange(max = BILLION) int which, @ForAll @IntRange(max = BILLION) int where)
       throws IOException {
     TestJournal.copy(original, node);
@@ -161,7 +161,7 @@ class ScannerPropertiesTest {
   }
 
   @Property(tries = 100, afterFailure = AfterFailureMode.RANDOM_SEED)
-  void aCutOfTheLastFileLeavesATornTailOrAShorterLog(@ForAll @IntRange(max = BILLION) int where)
+  void truncatingLastFileLeavesTornTailOrShorterLog(@ForAll @IntRange(max = BILLION) int where)
       throws IOException {
     TestJournal.copy(original, node);
     Path file = NodeFiles.list(node).segments().getLast().file();

@@ -32,7 +32,7 @@ class SealingTest {
   }
 
   @Test
-  void everyFlippedBitAndEveryMissingByteOfTheSealsIsFound() throws IOException {
+  void detectsEveryBitFlipAndMissingByteInSeals() throws IOException {
     TestJournal.write(node);
     Sealing.stopped(node, committed(442));
     Path file = node.resolve(Seals.NAME);
@@ -53,7 +53,7 @@ class SealingTest {
   }
 
   @Test
-  void damageIsNeverSealedOver() throws IOException {
+  void neverSealsDamagedFiles() throws IOException {
     TestJournal.write(node);
     Sealing.stopped(node, committed(442));
     byte[] before = Files.readAllBytes(node.resolve(Seals.NAME));
@@ -65,7 +65,7 @@ class SealingTest {
   }
 
   @Test
-  void aSnapshotThatRottedWhileTheNodeRanIsNotSealedAgain() throws IOException {
+  void doesNotResealSnapshotCorruptedAtRuntime() throws IOException {
     TestJournal.write(node);
     try (TestJournal journal = new TestJournal(node)) {
       journal.snapshot(300, true);
@@ -80,14 +80,14 @@ class SealingTest {
   }
 
   @Test
-  void scanThatOutlivesItsNodeWritesNothing() throws IOException {
+  void scanWritesNothingAfterNodeEnds() throws IOException {
     TestJournal.write(node);
     Sealing.running(node, committed(442), ScanOptions.running(442), refused -> {});
     assertThat(Seals.read(node)).isEmpty();
   }
 
   @Test
-  void onceOpenedWhatWasNotCommittedMayGoAndWhatWasMayNot() throws IOException {
+  void allowsTruncatingOnlyUncommittedEntriesAfterOpen() throws IOException {
     TestJournal.write(node);
     Sealing.stopped(node, committed(430));
     Sealing.opened(node);
@@ -105,7 +105,7 @@ class SealingTest {
   }
 
   @Test
-  void whatIsNotReadIsNotMissed() throws IOException {
+  void doesNotReportEntriesBeyondScanLimitAsMissing() throws IOException {
     TestJournal.write(node);
     Sealing.stopped(node, committed(442));
     Sealing.opened(node);
@@ -124,7 +124,7 @@ class SealingTest {
   }
 
   @Test
-  void whatWasSealedWhileRunningIsProtectedFromMisdirectedWrites() throws IOException {
+  void protectsRecordsSealedAtRuntimeFromMisdirectedWrites() throws IOException {
     try (TestJournal journal = new TestJournal(node)) {
       journal.put(1, 300, 30, 30);
       journal.vote(1, "n1");
@@ -144,7 +144,7 @@ class SealingTest {
   }
 
   @Test
-  void compactionAndANewSnapshotOfARunningNodeAreNoDamage() throws IOException {
+  void toleratesCompactionAndNewSnapshotOnRunningNode() throws IOException {
     TestJournal.write(node);
     Sealing.stopped(node, committed(442));
     Sealing.opened(node);
@@ -164,7 +164,7 @@ class SealingTest {
   }
 
   @Test
-  void aStoppedNodeMustBeAsItWasLeft() throws IOException {
+  void detectsChangesToStoppedNodeFiles() throws IOException {
     TestJournal.write(node);
     Sealing.stopped(node, committed(442));
     try (TestJournal journal = new TestJournal(node)) {
@@ -177,7 +177,7 @@ class SealingTest {
   }
 
   @Test
-  void aTermThatTheNodeDoesNotKnowIsNotSealed() throws IOException {
+  void refusesToSealMismatchedTermOrVote() throws IOException {
     TestJournal.write(node);
     NodeId n2 = NodeId.of(2);
     assertThat(Sealing.stopped(node, new Sealing.Known(442, 3L, n2)).sealed()).isTrue();
@@ -188,7 +188,7 @@ class SealingTest {
   }
 
   @Test
-  void aTornTailIsSealedAsTheEndItIs() throws IOException {
+  void sealsTornTailAsEndOfLog() throws IOException {
     TestJournal.write(node);
     FileCorruptor.tearTail(node, 5);
     Sealing.Outcome outcome = Sealing.stopped(node, Sealing.Known.NOTHING);
@@ -199,7 +199,7 @@ class SealingTest {
   }
 
   @Test
-  void aNodeThatWasNeverSealedCanBeOpened() throws IOException {
+  void opensNeverSealedNode() throws IOException {
     TestJournal.write(node);
     Sealing.opened(node);
     assertThat(Seals.read(node)).isEmpty();

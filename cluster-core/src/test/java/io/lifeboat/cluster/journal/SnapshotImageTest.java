@@ -19,7 +19,7 @@ class SnapshotImageTest {
   @TempDir Path node;
 
   @Test
-  void scanFindsEveryFlippedBitWithoutStoredChecksums() throws IOException {
+  void detectsEveryBitFlipWithoutStoredChecksums() throws IOException {
     TestJournal.write(node);
     Path file = node.resolve("n1-400.snapshot");
     try (SnapshotFiles files = new SnapshotFiles(NodeId.of(1), node)) {
@@ -40,7 +40,7 @@ class SnapshotImageTest {
   }
 
   @Test
-  void snapshotOfEarlierVersionIsReadAndGetsChecksum() throws IOException {
+  void readsLegacySnapshotAndAddsChecksum() throws IOException {
     try (TestJournal journal = new TestJournal(node)) {
       journal.snapshot(400, true);
     }

@@ -26,7 +26,7 @@ class ChangedMemoryTest {
   }
 
   @Property(tries = 150)
-  void everyByteOfAValueThatChangesIsFoundOnTheNextRead(
+  void detectsAnyCorruptValueByteOnNextRead(
       @ForAll @StringLength(min = 1, max = 12) String text,
       @ForAll @IntRange(min = 1, max = 255) int change) {
     for (int at = 0; at < text.length(); at++) {
@@ -44,7 +44,7 @@ class ChangedMemoryTest {
   }
 
   @Property(tries = 150)
-  void everyByteOfVersionAndRevisionThatChangesIsFound(
+  void detectsAnyCorruptVersionOrRevisionByte(
       @ForAll @LongRange(min = 1) long index, @ForAll @IntRange(min = 1, max = 255) int change) {
     for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
       long flipped = (long) change << shift;
@@ -65,7 +65,7 @@ class ChangedMemoryTest {
 
   /** A lone surrogate becomes a question mark in UTF-8, and so would look as it was. */
   @Test
-  void whatLooksAlikeInAnEncodingIsFound() {
+  void detectsChangedValueWithIdenticalEncoding() {
     KeyValueState state = state();
     state.put("key", "? 检测", 7);
     damaged(
@@ -75,7 +75,7 @@ class ChangedMemoryTest {
   }
 
   @Test
-  void aWriteThatBuildsOnItIsDoneAsOnTheOthersAndNotAnswered() {
+  void writeOnCorruptEntryAppliesButThrows() {
     List<Consumer<KeyValueState>> writes =
         List.of(
             state -> state.put("key", "new", 8),
@@ -104,7 +104,7 @@ class ChangedMemoryTest {
   }
 
   @Test
-  void aProbeTellsWhoeverListensLaterAndGivesNothingMore() {
+  void probeNotifiesLateListenerAndRejectsFurtherReads() {
     ReplicaProbe probe = new ReplicaProbe();
     KeyValueState state = new KeyValueState(probe::changed);
     probe.serves(state);
@@ -122,7 +122,7 @@ class ChangedMemoryTest {
   }
 
   @Test
-  void aStateMachineThatAppliesAWriteWronglyIsNotFoundThisWay() {
+  void doesNotDetectMisappliedWrite() {
     KeyValueState state = state();
     StateTamper tamper = new StateTamper();
     assertThat(tamper.applyNextPutWrongly(null, change -> {})).isTrue();

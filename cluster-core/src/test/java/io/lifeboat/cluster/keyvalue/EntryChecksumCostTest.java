@@ -47,7 +47,7 @@ class EntryChecksumCostTest {
   }
 
   @Test
-  void aChecksumPerEntryCostsAFractionOfAMicrosecond() throws IOException {
+  void entryChecksumCostsUnderOneMicrosecond() throws IOException {
     Random random = new Random(20_261_123);
     for (int i = 0; i < KEYS; i++) {
       keys[i] = "run-abc/k" + i;

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 class KeyValueCodecTest {
 
   @Test
-  void resultsComeBackAsTheyWere() {
+  void roundTripsResults() {
     Versioned entry = new Versioned("wert 值", 42, 7);
     assertThat(KeyValueCodec.decodeResult(KeyValueCodec.result(entry))).isEqualTo(entry);
     assertThat(KeyValueCodec.decodeResult(KeyValueCodec.result(null))).isNull();
   }
 
   @Test
-  void entriesOfABackupComeBackAndAreToldInWords() throws Exception {
+  void roundTripsAndDescribesRestoreSteps() throws Exception {
     List<KeyValueEntry> entries =
         List.of(
             new KeyValueEntry("k 键", new Versioned("v", 3, 1)),
@@ -44,7 +44,7 @@ class KeyValueCodecTest {
   }
 
   @Test
-  void aResultCutShortIsRefused() {
+  void rejectsTruncatedResult() {
     byte[] whole = KeyValueCodec.result(new Versioned("value", 1, 1));
     byte[] cut = java.util.Arrays.copyOf(whole, whole.length - 9);
     assertThatThrownBy(() -> KeyValueCodec.decodeResult(cut))

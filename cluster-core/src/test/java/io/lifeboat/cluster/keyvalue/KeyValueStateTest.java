@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class KeyValueStateTest {
 
   @Test
-  void everyWriteRaisesTheRevisionByOne() {
+  void everyWriteIncrementsRevision() {
     KeyValueState state = new KeyValueState();
     assertThat(state.put("a", "1", 10)).isEqualTo(new Versioned("1", 10, 1));
     assertThat(state.put("a", "2", 11)).isEqualTo(new Versioned("2", 11, 2));
@@ -18,7 +18,7 @@ class KeyValueStateTest {
   }
 
   @Test
-  void compareAndSetWritesOnlyOverTheExpectedValue() {
+  void compareAndSetWritesOnlyIfExpectedValueMatches() {
     KeyValueState state = new KeyValueState();
     assertThat(state.compareAndSet("a", "x", "1", 1)).isNull();
     assertThat(state.compareAndSet("a", null, "1", 2)).isEqualTo(new Versioned("1", 2, 1));
@@ -27,7 +27,7 @@ class KeyValueStateTest {
   }
 
   @Test
-  void deletingGivesBackWhatWasThere() {
+  void deleteReturnsPreviousValue() {
     KeyValueState state = new KeyValueState();
     state.put("a", "1", 1);
     assertThat(state.delete("a")).isEqualTo(new Versioned("1", 1, 1));
@@ -36,7 +36,7 @@ class KeyValueStateTest {
   }
 
   @Test
-  void theDigestKeptStepByStepIsTheDigestOfTheState() {
+  void incrementalDigestMatchesRecomputedDigest() {
     for (long seed = 1; seed <= 50; seed++) {
       Random random = new Random(seed);
       KeyValueState state = new KeyValueState();
@@ -59,7 +59,7 @@ class KeyValueStateTest {
   }
 
   @Test
-  void theDigestTellsStatesApartThatDifferInOneDetail() {
+  void digestDistinguishesNearlyIdenticalStates() {
     KeyValueState one = new KeyValueState();
     one.put("a", "1", 1);
     KeyValueState otherValue = new KeyValueState();
@@ -82,7 +82,7 @@ class KeyValueStateTest {
   }
 
   @Test
-  void aPieceOfABackupIsTakenOnceOrNotAtAll() {
+  void restoresBackupChunkAtomicallyAndIdempotently() {
     List<KeyValueEntry> first = List.of(entry("a", 5), entry("b", 6));
     List<KeyValueEntry> second = List.of(entry("c", 7));
     KeyValueState state = new KeyValueState();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ReplicaProbeTest {
 
   @Test
-  void remembersTheDigestRightAfterEachOfTheLastCommands() {
+  void remembersDigestAfterEachRecentCommand() {
     ReplicaProbe probe = new ReplicaProbe();
     int commands = ReplicaProbe.CAPACITY + 100;
     for (int i = 1; i <= commands; i++) {
@@ -23,7 +23,7 @@ class ReplicaProbeTest {
   }
 
   @Test
-  void aSnapshotReplacesWhatWasKnown() {
+  void snapshotReplacesDigestHistory() {
     ReplicaProbe probe = new ReplicaProbe();
     probe.applied(5, 50);
     probe.restored(90, 900);
@@ -33,7 +33,7 @@ class ReplicaProbeTest {
   }
 
   @Test
-  void anIndexAppliedAgainReplacesWhatCameAfterIt() {
+  void reappliedIndexDiscardsLaterDigests() {
     ReplicaProbe probe = new ReplicaProbe();
     probe.applied(5, 50);
     probe.applied(6, 60);
@@ -43,7 +43,7 @@ class ReplicaProbeTest {
   }
 
   @Test
-  void aMarkIsCopiedForWhoeverWaitsForItAndForNobodyElse() {
+  void copiesMarkedStateOnlyWhenAwaited() {
     ReplicaProbe probe = new ReplicaProbe();
     MarkedState copy = new MarkedState(7, 0, new TreeMap<>());
     var waiting = probe.expect(42);
@@ -59,7 +59,7 @@ class ReplicaProbeTest {
   }
 
   @Test
-  void aCorrectionIsTakenOnceAndNotAfterASnapshot() {
+  void correctionIsConsumedOnceAndClearedBySnapshot() {
     ReplicaProbe probe = new ReplicaProbe();
     probe.correct(5);
     assertThat(probe.takeCorrection()).isEqualTo(5);

@@ -56,7 +56,7 @@ class StagedRestoreTest {
   }
 
   @Test
-  void onlyTheCommitChangesTheState() {
+  void onlyCommitChangesState() {
     put("c");
     long id = staged();
     assertThat(keys()).containsExactly("c");
@@ -70,7 +70,7 @@ class StagedRestoreTest {
   }
 
   @Test
-  void repeatedStepsReportTheCommitAndKeepLaterWrites() {
+  void repeatedStepsReportCommitAndKeepLaterWrites() {
     long id = staged();
     RestoreStep commit = new RestoreStep.Commit(id, DIGEST, id);
     long at = apply(commit).index();
@@ -83,7 +83,7 @@ class StagedRestoreTest {
   }
 
   @Test
-  void commitIsRefusedAfterAnUnsavedWrite() {
+  void rejectsCommitAfterUnsavedWrite() {
     long id = staged();
     put("c");
     long written = index;
@@ -114,7 +114,7 @@ class StagedRestoreTest {
   }
 
   @Test
-  void raftSnapshotHoldsTheStagedEntries() {
+  void raftSnapshotIncludesStagedEntries() {
     KeyValueService leader = new KeyValueService(new ReplicaProbe());
     long id = apply(leader, new RestoreStep.Begin()).index();
     apply(leader, new RestoreStep.Stage(id, List.of(A)));
@@ -129,7 +129,7 @@ class StagedRestoreTest {
   }
 
   @Test
-  void snapshotsOfReleasedVersionsAreRead() {
+  void readsSnapshotsFromReleasedVersions() {
     byte[] paxos =
         KeyValueCodec.write(
             out -> {
@@ -155,7 +155,7 @@ class StagedRestoreTest {
   }
 
   @Test
-  void logsOfReleasedVersionsAreReplayed() {
+  void replaysLogsFromReleasedVersions() {
     machine.apply(++index, "restore-chunk", releasedChunk(true, List.of(A)));
     put("c");
     machine.apply(++index, "restore-chunk", releasedChunk(false, List.of(B)));

@@ -16,7 +16,7 @@ class StateTamperTest {
   private final StateTamper tamper = new StateTamper();
 
   @Property(tries = 200)
-  void aSilentChangeIsSeenByADigestComputedAnewAndNotByTheOneThatIsKept(
+  void silentChangeAffectsRecomputedDigestButNotIncrementalDigest(
       @ForAll @StringLength(max = 9) String value, @ForAll long seed) {
     KeyValueState state = new KeyValueState();
     tamper.serves(state);
@@ -44,7 +44,7 @@ class StateTamperTest {
   }
 
   @Test
-  void theSameSeedChoosesTheSameKey() {
+  void sameSeedPicksSameKey() {
     tamper.serves(state);
     for (int i = 0; i < 50; i++) {
       state.put("k" + i, "v", i + 1);
@@ -54,7 +54,7 @@ class StateTamperTest {
   }
 
   @Test
-  void thereMustBeSomethingToChange() {
+  void returnsNullWithoutKeyToChange() {
     assertThat(tamper.changeSilently("", new Random(1))).as("no state yet").isNull();
     tamper.serves(state);
     assertThat(tamper.changeSilently("", new Random(1))).as("no keys").isNull();
@@ -63,7 +63,7 @@ class StateTamperTest {
   }
 
   @Test
-  void onePutIsAppliedWronglyAndNoMore() {
+  void misappliesExactlyOnePut() {
     List<StateTamper.Change> told = new ArrayList<>();
     tamper.put(state, "a", "abc", 1);
     assertThat(tamper.applyNextPutWrongly(null, told::add)).isTrue();
@@ -82,7 +82,7 @@ class StateTamperTest {
   }
 
   @Test
-  void wrongPutOfOneKeyWaitsForThatKey() {
+  void targetedMisapplyWaitsForMatchingKey() {
     List<StateTamper.Change> told = new ArrayList<>();
     tamper.applyNextPutWrongly("ledger", told::add);
 

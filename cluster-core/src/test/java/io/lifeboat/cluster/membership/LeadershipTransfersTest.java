@@ -24,7 +24,7 @@ class LeadershipTransfersTest {
   }
 
   @Test
-  void aFailureWithoutAReasonNamesTheLagIfThereIsOne() {
+  void failureWithoutReasonReportsLagIfAny() {
     NodeReport leader = report(1, Role.LEADER, 50);
     assertThat(LeadershipTransfers.failure(noReason, report(3, Role.FOLLOWER, 20), leader))
         .isEqualTo(
@@ -36,7 +36,7 @@ class LeadershipTransfersTest {
   }
 
   @Test
-  void aLaggingNodeAsksAgainOnlyWhileItKnowsItsLeader() {
+  void laggingNodeRetriesOnlyWhileLeaderIsKnown() {
     AtomicInteger asked = new AtomicInteger();
     CompletableFuture<Void> result =
         LeadershipTransfers.takeOver(

@@ -19,7 +19,7 @@ class UnsettledRemovalsTest {
       new UnsettledRemovals(_ -> leadersAnswer, Runnable::run, retries::add);
 
   @Test
-  void asksUntilLeaderAnswers() {
+  void retriesUntilLeaderResponds() {
     CompletableFuture<Boolean> member = removals.isStillMember(N4);
     retries.remove().run();
     assertThat(member).isNotDone();
@@ -32,7 +32,7 @@ class UnsettledRemovalsTest {
   }
 
   @Test
-  void lateCommitIsNoticedAfterSecondRemovalFails() {
+  void detectsLateCommitAfterSecondRemovalFails() {
     CompletableFuture<Boolean> member = removals.isStillMember(N4);
     Runnable resume = removals.suspend(N4);
     leadersAnswer = CompletableFuture.completedFuture(false);

@@ -24,7 +24,7 @@ class LinkShapesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {4, 5, 6, 7, 8, 9})
-  void inTheRingEverybodySeesAnotherMajority(int count) {
+  void ringGivesEachNodeDifferentMajority(int count) {
     List<NodeId> members = nodes(count);
     Set<Link> cut = LinkShapes.majoritiesRing(members);
     Set<Set<NodeId>> seen = new HashSet<>();
@@ -40,7 +40,7 @@ class LinkShapesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5, 9})
-  void onlyTheBridgeSeesBothHalves(int count) {
+  void onlyBridgeNodeSeesBothHalves(int count) {
     List<NodeId> members = nodes(count);
     NodeId bridge = NodeId.of(2);
     Set<Link> cut = LinkShapes.bridge(members, bridge);
@@ -54,7 +54,7 @@ class LinkShapesTest {
   }
 
   @Test
-  void aCutBetweenGroupsIsSymmetricAndSparesTheNodesThemselves() {
+  void groupCutIsSymmetricAndExcludesSelfLinks() {
     NodeId n1 = NodeId.of(1);
     NodeId n2 = NodeId.of(2);
     assertThat(LinkShapes.between(Set.of(n1), Set.of(n1, n2)))
@@ -63,7 +63,7 @@ class LinkShapesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5, 6, 7, 8, 9})
-  void noGroupOfASplitVoteIsAMajority(int size) {
+  void splitVoteLeavesNoMajorityGroup(int size) {
     List<List<NodeId>> groups = LinkShapes.splitVoteGroups(nodes(size), NodeId.of(2));
 
     assertThat(groups).allSatisfy(group -> assertThat(group).hasSizeLessThan(Quorum.of(size)));

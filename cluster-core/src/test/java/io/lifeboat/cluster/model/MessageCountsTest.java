@@ -13,7 +13,7 @@ class MessageCountsTest {
   private static final Map<MessageKind, Long> COUNTS = Map.of(APPEND, 3L, VOTE, 0L);
 
   @Test
-  void aCopyIsEqualToTheMapAndKeepsItsZeros() {
+  void copyEqualsSourceMapAndKeepsZeros() {
     MessageCounts counts = MessageCounts.copyOf(COUNTS);
     assertThat(counts).isEqualTo(COUNTS).hasSameHashCodeAs(COUNTS).doesNotContainKey(HEARTBEAT);
     assertThat(Map.copyOf(counts)).isEqualTo(COUNTS);
@@ -21,7 +21,7 @@ class MessageCountsTest {
   }
 
   @Test
-  void aSumHasTheKindsOfBoth() {
+  void sumIncludesKindsFromBothOperands() {
     MessageCounts sum =
         MessageCounts.copyOf(COUNTS).plus(MessageCounts.NONE.with(APPEND, 4).with(HEARTBEAT, 1));
     assertThat(sum).isEqualTo(Map.of(APPEND, 7L, VOTE, 0L, HEARTBEAT, 1L));
@@ -29,7 +29,7 @@ class MessageCountsTest {
   }
 
   @Test
-  void itCannotBeChanged() {
+  void isImmutable() {
     assertThatThrownBy(MessageCounts.copyOf(COUNTS)::clear)
         .isInstanceOf(UnsupportedOperationException.class);
   }

@@ -15,7 +15,7 @@ class NodeSetAndMapTest {
   private final Random random = new Random(5);
 
   @Test
-  void aSetOfNodesIsTheSameAsAnyOtherSet() {
+  void nodeSetBehavesLikeStandardSet() {
     Set<NodeId> plain = new HashSet<>();
     NodeSet nodes = NodeSet.NONE;
     for (int i = 0; i < 500; i++) {
@@ -34,7 +34,7 @@ class NodeSetAndMapTest {
   }
 
   @Test
-  void aMapOfNodesIsTheSameAsAnyOtherMap() {
+  void nodeMapBehavesLikeStandardMap() {
     Map<NodeId, Integer> plain = new HashMap<>();
     NodeMap<Integer> nodes = NodeMap.empty();
     for (int i = 0; i < 500; i++) {
@@ -56,7 +56,7 @@ class NodeSetAndMapTest {
   }
 
   @Test
-  void aMapOfLinksIsTheSameAsAnyOtherMap() {
+  void linkMapBehavesLikeStandardMap() {
     Map<Link, Integer> plain = new HashMap<>();
     assertThat(LinkMap.empty()).isEqualTo(plain);
     for (int i = 0; i < 300; i++) {

@@ -15,7 +15,7 @@ class DamagedReplicasTest {
   private static final NodeId N2 = NodeId.of(2);
 
   @Property
-  void aMajorityStaysSoundWhateverIsDamagedWithoutBeingAskedTwice(
+  void majorityStaysIntactUnderAnyPermittedDamage(
       @ForAll @IntRange(min = 1, max = 9) int size,
       @ForAll List<@IntRange(min = 1, max = 9) Integer> attempts) {
     DamagedReplicas copies = new DamagedReplicas();
@@ -31,7 +31,7 @@ class DamagedReplicasTest {
   }
 
   @Test
-  void aStateThatWasComparedIsSoundWhileItsFilesAreNot() {
+  void tracksStateAndFileDamageSeparately() {
     DamagedReplicas copies = new DamagedReplicas();
     List<NodeId> members = List.of(N1, N2, NodeId.of(3));
     copies.stateDamaged(N1);

@@ -84,7 +84,7 @@ class FaultLifecycleTest {
   }
 
   @Test
-  void aFaultOfWhichAPartCouldNotBeDoneIsUndoneAndThenFailed() {
+  void partiallyAppliedFaultIsRevertedThenFails() {
     Undone injection = new Undone();
     ActiveFault fault = faults.open(FaultKind.SPLIT_VOTE, List.of(), C1, 0, injection);
     faults.runs(fault);

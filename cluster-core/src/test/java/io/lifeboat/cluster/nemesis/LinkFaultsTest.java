@@ -95,7 +95,7 @@ class LinkFaultsTest {
   }
 
   @Test
-  void anIsolatedNodeIsCutOffFromANodeThatIsAddedLaterToo() {
+  void isolationExtendsToNodesAddedLater() {
     must(links.isolate(C1, N2, 0));
     thirdIsAdded();
 
@@ -109,7 +109,7 @@ class LinkFaultsTest {
   }
 
   @Test
-  void aSlowClientIsSlowTowardsANodeThatIsAddedLaterToo() {
+  void clientSlowdownExtendsToNodesAddedLater() {
     must(links.slowClient(C1, new NemesisCommand.SlowClient(50, 0, 0)));
     thirdIsAdded();
 

@@ -78,7 +78,7 @@ class NemesisClusterTest {
   }
 
   @Test
-  void linksThatDelayLoseAndDoubleAreVerifiedByWhatTheyDidAndRevertExactly() throws Exception {
+  void verifiesAndRevertsDelayLossAndDuplicationFaults() throws Exception {
     NodeId leader = leader().node();
     NodeId other = FactWatch.otherThan(leader, 5);
     Set<Link> both = LinkShapes.between(Set.of(leader), Set.of(other));
@@ -125,7 +125,7 @@ class NemesisClusterTest {
   }
 
   @Test
-  void heldMessagesAreListedAndOneOfThemReleasedDroppedOrCaughtByHand() throws Exception {
+  void listsHeldMessagesAndManuallyReleasesDropsOrIntercepts() throws Exception {
     NodeId leader = leader().node();
     NodeId other = FactWatch.otherThan(leader, 5);
     Set<Link> link = Set.of(new Link(leader, other));
@@ -169,7 +169,7 @@ class NemesisClusterTest {
 
   @Tag("slow")
   @Test
-  void leadershipIsDisturbedWithoutTouchingAProcess() throws Exception {
+  void disruptsLeadershipWithoutTouchingProcesses() throws Exception {
     Fact.LeaderReady first = leader();
     must(new NemesisCommand.StepDown(first.node()));
     awaitPhase(FaultKind.STEP_DOWN, FaultPhase.COMPLETED);
@@ -200,7 +200,7 @@ class NemesisClusterTest {
   }
 
   @Test
-  void aServerIsAddedAndThePreviousLeaderReplacedWithNothingLost() throws Exception {
+  void addsServerAndReplacesFormerLeaderWithoutDataLoss() throws Exception {
     NodeId leader = leader().node();
     NodeId sixth = NodeId.of(6);
     must(new OperatorCommand.AddNode(sixth));

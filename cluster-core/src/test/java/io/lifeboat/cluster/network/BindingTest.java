@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 /** No socket is opened here. */
 class BindingTest {
   @Test
-  void ownNameOnLoopbackGivesWayToTheAddressThatOthersUse() {
+  void replacesLoopbackHostWithReachableAddress() {
     assertThat(new Binding("localhost", 1, 2).reachable("192.0.2.7"))
         .isEqualTo(new Binding("192.0.2.7", 1, 2));
   }
 
   @Test
-  void otherAddressesStay() {
+  void keepsAlreadyReachableAddress() {
     assertThat(new Binding("192.0.2.8", 1, 2).reachable("192.0.2.7").host()).isEqualTo("192.0.2.8");
     assertThat(Binding.LOOPBACK.reachable(Binding.LOOPBACK.resolvedHost()))
         .isEqualTo(Binding.LOOPBACK);

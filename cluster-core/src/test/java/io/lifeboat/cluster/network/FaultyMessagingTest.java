@@ -80,7 +80,7 @@ class FaultyMessagingTest {
   }
 
   @Test
-  void anErrorOfTheTransportIsPassedOnAtOnceAndIsNoDeedOfACut() {
+  void transportErrorPropagatesImmediatelyAndIsNotAttributedToCut() {
     network.change(matrix -> matrix.with("f1", Set.of(new Link(N2, N1))));
 
     // nobody has registered for it there
@@ -91,7 +91,7 @@ class FaultyMessagingTest {
   }
 
   @Test
-  void anAnswerThatExistsIsSwallowedByACutAndCounted() {
+  void cutDropsAndCountsResponse() {
     network.change(matrix -> matrix.with("f1", Set.of(new Link(N2, N1))));
     two.registerHandler(TYPE, (sender, asked) -> CompletableFuture.completedFuture(asked));
 
@@ -101,7 +101,7 @@ class FaultyMessagingTest {
   }
 
   @Test
-  void aMessageArrivesOverAWholeLink() throws Exception {
+  void deliversMessageOverHealthyLink() throws Exception {
     network.change(matrix -> matrix.with("f1", LinkShapes.between(Set.of(N1), Set.of(N2))));
     network.change(matrix -> matrix.without("f1"));
     two.registerHandler(TYPE, (sender, asked) -> CompletableFuture.completedFuture(asked));

@@ -17,7 +17,7 @@ class LinkMatrixTest {
   private static final NodeId N3 = NodeId.of(3);
 
   @Test
-  void betweenTwoGroupsEveryLinkIsCutBothWaysAndNoneInside() {
+  void partitionCutsOnlyCrossGroupLinksInBothDirections() {
     Set<Link> links = LinkShapes.between(Set.of(N1, N2), Set.of(N3, NodeId.CLIENT));
     assertThat(links)
         .hasSize(8)
@@ -26,7 +26,7 @@ class LinkMatrixTest {
   }
 
   @Test
-  void aLinkCutByTwoFaultsHealsWithTheSecond() {
+  void linkCutByTwoFaultsHealsAfterBothEnd() {
     Set<Link> links = LinkShapes.between(Set.of(N1), Set.of(N2));
     LinkMatrix both = LinkMatrix.WHOLE.with("f1", links).with("f2", links);
     assertThat(both.without("f1").isCut(N1, N2)).isTrue();
@@ -34,13 +34,13 @@ class LinkMatrixTest {
   }
 
   @Test
-  void aFaultWithoutLinksChangesNothing() {
+  void faultWithoutLinksChangesNothing() {
     assertThat(LinkMatrix.WHOLE.with("f1", Set.of()).cutLinks()).isEmpty();
     assertThat(LinkMatrix.WHOLE.without("f9")).isSameAs(LinkMatrix.WHOLE);
   }
 
   @Test
-  void aLostMessageCountsForEveryFaultThatCutsItsLinkAndForNoOther() {
+  void lostMessageCountsOnlyForFaultsCuttingItsLink() {
     LinkMatrix matrix =
         LinkMatrix.WHOLE
             .with("f1", Set.of(new Link(N1, N2)))
@@ -55,7 +55,7 @@ class LinkMatrixTest {
   }
 
   @Test
-  void aCutOfSomeKindsIsADisturbanceAndNoWholeCut() {
+  void cutOfSelectedKindsIsDisturbanceNotFullCut() {
     Set<Link> links = Set.of(new Link(N1, N2));
     LinkMatrix matrix =
         LinkMatrix.WHOLE.with(
@@ -71,7 +71,7 @@ class LinkMatrixTest {
   }
 
   @Test
-  void whatIsSwallowedOrHeldBetweenTwoNodesSeparatesThemAndWhatIsSlowDoesNot() {
+  void cutOrHeldLinksSeparateNodesButSlowLinksDoNot() {
     Set<NodeId> nodes = Set.of(N1, N2);
     Set<Link> link = Set.of(new Link(N2, N1));
     Set<Link> toTheClient = Set.of(new Link(N1, NodeId.CLIENT), new Link(NodeId.CLIENT, N1));
@@ -97,7 +97,7 @@ class LinkMatrixTest {
   }
 
   @Test
-  void aRuleExtendedToMoreLinksKeepsItsCounts() {
+  void ruleKeepsCountsWhenExtendedToMoreLinks() {
     LinkFaultRule rule = LinkFaultRule.cut("f1", Set.of(new Link(N1, N2)));
     rule.countLost();
     LinkFaultRule more = rule.andAgainst(Set.of(new Link(N1, N3)));

@@ -77,7 +77,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void aFaultOfZeroStrengthHasNoEffect() {
+  void zeroStrengthFaultHasNoEffect() {
     LinkFaultRule nothing = rule("f1", LinkEffect.NONE);
     for (int i = 0; i < 1_000; i++) {
       assertThat(send(nothing)).isTrue();
@@ -88,7 +88,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void delaysOfSeveralFaultsAddUpAndOrderIsKept() {
+  void delaysAccumulateAndPreserveOrder() {
     LinkFaultRule slow = rule("f1", LinkEffect.NONE.withDelay(40, 30, DelayShape.UNIFORM));
     LinkFaultRule slower = rule("f2", LinkEffect.NONE.withDelay(60, 0, DelayShape.UNIFORM));
     long began = System.nanoTime();
@@ -103,7 +103,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void revertingOneOfTwoFaultsTakesBackItsPartOnlyAndBothTakeBackAll() {
+  void revertingEachFaultRemovesOnlyItsOwnEffect() {
     LinkFaultRule minute = rule("f1", LinkEffect.NONE.withDelay(60_000, 0, DelayShape.UNIFORM));
     LinkFaultRule hold = new LinkFaultRule("f2", LINK, Set.of(), LinkEffect.NONE, true);
     send(minute, hold);
@@ -124,7 +124,7 @@ class LinkQueueTest {
   @EnumSource(
       value = MessageAction.class,
       names = {"HOLD", "DUPLICATE"})
-  void aTrapWhoseMessageALossSwallowsStaysArmedForTheNext(MessageAction action) {
+  void trapStaysArmedWhenMessageIsLost(MessageAction action) {
     List<Long> caught = new ArrayList<>();
     MessageInterceptor trap =
         new MessageInterceptor(
@@ -140,7 +140,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void aTrapWhoseMessageFindsTheQueueFullStaysArmed() {
+  void trapStaysArmedWhenQueueIsFull() {
     LinkFaultRule hold = new LinkFaultRule("f1", LINK, Set.of(), LinkEffect.NONE, true);
     for (int i = 0; i < LinkQueue.MESSAGES; i++) {
       assertThat(send(hold)).isTrue();
@@ -162,7 +162,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void aTrapThatDropsIsThereBeforeALoss() {
+  void dropTrapTakesPrecedenceOverLoss() {
     List<Long> caught = new ArrayList<>();
     MessageInterceptor trap =
         new MessageInterceptor(
@@ -178,7 +178,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void onlyTheKindsNamedAreTouched() {
+  void affectsOnlySelectedMessageKinds() {
     LinkFaultRule votes =
         new LinkFaultRule("f1", LINK, Set.of(MessageKind.VOTE), LinkEffect.CUT, false);
     assertThat(send(MessageKind.VOTE, false, votes)).isFalse();
@@ -188,7 +188,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void lossComesAboutAsOftenAsAskedForAndTheSeedRepeatsIt() {
+  void lossMatchesConfiguredRateAndIsReproducibleBySeed() {
     List<Boolean> first = losses(new LinkQueue(7, timer));
     List<Boolean> again = losses(new LinkQueue(7, timer));
     List<Boolean> other = losses(new LinkQueue(8, timer));
@@ -220,7 +220,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void aRequestCanArriveTwiceAnAnswerCannot() {
+  void duplicatesRequestsButNotResponses() {
     LinkFaultRule doubling = rule("f1", LinkEffect.NONE.withDuplicates(100));
     send(MessageKind.CLIENT, false, doubling);
     send(MessageKind.CLIENT, true, doubling);
@@ -229,7 +229,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void reorderedMessagesAreOvertakenAndNoneIsLost() {
+  void reordersMessagesWithoutLoss() {
     LinkFaultRule shuffling = rule("f1", LinkEffect.NONE.withReordering(50, 40));
     for (int i = 0; i < 200; i++) {
       send(shuffling);
@@ -240,7 +240,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void bandwidthSpacesMessagesOut() {
+  void bandwidthLimitSpacesOutMessages() {
     LinkFaultRule narrow = rule("f1", LinkEffect.NONE.withBandwidth(10_000)); // 100 bytes: 10 ms
     long began = System.nanoTime();
     for (int i = 0; i < 10; i++) {
@@ -252,7 +252,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void oneMessageHeldByHandIsOvertakenAndArrivesWhenReleased() {
+  void manuallyHeldMessageIsOvertakenAndArrivesOnRelease() {
     LinkFaultRule slow = rule("f1", LinkEffect.NONE.withDelay(200, 0, DelayShape.UNIFORM));
     send(slow);
     send(slow);
@@ -266,7 +266,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void oneMessageReleasedByHandOvertakesThoseThatAreDelayed() {
+  void manuallyReleasedMessageOvertakesDelayedMessages() {
     LinkFaultRule minute = rule("f1", LinkEffect.NONE.withDelay(60_000, 0, DelayShape.UNIFORM));
     send(minute);
     send(minute);
@@ -279,7 +279,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void aFaultThatEndsWhileAMessageIsSentDoesNotKeepIt() {
+  void faultEndingDuringSendDoesNotHoldMessage() {
     LinkFaultRule hold = new LinkFaultRule("f1", LINK, Set.of(), LinkEffect.NONE, true);
     Thread ending = new Thread(() -> lane.rule(Set.of()));
     DelayedMessage parcel =
@@ -313,7 +313,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void aDroppedMessageNeverArrivesAndKeepsNobodyWaiting() {
+  void droppedMessageNeverArrivesOrBlocksOthers() {
     LinkFaultRule slow = rule("f1", LinkEffect.NONE.withDelay(60_000, 0, DelayShape.UNIFORM));
     send(slow);
     send(); // waits behind it, for order's sake
@@ -324,7 +324,7 @@ class LinkQueueTest {
   }
 
   @Test
-  void aFullQueueLosesWhatComesLast() {
+  void fullQueueDropsNewestMessages() {
     LinkFaultRule hold = new LinkFaultRule("f1", LINK, Set.of(), LinkEffect.NONE, true);
     for (int i = 0; i < LinkQueue.MESSAGES; i++) {
       assertThat(send(hold)).isTrue();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class ProtectedEndpointTest {
   @Test
-  void messagesOfAnySizeArriveWholeAndInOrder() throws Exception {
+  void messagesOfAnySizeArriveIntactAndInOrder() throws Exception {
     TcpEndpoint one = TcpEndpoint.open();
     TcpEndpoint other = TcpEndpoint.open();
     try {

@@ -58,7 +58,7 @@ class TcpEndpointTest {
   }
 
   @Test
-  void theHandlerLearnsWhoAsksAndItsAnswerComesBack() throws Exception {
+  void handlerReceivesSenderAndReturnsResponse() throws Exception {
     two.registerHandler(
         TYPE,
         (from, asked) ->
@@ -70,7 +70,7 @@ class TcpEndpointTest {
   }
 
   @Test
-  void messagesFromOneThreadArriveInTheirOrder() throws Exception {
+  void messagesFromOneThreadArriveInOrder() throws Exception {
     List<Integer> arrived = new CopyOnWriteArrayList<>();
     two.registerHandler(
         TYPE,
@@ -90,7 +90,7 @@ class TcpEndpointTest {
 
   /** Far more than the system takes at once: the rest is sent when the other side has read. */
   @Test
-  void largeMessagesPassInBothDirectionsWithSmallOnesBetweenThem() throws Exception {
+  void deliversInterleavedLargeAndSmallMessagesBothWays() throws Exception {
     echo(one);
     echo(two);
     byte[] snapshot = new byte[12_000_000];
@@ -106,7 +106,7 @@ class TcpEndpointTest {
   }
 
   @Test
-  void aRequestWithoutAnAnswerFailsAfterItsTimeout() {
+  void unansweredRequestTimesOut() {
     two.registerHandler(TYPE, (from, asked) -> new CompletableFuture<>());
 
     assertFails(
@@ -115,7 +115,7 @@ class TcpEndpointTest {
   }
 
   @Test
-  void aMissingAndABrokenHandlerAreReported() {
+  void reportsMissingAndFailingHandlers() {
     assertFails(ask(new byte[0]), MessagingException.NoRemoteHandler.class);
 
     two.registerHandler(
@@ -127,7 +127,7 @@ class TcpEndpointTest {
   }
 
   @Test
-  void whoAsksAnEndpointThatClosesGetsAnError() {
+  void requestFailsWhenRemoteEndpointCloses() {
     two.registerHandler(TYPE, (from, asked) -> new CompletableFuture<>());
     CompletableFuture<byte[]> open = ask(new byte[0]);
 
@@ -138,7 +138,7 @@ class TcpEndpointTest {
   }
 
   @Test
-  void anotherProgramIsDisconnectedAndDisturbsNoOne() throws Exception {
+  void disconnectsForeignClientWithoutAffectingPeers() throws Exception {
     echo(two);
     Address port = two.address();
     try (Socket stranger = new Socket(port.host(), port.port())) {
@@ -160,7 +160,7 @@ class TcpEndpointTest {
 
   /** Waking a thread for each request was what the engine's own service spent its time on. */
   @Test
-  void aRequestWithAUsualTimeoutWakesNoThreadThatWatchesOverIt() {
+  void typicalTimeoutDoesNotWakeWatchdogThread() {
     PendingAnswers pending = new PendingAnswers();
     assertThat(pending.add(1, call(), 1_000)).isFalse();
     assertThat(pending.add(2, call(), 1_000)).isFalse();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class OutcomesTest {
   @Test
-  void aTimeoutIsOneHoweverManyFuturesItPassed() {
+  void detectsTimeoutThroughChainedFutures() {
     AtomicReference<Throwable> seen = new AtomicReference<>();
     CompletableFuture.failedFuture(new TimeoutException("no answer"))
         .thenRun(() -> {})
@@ -24,7 +24,7 @@ class OutcomesTest {
   }
 
   @Test
-  void timeoutIsToldWithoutItsClass() {
+  void timeoutMessageOmitsExceptionClass() {
     assertThat(Outcomes.ofError(new CompletionException(new TimeoutException())).detail())
         .isEqualTo("no answer from the node: the time ran out");
   }

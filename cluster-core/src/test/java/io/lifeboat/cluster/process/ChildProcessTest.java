@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.OS;
 @DisabledOnOs(OS.WINDOWS)
 class ChildProcessTest {
   @Test
-  void loginOutputWithoutNewlineDoesNotSwallowTheGreeting() throws IOException {
+  void loginOutputWithoutNewlineDoesNotHideGreeting() throws IOException {
     List<String> lines = new CopyOnWriteArrayList<>();
     String script = "echo Welcome; printf 'last login {today}'; echo '{\"is\":\"Hello\"}'";
 

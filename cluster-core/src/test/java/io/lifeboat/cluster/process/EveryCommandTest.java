@@ -39,14 +39,14 @@ class EveryCommandTest {
 
   @ParameterizedTest
   @EnumSource
-  void withThreads(Algorithm algorithm) {
+  void everyCommandSucceedsOrExplainsFailureWithThreads(Algorithm algorithm) {
     worksOrSaysWhyNot(algorithm, Placement.THREADS);
   }
 
   @Tag("slow")
   @ParameterizedTest
   @EnumSource
-  void withProcesses(Algorithm algorithm) {
+  void everyCommandSucceedsOrExplainsFailureWithProcesses(Algorithm algorithm) {
     worksOrSaysWhyNot(algorithm, Placement.PROCESSES);
   }
 

@@ -28,7 +28,7 @@ class FailoverCostTest {
 
   @ParameterizedTest
   @EnumSource(names = {"THREADS", "PROCESSES"})
-  void byCommand(Placement placement) {
+  void measuresFailoverAfterKillFreezeAndIsolate(Placement placement) {
     try (Driven run = new Driven(Driven.three().withHosting(new Hosting(placement, List.of())))) {
       measure(
           run,
@@ -50,7 +50,7 @@ class FailoverCostTest {
   }
 
   @Test
-  void byCable() {
+  void measuresFailoverAfterCablePull() {
     try (Namespaces hosts = new Namespaces();
         Driven run = new Driven(Driven.three().withHosting(hosts.hosting()))) {
       measure(

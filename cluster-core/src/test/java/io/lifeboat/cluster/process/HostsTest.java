@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(900)
 class HostsTest {
   @Test
-  void aPulledCableAndALostHostLoseNothing() {
+  void survivesCablePullAndHostLossWithoutDataLoss() {
     try (Namespaces hosts = new Namespaces();
         Driven run =
             new Driven(

@@ -47,7 +47,7 @@ class PaxosRepairTest {
   }
 
   @Test
-  void twoQuarantinedNodesOfFiveReturnAndCarryTheMajority() {
+  void twoQuarantinedNodesOfFiveRejoinAndSustainQuorum() {
     try (Driven run = new Driven(THREE.withSize(5))) {
       quarantine(run, N1);
       quarantine(run, N2);
@@ -70,13 +70,13 @@ class PaxosRepairTest {
   }
 
   @Test
-  void threadsAreRepairedAutomatically() {
+  void autoRepairsThreadHostedNodes() {
     repairAutomatically(THREE);
   }
 
   @Test
   @Tag("slow")
-  void processesAreRepairedAutomatically() {
+  void autoRepairsProcessHostedNodes() {
     repairAutomatically(THREE.withHosting(Hosting.PROCESSES));
   }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 class ProcessesTest {
   @Test
-  void signalsAreRealAndNothingIsLeftBehind() {
+  void sendsRealSignalsAndCleansUp() {
     List<ProcessHandle> processes = new ArrayList<>();
     try (Driven run = new Driven(Driven.three().withHosting(Hosting.PROCESSES))) {
       NodeId first = run.leader();
@@ -63,7 +63,7 @@ class ProcessesTest {
   }
 
   @Test
-  void aSuspendedNodeAndItsFilesDoNotOutliveAKilledParent() throws Exception {
+  void suspendedNodeAndFilesDoNotOutliveKilledParent() throws Exception {
     CompletableFuture<String> hello = new CompletableFuture<>();
     ChildProcess agent =
         new ChildProcess("agent", JavaCommand.of(Agent.class, "agent"), hello::complete);
@@ -87,7 +87,7 @@ class ProcessesTest {
   }
 
   @Test
-  void aHostWithoutLifeboatIsNamed() {
+  void reportsHostWithoutLifeboatInstalled() {
     Host host =
         new Host(
             "b",
@@ -100,7 +100,7 @@ class ProcessesTest {
   }
 
   @Test
-  void theShortestRoundTripGivesTheOffsetOfAClock() {
+  void estimatesClockOffsetFromShortestRoundTrip() {
     ClockEstimate clock = new ClockEstimate();
     clock.add(new AgentMessage.Time(0, 5_090_000, 0), 100_000, 0);
     clock.add(new AgentMessage.Time(200_000, 5_202_000, 902), 204_000, 204);
@@ -108,7 +108,7 @@ class ProcessesTest {
   }
 
   @Test
-  void processStoppedFromOutsideCountsAsLostUntilHealAll() throws Exception {
+  void externallyStoppedProcessCountsAsLostUntilHealAll() throws Exception {
     try (Driven run = new Driven(Driven.three().withHosting(Hosting.PROCESSES))) {
       NodeId stopped = run.follower();
       String signal = "kill -STOP " + run.process(stopped).pid();

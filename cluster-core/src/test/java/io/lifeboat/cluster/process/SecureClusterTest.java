@@ -33,7 +33,7 @@ class SecureClusterTest {
   @TempDir Path data;
 
   @Test
-  void expiredCertificatesAreRenewedWithoutAQuorumAndEverythingIsAudited() throws IOException {
+  void renewsExpiredCertificatesWithoutQuorumAndAuditsEverything() throws IOException {
     try (Driven run =
         new Driven(
             Driven.three()

@@ -27,7 +27,7 @@ class SecurityCostTest {
   private record Cost(double perSecond, double cpuMicros, double electedMs) {}
 
   @Test
-  void throughputAndTheFirstElection() {
+  void securityBarelyAffectsThroughputAndFirstElection() {
     List<Cost> plain = new ArrayList<>();
     List<Cost> secure = new ArrayList<>();
     for (int i = 0; i < ROUNDS; i++) {

@@ -33,7 +33,7 @@ class TrueOutcomesTest {
   }
 
   @Test
-  void refusalsNameTheStateOfTheNodeAndNoCommandOutlivesIt() {
+  void rejectionsReportNodeStateAndKillEndsPendingCommand() {
     NodeId node = run.follower();
     run.ok(new NemesisCommand.FreezeNode(node, 0));
     for (Command needsIt :
@@ -52,7 +52,7 @@ class TrueOutcomesTest {
   }
 
   @Test
-  void commandsThatFailHalfwaySayWhatTheyChanged() {
+  void partiallyFailedCommandsReportTheirChanges() {
     NodeId node = run.follower();
     run.ok(new NemesisCommand.DamageFiles(node, FileDamage.FLIP_BITS, 1, 1, false));
     assertPartly(

@@ -132,7 +132,7 @@ class WrongCertificatesTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void bothEndsKnowWhy(Case wrong) throws Exception {
+  void bothEndsReportRejectionReason(Case wrong) throws Exception {
     assertThat(call(wrong))
         .isInstanceOfSatisfying(
             RefusedException.class,

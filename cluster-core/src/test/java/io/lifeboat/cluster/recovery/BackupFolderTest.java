@@ -35,7 +35,7 @@ class BackupFolderTest {
   private static Path shared;
 
   @Test
-  void whatWasWrittenIsReadBack(@TempDir Path backups) throws Exception {
+  void roundTripsBackup(@TempDir Path backups) throws Exception {
     SortedMap<String, Versioned> state = state(40);
     state.put("schlüssel 键", new Versioned("zwei\nZeilen \"und\" \u0001 🚣", 7, 2));
     state.put("", new Versioned("", 1, 1));
@@ -54,7 +54,7 @@ class BackupFolderTest {
   }
 
   @Test
-  void nothingOfTheMachineStandsInTheManifest(@TempDir Path backups) throws Exception {
+  void manifestOmitsLocalPaths(@TempDir Path backups) throws Exception {
     BackupInfo info = write(backups, 5, state(3), false);
     assertThat(Files.readString(backups.resolve(info.name()).resolve("manifest.json")))
         .doesNotContain(backups.toString(), backups.getFileName().toString());
@@ -72,7 +72,7 @@ class BackupFolderTest {
   }
 
   @Property(tries = 300)
-  void anyFlippedBitIsRefusedWithTheNameOfItsFile(
+  void rejectsAnyBitFlipAndReportsFileName(
       @ForAll @IntRange(max = 1_000) int which, @ForAll long bit) throws IOException {
     Path folder = shared.resolve(BackupFolder.list(shared).getFirst());
     List<Path> files = files(folder);
@@ -90,7 +90,7 @@ class BackupFolderTest {
   }
 
   @Test
-  void bitsAllOverTheChecksumAndTheManifestAreGuarded(@TempDir Path backups) throws Exception {
+  void detectsBitFlipsInManifestAndChecksumFile(@TempDir Path backups) throws Exception {
     Path folder = backups.resolve(write(backups, 77, state(3), false).name());
     for (String name : List.of("manifest.sha256", "manifest.json")) {
       Path file = folder.resolve(name);
@@ -107,7 +107,7 @@ class BackupFolderTest {
   }
 
   @Test
-  void missingAndShortenedFilesAreNamed(@TempDir Path backups) throws Exception {
+  void reportsMissingAndTruncatedFiles(@TempDir Path backups) throws Exception {
     Path folder = backups.resolve(write(backups, 77, state(25), false).name());
     Path second = folder.resolve("entries-0002.jsonl");
     byte[] sound = Files.readAllBytes(second);
@@ -124,8 +124,7 @@ class BackupFolderTest {
   }
 
   @Test
-  void aDigestOfAnotherStateIsRefusedThoughAllFilesAreSound(@TempDir Path backups)
-      throws Exception {
+  void rejectsDigestMismatchDespiteIntactFiles(@TempDir Path backups) throws Exception {
     SortedMap<String, Versioned> state = state(5);
     String other = root(state(6));
     BackupInfo info = new BackupWriter(backups, SMALL_FILES).write(9, other, state, NOON, false);
@@ -134,7 +133,7 @@ class BackupFolderTest {
   }
 
   @Test
-  void onlyTheOldestScheduledOnesAreDeleted(@TempDir Path backups) throws Exception {
+  void deletesOnlyOldestScheduledBackups(@TempDir Path backups) throws Exception {
     BackupWriter writer = new BackupWriter(backups);
     for (int i = 1; i <= 6; i++) {
       SortedMap<String, Versioned> state = state(i);
@@ -155,7 +154,7 @@ class BackupFolderTest {
   }
 
   @Test
-  void whatWasLeftUnfinishedIsNoBackupAndIsClearedAway(@TempDir Path backups) throws Exception {
+  void ignoresAndDeletesIncompleteBackups(@TempDir Path backups) throws Exception {
     Path left = Files.createDirectories(backups.resolve(".unfinished-20261123-115900-i8"));
     Files.writeString(left.resolve("entries-0001.jsonl"), "{");
     assertThat(BackupFolder.list(backups)).isEmpty();
@@ -166,7 +165,7 @@ class BackupFolderTest {
   }
 
   @Property(tries = 100)
-  void chunksHoldEverythingOnceInOrderAndFit(@ForAll long seed) throws IOException {
+  void chunksCoverAllEntriesInOrderWithinSizeLimit(@ForAll long seed) throws IOException {
     Random random = new Random(seed);
     List<KeyValueEntry> entries = new ArrayList<>();
     for (int i = 0; i < random.nextInt(60); i++) {

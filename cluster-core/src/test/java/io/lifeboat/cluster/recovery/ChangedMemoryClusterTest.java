@@ -59,7 +59,7 @@ class ChangedMemoryClusterTest {
   }
 
   @Test
-  void aClientIsAnsweredByAnotherLeaderAndTheDamagedOneAnswersNobody() throws Exception {
+  void newLeaderServesClientWhileCorruptLeaderServesNone() throws Exception {
     ask(new NemesisCommand.ChangeState(leader, "key", false));
     assertThat(ask(new OperatorCommand.ClientRead("key")).detail()).startsWith("value (");
     assertTold(leader);
@@ -76,7 +76,7 @@ class ChangedMemoryClusterTest {
   }
 
   @Test
-  void aWriteThatBuildsOnItIsAnsweredFromASoundStateAndTheReplicaIsRebuilt() throws Exception {
+  void writeOnCorruptEntryUsesIntactStateAndRebuildsReplica() throws Exception {
     ask(new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, true));
     ask(new NemesisCommand.ChangeState(leader, "key", false));
     assertThat(ask(new OperatorCommand.ClientWrite("key", "next"))).isInstanceOf(Outcome.Ok.class);
@@ -91,7 +91,7 @@ class ChangedMemoryClusterTest {
   }
 
   @Test
-  void aFollowerGivesNoChangedValueToWhoeverAsksItAlone() throws Exception {
+  void followerRejectsLocalReadOfCorruptValue() throws Exception {
     NodeId follower = FactWatch.otherThan(leader, 3);
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
@@ -108,7 +108,7 @@ class ChangedMemoryClusterTest {
 
   @Tag("slow")
   @Test
-  void whereNoSoundCopyIsLeftNeitherAReadNorABackupGivesTheChangedValue() throws Exception {
+  void readsAndBackupsNeverExposeCorruptValueWithoutIntactReplica() throws Exception {
     cluster.close();
     begin(1);
     ask(new NemesisCommand.ChangeState(leader, "key", true));

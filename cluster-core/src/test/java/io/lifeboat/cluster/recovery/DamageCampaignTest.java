@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DamageCampaignTest {
   @Test
-  void everyDamageIsFoundBeforeItCountsAndRepairedAndNothingAcknowledgedIsLost(@TempDir Path folder)
-      throws Exception {
+  void detectsAllDamageEarlyAndRepairsWithoutDataLoss(@TempDir Path folder) throws Exception {
     long first = Long.getLong("damage.seed", 1);
     int runs = Seeds.count("damage.runs", 7);
     long step = Long.getLong("damage.step", 1);
@@ -42,7 +41,8 @@ class DamageCampaignTest {
   }
 
   @Test
-  void damageInMemoryIsNotServedIsJudgedRightAndRepaired(@TempDir Path folder) throws Exception {
+  void memoryCorruptionIsNeverServedAndIsDiagnosedAndRepaired(@TempDir Path folder)
+      throws Exception {
     long first = Long.getLong("damage.seed", 1);
     int runs = Seeds.count("damage.runs", 6);
     Path table = Path.of("target", "memory-damage-campaign.md");

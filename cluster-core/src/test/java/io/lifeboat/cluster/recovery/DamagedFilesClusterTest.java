@@ -35,8 +35,7 @@ class DamagedFilesClusterTest {
   private static final long SEED = 4;
 
   @Test
-  void aDamagedNodeIsQuarantinedAndComesBackWithItsRecordRepairedOrItselfRebuilt()
-      throws Exception {
+  void damagedNodeIsQuarantinedThenRepairedOrRebuilt() throws Exception {
     ClusterConfig config =
         ClusterConfig.defaults(SEED)
             .withSize(3)
@@ -116,7 +115,7 @@ class DamagedFilesClusterTest {
   }
 
   @Test
-  void damageOfARunningNodeIsFoundAndRepairedByItself() throws Exception {
+  void detectsAndAutoRepairsDamageOnRunningNode() throws Exception {
     ClusterConfig config =
         ClusterConfig.defaults(SEED)
             .withSize(3)

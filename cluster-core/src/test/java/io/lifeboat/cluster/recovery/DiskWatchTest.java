@@ -77,7 +77,7 @@ class DiskWatchTest {
   }
 
   @Test
-  void aFullDiskIsToldOnceWithItsNameAndItsNode() {
+  void reportsFullDiskOnceWithNameAndNode() {
     after(SECOND);
     free.put(N1, NEEDED - 1);
     after(SECOND);
@@ -88,7 +88,7 @@ class DiskWatchTest {
   }
 
   @Test
-  void nodesAreRestartedOneAfterTheOtherWhenThereIsSpaceAgain() {
+  void restartsNodesSequentiallyWhenSpaceIsFreed() {
     free.replaceAll((node, bytes) -> 0L);
     after(SECOND);
     free.replaceAll((node, bytes) -> 2 * NEEDED);
@@ -106,7 +106,7 @@ class DiskWatchTest {
   }
 
   @Test
-  void aDiskNearTheLimitDoesNotRestartItsNodeAgainAndAgain() {
+  void nearlyFullDiskDoesNotCauseRestartLoop() {
     for (int i = 0; i < 10; i++) {
       free.put(N1, 0L);
       after(SECOND);
@@ -121,7 +121,7 @@ class DiskWatchTest {
   }
 
   @Test
-  void noNodeIsTakenAwayWhileAnotherIsMissing() {
+  void defersRestartWhileAnotherNodeIsDown() {
     free.put(N1, 0L);
     after(SECOND);
     free.put(N1, 2 * NEEDED);
@@ -135,7 +135,7 @@ class DiskWatchTest {
   }
 
   @Test
-  void aLeaderThatNeverGetsReadyIsRestartedAlthoughAnotherNodeIsMissing() {
+  void restartsNeverReadyLeaderEvenWithAnotherNodeDown() {
     after(SECOND);
     free.put(N2, 0L);
     after(SECOND);
@@ -150,7 +150,7 @@ class DiskWatchTest {
   }
 
   @Test
-  void aLittleSpaceIsNotEnoughToGoOn() {
+  void doesNotResumeWithMarginalFreeSpace() {
     free.put(N1, 0L);
     after(SECOND);
     free.put(N1, NEEDED + 1);

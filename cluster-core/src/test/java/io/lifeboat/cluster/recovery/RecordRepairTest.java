@@ -36,7 +36,7 @@ class RecordRepairTest {
   }
 
   @Test
-  void everyFlippedBitIsWrittenBackWhereALaterRecordProvesWhatWasThere() {
+  void repairsEveryBitFlipGivenProofFromLaterRecord() {
     byte[] sound = record(ENTRY);
     for (int bit = 0; bit < sound.length * Byte.SIZE; bit++) {
       byte[] damaged = sound.clone();
@@ -49,7 +49,7 @@ class RecordRepairTest {
   }
 
   @Test
-  void withoutProofTheChecksumAloneIsNotBelieved() {
+  void doesNotTrustChecksumAloneWithoutProof() {
     byte[] damaged = record(ENTRY);
     damaged[12] ^= 1;
     List<ByteBuffer> both = List.of(ENTRY, ENTRY);
@@ -63,14 +63,14 @@ class RecordRepairTest {
   }
 
   @Test
-  void anEntryOfAnotherTermIsNeverReplaced() {
+  void neverReplacesEntryFromDifferentTerm() {
     byte[] damaged = record(OTHER);
     damaged[10] ^= 1;
     assertThat(decide(damaged, 5, 6L, List.of(ENTRY, ENTRY))).isInstanceOf(Decision.Refused.class);
   }
 
   @Test
-  void lessThanAMajorityOfEqualCopiesIsNotEnough() {
+  void requiresMajorityOfMatchingCopies() {
     byte[] damaged = record(ENTRY);
     damaged[9] ^= 1;
     assertThat(decide(damaged, 5, 6L, List.of(ENTRY))).isInstanceOf(Decision.Refused.class);
@@ -78,7 +78,7 @@ class RecordRepairTest {
   }
 
   @Test
-  void randomBytesAreNeverTakenForTheRecord() {
+  void neverMistakesRandomBytesForRecord() {
     Random random = new Random(4);
     for (int i = 0; i < 10_000; i++) {
       byte[] place = record(ENTRY);

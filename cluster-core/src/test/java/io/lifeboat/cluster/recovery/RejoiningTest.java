@@ -26,7 +26,7 @@ class RejoiningTest {
           (ms, task) -> planned.add(task));
 
   @Test
-  void keepsTryingAfterTheRebuildHasItsOutcome() {
+  void keepsRetryingAfterRebuildReportsOutcome() {
     CompletableFuture<Outcome> rebuild = rejoining.begin();
     for (int tries = 1; tries < Rejoining.FIRST_TRIES; tries++) {
       assertThat(rebuild).isNotDone();
@@ -42,7 +42,7 @@ class RejoiningTest {
   }
 
   @Test
-  void stopsWhenAnOperatorHasAddedTheNode() {
+  void stopsRetryingOnceOperatorAddsNode() {
     rejoining.begin();
     missing = false;
     planned.remove().run();

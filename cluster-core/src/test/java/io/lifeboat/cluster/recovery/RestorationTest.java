@@ -200,7 +200,7 @@ class RestorationTest {
   /** The steps are: begin, two chunks, commit. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
-  void writeBeforeAnyStepIsInTheSafetyBackup(int before) throws Exception {
+  void safetyBackupIncludesWriteBeforeAnyStep(int before) throws Exception {
     Path backup = backUpAndChange();
     AtomicInteger steps = new AtomicInteger();
     network =
@@ -216,7 +216,7 @@ class RestorationTest {
   }
 
   @Test
-  void writeBetweenTheCommitAndItsLostAnswerSurvives() throws Exception {
+  void writeBetweenCommitAndLostResponseSurvives() throws Exception {
     Path backup = backUpAndChange();
     network =
         step -> {
@@ -234,7 +234,7 @@ class RestorationTest {
   }
 
   @Test
-  void constantWritesMakeItFailWithoutEffect() throws Exception {
+  void failsWithoutEffectUnderConstantWrites() throws Exception {
     Path backup = backUpAndChange();
     network =
         step -> {
@@ -250,7 +250,7 @@ class RestorationTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4})
-  void outageBeforeTheCommitHasNoEffectAndLeavesNothingStaged(int from) throws Exception {
+  void outageBeforeCommitHasNoEffectAndLeavesNothingStaged(int from) throws Exception {
     Path backup = backUpAndChange();
     AtomicInteger steps = new AtomicInteger();
     network = step -> steps.incrementAndGet() < from ? apply(step) : NO_LEADER;
@@ -266,7 +266,7 @@ class RestorationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void unansweredCommitIsNotKnownUntilALeaderAnswers(boolean arrives) throws Exception {
+  void unansweredCommitIsUnknownUntilLeaderResponds(boolean arrives) throws Exception {
     Path backup = backUpAndChange();
     List<RestoreStep> late = new ArrayList<>();
     network =
@@ -297,14 +297,14 @@ class RestorationTest {
   }
 
   @Test
-  void clusterThatMustBeEmptyIsNotReplaced() throws Exception {
+  void rejectsNonEmptyClusterWhenEmptyIsRequired() throws Exception {
     assertThat(restoration.restore(backUpAndChange(), null, facts::add))
         .isEqualTo(new Outcome.Fail(FailReason.WRONG_STATE, Explanation.NOT_EMPTY.with(3)));
     assertNotRestored();
   }
 
   @Test
-  void bothChecksFindAPartialRestore() throws Exception {
+  void bothChecksDetectPartialRestore() throws Exception {
     assertThat(replace(backUpAndChange())).isInstanceOf(Outcome.Ok.class);
     apply("delete", KeyValueCodec.key("a"));
     assertThat(audit().lost()).isEqualTo(1);
@@ -312,7 +312,7 @@ class RestorationTest {
   }
 
   @Test
-  void bothChecksFindAFailedRestoreThatHadAnEffect() throws Exception {
+  void bothChecksDetectFailedRestoreWithSideEffects() throws Exception {
     Path backup = backUpAndChange();
     network =
         step -> {

@@ -22,7 +22,7 @@ class RestoreClusterTest {
   /** The slow client stretches the restore, so that the write and the kill fall into it. */
   @ParameterizedTest
   @ValueSource(strings = {"raft", "paxos"})
-  void writeAndLeaderLossDuringARestoreLoseNothing(String algorithm) throws Exception {
+  void restoreSurvivesConcurrentWriteAndLeaderLoss(String algorithm) throws Exception {
     Scenario scenario =
         ScenarioParser.parse(
             "write-during-restore.json",

@@ -48,8 +48,7 @@ class DegradationClusterTest {
   private static final Command HELLO = new OperatorCommand.ClientWrite("greeting", "hello");
 
   @Test
-  void withoutAQuorumWritesAreRefusedAtOnceReadsAreStaleAndOnlyTheLocalSwitchTurns()
-      throws Exception {
+  void quorumLossAllowsOnlyStaleReadsAndLocalSwitch() throws Exception {
     ClusterConfig config =
         ClusterConfig.defaults(SEED)
             .withSize(3)
@@ -116,7 +115,7 @@ class DegradationClusterTest {
   }
 
   @Test
-  void positionsAndPoliciesSurviveARestartAndAFaultyPolicyIsRefused(@TempDir Path data)
+  void switchesAndPoliciesSurviveRestartAndInvalidPolicyIsRejected(@TempDir Path data)
       throws Exception {
     ClusterConfig config =
         ClusterConfig.defaults(SEED)

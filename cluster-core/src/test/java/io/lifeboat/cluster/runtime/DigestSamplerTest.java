@@ -14,7 +14,7 @@ class DigestSamplerTest {
   private final DigestSampler sampler = new DigestSampler();
 
   @Test
-  void replicasAreComparedAtTheLowestOfTheirLastIndices() {
+  void comparesReplicasAtLowestLastIndex() {
     Map<NodeId, ReplicaProbe> probes =
         Map.of(
             NodeId.of(1), TestProbes.at(10, 20, 30),
@@ -27,7 +27,7 @@ class DigestSamplerTest {
   }
 
   @Test
-  void oneThatFellBehindDoesNotKeepTheOthersFromBeingCompared() {
+  void laggingReplicaDoesNotBlockComparison() {
     Map<NodeId, ReplicaProbe> probes =
         Map.of(
             NodeId.of(1), TestProbes.at(10, 20, 30),
@@ -40,7 +40,7 @@ class DigestSamplerTest {
   }
 
   @Test
-  void oneAheadOfOthersThatStandStillIsReportedAlone() {
+  void reportsReplicaAheadOfStalledPeersSeparately() {
     Map<NodeId, ReplicaProbe> probes =
         Map.of(NodeId.of(1), TestProbes.at(10, 20, 30), NodeId.of(2), TestProbes.at(10));
     sampler.sample(probes);
@@ -49,7 +49,7 @@ class DigestSamplerTest {
   }
 
   @Test
-  void nothingIsSaidTwice() {
+  void doesNotReportDuplicates() {
     Map<NodeId, ReplicaProbe> probes =
         Map.of(NodeId.of(1), TestProbes.at(10), NodeId.of(2), TestProbes.at(10));
     assertThat(sampler.sample(probes)).hasSize(2);
@@ -57,7 +57,7 @@ class DigestSamplerTest {
   }
 
   @Test
-  void aReplicaWithoutAnyCommandIsNotReported() {
+  void skipsReplicaWithoutCommands() {
     assertThat(sampler.sample(Map.of(NodeId.of(1), TestProbes.at()))).isEqualTo(List.of());
   }
 }

@@ -42,7 +42,7 @@ class EmbeddedClusterTest {
   private static final long SEED = 20_261_123;
 
   @Test
-  void fiveNodesSurviveTheLossOfTheirLeaderAndNothingAcknowledgedIsLost() throws Exception {
+  void fiveNodesSurviveLeaderLossWithoutDataLoss() throws Exception {
     try (EmbeddedCluster cluster = new EmbeddedCluster(ClusterConfig.defaults(SEED))) {
       FactWatch watch = new FactWatch(cluster);
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
@@ -75,7 +75,7 @@ class EmbeddedClusterTest {
   }
 
   @Test
-  void aMinorityWithTheOldLeaderServesNobodyAndHealAllBringsItBack() throws Exception {
+  void minorityWithOldLeaderIsUnavailableUntilHealAll() throws Exception {
     try (EmbeddedCluster cluster = new EmbeddedCluster(ClusterConfig.defaults(SEED))) {
       FactWatch watch = new FactWatch(cluster);
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
@@ -117,7 +117,7 @@ class EmbeddedClusterTest {
   }
 
   @Test
-  void readOnlyRefusesWritesWithAReasonWhileReadsGoOn() throws Exception {
+  void readOnlyRejectsWritesWithReasonButServesReads() throws Exception {
     ClusterConfig config =
         ClusterConfig.defaults(SEED)
             .withSize(3)
@@ -167,7 +167,7 @@ class EmbeddedClusterTest {
   }
 
   @Test
-  void namedDataOutlivesTheClusterAndKeepsOthersOut(@TempDir Path data) throws Exception {
+  void namedDataDirectoryPersistsAndIsLocked(@TempDir Path data) throws Exception {
     ClusterConfig config =
         ClusterConfig.defaults(SEED)
             .withSize(3)
@@ -205,7 +205,7 @@ class EmbeddedClusterTest {
   }
 
   @Test
-  void temporaryDataIsGoneAfterFaultsToo() throws Exception {
+  void deletesTemporaryDataEvenAfterFaults() throws Exception {
     Path root;
     try (EmbeddedCluster cluster = new EmbeddedCluster(ClusterConfig.defaults(SEED).withSize(1))) {
       FactWatch watch = new FactWatch(cluster);
@@ -237,7 +237,7 @@ class EmbeddedClusterTest {
   }
 
   @Test
-  void aClusterClosedWhileItStartsLeavesNothingBehind() {
+  void closeDuringStartupLeavesNothingBehind() {
     EmbeddedCluster cluster = new EmbeddedCluster(ClusterConfig.defaults(SEED).withSize(3));
     var start = cluster.start().toCompletableFuture();
     cluster.close();

@@ -113,7 +113,7 @@ class GatewayCostTest {
   }
 
   @Test
-  void policyLimitsAndRetriesCostLittle() throws Exception {
+  void policyLimitsAndRetriesAddLittleOverhead() throws Exception {
     WorkloadSettings load =
         new WorkloadSettings(true, RATE, 50, 1_000, 100).withMix(new RequestMix(100, 0, 0, 0));
     ClusterConfig config =

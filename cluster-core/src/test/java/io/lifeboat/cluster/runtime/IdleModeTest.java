@@ -30,7 +30,7 @@ class IdleModeTest {
   }
 
   @Test
-  void aTaskRunsTwiceASecondWhileIdle() {
+  void taskRunsTwicePerSecondWhileIdle() {
     assertThat(runsIn(1)).isEqualTo(10);
     assertThat(standIns).isZero();
     runsIn(2);
@@ -40,7 +40,7 @@ class IdleModeTest {
   }
 
   @Test
-  void aCommandWakesTheClusterBeforeItIsCarriedOut() {
+  void commandWakesClusterBeforeExecuting() {
     List<Boolean> changes = new ArrayList<>();
     idleMode.onChange(() -> changes.add(idleMode.isIdle()));
     int before = runsIn(3);
@@ -53,7 +53,7 @@ class IdleModeTest {
   }
 
   @Test
-  void aClusterWithoutALeaderIsNeverIdle() {
+  void leaderlessClusterIsNeverIdle() {
     runsIn(3);
     hasLeader = false;
     runsIn(5);
@@ -63,7 +63,7 @@ class IdleModeTest {
   }
 
   @Test
-  void nothingIsThrottledDuringAFault() {
+  void doesNotThrottleDuringFault() {
     allWell = false;
     runsIn(3);
 

@@ -46,7 +46,7 @@ class LinearizableReadsTest {
   private static final WorkloadSettings ONE_KEY = new WorkloadSettings(true, 100, 30, 1, 64);
 
   @Test
-  void noReadMissesAnAcknowledgedWrite() throws Exception {
+  void readsNeverMissAcknowledgedWrites() throws Exception {
     int first = Integer.getInteger("first", 3);
     int campaigns = Seeds.count("campaigns", 6);
     Map<Integer, ReadAudit> wrong = new TreeMap<>();

@@ -26,7 +26,7 @@ class MarkBeforeAnswerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void aWriteIsMarkedByItsLeaderBeforeTheClientHearsOfIt(int size) throws Exception {
+  void leaderMarksWriteBeforeAcknowledgingClient(int size) throws Exception {
     ClusterConfig config =
         ClusterConfig.defaults(20_261_123)
             .withSize(size)

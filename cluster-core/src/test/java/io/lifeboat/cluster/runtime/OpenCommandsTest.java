@@ -54,7 +54,7 @@ class OpenCommandsTest {
 
   @ParameterizedTest
   @MethodSource("io.lifeboat.cluster.history.SampleFacts#everyCommand")
-  void everyCommandEndsAlthoughItsHandlerNeverAnswers(Command command) {
+  void everyCommandCompletesEvenIfHandlerNeverResponds(Command command) {
     open.follow(C1, command, 5, new CompletableFuture<>());
     pass(Duration.ofMinutes(2));
     assertThat(result).isNotDone();
@@ -65,7 +65,7 @@ class OpenCommandsTest {
   /** A new command that names a node fails here until it is listed, or ends with its node. */
   @ParameterizedTest
   @MethodSource("io.lifeboat.cluster.history.SampleFacts#everyCommand")
-  void everyCommandThatWaitsForANodeEndsWithIt(Command command)
+  void pendingCommandsCompleteWhenTheirNodeEnds(Command command)
       throws ReflectiveOperationException {
     open.follow(C1, command, 5, new CompletableFuture<>());
     NodeId node = null;
@@ -111,7 +111,7 @@ class OpenCommandsTest {
   }
 
   @Test
-  void answerThatArrivedBeforeTheNodeEndedCounts() {
+  void keepsResponseReceivedBeforeNodeEnded() {
     CompletableFuture<Outcome> handled = new CompletableFuture<>();
     open.follow(C1, new OperatorCommand.CompactLog(N1), 3, handled);
     open.nodeEnded(N1);
@@ -121,14 +121,14 @@ class OpenCommandsTest {
   }
 
   @Test
-  void failureWithoutAChangeStaysAFailure() {
+  void failureWithoutChangesRemainsFailure() {
     effects.note(new CommandId("c2"), Explanation.DID_STOP, N1);
     open.end(C1, REFUSAL);
     assertThat(result).isCompletedWithValue(REFUSAL);
   }
 
   @Test
-  void failureAfterChangesNamesThem() {
+  void failureAfterChangesListsChanges() {
     effects.note(C1, Explanation.DID_STOP, N1);
     effects.started(C1, N1);
     effects.note(C1, Explanation.DID_STOP, N2);

@@ -40,7 +40,7 @@ class OperationJudgeCostTest {
   private long bytes;
 
   @Test
-  void theDefaultLoad() throws IOException {
+  void measuresJudgingCostUnderDefaultLoad() throws IOException {
     WorkloadSettings load = WorkloadSettings.DEFAULT;
     OperationRecorder recorder = new OperationRecorder(() -> ++now, "k", true);
     LinearizabilityMonitor monitor =

@@ -43,7 +43,7 @@ class OverloadThroughputTest {
   private static final Duration TURN = Duration.ofSeconds(2);
 
   @Test
-  void policyKeepsTheThroughputOfAnOverloadedCluster() throws Exception {
+  void policyMaintainsThroughputUnderOverload() throws Exception {
     ClusterConfig config =
         ClusterConfig.defaults(1)
             .withSize(5)

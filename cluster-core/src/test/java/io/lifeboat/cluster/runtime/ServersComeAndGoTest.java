@@ -62,7 +62,7 @@ class ServersComeAndGoTest {
   }
 
   @Test
-  void whoIsKilledWhileBeingAddedStaysUntilItIsRemoved() throws Exception {
+  void nodeKilledWhileJoiningRemainsUntilRemoved() throws Exception {
     CompletionStage<Outcome> adding = submit(new OperatorCommand.AddNode(N2));
     must(new NemesisCommand.KillNode(N2, 0));
     assertThat(end(adding)).isInstanceOf(Outcome.Info.class);
@@ -81,7 +81,7 @@ class ServersComeAndGoTest {
   }
 
   @Test
-  void nodesAreNotRestartedInTurnWhileLinksBetweenThemAreCut() throws Exception {
+  void noRollingRestartWhileLinksAreCut() throws Exception {
     must(new OperatorCommand.AddNode(N2));
     must(new NemesisCommand.IsolateNode(N2, 0));
     assertThat(end(submit(new OperatorCommand.RollingRestart(0))))

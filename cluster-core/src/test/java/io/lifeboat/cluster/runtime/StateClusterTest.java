@@ -31,7 +31,7 @@ class StateClusterTest {
       new WorkloadSettings(true, 1_000, 100, 200, 32);
 
   @Test
-  void aValueThatChangesInOneMemoryIsFoundWithItsKey() throws Exception {
+  void detectsInMemoryCorruptionAndReportsKey() throws Exception {
     try (EmbeddedCluster cluster = new EmbeddedCluster(quiet())) {
       FactWatch watch = started(cluster);
       write(cluster, KEYS);
@@ -84,7 +84,7 @@ class StateClusterTest {
   }
 
   @Test
-  void anEntryAppliedWronglyByOneReplicaIsFoundWithItsKey() throws Exception {
+  void detectsMisappliedEntryAndReportsKey() throws Exception {
     try (EmbeddedCluster cluster = new EmbeddedCluster(quiet())) {
       FactWatch watch = started(cluster);
       write(cluster, KEYS);
@@ -135,7 +135,7 @@ class StateClusterTest {
   }
 
   @Test
-  void aBackupIsRefusedWithAFlippedBitAndRestoredWithout(@TempDir Path files) throws Exception {
+  void rejectsCorruptBackupAndRestoresIntactBackup(@TempDir Path files) throws Exception {
     Path backup;
     String digest;
     try (EmbeddedCluster cluster =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 class VoteGuardClusterTest {
 
   @Test
-  void aNodeWhoseVoteFileIsDamagedIsNotStarted() throws Exception {
+  void refusesToStartNodeWithCorruptVoteFile() throws Exception {
     ClusterConfig config =
         ClusterConfig.defaults(1)
             .withSize(3)

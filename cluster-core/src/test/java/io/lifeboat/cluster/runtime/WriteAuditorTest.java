@@ -70,7 +70,7 @@ class WriteAuditorTest {
   }
 
   @Test
-  void nothingIsKnownWhileWritesAreStillOnTheirWay() {
+  void resultIsUnknownWhileWritesAreInFlight() {
     someWritesAreOnTheirWay();
     // The acknowledged one is not there, which would be called a loss.
     underWay.getFirst().complete(new OperationResult.Ok(new Versioned("v", 1, 1), NodeId.of(1), 1));
@@ -83,7 +83,7 @@ class WriteAuditorTest {
   }
 
   @Test
-  void onceAllIsQuietWhatWasWrittenIsReadBack() throws Exception {
+  void readsBackWritesOnceQuiescent() throws Exception {
     someWritesAreOnTheirWay();
     WriteAuditor auditor = new WriteAuditor(WriteAuditorTest::readNothing, workload, writes, timer);
     CompletableFuture<WriteAudit> audit = auditor.audit();
@@ -94,7 +94,7 @@ class WriteAuditorTest {
   }
 
   @Test
-  void readsAreRepeatedWhenARestoreCameBetween() throws Exception {
+  void retriesReadsAfterInterveningRestore() throws Exception {
     Versioned restored = new Versioned("v", 1, 1);
     writes.note("a", "w", new OperationResult.Ok(new Versioned("w", 2, 2), NodeId.of(1), 1));
     CompletableFuture<WriteAudit> audit =

@@ -20,7 +20,7 @@ class BadScenariosTest {
   private static final String SAYS = "--- says\n";
 
   @Test
-  void everyMistakeIsRefusedAsTheGoldenFileSays() throws IOException {
+  void rejectionMessagesMatchGoldenFile() throws IOException {
     String golden = golden();
     StringBuilder actual = new StringBuilder();
     for (String section : SECTION.split(golden, 0)) {
@@ -39,7 +39,7 @@ class BadScenariosTest {
   }
 
   @Test
-  void textThatIsNotUtf8IsRefused() {
+  void rejectsInvalidUtf8() {
     byte[] latin1 = "{\"name\": \"é\"}".getBytes(StandardCharsets.ISO_8859_1);
 
     assertThatThrownBy(() -> ScenarioParser.read("x.json", new ByteArrayInputStream(latin1)))
@@ -48,7 +48,7 @@ class BadScenariosTest {
   }
 
   @Test
-  void aFileOfAnySizeIsNotReadToItsEnd() {
+  void rejectsOversizedInputWithoutReadingToEnd() {
     InputStream endless =
         new InputStream() {
           @Override

@@ -22,7 +22,7 @@ class CommandsUnderWayTest {
   private final CommandsUnderWay commands = new CommandsUnderWay();
 
   @Test
-  void aStartWaitsForTheStopOfItsNode() {
+  void startWaitsForStopOfSameNode() {
     requested(new OperatorCommand.StopNode(N2));
     assertThat(waits(Verb.START, new Target.Named(N2))).isTrue();
     assertThat(waits(Verb.START, Target.ByRole.ALL_STOPPED)).isTrue();
@@ -34,7 +34,7 @@ class CommandsUnderWayTest {
   }
 
   @Test
-  void aFaultWaitsForNothingAndNothingForIt() {
+  void faultNeitherWaitsNorBlocks() {
     requested(new OperatorCommand.StopNode(N2));
     assertThat(waits(Verb.KILL, new Target.Named(N2))).isFalse();
     completed();
@@ -43,7 +43,7 @@ class CommandsUnderWayTest {
   }
 
   @Test
-  void membersChangeOneAtATimeAndBackupsAreReadAfterTheyWereWritten() {
+  void serializesMembershipChangesAndBackupAccess() {
     requested(new OperatorCommand.AddNode(NodeId.of(4)));
     assertThat(waits(Verb.REMOVE, new Target.Named(N2))).isTrue();
     assertThat(waits(new OperatorCommand.AddNode(NodeId.of(5)))).isTrue();
@@ -55,7 +55,7 @@ class CommandsUnderWayTest {
   }
 
   @Test
-  void aCommandCountsFromTheMomentItIsGivenAndEndsWithItsFacts() {
+  void tracksCommandFromSubmissionUntilCompletionFact() {
     Command stop = new OperatorCommand.StopNode(N2);
     commands.submitted(ID, stop);
     assertThat(commands.busy()).containsExactly(N2);

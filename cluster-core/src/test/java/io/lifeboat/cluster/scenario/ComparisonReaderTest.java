@@ -73,7 +73,7 @@ class ComparisonReaderTest {
   }
 
   @Test
-  void readsBackWhatWasWritten() throws Exception {
+  void roundTripsReport() throws Exception {
     ComparisonReport back = ComparisonReader.parse(REPORT.toJson());
     assertThat(back).isEqualTo(REPORT);
     assertThat(
@@ -102,7 +102,7 @@ class ComparisonReaderTest {
           "acknowledged": 50                | "acknowledged": -1                  | moment 1 of run 1
           "nodes": 1                        | "nodes": 0                          | no nodes
           """)
-  void refusesWhatIsNoReport(String pattern, String replacement, String told) {
+  void rejectsNonReportInput(String pattern, String replacement, String told) {
     String broken = REPORT.toJson().replaceFirst(pattern, replacement);
     assertThat(broken).isNotEqualTo(REPORT.toJson());
     assertThatThrownBy(() -> ComparisonReader.parse(broken))
@@ -113,7 +113,7 @@ class ComparisonReaderTest {
   }
 
   @Test
-  void refusesWhatIsNoJson() {
+  void rejectsInvalidJson() {
     for (String text : List.of("", "null", "[]", "{", REPORT.toJson() + "{}", "42")) {
       assertThatThrownBy(() -> ComparisonReader.parse(text))
           .as(text)
@@ -125,7 +125,7 @@ class ComparisonReaderTest {
   }
 
   @Test
-  void refusesWhatIsTooLargeToBeOne() {
+  void rejectsOversizedInput() {
     byte[] large = new byte[ComparisonReader.MAX_BYTES + 1];
     Arrays.fill(large, (byte) ' ');
     assertThatThrownBy(() -> ComparisonReader.read(new ByteArrayInputStream(large)))
@@ -134,7 +134,7 @@ class ComparisonReaderTest {
   }
 
   @Test
-  void refusesAReportWithoutRuns() {
+  void rejectsReportWithoutRuns() {
     String none = new ComparisonReport("steady", 1, null, List.of()).toJson();
     assertThatThrownBy(() -> ComparisonReader.parse(none))
         .isInstanceOf(BadReportException.class)

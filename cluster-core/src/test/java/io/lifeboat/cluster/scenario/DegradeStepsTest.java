@@ -52,7 +52,7 @@ class DegradeStepsTest {
   }
 
   @Test
-  void everySwitchPositionAndLevelHasItsWord() throws BadScenarioException {
+  void everySwitchPositionAndLevelHasKeyword() throws BadScenarioException {
     for (DegradeSwitch name : DegradeSwitch.values()) {
       for (SwitchPosition position : SwitchPosition.values()) {
         Step step =
@@ -101,7 +101,7 @@ class DegradeStepsTest {
           {"atMs": 1, "do": "set-tolerance", "level": "auto"} | 45 | expected one of "none", "low", "medium" or "high"
           {"atMs": 1, "do": "set-tolerance", "level": "high", "local": true} | 53 | unknown field "local" in step "set-tolerance"
           """)
-  void aMistakeIsRefusedAtItsPlace(String step, int column, String words) {
+  void rejectsInvalidStepWithErrorLocation(String step, int column, String words) {
     assertThatThrownBy(
             () ->
                 ScenarioParser.parse(

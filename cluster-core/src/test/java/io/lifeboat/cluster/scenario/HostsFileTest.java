@@ -18,7 +18,7 @@ class HostsFileTest {
   }
 
   @Test
-  void nodesGoWhereTheyAreNamedOrInTurn() throws Exception {
+  void assignsNodesExplicitlyOrRoundRobin() throws Exception {
     Hosting hosting = parse("`name`: `b`, `ssh`: ` me@b `, `lifeboat`: `~/my $(things)/lifeboat`");
     assertThat(hosting.names().values()).startsWith("a", "a", "a", "b");
     assertThat(hosting.hosts().getLast().agent())
@@ -27,7 +27,7 @@ class HostsFileTest {
   }
 
   @Test
-  void plainProgramIsNotQuotedAndOverridesTheConfiguredCommand() {
+  void plainProgramIsUnquotedAndOverridesConfiguredCommand() {
     assertThat(HostsFile.ssh("b", "C:/tools/lifeboat", "agent"))
         .containsSequence("-o", "RemoteCommand=none")
         .endsWith("C:/tools/lifeboat agent");
@@ -42,7 +42,7 @@ class HostsFileTest {
         "`name`: `b`, `lifeboat`: `rm`",
         "`name`: `b`, `lifeboat`: `'; x '/lifeboat`"
       })
-  void duplicatesAndCommandsAreRefusedWithTheirPlace(String second) {
+  void rejectsDuplicatesAndCommandsWithErrorLocation(String second) {
     assertThatThrownBy(() -> parse(second))
         .isInstanceOf(BadScenarioException.class)
         .hasMessageStartingWith("hosts.json:1:");

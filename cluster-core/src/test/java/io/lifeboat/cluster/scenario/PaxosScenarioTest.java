@@ -27,7 +27,7 @@ class PaxosScenarioTest {
   private static final Logger LOG = LoggerFactory.getLogger(PaxosScenarioTest.class);
 
   @Test
-  void aLostLeaderIsReplacedAndPaxosHasItsOwnSafetyCheck() throws Exception {
+  void replacesLostLeaderAndRunsPaxosSafetyCheck() throws Exception {
     ScenarioReport report =
         Campaign.hold(Campaign.scenario(Campaign.LEADER_LOSS).withAlgorithm(Algorithm.PAXOS), 7);
     assertThat(report.algorithm()).isEqualTo("paxos");
@@ -39,7 +39,7 @@ class PaxosScenarioTest {
   }
 
   @Test
-  void aStepThatPaxosDoesNotHaveIsKnownBeforeTheRun() throws Exception {
+  void detectsUnsupportedStepBeforeRun() throws Exception {
     Step step =
         Campaign.scenario("{\"atMs\": 0, \"do\": \"remove-node\", \"target\": \"n1\"}")
             .steps()
@@ -51,7 +51,7 @@ class PaxosScenarioTest {
 
   @Test
   @Tag("slow")
-  void nothingIsLostInAHundredRuns() throws Exception {
+  void losesNoDataIn100Runs() throws Exception {
     List<Callable<ScenarioReport>> runs = new ArrayList<>();
     for (int i = 1; i <= 100; i++) {
       int seed = i;
@@ -71,7 +71,7 @@ class PaxosScenarioTest {
 
   @Test
   @Tag("bench")
-  void aFailoverTakesAboutAsLongAsWithRaft() throws Exception {
+  void failoverTimeIsComparableToRaft() throws Exception {
     Scenario silent = Campaign.scenario(Campaign.LEADER_LOSS.replace("kill", "isolate"));
     Map<Algorithm, List<Double>> times = new EnumMap<>(Algorithm.class);
     for (int seed = 1; seed <= 10; seed++) {

@@ -71,12 +71,12 @@ class PlantedFaultsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("faults")
-  void isFound(Planted planted) {
+  void detectsPlantedFault(Planted planted) {
     assertThat(planted.found.verdict()).as(planted.found.evidence()).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
-  void everyCheckHasAPlantedFault() {
+  void everyCheckHasPlantedFault() {
     Set<String> checks = new TreeSet<>(Checks.names());
     checks.add(ScenarioRun.STEPS_CARRIED_OUT);
     assertThat(faults().map(each -> each.found.name()).collect(Collectors.toSet()))
@@ -243,7 +243,7 @@ class PlantedFaultsTest {
   }
 
   @Test
-  void aBusyMachineIsNotTakenForAWeakCluster() {
+  void doesNotBlameClusterForBusyMachine() {
     RunEvidence away = run(new Fact.ServiceUnavailable(1_000), new Fact.ServiceAvailable(2_000));
     Check.UnavailableAtMost check = new Check.UnavailableAtMost(1_000);
 
@@ -322,7 +322,7 @@ class PlantedFaultsTest {
   }
 
   @Test
-  void repairHoldsOnceItIsComplete() {
+  void repairCheckHoldsOnceRepairCompletes() {
     assertThat(repaired(RepairPhase.STARTED).verdict()).isEqualTo(Verdict.NOT_KNOWN);
     assertThat(repaired(RepairPhase.FAILED, RepairPhase.STARTED, RepairPhase.COMPLETED).verdict())
         .isEqualTo(Verdict.HOLDS);

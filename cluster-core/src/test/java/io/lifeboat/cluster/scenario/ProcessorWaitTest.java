@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ProcessorWaitTest {
   @Test
-  void addsUpWhatIsLateAndForgivesTheTimer() {
+  void sumsDelaysAndIgnoresTimerJitter() {
     ProcessorWait wait = new ProcessorWait();
     wait.ran(TimeUnit.MILLISECONDS.toNanos(3));
     assertThat(wait.ms()).isZero();

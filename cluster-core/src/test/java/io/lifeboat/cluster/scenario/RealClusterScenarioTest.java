@@ -20,7 +20,7 @@ class RealClusterScenarioTest {
   @TempDir Path directory;
 
   @Test
-  void theLossOfALeaderIsSurvivedAndRecorded() throws Exception {
+  void survivesAndRecordsLeaderLoss() throws Exception {
     Scenario scenario =
         ScenarioParser.parse(
             "short-leader-loss.json",

@@ -21,7 +21,7 @@ class RecentEventsTest {
   private long sequence;
 
   @Test
-  void configurationCountsOnceForItsFirstHolder() {
+  void configurationCountsOnceForFirstNodeToHoldIt() {
     tell(new Fact.ConfigurationChanged(N2, 0, 0, List.of()), null);
     long appended = tell(new Fact.ConfigurationChanged(N1, 7, 1, List.of()), null);
     tell(new Fact.ConfigurationChanged(N2, 7, 1, List.of()), null);
@@ -46,7 +46,7 @@ class RecentEventsTest {
   }
 
   @Test
-  void onlyTheStartOfRepairIsAnEvent() {
+  void onlyRepairStartCountsAsEvent() {
     tell(new Fact.RepairChanged(N1, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null), null);
     tell(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "", null), null);
 

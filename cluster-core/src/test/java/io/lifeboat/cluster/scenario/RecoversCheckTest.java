@@ -47,21 +47,21 @@ class RecoversCheckTest {
   }
 
   @Test
-  void findsMajorityThatElectsNoLeader() throws Exception {
+  void detectsMajorityThatElectsNoLeader() throws Exception {
     RunResult result = run(KILL_LEADER, SHORT_MS, c -> c.afterStart = () -> c.elects = false);
 
     assertFailed(result, Recovery.Stage.NO_LEADER, "there was no leader.");
   }
 
   @Test
-  void findsLeaderThatTakesNoWrite() throws Exception {
+  void detectsLeaderThatAcceptsNoWrites() throws Exception {
     written = new Outcome.Fail(FailReason.ENGINE, "stuck");
 
     assertFailed(run("", SHORT_MS, _ -> {}), Recovery.Stage.NO_WRITE, "no write was acknowledged");
   }
 
   @Test
-  void findsMemberThatOnlyTheLeaderHasDropped() throws Exception {
+  void detectsMemberDroppedOnlyByLeader() throws Exception {
     applying = List.of(1, 2);
 
     RunResult result = run("", 2_000, c -> c.afterStart = () -> configure(c, 2, 3, 3));
@@ -82,7 +82,7 @@ class RecoversCheckTest {
   }
 
   @Test
-  void failureAtStepCountsAlthoughClusterRecoversLater() throws Exception {
+  void failureAtStepCountsDespiteLaterRecovery() throws Exception {
     String steps =
         KILL_LEADER
             + """
@@ -99,7 +99,7 @@ class RecoversCheckTest {
   }
 
   @Test
-  void faultsThatStayExplainFailure() throws Exception {
+  void failureEvidenceListsRemainingFaults() throws Exception {
     RunResult down =
         run(
             "{\"atMs\": 0, \"do\": \"kill\", \"target\": [\"n1\", \"n2\"]}",
@@ -121,7 +121,7 @@ class RecoversCheckTest {
   }
 
   @Test
-  void damagedNodeDoesNotCountForMajority() throws Exception {
+  void damagedNodeDoesNotCountTowardMajority() throws Exception {
     Fact damage =
         new Fact.FaultChanged(
             "f1", FaultKind.FILES, List.of(NodeId.of(2)), FaultPhase.VERIFIED, null, null);
@@ -155,7 +155,7 @@ class RecoversCheckTest {
   }
 
   @Test
-  void overloadedMachineMakesFailureNotKnown() {
+  void failureOnOverloadedMachineIsInconclusive() {
     Recovery idle = new Recovery(Recovery.Stage.NO_LEADER, "No leader.", false, 10_000, 999);
     Recovery busy = new Recovery(Recovery.Stage.NO_LEADER, "No leader.", false, 10_000, 1_000);
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class ScenarioParserTest {
   @Test
-  void whatIsLeftOutHasADefault() throws BadScenarioException {
+  void appliesDefaultsForOmittedFields() throws BadScenarioException {
     Scenario scenario =
         ScenarioParser.parse(
             "x.json",
@@ -34,7 +34,7 @@ class ScenarioParserTest {
   }
 
   @Test
-  void theHeartbeatFollowsTheElectionTimeout() throws BadScenarioException {
+  void derivesHeartbeatFromElectionTimeout() throws BadScenarioException {
     Scenario scenario =
         ScenarioParser.parse(
             "x.json",
@@ -47,7 +47,7 @@ class ScenarioParserTest {
   }
 
   @Test
-  void readsEverything() throws BadScenarioException {
+  void parsesAllFields() throws BadScenarioException {
     Scenario scenario =
         ScenarioParser.parse(
             "x.json",
@@ -76,7 +76,7 @@ class ScenarioParserTest {
   }
 
   @Test
-  void aRemovedNameCanBeAddedAgain() throws BadScenarioException {
+  void allowsReaddingRemovedNodeName() throws BadScenarioException {
     for (String removal :
         List.of(
             "\"do\": \"remove-node\", \"target\": \"n3\"",

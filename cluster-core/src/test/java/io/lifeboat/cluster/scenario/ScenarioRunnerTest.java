@@ -42,7 +42,7 @@ class ScenarioRunnerTest {
   private ScriptedCluster cluster;
 
   @Test
-  void aRunInWhichEverythingHolds() throws Exception {
+  void healthyRunPassesAllChecks() throws Exception {
     ScenarioReport report =
         run(3, 200, KILL_LEADER + ", {\"atMs\": 60, \"do\": \"start\", \"target\": \"killed\"}");
 
@@ -59,7 +59,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void aStepWaitsForTheCommandBeforeItOnTheSameNode() throws Exception {
+  void stepWaitsForPreviousCommandOnSameNode() throws Exception {
     CompletableFuture<Outcome> stopping = new CompletableFuture<>();
     List<Integer> askedBefore = new CopyOnWriteArrayList<>();
     ScenarioReport report =
@@ -96,7 +96,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void theClockStartsWhenClientsHaveGotTheirAnswersForASecond() throws Exception {
+  void clockStartsAfterOneSecondOfClientResponses() throws Exception {
     RunLimits limits = new RunLimits(20_000, 20_000, 300, 300, 100, 0, 300, 1_000, 20_000);
     ScenarioReport report =
         run(
@@ -120,7 +120,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void severalNodesAreRemovedOneAfterTheOther() throws Exception {
+  void removesMultipleNodesSequentially() throws Exception {
     List<CompletableFuture<Outcome>> removals = new CopyOnWriteArrayList<>();
     run(
         5,
@@ -151,7 +151,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void stepOnSeveralNodesCountsItsFailedCommands() throws Exception {
+  void multiNodeStepCountsFailedCommands() throws Exception {
     Outcome refused = new Outcome.Fail(FailReason.WRONG_STATE, "n3 is busy");
     ScenarioReport report =
         run(
@@ -171,7 +171,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void theReportKeepsItsNames() throws Exception {
+  void reportJsonFieldNamesAreStable() throws Exception {
     ScenarioReport report = run(3, 100, KILL_LEADER);
     JsonNode json = JsonMapper.shared().readTree(report.toJson());
 
@@ -207,7 +207,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void lostAndDoubledWritesBreakIt() throws Exception {
+  void lostAndDuplicateWritesFailCheck() throws Exception {
     ScenarioReport lost =
         run(c -> c.audit = audit(new WriteAudit(40, 2, 3, 0, 1, List.of("k1: …"))));
     assertThat(verdict(lost, "acknowledged-writes-readable")).isEqualTo(Verdict.BROKEN);
@@ -219,7 +219,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void keysThatCannotBeReadAreNotKnown() throws Exception {
+  void unreadableKeysAreInconclusive() throws Exception {
     ScenarioReport report = run(c -> c.audit = audit(new WriteAudit(40, 2, 0, 0, 5, List.of())));
 
     assertThat(verdict(report, "acknowledged-writes-readable")).isEqualTo(Verdict.NOT_KNOWN);
@@ -227,7 +227,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void anAuditThatDoesNotEndOrFailsIsNotKnown() throws Exception {
+  void hangingOrFailingAuditIsInconclusive() throws Exception {
     ScenarioReport endless = run(c -> c.audit = new CompletableFuture<>());
     assertThat(result(endless, "acknowledged-writes-readable"))
         .isEqualTo(
@@ -244,7 +244,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void differingDigestsBreakItAndMissingOnesAreNotKnown() throws Exception {
+  void mismatchedDigestsFailAndMissingDigestsAreInconclusive() throws Exception {
     ScenarioReport differing = run(c -> c.digests = NodeId::value);
     assertThat(verdict(differing, "digests-agree")).isEqualTo(Verdict.BROKEN);
     assertThat(differing.digests().agree()).isFalse();
@@ -278,7 +278,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void aServiceThatIsAwayForTooLongBreaksIt() throws Exception {
+  void excessiveDowntimeFailsCheck() throws Exception {
     ScenarioReport report =
         run(3, 400, "", c -> c.afterStart = () -> c.tell(new Fact.ServiceUnavailable(0)));
 
@@ -287,7 +287,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void twoLeadersInOneTermBreakIt() throws Exception {
+  void twoLeadersInOneTermFailCheck() throws Exception {
     ScenarioReport report =
         run(c -> c.afterStart = () -> c.tell(new Fact.LeaderElected(NodeId.of(3), 1)));
 
@@ -295,7 +295,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void aClusterThatDoesNotComeUpIsNotKnown() throws Exception {
+  void clusterStartupFailureIsInconclusive() throws Exception {
     ScenarioReport refused =
         run(
             c ->
@@ -321,7 +321,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void stepsThatDidNotHappenAreSaid() throws Exception {
+  void reportsUnexecutedSteps() throws Exception {
     ScenarioReport failed =
         run(
             3,
@@ -347,7 +347,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void anAnswerThatDoesNotComeIsNotKnown() throws Exception {
+  void unansweredCommandIsInconclusive() throws Exception {
     ScenarioReport report =
         run(
             3,
@@ -379,7 +379,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void whatAReadReturnsIsReportedAndCanBeExpected() throws Exception {
+  void reportsReadResultAndChecksExpectedValue() throws Exception {
     Outcome answer = new Outcome.Ok("54321 (index 9)");
     ScenarioReport free = read("", answer);
     assertThat(free.steps().getFirst().detail()).isEqualTo("returned 54321 (index 9)");
@@ -407,7 +407,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void aRefusalThatIsExpectedIsAsItShouldBe() throws Exception {
+  void expectedRejectionPasses() throws Exception {
     String write =
         "{\"atMs\": 1, \"do\": \"client-write\", \"key\": \"k\", \"value\": \"v\","
             + " \"expect\": \"fail\"}";
@@ -429,7 +429,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void aStepForALeaderWaitsForOneAndThoseBehindItWaitToo() throws Exception {
+  void leaderStepWaitsForLeaderAndBlocksLaterSteps() throws Exception {
     Thread[] elector = new Thread[1];
     ScenarioReport report =
         run(
@@ -464,7 +464,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void aLeaderThatNeverComesEndsTheWaiting() throws Exception {
+  void stopsWaitingWhenNoLeaderIsElected() throws Exception {
     ScenarioReport report =
         run(
             3,
@@ -483,7 +483,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void restartStopsAndStartsAgain() throws Exception {
+  void restartStopsThenStartsNode() throws Exception {
     ScenarioReport report =
         run(3, 100, "{\"atMs\": 90, \"do\": \"restart\", \"target\": \"n3\", \"pauseMs\": 10}");
 
@@ -495,7 +495,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void aPartitionNamesEveryoneOnce() throws Exception {
+  void partitionAssignsEachNodeToOneGroup() throws Exception {
     run(
         5,
         100,
@@ -511,7 +511,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void everyFactIsHandedOnTheLastOnesIncluded() throws Exception {
+  void forwardsAllFactsThroughClusterStop() throws Exception {
     run(3, 100, KILL_LEADER);
 
     assertThat(facts).extracting(FactRecord::sequence).isSorted().startsWith(1L);
@@ -519,7 +519,7 @@ class ScenarioRunnerTest {
   }
 
   @Test
-  void anInterruptedRunClosesItsCluster() {
+  void interruptedRunClosesCluster() {
     Thread.currentThread().interrupt();
 
     assertThatThrownBy(() -> run(3, 100, "")).isInstanceOf(InterruptedException.class);

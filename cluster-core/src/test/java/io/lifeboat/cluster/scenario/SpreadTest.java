@@ -27,7 +27,7 @@ class SpreadTest {
     "100, 50, 90, 100",
     "1000, 500, 900, 1000"
   })
-  void takesTheNearestRank(int count, double median, double p90, double max) {
+  void usesNearestRank(int count, double median, double p90, double max) {
     List<Double> values =
         new ArrayList<>(IntStream.rangeClosed(1, count).mapToObj(Double::valueOf).toList());
     Collections.shuffle(values, new Random(count));
@@ -40,7 +40,7 @@ class SpreadTest {
   }
 
   @Test
-  void ofNothingNothingIsKnown() {
+  void emptySampleHasNoStatistics() {
     Spread spread = new Spread(List.of());
 
     assertThat(spread.count()).isZero();
@@ -50,7 +50,7 @@ class SpreadTest {
   }
 
   @Test
-  void isAlwaysAValueThatWasMeasured() {
+  void alwaysReturnsMeasuredValue() {
     Random random = new Random(7);
     for (int count = 1; count < 200; count++) {
       List<Double> values = DoubleStream.generate(random::nextDouble).limit(count).boxed().toList();

@@ -33,7 +33,7 @@ class TargetResolverTest {
   }
 
   @Test
-  void theLeaderIsTheReadyOneOfTheHighestTerm() {
+  void resolvesReadyLeaderWithHighestTerm() {
     assertThat(resolve(ByRole.LEADER)).containsExactly(N1);
 
     tell(new Fact.LeaderElected(N2, 2));
@@ -45,7 +45,7 @@ class TargetResolverTest {
   }
 
   @Test
-  void aLeaderThatIsGoneOrHeldOrSteppedDownLeadsNoMore() {
+  void ignoresDownFrozenOrSteppedDownLeader() {
     tell(new Fact.NodeFrozen(N1));
     assertThat(resolver.isReady(target(ByRole.LEADER))).isFalse();
     tell(new Fact.NodeUnfrozen(N1));
@@ -56,7 +56,7 @@ class TargetResolverTest {
   }
 
   @Test
-  void aFollowerIsNeverTheLeaderAndNeverTwice() {
+  void followersAreDistinctAndExcludeLeader() {
     List<NodeId> followers =
         resolve(ByRole.FOLLOWER, ByRole.FOLLOWER, ByRole.FOLLOWER, ByRole.FOLLOWER);
 
@@ -65,7 +65,7 @@ class TargetResolverTest {
   }
 
   @Test
-  void minorityAndMajorityAreCountedByAllMembers() {
+  void sizesMinorityAndMajorityFromAllMembers() {
     assertThat(resolve(ByRole.MINORITY)).hasSize(2);
     assertThat(resolve(ByRole.MAJORITY)).hasSize(3);
 
@@ -75,7 +75,7 @@ class TargetResolverTest {
   }
 
   @Test
-  void whoeverEndedCanBeFoundByHow() {
+  void resolvesKilledAndStoppedNodes() {
     tell(new Fact.NodeKilled(N3));
     tell(new Fact.NodeStopped(N2));
 
@@ -88,7 +88,7 @@ class TargetResolverTest {
   }
 
   @Test
-  void whoeverIsHeldOrCutOffCanBeFound() {
+  void resolvesFrozenAndIsolatedNodes() {
     tell(new Fact.NodeFrozen(N3));
     tell(fault("f1", FaultKind.ISOLATE, N2, FaultPhase.RUNNING));
     tell(fault("f2", FaultKind.KILL, N1, FaultPhase.RUNNING));
@@ -101,14 +101,14 @@ class TargetResolverTest {
   }
 
   @Test
-  void theRestIsEveryoneNotTaken() {
+  void restResolvesToUnselectedNodes() {
     assertThat(resolver.resolve(target(ByRole.REST), Set.of(N1, N2)))
         .containsExactly(N3, NodeId.of(4), NodeId.of(5));
     assertThat(resolver.resolve(target(new Target.Named(N1)), Set.of(N1))).isEmpty();
   }
 
   @Test
-  void theSameSeedMakesTheSameChoices() {
+  void sameSeedPicksSameTargets() {
     List<NodeId> first = choices(42);
 
     assertThat(choices(42)).isEqualTo(first);

@@ -32,7 +32,7 @@ class WaitingStepsTest {
   private ScriptedCluster cluster;
 
   @Test
-  void stepAimsAtNodesOfEventThatItsPredecessorCaused() throws Exception {
+  void stepTargetsNodesOfEventCausedByPreviousStep() throws Exception {
     ScenarioReport report =
         run(
             """
@@ -62,7 +62,7 @@ class WaitingStepsTest {
   }
 
   @Test
-  void clockStandsStillUntilEventComes() throws Exception {
+  void clockPausesUntilEventOccurs() throws Exception {
     Fact snapshot = new Fact.MessageSent(NodeId.of(1), N3, MessageKind.INSTALL, 1);
 
     ScenarioReport report =
@@ -83,7 +83,7 @@ class WaitingStepsTest {
   }
 
   @Test
-  void stepWaitsUntilEarlierStepsHaveEnded() throws Exception {
+  void stepWaitsForEarlierStepsToFinish() throws Exception {
     List<Integer> askedBefore = new CopyOnWriteArrayList<>();
 
     run(
@@ -106,7 +106,7 @@ class WaitingStepsTest {
   }
 
   @Test
-  void stepWithoutItsEventIsNotKnownAndLaterStepsRun() throws Exception {
+  void missingEventIsInconclusiveAndLaterStepsRun() throws Exception {
     ScenarioReport report =
         run(
             """
@@ -127,7 +127,7 @@ class WaitingStepsTest {
   }
 
   @Test
-  void stepsThatNeverRanAreNotKnownWhateverWasExpected() throws Exception {
+  void unexecutedStepsAreInconclusiveRegardlessOfExpectation() throws Exception {
     ScenarioReport report =
         run(
             """
@@ -147,7 +147,7 @@ class WaitingStepsTest {
   }
 
   @Test
-  void anyOutcomeIsExpectedButNoneIsNotKnown() throws Exception {
+  void expectAnyAcceptsEveryOutcomeButNoResponseIsInconclusive() throws Exception {
     ScenarioReport report =
         run(
             """
@@ -168,7 +168,7 @@ class WaitingStepsTest {
   }
 
   @Test
-  void eventThatPaxosLacksIsRefusedBeforeTheRun() throws Exception {
+  void rejectsEventUnsupportedByPaxosBeforeRun() throws Exception {
     Step step =
         ScenarioParserTest.scenario(
                 3, 100, "{\"when\": \"configuration-appended\", \"do\": \"heal-all\"}")
@@ -180,7 +180,7 @@ class WaitingStepsTest {
   }
 
   @Test
-  void drillsCannotWait() {
+  void rejectsWaitingStepsInDrills() {
     for (String step :
         List.of(
             "{\"atMs\": 0, \"when\": \"leader-elected\", \"do\": \"heal-all\"}",

@@ -43,13 +43,13 @@ class AuditCheckTest {
   }
 
   @Test
-  void otherLineEndsChangeNothing() {
+  void ignoresLineEndingDifferences() {
     assertThat(check(lines)).isEqualTo(AuditCheck.Result.INTACT);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3})
-  void aChangedOrMissingLineIsFound(int line) {
+  void detectsModifiedOrMissingLine(int line) {
     List<String> forged = new ArrayList<>(lines);
     forged.set(line, lines.get(line).replace("event", "Event"));
     assertThat(check(forged)).isEqualTo(AuditCheck.Result.BROKEN);
@@ -59,7 +59,7 @@ class AuditCheckTest {
   }
 
   @Test
-  void aChainThatWasComputedAgainLacksTheSignature() {
+  void recomputedHashChainFailsSignatureCheck() {
     assertThat(
             check(
                 List.of(
@@ -72,7 +72,7 @@ class AuditCheckTest {
   }
 
   @Test
-  void logThatIsCutAnywhereIsNotClosed() {
+  void reportsTruncatedLogAsNotClosed() {
     String text = String.join("\n", lines);
     for (int end = 10; end < text.length(); end++) {
       assertThat(AuditCheck.of(text.substring(0, end)).result())
@@ -99,7 +99,7 @@ class AuditCheckTest {
   }
 
   @Test
-  void aKeyThatCannotBeReadIsNotReplaced() throws IOException {
+  void doesNotReplaceUnreadableKey() throws IOException {
     Path key = Files.writeString(folder.resolve("console.pem"), "mine");
     assertThatThrownBy(() -> new AuditFile(folder))
         .hasMessage(Explanation.KEY_FILE_DAMAGED.with(key));
@@ -107,7 +107,7 @@ class AuditCheckTest {
   }
 
   @Test
-  void theOldFingerprintStaysValidForOneRenewal() throws IOException {
+  void oldFingerprintStaysValidForOneRenewal() throws IOException {
     NodeId node = NodeId.of(1);
     AddressBook book = new AddressBook(new IdentityFiles(folder), InstantSource.system());
     book.enrol(node);

@@ -19,7 +19,7 @@ class TextFileTest {
   @TempDir Path folder;
 
   @Test
-  void textIsTheSameHoweverAnEditorSavesIt() throws IOException {
+  void readsSameTextRegardlessOfEditorFormat() throws IOException {
     assertThat(TextFile.decode(TEXT.getBytes(StandardCharsets.UTF_8))).isEqualTo(TEXT);
     assertThat(TextFile.decode((MARK + TEXT).getBytes(StandardCharsets.UTF_8))).isEqualTo(TEXT);
     assertThat(TextFile.decode((MARK + TEXT).getBytes(StandardCharsets.UTF_16LE))).isEqualTo(TEXT);
@@ -28,7 +28,7 @@ class TextFileTest {
   }
 
   @Test
-  void anotherEncodingIsRefusedWithItsPlaceAndWhatToDo() {
+  void rejectsOtherEncodingWithLocationAndHint() {
     NotTextException chinese = refusal(TEXT.getBytes(Charset.forName("GB18030")));
     assertThat(chinese).hasMessage("1:9: expected text in UTF-8; save the file as UTF-8");
 
@@ -45,7 +45,7 @@ class TextFileTest {
   }
 
   @Test
-  void aFileThatIsTooLongIsNotReadToItsEnd() throws IOException {
+  void rejectsOversizedFileWithoutReadingToEnd() throws IOException {
     Path file = Files.writeString(folder.resolve("long"), "x".repeat(1025));
 
     assertThat(TextFile.read(file, 1025)).hasSize(1025);
@@ -55,7 +55,7 @@ class TextFileTest {
   }
 
   @Test
-  void whatIsPutAsideReplacesNothing() throws IOException {
+  void putAsideNeverOverwritesExistingFile() throws IOException {
     Path file = folder.resolve("a.json");
     for (String text : new String[] {"first", "second"}) {
       Files.writeString(file, text);

@@ -12,12 +12,12 @@ class WordsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"leader-loss", "Leader-Loss", " leader loss ", "LEADER_LOSS"})
-  void aWordIsTheSameHoweverItIsTyped(String typed) {
+  void matchesWordRegardlessOfTypingStyle(String typed) {
     assertThat(Words.find(typed, KNOWN)).contains("leader-loss");
   }
 
   @Test
-  void anotherWordIsNotGuessedButSuggested() {
+  void suggestsButDoesNotAutocorrectUnknownWord() {
     assertThat(Words.find("leeder", KNOWN)).isEmpty();
     assertThat(Words.nearest("leeder", KNOWN)).contains("leader");
     assertThat(Words.nearest("follower", KNOWN)).isEmpty();
@@ -25,7 +25,7 @@ class WordsTest {
   }
 
   @Test
-  void aUsersTextActsOnNoTerminal() {
+  void sanitizesTerminalControlCharactersInUserText() {
     assertThat(PlainLine.of("Ein Führer fällt aus, 领导者")).isEqualTo("Ein Führer fällt aus, 领导者");
     assertThat(PlainLine.of("a\u001b[2Jb\r\nc\u202Ed\u009be\u0007"))
         .isEqualTo("a\u241b[2Jb cde\u2407");

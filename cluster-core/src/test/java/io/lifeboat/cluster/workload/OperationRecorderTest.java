@@ -46,7 +46,7 @@ class OperationRecorderTest {
   }
 
   @Test
-  void anOperationHasOneCallAndOneEnding() {
+  void recordsOneCallAndOneCompletionPerOperation() {
     Call write = put("run/1", "a");
     Call read = get("run/1");
     write.ended(ok("a"));
@@ -81,13 +81,13 @@ class OperationRecorderTest {
   }
 
   @Test
-  void whatWasWrittenCountsNotWhatTheAnswerSaysOfIt() {
+  void recordsWrittenValueNotResponseValue() {
     put("run/1", "12345").ended(ok("54321"));
     assertThat(reported()).extracting(ClientOperation::argument).containsExactly("12345");
   }
 
   @Test
-  void whatSaysNothingOfTheKeyIsLeftOut() {
+  void omitsOperationsThatRevealNothingAboutKey() {
     put("run/1", "a").ended(new OperationResult.Fail(OperationResult.Reason.READ_ONLY));
     get("run/1").ended(SILENCE);
     get("run/1").ended(new OperationResult.Stale(null, N1));
@@ -96,7 +96,7 @@ class OperationRecorderTest {
   }
 
   @Test
-  void aWriteWithoutAnAnswerMayActAtAnyTimeSoItsClientIsNotHeardOfAgain() {
+  void unansweredWriteStaysOpenAndRetiresClientId() {
     put("run/1", "a").ended(SILENCE);
     put("run/1", "b").ended(ok("b"));
     assertThat(reported())
@@ -107,7 +107,7 @@ class OperationRecorderTest {
   }
 
   @Test
-  void swapsAndDeletions() {
+  void recordsCompareAndSetAndDelete() {
     recorder.called("a", new Operation.CompareAndSet("k", null, "x")).ended(ok("x"));
     recorder.called("a", new Operation.CompareAndSet("k", "y", "z")).ended(ok(null));
     recorder.called("a", new Operation.Delete("k")).ended(ok("x"));
@@ -125,7 +125,7 @@ class OperationRecorderTest {
   }
 
   @Test
-  void theReportSaysUpToWhenItIsComplete() {
+  void reportIncludesCompleteUntilTimestamp() {
     put("run/1", "a").ended(ok("a"));
     Call slow = put("run/2", "b");
     get("run/1").ended(ok("a"));
@@ -140,7 +140,7 @@ class OperationRecorderTest {
   }
 
   @Test
-  void keysThatMayHoldSomethingFromBeforeAreNotFollowed() {
+  void doesNotTrackPossiblyPreexistingKeys() {
     OperationRecorder kept = new OperationRecorder(() -> ++now, "run/", false);
     kept.called("operator", new Operation.Get("greeting")).ended(ok("hello"));
     kept.called("client", new Operation.Get("run/1")).ended(ok(null));
@@ -150,7 +150,7 @@ class OperationRecorderTest {
   }
 
   @Test
-  void underTooMuchLoadTheBusiestKeysAreNotFollowedAnyLongerButWholeUpToThen() {
+  void overloadStopsTrackingHottestKeysButKeepsEarlierHistory() {
     for (int i = 0; i < 100; i++) {
       put("run/" + i, "a").ended(ok("a"));
     }
@@ -176,7 +176,7 @@ class OperationRecorderTest {
   }
 
   @Test
-  void restoreIsAWriteOfEveryFollowedKey() {
+  void recordsRestoreAsWriteToEveryTrackedKey() {
     put("greeting", "a").ended(ok("a"));
     put("run/1", "a").ended(ok("a"));
     reported();
@@ -191,7 +191,7 @@ class OperationRecorderTest {
   }
 
   @Test
-  void atTheEndWhatIsUnderWayIsNotKnown() {
+  void inFlightOperationsAreUnknownAtEnd() {
     put("run/1", "a");
     get("run/1");
     Fact.OperationHistory rest = recorder.last().getFirst();
@@ -201,17 +201,17 @@ class OperationRecorderTest {
   }
 
   @Test
-  void followsAllKeysAtTwoThousandOperationsASecond() {
+  void tracksAllKeysAtTwoThousandOpsPerSecond() {
     assertThat(notFollowed(2_000, 100)).isZero();
   }
 
   @Test
-  void leavesKeysAtFiveThousandOperationsASecond() {
+  void dropsKeysAtFiveThousandOpsPerSecond() {
     assertThat(notFollowed(5_000, 100)).isPositive();
   }
 
   @Test
-  void leavesOneKeyThatGetsTwoThousandOperationsASecond() {
+  void dropsSingleKeyAtTwoThousandOpsPerSecond() {
     assertThat(notFollowed(2_000, 1)).isPositive();
   }
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ShortValueTest {
   @Test
-  void shortValuesStayAndFillingBecomesARun() {
+  void keepsShortValuesAndRunLengthEncodesPadding() {
     assertThat(ShortValue.of("")).isEmpty();
     assertThat(ShortValue.of("a".repeat(40))).isEqualTo("a".repeat(40));
     assertThat(ShortValue.of("17" + ".".repeat(62))).isEqualTo("17.{62}");
@@ -15,7 +15,7 @@ class ShortValueTest {
   }
 
   @Test
-  void longValuesThatDifferAnywhereStayDifferent() {
+  void distinctLongValuesStayDistinct() {
     String text = "The quick brown fox jumps over the lazy dog and further on";
     List<String> values =
         List.of(text, text + ".", "t" + text.substring(1), text.replace("fox", "box"));
@@ -24,7 +24,7 @@ class ShortValueTest {
   }
 
   @Test
-  void aCharacterOfTwoHalvesIsNotCutInTwo() {
+  void doesNotSplitSurrogatePair() {
     String value = "a" + "🚤b".repeat(30);
     String shown = ShortValue.of(value);
     assertThat(

@@ -70,7 +70,7 @@ class WorkloadGeneratorTest {
   }
 
   @Test
-  void aLightLoadWaitsForItsBatch() {
+  void lightLoadWaitsForBatch() {
     load.inBatches(true);
     load.apply(WorkloadSettings.DEFAULT);
     assertThat(timer.getTaskCount()).isZero();
@@ -81,7 +81,7 @@ class WorkloadGeneratorTest {
   }
 
   @Test
-  void itContinuesByItselfWhenBatchesEnd() {
+  void resumesAutomaticallyWhenBatchingEnds() {
     load.inBatches(true);
     load.apply(WorkloadSettings.DEFAULT);
 
@@ -91,7 +91,7 @@ class WorkloadGeneratorTest {
   }
 
   @Test
-  void aHeavyLoadIsNeverBatched() {
+  void heavyLoadIsNeverBatched() {
     load.inBatches(true);
     load.apply(WorkloadSettings.DEFAULT.withOperationsPerSecond(101));
 
@@ -99,7 +99,7 @@ class WorkloadGeneratorTest {
   }
 
   @Test
-  void aHeldLoadSendsNothingEitherWay() {
+  void heldLoadSendsNothingWithOrWithoutBatching() {
     load.hold();
     load.apply(WorkloadSettings.DEFAULT);
 
@@ -111,7 +111,7 @@ class WorkloadGeneratorTest {
   }
 
   @Test
-  void burstOnALoadWithoutPrioritiesHasAllOfThem() {
+  void burstOnUnprioritizedLoadUsesAllPriorities() {
     Set<RequestPriority> seen = EnumSet.noneOf(RequestPriority.class);
     gateway.arm(false, true);
     gateway.decide(GatewayRules.strict(Decisions.byHand(ServiceLevel.MAINTENANCE, Map.of())));
@@ -129,7 +129,7 @@ class WorkloadGeneratorTest {
   }
 
   @Test
-  void criticalOperationsUseTheGatewaysReserve() {
+  void criticalOperationsUseGatewayReserve() {
     gateway.arm(true, false);
 
     load.apply(

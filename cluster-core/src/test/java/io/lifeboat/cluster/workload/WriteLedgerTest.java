@@ -16,7 +16,7 @@ class WriteLedgerTest {
   private final WriteLedger ledger = new WriteLedger();
 
   @Test
-  void allAcknowledgedAndAllThere() {
+  void reportsNoLossWhenAllAcknowledgedWritesArePresent() {
     acknowledge("a", 2);
     assertThat(audit("a", 2))
         .extracting(WriteAudit::lost, WriteAudit::doubled)
@@ -24,7 +24,7 @@ class WriteLedgerTest {
   }
 
   @Test
-  void anAcknowledgedWriteThatDidNotTakeEffectIsLost() {
+  void countsUnappliedAcknowledgedWriteAsLost() {
     acknowledge("a", 3);
     WriteAudit audit = audit("a", 2);
     assertThat(audit.lost()).isEqualTo(1);
@@ -32,7 +32,7 @@ class WriteLedgerTest {
   }
 
   @Test
-  void aWriteOfUnknownFateMayHaveTakenEffectOrNot() {
+  void indeterminateWriteMayOrMayNotApply() {
     acknowledge("a", 2);
     ledger.note("a", "v", new OperationResult.NotKnown("no answer in time"));
     assertThat(audit("a", 2).lost() + audit("a", 2).doubled()).isZero();
@@ -41,7 +41,7 @@ class WriteLedgerTest {
   }
 
   @Test
-  void whatABackupReplacedIsNotLostAndWhatFollowsCountsFromThere() {
+  void restoreResetsBaselineWithoutCountingReplacedWritesAsLost() {
     acknowledge("a", 5);
     acknowledge("b", 2);
     ledger.restoreBegins(Map.of("a", 3L), 3);
@@ -57,7 +57,7 @@ class WriteLedgerTest {
   }
 
   @Test
-  void writeWhoseAnswerComesAfterTheRestoreThatReplacedItIsNotLost() {
+  void lateAcknowledgedWriteReplacedByRestoreIsNotLost() {
     ledger.restoreBegins(Map.of("a", 1L), 5);
     ledger.restoreEnded(true);
     acknowledgeAtRevision("a", 2);
@@ -67,20 +67,20 @@ class WriteLedgerTest {
   }
 
   @Test
-  void moreEffectsThanWritesMeansOneWasDoneTwice() {
+  void detectsDuplicateWhenEffectsExceedWrites() {
     acknowledge("a", 2);
     assertThat(audit("a", 3).doubled()).isEqualTo(1);
   }
 
   @Test
-  void aRevisionThatClientsHaveSeenMustNotBeUndone() {
+  void countsRollbackOfObservedRevisionAsLost() {
     ledger.note("a", "v", new OperationResult.NotKnown("no answer in time"));
     acknowledgeAtRevision("a", 2);
     assertThat(audit("a", 1).lost()).isEqualTo(1);
   }
 
   @Test
-  void aLostWriteIsNotMadeUpForByOneOfUnknownFate() {
+  void indeterminateWriteDoesNotMaskLostWrite() {
     acknowledge("a", 3);
     ledger.note("a", "v", new OperationResult.NotKnown("no answer in time"));
     Versioned another = new Versioned("other", 99, 3);
@@ -89,7 +89,7 @@ class WriteLedgerTest {
   }
 
   @Test
-  void aRevisionAcknowledgedTwiceMeansThatTheFirstWasLost() {
+  void revisionAcknowledgedTwiceCountsFirstWriteAsLost() {
     acknowledge("a", 3);
     acknowledgeAtRevision("a", 3);
     ledger.note("a", "v", new OperationResult.NotKnown("no answer in time"));
@@ -97,7 +97,7 @@ class WriteLedgerTest {
   }
 
   @Test
-  void aValueOtherThanTheAcknowledgedOneIsALoss() {
+  void countsMismatchWithAcknowledgedValueAsLost() {
     acknowledge("a", 2);
     Versioned wrong = new Versioned("w", 2, 2);
     WriteAudit audit = ledger.audit(Map.of("a", new ReadBack.Found(wrong)));
@@ -106,14 +106,14 @@ class WriteLedgerTest {
   }
 
   @Test
-  void theValueIsComparedWithWhatWasWrittenNotWithWhatTheAnswerSaid() {
+  void comparesAgainstWrittenValueNotResponseValue() {
     ledger.note("a", "v", new OperationResult.Ok(new Versioned("wrong", 1, 1), NodeId.of(1), 1));
     Versioned wrong = new Versioned("wrong", 1, 1);
     assertThat(ledger.audit(Map.of("a", new ReadBack.Found(wrong))).lost()).isEqualTo(1);
   }
 
   @Test
-  void longValuesAreComparedToo() {
+  void comparesLongValues() {
     String value = "12345" + ".".repeat(995);
     ledger.note("a", value, new OperationResult.Ok(new Versioned(value, 1, 1), NodeId.of(1), 1));
     String backwards = new StringBuilder(value).reverse().toString();
@@ -122,7 +122,7 @@ class WriteLedgerTest {
   }
 
   @Test
-  void aValueThatNoWriteOfUnknownFateCouldHaveLeftIsALoss() {
+  void countsValueUnexplainedByIndeterminateWritesAsLost() {
     acknowledge("a", 1);
     ledger.note("a", "perhaps", new OperationResult.NotKnown("no answer in time"));
     assertThat(lost(new Versioned("perhaps", 2, 2))).isZero();
@@ -138,14 +138,14 @@ class WriteLedgerTest {
   }
 
   @Test
-  void aRefusedWriteCountsForNothing() {
+  void ignoresRejectedWrite() {
     ledger.note("a", "v", new OperationResult.Fail(OperationResult.Reason.READ_ONLY));
     WriteAudit audit = ledger.audit(Map.of("a", new ReadBack.Found(null)));
     assertThat(audit.acknowledged() + audit.lost() + audit.doubled() + audit.notKnown()).isZero();
   }
 
   @Test
-  void aKeyThatCannotBeReadIsNeitherLostNorKept() {
+  void unreadableKeyIsNeitherLostNorKept() {
     acknowledge("a", 2);
     WriteAudit audit = ledger.audit(Map.of("a", new ReadBack.Unreadable()));
     assertThat(audit.unreadable()).isEqualTo(1);
@@ -153,7 +153,7 @@ class WriteLedgerTest {
   }
 
   @Test
-  void aReadThatMissesAnAcknowledgedWriteIsWrongOrBehindByWhatItSaidOfItself() {
+  void outdatedReadIsWrongUnlessMarkedStale() {
     assertThat(ledger.acknowledgedRevision("a")).isZero();
     acknowledge("a", 3);
     long floor = ledger.acknowledgedRevision("a");
@@ -172,7 +172,7 @@ class WriteLedgerTest {
   }
 
   @Test
-  void aReadThatWasNotAnsweredOrBeganBeforeShowsNothing() {
+  void unansweredOrEarlierReadIsNotViolation() {
     long floor = ledger.acknowledgedRevision("a");
     acknowledge("a", 1);
     ledger.noteRead(floor, new OperationResult.Ok(null, NodeId.of(1), 1));
@@ -206,7 +206,7 @@ class WriteLedgerTest {
   }
 
   @Test
-  void aRevisionThatIsGivenTwiceCountsAsLostAtOnce() {
+  void countsDuplicateRevisionAsLostImmediately() {
     acknowledge("a", 3);
     assertThat(ledger.counted()).isEqualTo(new Fact.WritesCounted(3, 0L));
 
@@ -215,14 +215,14 @@ class WriteLedgerTest {
   }
 
   @Test
-  void afterAReadThatMissesAWriteTheLossIsNotKnown() {
+  void lossCountIsUnknownAfterReadMissesWrite() {
     acknowledge("a", 3);
     ledger.noteRead(3, new OperationResult.Ok(null, NodeId.of(1), 1));
     assertThat(ledger.counted().lost()).isNull();
   }
 
   @Test
-  void afterARestoreTheLossIsNotKnown() {
+  void lossCountIsUnknownAfterRestore() {
     acknowledge("a", 5);
     ledger.restoreBegins(Map.of("a", 3L), 3);
     ledger.restoreEnded(true);

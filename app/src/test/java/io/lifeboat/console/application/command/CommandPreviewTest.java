@@ -442,7 +442,7 @@ class CommandPreviewTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void saysWhatWillHappen(Language language) {
+  void previewsMatchGoldenFiles(Language language) {
     Messages messages = Messages.strict(language);
     List<String> lines = new ArrayList<>();
     String picture = "";
@@ -458,7 +458,7 @@ class CommandPreviewTest {
   }
 
   @Test
-  void everyCommandIsInTheGoldenFiles() {
+  void goldenFilesCoverEveryCommand() {
     Set<String> shown =
         cases().stream()
             .flatMap(one -> one.commands().stream())

@@ -519,7 +519,7 @@ class CommandServiceTest {
   }
 
   @Test
-  void whoIsTrainedMendsAndEndsProcessesAndBreaksNothing() {
+  void traineeMayRepairAndKillButNotInjectOtherFaults() {
     ConsoleState state = Facts.healthy(3).killed(2).state();
     CommandService trainees = CommandService.ofTrainee(cluster, () -> state);
     assertThat(trainees.check(new KillNode(N3, 0), state).isAllowed()).isTrue();
@@ -535,7 +535,8 @@ class CommandServiceTest {
 
   @ParameterizedTest
   @MethodSource({"checks", "checksOfMembers", "checksOfFaults", "checksOfDegradation"})
-  void saysWhyNot(Facts facts, Command command, FailReason reason, String expected) {
+  void explainsWhyCommandIsRejected(
+      Facts facts, Command command, FailReason reason, String expected) {
     ConsoleState state = facts.state();
     Availability availability = new CommandService(cluster, () -> state).check(command, state);
     Availability.Refusal refusal = availability.refusal();
@@ -549,7 +550,7 @@ class CommandServiceTest {
   }
 
   @Test
-  void handsAllowedCommandsOn() {
+  void forwardsAllowedCommandsToCluster() {
     ConsoleState state = Facts.healthy(3).state();
     CommandService service = new CommandService(cluster, () -> state);
     Submission submission = service.submit(new KillNode(N2, 0));
@@ -558,7 +559,7 @@ class CommandServiceTest {
   }
 
   @Test
-  void ofSeveralTheFirstThatCannotBeGivenTells() {
+  void rejectsBatchAtFirstDisallowedCommand() {
     ConsoleState state = Facts.healthy(3).killed(2).state();
     CommandService service = new CommandService(cluster, () -> state);
     assertThat(service.check(List.of(new KillNode(N1, 0), new KillNode(N3, 0)), state).isAllowed())
@@ -569,7 +570,7 @@ class CommandServiceTest {
   }
 
   @Test
-  void turnsAwayWhatCannotBeDone() {
+  void rejectsDisallowedCommandWithoutForwarding() {
     ConsoleState state = Facts.healthy(3).killed(2).state();
     CommandService service = new CommandService(cluster, () -> state);
     Submission submission = service.submit(new KillNode(N2, 0));

@@ -42,7 +42,7 @@ class RoleTargetsTest {
           1 | 1 | ALL       | No node matches.
           2 | 2 | MAJORITY  | 2 voters are needed, but only 1 match.
           """)
-  void namesTheNodesOrSaysWhyThereAreNone(int size, int killed, Role role, String expected) {
+  void resolvesNodesOrExplainsEmptyResult(int size, int killed, Role role, String expected) {
     Facts facts = Facts.healthy(size);
     if (killed > 0) {
       facts.killed(killed);
@@ -59,7 +59,7 @@ class RoleTargetsTest {
 
   @ParameterizedTest
   @CsvSource({"3, 1, 2", "4, 1, 3", "5, 2, 3", "9, 4, 5"})
-  void minorityAndMajorityAreCountedByVoters(int size, int minority, int majority) {
+  void sizesMinorityAndMajorityByVoterCount(int size, int minority, int majority) {
     ConsoleState state = Facts.healthy(size).state();
     for (long seed = 0; seed < 20; seed++) {
       assertThat(RoleTargets.resolve(Role.MINORITY, state, seed).nodes()).hasSize(minority);
@@ -71,7 +71,7 @@ class RoleTargetsTest {
   }
 
   @Test
-  void theSeedDecidesAndNothingElse() {
+  void selectionDependsOnlyOnSeed() {
     ConsoleState state = Facts.healthy(5).state();
     Set<List<NodeId>> seen = new HashSet<>();
     for (long seed = 0; seed < 50; seed++) {
@@ -83,7 +83,7 @@ class RoleTargetsTest {
   }
 
   @Test
-  void whomToStartIsChosenAmongTheEnded() {
+  void selectsStartTargetsAmongKilledNodes() {
     ConsoleState state = Facts.healthy(5).killed(2).killed(4).state();
     Targets targets =
         RoleTargets.resolve(Role.ALL, state, node -> node.status() == NodeStatus.KILLED, 1);
@@ -91,14 +91,14 @@ class RoleTargetsTest {
   }
 
   @Test
-  void aFrozenLeaderIsNotMeant() {
+  void ignoresFrozenLeader() {
     ConsoleState state = Facts.healthy(3).add(new Fact.NodeFrozen(N1)).state();
     assertThat(RoleTargets.resolve(Role.LEADER, state, 1).isEmpty()).isTrue();
   }
 
   @ParameterizedTest
   @EnumSource(Role.class)
-  void everyRoleHasAName(Role role) {
+  void everyRoleHasLocalizedName(Role role) {
     for (Language language : Language.values()) {
       assertThat(Messages.strict(language).format(RoleTargets.name(role))).isNotBlank();
     }

@@ -24,7 +24,7 @@ class SwitchForecastTest {
   }
 
   @Test
-  void readOnlyWouldRefuseEveryWriteAndNothingElse() {
+  void predictsReadOnlyRejectsOnlyWrites() {
     Map<RequestClass, Treatment> changes =
         SwitchForecast.ofFlipping(
             DegradeSwitch.READ_ONLY, at(ServiceLevel.NORMAL).state().degradation());
@@ -33,7 +33,7 @@ class SwitchForecastTest {
   }
 
   @Test
-  void queueingWouldChangeNothingWhileNoWriteIsRefused() {
+  void predictsNoQueueingEffectWhileWritesAreAccepted() {
     assertThat(
             SwitchForecast.ofFlipping(
                 DegradeSwitch.QUEUE_WRITES, at(ServiceLevel.NORMAL).state().degradation()))
@@ -41,7 +41,7 @@ class SwitchForecastTest {
   }
 
   @Test
-  void noSwitchPromisesWritesWithoutAQuorum() {
+  void neverPredictsWritesWithoutQuorum() {
     List<ClassTreatment> table =
         Degradations.table(ServiceLevel.READ_ONLY).stream()
             .map(
@@ -58,7 +58,7 @@ class SwitchForecastTest {
   }
 
   @Test
-  void ratesAreThoseOfTheLastSecond() {
+  void ratesCoverOnlyLastSecond() {
     Facts facts = at(ServiceLevel.NORMAL).add(Degradations.figures(20, 5));
     assertThat(RequestRates.of(facts.state()).values())
         .anyMatch(rates -> rates.served() > 0 && rates.all() > rates.served());

@@ -59,14 +59,14 @@ class TraineesPictureTest {
   }
 
   @Test
-  void aClusterThatAnswersMayLoseTwo() {
+  void healthyClusterToleratesTwoFailures() {
     ServiceView service = picture(healthy()).service();
     assertThat(service.margin()).isEqualTo(2);
     assertThat(service.marginKnown()).isTrue();
   }
 
   @Test
-  void nodesThatDoNotAnswerCountAsLostWhateverTheReason() {
+  void unresponsiveNodesCountAsLost() {
     Facts facts = healthy();
     report(facts, 1, 5, Set.of(4, 5), 900);
     ConsoleState picture = picture(facts);
@@ -79,7 +79,7 @@ class TraineesPictureTest {
   }
 
   @Test
-  void aNodeCountsAgainWhenTheLeaderHearsIt() {
+  void marginRecoversWhenLeaderHearsNodeAgain() {
     Facts facts = healthy();
     report(facts, 1, 5, Set.of(5), 900);
     assertThat(picture(facts).service().margin()).isEqualTo(1);
@@ -88,14 +88,14 @@ class TraineesPictureTest {
   }
 
   @Test
-  void aShortSilenceIsNoLoss() {
+  void brieflySilentNodeDoesNotCountAsLost() {
     Facts facts = healthy();
     report(facts, 1, 5, Set.of(5), 400);
     assertThat(picture(facts).service().margin()).isEqualTo(2);
   }
 
   @Test
-  void withoutALeaderItIsNotKnownWhetherAMajorityIsLeft() {
+  void quorumMarginIsUnknownWithoutLeader() {
     Facts facts = healthy();
     facts
         .add(new Fact.SteppedDown(NodeId.of(1), 1))
@@ -110,7 +110,7 @@ class TraineesPictureTest {
   }
 
   @Test
-  void aLeaderThatIsNotHeardIsLostForTheOthers() {
+  void unreachableLeaderCountsAsLost() {
     Facts facts = healthy();
     List<LinkSuspicion> links = new ArrayList<>();
     for (int n = 2; n <= 5; n++) {
@@ -134,7 +134,7 @@ class TraineesPictureTest {
   }
 
   @Test
-  void silentProcessesAreLostWithoutALeaderToo() {
+  void hungProcessesCountAsLostEvenWithoutLeader() {
     Facts facts = Facts.healthy(3);
     report(facts, 1, 3, Set.of(), 0);
     report(facts, 1, 3, Set.of(), 0);
@@ -155,7 +155,7 @@ class TraineesPictureTest {
   }
 
   @Test
-  void aStartedProcessCountsAgain() {
+  void restartedNodeCountsTowardsQuorumAgain() {
     Facts facts = healthy();
     report(facts, 1, 5, Set.of(5), 900);
     facts
@@ -167,7 +167,7 @@ class TraineesPictureTest {
   }
 
   @Test
-  void thePictureOfAllFactsDoesNotGuess() {
+  void fullViewIgnoresSuspicionsInQuorumMargin() {
     Facts facts = healthy();
     report(facts, 1, 5, Set.of(4, 5), 900);
     assertThat(facts.fold().state().service().margin()).isEqualTo(2);

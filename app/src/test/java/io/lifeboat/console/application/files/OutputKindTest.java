@@ -36,7 +36,7 @@ class OutputKindTest {
           CSV_REPORT  | "at_ms","kind","nodes"                             | true
           CSV_REPORT  | name,salary                                        | false
           """)
-  void aFileIsReplacedByItsOwnKindOnly(OutputKind kind, String content, boolean replaced)
+  void overwritesOnlyFilesOfSameKind(OutputKind kind, String content, boolean replaced)
       throws IOException {
     Path file = Files.writeString(folder.resolve("a"), content);
     assertThat(kind.mayReplace(file)).isEqualTo(replaced);
@@ -46,7 +46,7 @@ class OutputKindTest {
   }
 
   @Test
-  void whatHoldsNothingIsReplacedByEverything() throws IOException {
+  void anyKindMayOverwriteEmptyOrMissingFile() throws IOException {
     for (OutputKind kind : OutputKind.values()) {
       assertThat(kind.mayReplace(folder.resolve("none"))).isTrue();
       assertThat(kind.mayReplace(Files.writeString(folder.resolve("empty"), ""))).isTrue();
@@ -54,7 +54,7 @@ class OutputKindTest {
   }
 
   @Test
-  void oneFileUnderTwoNamesIsTheSame() throws IOException {
+  void detectsSameFileUnderDifferentPaths() throws IOException {
     Path file = Files.writeString(folder.resolve("a"), "");
     Path inner = Files.createDirectory(folder.resolve("inner"));
 

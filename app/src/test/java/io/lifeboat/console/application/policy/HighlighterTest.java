@@ -18,7 +18,7 @@ class HighlighterTest {
   }
 
   @Test
-  void tellsTheWordsOfLuaApart() {
+  void classifiesLuaTokens() {
     String text =
         """
         --[[ two
@@ -38,7 +38,7 @@ class HighlighterTest {
   }
 
   @Test
-  void tellsTheWordsOfPythonApart() {
+  void classifiesPythonTokens() {
     String text =
         """
         '''a
@@ -56,7 +56,7 @@ class HighlighterTest {
   }
 
   @Test
-  void aWordIsKnownOnlyAsAFieldOrAValue() {
+  void highlightsKnownWordsOnlyAsFieldsOrValues() {
     assertThat(words(ScriptLanguage.LUA, "local kind = level", Kind.KNOWN)).isEmpty();
     assertThat(words(ScriptLanguage.LUA, "h.queueDepth > h.queue", Kind.KNOWN))
         .containsExactly("queueDepth");
@@ -64,14 +64,14 @@ class HighlighterTest {
   }
 
   @Test
-  void anOpenStringEndsWithItsLine() {
+  void unterminatedStringEndsAtEndOfLine() {
     assertThat(words(ScriptLanguage.LUA, "x = \"abc\nreturn", Kind.STRING))
         .containsExactly("\"abc");
     assertThat(words(ScriptLanguage.PYTHON, "x = '\\", Kind.STRING)).containsExactly("'\\");
   }
 
   @Property(tries = 300)
-  void tokensNeverOverlapNorLeaveTheText(@ForAll ScriptLanguage language, @ForAll String text) {
+  void tokensNeverOverlapOrExceedTextBounds(@ForAll ScriptLanguage language, @ForAll String text) {
     int at = 0;
     for (Token token : Highlighter.tokens(language, text)) {
       assertThat(token.start()).isGreaterThanOrEqualTo(at);

@@ -26,12 +26,12 @@ class LineDiffTest {
   }
 
   @Test
-  void keepsWhatBothHaveInCommon() {
+  void keepsCommonLines() {
     assertThat(drawn("a\nb\nc\nd\n", "a\nx\nc\ny\nd\n")).isEqualTo(" a\n-b\n+x\n c\n+y\n d");
   }
 
   @Test
-  void numbersTheLinesOfBoth() {
+  void numbersLinesOnBothSides() {
     assertThat(LineDiff.of("a\nb", "b\nc"))
         .containsExactly(
             new Line(Change.REMOVED, 1, 0, "a"),
@@ -40,14 +40,14 @@ class LineDiffTest {
   }
 
   @Test
-  void equalTextsHaveNoChange() {
+  void reportsNoChangeForEqualTexts() {
     assertThat(LineDiff.isChanged(LineDiff.of("a\nb\n", "a\nb"))).isFalse();
     assertThat(LineDiff.isChanged(LineDiff.of("", "a"))).isTrue();
     assertThat(LineDiff.of("", "")).isEmpty();
   }
 
   @Test
-  void textsTooLongToCompareAreReplacedBetweenTheirEqualEnds() {
+  void oversizedDiffKeepsOnlyCommonPrefixAndSuffix() {
     String before = "head\n" + "a\n".repeat(3_000) + "tail";
     String after = "head\n" + "b\n".repeat(3_000) + "tail";
     List<Line> lines = LineDiff.of(before, after);
@@ -58,7 +58,7 @@ class LineDiffTest {
   }
 
   @Property(tries = 300)
-  void bothTextsCanBeReadOffIt(
+  void diffReconstructsBothTexts(
       @ForAll @Size(max = 12) List<Boolean> first, @ForAll @Size(max = 12) List<Boolean> second) {
     String before = first.stream().map(String::valueOf).collect(Collectors.joining("\n"));
     String after = second.stream().map(String::valueOf).collect(Collectors.joining("\n"));

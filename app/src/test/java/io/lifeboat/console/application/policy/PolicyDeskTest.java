@@ -121,7 +121,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void theTextIsCheckedOnceTypingRests() {
+  void checksDraftAfterTypingPauses() {
     PolicyEditor editor = desk().editor();
     editor.type("a");
     pass(200);
@@ -139,7 +139,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void oneCheckRunsAtATimeAndTheNewestTextWins() {
+  void serializesChecksAndSkipsStaleDrafts() {
     PolicyEditor editor = desk().editor();
     for (String text : List.of("first", "second", "third")) {
       editor.type(text);
@@ -155,7 +155,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void nobodyWaitsForPython() {
+  void pythonStartupDoesNotBlockEditor() {
     PolicyDesk desk = desk();
     PolicyEditor editor = desk.editor();
     editor.open(Draft.empty(ScriptLanguage.PYTHON), null);
@@ -174,7 +174,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void aChangedTextIsNotReplacedUnasked() {
+  void asksBeforeReplacingModifiedDraft() {
     PolicyEditor editor = desk().editor();
     List<Draft> shown = new ArrayList<>();
     editor.setOnReplaced(shown::add);
@@ -192,7 +192,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void anUntouchedExampleIsShownInTheOtherLanguageAndATextOfOnesOwnStays() {
+  void languageSwitchSwapsExampleButKeepsEditedDraft() {
     PolicyEditor editor = desk().editor();
     editor.setLanguage(ScriptLanguage.PYTHON);
     assertThat(editor.draft()).isEqualTo(Draft.shipped("conservative", ScriptLanguage.PYTHON));
@@ -203,7 +203,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void savingKeepsTheTextAndThenOpensWhatWaited() throws Exception {
+  void savesDraftThenOpensPendingOne() throws Exception {
     PolicyDesk desk = desk();
     desk.editor().type(SHED_ALL);
     desk.editor().open(Draft.empty(ScriptLanguage.LUA), null);
@@ -221,7 +221,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void theTextIsTriedBesideTheActivePolicy() {
+  void dryRunComparesDraftWithActivePolicy() {
     PolicyDesk desk = desk();
     active = Optional.of(activeOf(Draft.shipped("availability-first", ScriptLanguage.LUA)));
     desk.refresh();
@@ -240,7 +240,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void recordedMeasurementsAreTriedAndSteppedThrough() {
+  void dryRunStepsThroughRecordedMeasurements() {
     PolicyDesk desk = desk();
     for (int i = 0; i < 700; i++) {
       HealthSample sample =
@@ -265,7 +265,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void aRecordedRunThatTakesTooLongIsCutAndSaysSo() {
+  void truncatesSlowDryRunAndReportsFault() {
     PolicyEngine slow =
         new PolicyEngine() {
           @Override
@@ -294,7 +294,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void aMeasurementIsToldInFull() {
+  void describesEveryHealthField() {
     String words = HealthWords.of(HealthSample.WITHOUT_LEADER.health());
     for (RecordComponent field : Health.class.getRecordComponents()) {
       assertThat(words).contains(field.getName());
@@ -303,7 +303,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void nothingIsActivatedBeforeItsDifferencesAreKnown() {
+  void activationWaitsForDifferencePreview() {
     PolicyDesk desk = desk();
     active = Optional.of(activeOf(Draft.shipped("conservative", ScriptLanguage.LUA)));
     now = Optional.of(HealthSample.OVERLOADED.health());
@@ -323,7 +323,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void aFaultyTextIsNotActivated() {
+  void doesNotActivateInvalidDraft() {
     Activation activation = desk().activation();
     activation.begin(new Draft("bad", ScriptLanguage.LUA, "decide = 1"));
     work();
@@ -334,7 +334,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void whatFactsTellToBeActiveIsKept() {
+  void persistsActivatedPolicyVersions() {
     Draft first = Draft.shipped("conservative", ScriptLanguage.LUA);
     Draft second = Draft.shipped("cost-first", ScriptLanguage.LUA);
     PolicyDesk desk = desk();
@@ -358,7 +358,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void whatWasNotSavedIsThereAfterTheNextStart() throws Exception {
+  void restoresUnsavedDraftAfterRestart() throws Exception {
     PolicyDesk desk = desk();
     desk.refresh();
     work();
@@ -387,7 +387,7 @@ class PolicyDeskTest {
   }
 
   @Test
-  void anEngineThatBreaksDownIsAskedAgain() {
+  void keepsCallingEngineAfterFailure() {
     List<String> asked = new ArrayList<>();
     List<String> told = new ArrayList<>();
     LatestOnlyExecutor<String, String> newest =

@@ -21,7 +21,7 @@ class PolicyFilesTest {
   }
 
   @Test
-  void readsWhatItWrote() throws Exception {
+  void roundTripsPolicyFile() throws Exception {
     Path file = folder.resolve("mine.py");
     Draft written = PolicyFiles.write(Draft.empty(ScriptLanguage.PYTHON), file);
     assertThat(written.name()).isEqualTo("mine");
@@ -31,7 +31,7 @@ class PolicyFilesTest {
   }
 
   @Test
-  void refusesWhatIsNoPolicy() throws Exception {
+  void rejectsInvalidPolicyFiles() throws Exception {
     Path large = Files.writeString(folder.resolve("large.lua"), "-".repeat(16 * 1024 + 1));
     Path bytes = Files.write(folder.resolve("bytes.lua"), new byte[] {(byte) 0xff});
     assertThat(refusal(() -> PolicyFiles.read(folder.resolve("text.txt"))))
@@ -45,7 +45,7 @@ class PolicyFilesTest {
   }
 
   @Test
-  void aFileGetsTheEndingOfItsLanguageAndReplacesNothingUnasked() throws Exception {
+  void appendsLanguageExtensionWithoutSilentOverwrite() throws Exception {
     assertThat(PolicyFiles.target(folder.resolve("a"), ScriptLanguage.LUA))
         .isEqualTo(folder.resolve("a.lua"));
     assertThat(PolicyFiles.target(folder.resolve("a.lua"), ScriptLanguage.LUA))

@@ -40,7 +40,7 @@ class PolicyHistoryStoreTest {
   }
 
   @Test
-  void readsWhatItWrote() throws IOException {
+  void roundTripsHistory() throws IOException {
     PolicyHistory history =
         PolicyHistory.none()
             .with(version(1))
@@ -56,12 +56,12 @@ class PolicyHistoryStoreTest {
   }
 
   @Test
-  void withoutAFileThereIsNothingAndNothingWrong() {
+  void missingFileLoadsAsEmptyHistory() {
     assertThat(store.load()).isEqualTo(new PolicyHistoryStore.Loaded(PolicyHistory.none(), null));
   }
 
   @Test
-  void keepsTheLastFiftyAndOneOfEachRun() {
+  void keepsLastFiftyVersionsWithoutConsecutiveDuplicates() {
     PolicyHistory history = PolicyHistory.none();
     for (int i : IntStream.range(0, 60).toArray()) {
       history = history.with(version(i)).with(version(i));
@@ -74,7 +74,7 @@ class PolicyHistoryStoreTest {
   }
 
   @Test
-  void aDamagedFileIsPutAsideWithItsPlace() throws IOException {
+  void movesCorruptFileAsideAndReportsPosition() throws IOException {
     Files.createDirectories(file.getParent());
     Files.writeString(file, "{\n  \"versions\": [\n    { \"name\": 3 }\n  ]\n}\n");
     assertThat(problem()).contains("line 3, column 15").contains("policies.json.refused");
@@ -85,14 +85,14 @@ class PolicyHistoryStoreTest {
   }
 
   @Test
-  void aTextThatIsNotThatOfItsHashIsRefused() throws IOException {
+  void rejectsTextWithHashMismatch() throws IOException {
     store.save(PolicyHistory.none().with(version(1)));
     Files.writeString(file, Files.readString(file).replace("-- ", "--! "));
     assertThat(problem()).contains("line 2").contains("not that of its hash");
   }
 
   @Test
-  void theVersionsOfARecordingAreKeptNowhere() throws IOException {
+  void noOpStorePersistsNothing() throws IOException {
     PolicyHistoryStore nowhere = PolicyHistoryStore.ofNothing();
     nowhere.save(PolicyHistory.none().with(version(1)));
     assertThat(nowhere.load().history().versions()).isEmpty();
@@ -100,7 +100,7 @@ class PolicyHistoryStoreTest {
   }
 
   @Test
-  void whatIsMissingOrUnknownIsRefused() throws IOException {
+  void rejectsMissingUnknownOrMalformedFields() throws IOException {
     store.save(PolicyHistory.none().with(version(1)));
     String whole = Files.readString(file);
     Files.writeString(file, whole.replace("\"by\"", "\"who\""));

@@ -96,7 +96,7 @@ class PolicyOverTimeTest {
 
   @ParameterizedTest
   @FieldSource("NAMES")
-  void aSoundClusterIsServedInFullAndIsAgainAfterAnOutage(String name) throws PolicyFaultException {
+  void healthyClusterReturnsToNormalAfterOutage(String name) throws PolicyFaultException {
     for (int rate : RATES) {
       try (Policy policy = ENGINES.load(ShippedPolicies.source(name, PolicyLanguage.LUA))) {
         Host host = new Host(policy);
@@ -113,7 +113,7 @@ class PolicyOverTimeTest {
 
   @ParameterizedTest
   @FieldSource("NAMES")
-  void oneSlowAnswerAmongFewDegradesNothing(String name) throws PolicyFaultException {
+  void singleSlowResponseAtLowRateDoesNotDegrade(String name) throws PolicyFaultException {
     for (int rate : RATES) {
       try (Policy policy = ENGINES.load(ShippedPolicies.source(name, PolicyLanguage.LUA))) {
         assertThat(new Host(policy).pass(5, sound(rate, rate == 0 ? 0 : 4_000)))
@@ -124,7 +124,7 @@ class PolicyOverTimeTest {
   }
 
   @Test
-  void costFirstTakesBatchWorkBackTenSecondsAfterItWent() throws PolicyFaultException {
+  void costFirstResumesBatchWorkAfterTenSeconds() throws PolicyFaultException {
     try (Policy policy = ENGINES.load(ShippedPolicies.source("cost-first", PolicyLanguage.LUA))) {
       Host host = new Host(policy);
       assertThat(host.pass(2, sound(100, 900))).isEqualTo(ServiceLevel.REDUCED);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ReleasedPoliciesTest {
   @Test
-  void versionsOfPoliciesAreRead(@TempDir Path directory) throws IOException {
+  void loadsPolicyHistoryFromReleasedVersion(@TempDir Path directory) throws IOException {
     Path file = Released.unpack(directory).resolve("user/config/lifeboat/policies.json");
     PolicyHistoryStore.Loaded loaded = new PolicyHistoryStore(file).load();
 

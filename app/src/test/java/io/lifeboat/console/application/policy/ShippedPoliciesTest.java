@@ -78,7 +78,7 @@ class ShippedPoliciesTest {
 
   @ParameterizedTest
   @FieldSource("NAMES")
-  void isSoundInBothLanguages(String name) {
+  void passesValidationInBothLanguages(String name) {
     for (PolicyLanguage language : PolicyLanguage.values()) {
       assertThat(ENGINES.check(ShippedPolicies.source(name, language))).isEmpty();
     }
@@ -86,7 +86,7 @@ class ShippedPoliciesTest {
 
   @ParameterizedTest
   @FieldSource("NAMES")
-  void doesTheSameInBothLanguages(String name) throws PolicyFaultException {
+  void behavesIdenticallyInLuaAndPython(String name) throws PolicyFaultException {
     Set<PolicyTable> seen = new HashSet<>();
     try (Policy lua = load(name, PolicyLanguage.LUA);
         Policy python = load(name, PolicyLanguage.PYTHON)) {
@@ -103,7 +103,7 @@ class ShippedPoliciesTest {
   }
 
   @Test
-  void whatTheyArePromisedToDoTheyDo() throws PolicyFaultException {
+  void policiesBehaveAsDocumented() throws PolicyFaultException {
     try (Policy conservative = load("conservative", PolicyLanguage.LUA);
         Policy available = load("availability-first", PolicyLanguage.LUA);
         Policy cost = load("cost-first", PolicyLanguage.LUA)) {
@@ -147,7 +147,7 @@ class ShippedPoliciesTest {
   }
 
   @Test
-  void areFoundByTheNameOfTheirFile() {
+  void findsPolicyByFileName() {
     assertThat(ShippedPolicies.find("cost-first.py"))
         .contains(ShippedPolicies.source("cost-first", PolicyLanguage.PYTHON));
     assertThat(ShippedPolicies.find("cost-first").map(PolicySource::fileName))

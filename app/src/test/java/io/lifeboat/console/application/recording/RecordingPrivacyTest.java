@@ -40,7 +40,7 @@ class RecordingPrivacyTest {
   @TempDir Path folder;
 
   @Test
-  void aRecordingNamesNoMachineNoUserAndNoPath() throws Exception {
+  void recordingLeaksNoHostUserOrPath() throws Exception {
     Path data = folder.resolve("secret-place");
     ClusterConfig config =
         ClusterConfig.defaults(5).withSize(3).withSegmentKb(64).withDataDirectory(data);

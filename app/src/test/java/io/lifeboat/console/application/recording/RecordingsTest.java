@@ -40,7 +40,7 @@ class RecordingsTest {
   }
 
   @Test
-  void aRunIsSummedUpFromItsFile() throws IOException {
+  void summarizesRunFromFile() throws IOException {
     Path file = record(run().records());
 
     RecordingSummary summary = recordings.list().getFirst();
@@ -59,7 +59,7 @@ class RecordingsTest {
   }
 
   @Test
-  void itsNameTellsWhenItBeganAndItsSeed() throws IOException {
+  void fileNameContainsStartTimeAndSeed() throws IOException {
     Path first = record(run().records());
     Path second = record(run().records());
 
@@ -69,7 +69,7 @@ class RecordingsTest {
   }
 
   @Test
-  void aCrashLeavesARecordingThatEndsAbruptly() throws IOException {
+  void detectsTornRecordingAfterCrash() throws IOException {
     Path file = record(run().records());
     List<String> lines = Files.readAllLines(file);
     Files.writeString(file, String.join("\n", lines.subList(0, 8)) + "\n{\"sequence\":8,\"at");
@@ -84,7 +84,7 @@ class RecordingsTest {
   }
 
   @Test
-  void damageAndForeignFilesAreNamedWithTheirPlace() throws IOException {
+  void reportsErrorLineForCorruptAndUnrecognizedFiles() throws IOException {
     Path file = record(run().records());
     List<String> lines = Files.readAllLines(file);
     lines.set(4, "nonsense");
@@ -101,7 +101,7 @@ class RecordingsTest {
   }
 
   @Test
-  void theOldestMakeRoomButNotThoseWithABookmarkOrATitle() throws IOException {
+  void evictsOldestRecordingsUnlessBookmarkedOrTitled() throws IOException {
     List<FactRecord> plain = Facts.healthy(3).records();
     Path marked = old("2026-01-01_00-00-00_1", run().records());
     Path titled = old("2026-01-02_00-00-00_1", plain);
@@ -126,7 +126,7 @@ class RecordingsTest {
   }
 
   @Test
-  void longRecordingSurvivesTheNextStartsEvenIfOlderOnesFillTheFolder() throws IOException {
+  void longRecordingSurvivesRestartsWhenFolderIsFull() throws IOException {
     Path marked = old("2026-01-01_00-00-00_1", run().records());
     Path day = old("2026-01-02_00-00-00_1", Facts.healthy(3).records());
     Recordings small =
@@ -142,7 +142,7 @@ class RecordingsTest {
   }
 
   @Test
-  void whatCannotBeReadIsNotDeleted() throws IOException {
+  void neverEvictsUnreadableRecordings() throws IOException {
     List<FactRecord> plain = Facts.healthy(3).records();
     Path noted = old("2026-01-01_00-00-00_1", plain);
     byte[] latin1 = "{\"title\": \"Prüfung\"}".getBytes(StandardCharsets.ISO_8859_1);
@@ -166,7 +166,7 @@ class RecordingsTest {
   }
 
   @Test
-  void aTitleCountsHoweverAnEditorSavedIt() throws IOException {
+  void readsTitleFromUtf8AndUtf16WithBom() throws IOException {
     Path file = old("2026-01-01_00-00-00_1", Facts.healthy(3).records());
     SideNotes.NONE.withTitle("Night shift").keep(file);
     Path notes = SideNotes.beside(file);
@@ -179,7 +179,7 @@ class RecordingsTest {
   }
 
   @Test
-  void newNotesDoNotReplaceThoseThatCannotBeRead() throws IOException {
+  void movesUnreadableNotesAsideBeforeSaving() throws IOException {
     Path file = folder.resolve("a.lifeboat");
     Files.writeString(SideNotes.beside(file), "written by hand");
 
@@ -190,7 +190,7 @@ class RecordingsTest {
   }
 
   @Test
-  void whatMayStillGoOnIsNotDeleted() throws IOException {
+  void neverEvictsPossiblyActiveRecording() throws IOException {
     Path going = record(run().pause(1).records().subList(0, 9));
     List<String> lines = Files.readAllLines(going);
     Files.writeString(going, String.join("\n", lines.subList(0, 8)) + "\n");
@@ -203,7 +203,7 @@ class RecordingsTest {
   }
 
   @Test
-  void exportCopiesTheNotesTooAndReplacesNothing() throws IOException {
+  void exportCopiesNotesAndNeverOverwrites() throws IOException {
     Path file = record(run().records());
     SideNotes.NONE.plus(new SideNote(5_000, "look here", true)).keep(file);
     Path copy = folder.resolve("elsewhere.lifeboat");
@@ -222,7 +222,7 @@ class RecordingsTest {
   }
 
   @Test
-  void notesAreKeptInOrderAndForeignOnesRefused() throws IOException {
+  void sortsNotesAndRejectsUnknownFormat() throws IOException {
     Path file = folder.resolve("a.lifeboat");
     SideNotes notes =
         SideNotes.NONE.plus(new SideNote(9, "later", false)).plus(new SideNote(1, "first", true));
@@ -239,7 +239,7 @@ class RecordingsTest {
   }
 
   @Test
-  void placesOfTheMachineAreTakenOut() {
+  void redactsLocalPaths() {
     Redaction redaction =
         Redaction.of(Map.of(Path.of("/home/kim"), "home", Path.of("/home/kim/run 1"), "data"));
 

@@ -14,7 +14,7 @@ class PlacesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Linux", "FreeBSD"})
-  void unixHasTheBaseDirectoriesOfXdg(String os) {
+  void unixUsesXdgBaseDirectories(String os) {
     assertThat(Places.of(os, Map.of(), HOME))
         .isEqualTo(
             new Places(
@@ -25,7 +25,7 @@ class PlacesTest {
   }
 
   @Test
-  void homeIsWhatTheEnvironmentSays() {
+  void honorsAbsoluteHomeVariableOnUnix() {
     Map<String, String> environment = Map.of("HOME", "/srv/training");
     assertThat(Places.of("Linux", environment, HOME).recordings())
         .isEqualTo(Path.of("/srv/training/.local/share/lifeboat/recordings"));
@@ -38,7 +38,7 @@ class PlacesTest {
   }
 
   @Test
-  void windowsHasRoamingAndLocalData() {
+  void windowsUsesRoamingAndLocalAppData() {
     assertThat(Places.of("Windows 11", Map.of(), HOME))
         .isEqualTo(
             new Places(
@@ -49,7 +49,7 @@ class PlacesTest {
   }
 
   @Test
-  void macHasItsLibrary() {
+  void macUsesLibraryFolder() {
     assertThat(Places.of("Mac OS X", Map.of("XDG_DATA_HOME", "/elsewhere"), HOME))
         .isEqualTo(
             new Places(
@@ -60,7 +60,7 @@ class PlacesTest {
   }
 
   @Test
-  void theEnvironmentDecides() {
+  void environmentVariablesOverrideDefaults() {
     Map<String, String> xdg =
         Map.of(
             "XDG_CONFIG_HOME", "/c",
@@ -85,7 +85,7 @@ class PlacesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "relative", "bad\0name"})
-  void whatIsNoAbsolutePathDoesNotCount(String value) {
+  void ignoresNonAbsoluteXdgPath(String value) {
     assertThat(Places.of("Linux", Map.of("XDG_DATA_HOME", value), HOME).data())
         .isEqualTo(Path.of("/home/u/.local/share/lifeboat"));
   }
@@ -96,7 +96,7 @@ class PlacesTest {
     "Mac OS X, /home/u/Library/Application Support/Lifeboat/preferences.json",
     "Windows 11, /home/u/AppData/Roaming/Lifeboat/preferences.json"
   })
-  void preferencesAreWhereTheyAlwaysWere(String os, String expected) {
+  void preferencesPathStaysBackwardCompatible(String os, String expected) {
     assertThat(Places.of(os, Map.of(), HOME).preferences()).isEqualTo(Path.of(expected));
   }
 }

@@ -27,7 +27,7 @@ class PreferencesStoreTest {
   }
 
   @Test
-  void startsWithWhatSuitsTheUser() {
+  void derivesDefaultsFromUserLocale() {
     assertThat(store.load(Locale.CHINA).preferences().language()).isEqualTo(Language.CHINESE);
     PreferencesStore.Loaded loaded = store.load(Locale.FRANCE);
     assertThat(loaded.preferences()).isEqualTo(Preferences.standard(Locale.ENGLISH));
@@ -35,7 +35,7 @@ class PreferencesStoreTest {
   }
 
   @Test
-  void findsAgainWhatItSaved() throws IOException {
+  void roundTripsPreferences() throws IOException {
     Preferences chosen =
         Preferences.standard(Locale.ENGLISH)
             .withLanguage(Language.CHINESE)
@@ -54,7 +54,7 @@ class PreferencesStoreTest {
   }
 
   @Test
-  void whatIsMissingIsStandard() throws IOException {
+  void usesDefaultsForMissingFields() throws IOException {
     write("{\"theme\": \"dark\"}");
     assertThat(store.load(Locale.ENGLISH).preferences())
         .isEqualTo(Preferences.standard(Locale.ENGLISH).withTheme(ThemeChoice.DARK));
@@ -77,7 +77,7 @@ class PreferencesStoreTest {
           []                      | line 1, column 1: An object in braces is expected.
           {} {}                   | line 1, column 4: The end of the file is expected.
           """)
-  void refusesAMistakeWithItsPlace(String json, String expected) throws IOException {
+  void rejectsInvalidSettingAndReportsPosition(String json, String expected) throws IOException {
     write(json);
     PreferencesStore.Loaded loaded = store.load(Locale.ENGLISH);
     assertThat(loaded.preferences()).isEqualTo(Preferences.standard(Locale.ENGLISH));
@@ -88,14 +88,14 @@ class PreferencesStoreTest {
   }
 
   @Test
-  void saysWhereItIsNoJson() throws IOException {
+  void reportsPositionOfJsonSyntaxError() throws IOException {
     write("{\n  \"theme\": dark\n}");
     assertThat(explanation(store.load(Locale.ENGLISH)))
         .contains("line 2, column", "not valid JSON");
   }
 
   @Test
-  void keepsEachRefusedFile() throws IOException {
+  void keepsEveryRejectedFile() throws IOException {
     write("first");
     assertThat(store.load(Locale.ENGLISH).problem()).isNotNull();
     write("second");
@@ -105,14 +105,14 @@ class PreferencesStoreTest {
   }
 
   @Test
-  void refusesWhatIsNoText() throws IOException {
+  void rejectsBinaryFile() throws IOException {
     Files.createDirectories(file.getParent());
     Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe, 0});
     assertThat(store.load(Locale.ENGLISH).problem()).isNotNull();
   }
 
   @Test
-  void readsWhatAnEditorSaved() throws IOException {
+  void acceptsBomAndCrlf() throws IOException {
     write("\uFEFF{\"theme\": \"dark\"}\r\n");
     PreferencesStore.Loaded loaded = store.load(Locale.ENGLISH);
     assertThat(loaded.problem()).isNull();
@@ -120,7 +120,7 @@ class PreferencesStoreTest {
   }
 
   @Test
-  void leavesWhatItCannotRead() throws IOException {
+  void preservesUnreadableFile() throws IOException {
     Files.createDirectories(file);
     Files.writeString(file.resolve("inside"), "kept");
     assertThat(explanation(store.load(Locale.ENGLISH))).contains("cannot be read");

@@ -38,7 +38,7 @@ class StuckNodesTest {
   }
 
   @Test
-  void refusedPreVotesAreOneSentenceWithItsReason() {
+  void summarizesRejectedPreVotesOnceWithReason() {
     Facts facts = Facts.healthy(3).levels(2, 1, 1, 500).levels(3, 1, 0, 20).cut(N1, N3);
     pollInVain(facts);
     pollInVain(facts);
@@ -52,7 +52,7 @@ class StuckNodesTest {
   }
 
   @Test
-  void aRoundThatIsReplacedByTheNextWasLostToo() {
+  void supersededPreVoteRoundCountsAsLost() {
     Facts facts = Facts.healthy(3);
     facts
         .asks(3, 1, MessageKind.POLL, 1)
@@ -79,7 +79,7 @@ class StuckNodesTest {
   }
 
   @Test
-  void aSnapshotThatTakesLongIsSaidAtTenTwentyAndFortySeconds() {
+  void reportsSlowSnapshotAtTenTwentyAndFortySeconds() {
     Facts facts =
         Facts.healthy(3)
             .add(
@@ -105,7 +105,7 @@ class StuckNodesTest {
   }
 
   @Test
-  void aSnapshotThatArrivesEndsTheStory() {
+  void completedSnapshotEndsProgressReports() {
     Facts facts = snapshot(Facts.healthy(3), 12).levels(3, 1, 1, 900);
     snapshot(facts, 1).add(new Fact.ClusterStopped());
     assertThat(snapshots(facts))
@@ -114,7 +114,7 @@ class StuckNodesTest {
   }
 
   @Test
-  void clientsThatCannotReachAReadyLeaderAreSaidToBeCutOffFromIt() {
+  void reportsClientsCutOffFromReadyLeader() {
     Facts cut = Facts.healthy(3).add(new Fact.LinkCut(NodeId.CLIENT, N1)).pause(300);
     cut.add(new Fact.ServiceUnavailable(1));
     assertThat(told(cut))
@@ -130,7 +130,7 @@ class StuckNodesTest {
   }
 
   @Test
-  void whatAReadReturnedIsInItsLine() {
+  void readEventIncludesResult() {
     Facts facts =
         Facts.healthy(3)
             .requested("c1", new OperatorCommand.ClientRead("k"))

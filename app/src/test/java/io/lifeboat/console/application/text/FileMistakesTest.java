@@ -36,7 +36,7 @@ class FileMistakesTest {
 
   @ParameterizedTest
   @EnumSource
-  void hasBothLanguages(FileMistake mistake) {
+  void everyErrorHasEnglishAndChineseText(FileMistake mistake) {
     FileMistakes.Key key = new FileMistakes.Key(mistake);
     assertThat(ENGLISH.get(key, "a", "b", "c")).isNotBlank();
     assertThat(CHINESE.get(key, "a", "b", "c")).isNotBlank();
@@ -53,7 +53,7 @@ class FileMistakesTest {
           unknown word "Kil" for "do" (did you mean "kill"?); expected one of "kill" or "start" | “do”中有未知的词“Kil”（您是不是要写“kill”？）；应为 "kill" 或 "start"
           fact 3 follows fact 9 | 事实 3 出现在事实 9 之后
           """)
-  void putsWhatParsersReportIntoChinese(String words, String expected) {
+  void translatesParserErrorsIntoChinese(String words, String expected) {
     assertThat(FileMistakes.in(CHINESE, words)).isEqualTo(expected);
   }
 
@@ -78,7 +78,7 @@ class FileMistakesTest {
         "// mine\n{}",
         "{\u0001}"
       })
-  void everySyntaxErrorIsInPlainWords(String json) {
+  void syntaxErrorsAvoidParserJargon(String json) {
     String problem = scenarioProblem(json);
 
     assertThat(problem).matches("not JSON: [^A-Z].*").doesNotContain("String", "Object", "token");
@@ -86,13 +86,13 @@ class FileMistakesTest {
   }
 
   @Test
-  void whatIsNotKnownStaysAsItIs() {
+  void leavesUnknownMessageUnchanged() {
     assertThat(FileMistakes.of("The disk is on fire")).isEqualTo("The disk is on fire");
   }
 
   /** The same in English as before, and no English in Chinese. */
   @Test
-  void everyMistakeOfAScenarioIsKnown() throws IOException {
+  void recognizesEveryScenarioError() throws IOException {
     List<String> problems = new ArrayList<>();
     Pattern place = Pattern.compile("[\\w-]+\\.json:\\d+:\\d+: (.+)");
     for (String line : Files.readAllLines(BAD_SCENARIOS)) {
@@ -107,7 +107,7 @@ class FileMistakesTest {
 
   /** Each part of a drill is replaced by something else, and each place cut off. */
   @Test
-  void everyMistakeOfADrillOrOfJsonIsKnown() {
+  void recognizesEveryDrillAndJsonError() {
     String drill = ShippedDrills.shipped("the-leader-dies").text();
     List<String> problems = new ArrayList<>();
     for (String other : List.of("7", "\"x\"", "[]", "{}", "null", "", "tru", "+1")) {
@@ -162,7 +162,7 @@ class FileMistakesTest {
   }
 
   @Test
-  void wrongValuesInARecordingAreKnown() {
+  void recognizesInvalidRecordingValueErrors() {
     String fact = "{\"sequence\":%s,\"atMicros\":1,\"observer\":\"n1\",\"fact\":%s}";
     String killed = "{\"kind\":\"node-killed\",\"node\":\"n1\"}";
     List<String> lines = new ArrayList<>(List.of("[]", fact.formatted(1, killed) + "{}"));

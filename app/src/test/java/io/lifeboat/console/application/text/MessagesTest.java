@@ -30,14 +30,14 @@ class MessagesTest {
   }
 
   @Test
-  void speaksTheLanguageItIsOf() {
+  void formatsTextInSelectedLanguage() {
     Text text = Text.of(FactsMsg.NODE_KILLED, N2);
     assertThat(Messages.strict(Language.ENGLISH).format(text)).isEqualTo("n2 is killed.");
     assertThat(Messages.strict(Language.CHINESE).format(text)).isEqualTo("n2 被强制终止。");
   }
 
   @Test
-  void putsNestedTextsAndListsIntoTheSameLanguage() {
+  void formatsNestedTextsAndListsInSameLanguage() {
     List<Object> targets = List.of(NodeId.of(1), N2, Text.of(FactsMsg.CLIENT));
     Text text = Text.of(FactsMsg.FAULT_RUNNING, "f1", Text.of(FactsMsg.FAULT_PARTITION, targets));
     assertThat(Messages.strict(Language.ENGLISH).format(text))
@@ -47,7 +47,7 @@ class MessagesTest {
   }
 
   @Test
-  void groupsCountsButNotTerms() {
+  void groupsDigitsInCountsButNotTerms() {
     Messages english = Messages.strict(Language.ENGLISH);
     assertThat(english.get(FactsMsg.FACTS_DROPPED, 12_345L))
         .isEqualTo("12,345 facts are missing from here on.");
@@ -56,20 +56,20 @@ class MessagesTest {
   }
 
   @Test
-  void showsWhatItCannotSayAndGoesOn() {
+  void showsPlaceholderForMissingKey() {
     Messages messages = Messages.of(Language.CHINESE);
     assertThat(messages.get(Unheard.OF_THIS)).isEqualTo("⟦of-this⟧");
     assertThat(messages.get(Bundleless.NOTHING, 1)).isEqualTo("⟦nothing⟧[1]");
   }
 
   @Test
-  void throwsForChecks() {
+  void strictModeThrowsOnMissingKey() {
     Messages messages = Messages.strict(Language.ENGLISH);
     assertThatThrownBy(() -> messages.get(Unheard.OF_THIS)).hasMessageContaining("facts.of-this");
   }
 
   @Test
-  void suitsTheUser() {
+  void selectsLanguageFromLocaleOrTag() {
     assertThat(Language.suiting(Locale.TAIWAN)).isEqualTo(Language.CHINESE);
     assertThat(Language.suiting(Locale.GERMANY)).isEqualTo(Language.ENGLISH);
     assertThat(Language.ofTag("zh-CN")).contains(Language.CHINESE);

@@ -19,7 +19,7 @@ class PaxosWordingTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyTextReplacesAMessageAndNeedsNoFurtherArgument(Language language) {
+  void overridesMatchExistingKeysWithoutExtraArguments(Language language) {
     ResourceBundle paxos = bundle(PaxosWording.BUNDLE, language);
     for (String name : paxos.keySet()) {
       int dot = name.indexOf('.');
@@ -39,7 +39,7 @@ class PaxosWordingTest {
 
   @ParameterizedTest
   @EnumSource
-  void eventsSpeakNeitherOfRaftNorOfTerms(Language language) {
+  void eventsNeverMentionRaftOrTerms(Language language) {
     Messages messages = Messages.strict(language).about(Algorithm.PAXOS);
     for (FactsMsg key : FactsMsg.values()) {
       assertThat(messages.get(key)).doesNotContainPattern("Raft|\\b[Tt]erms?\\b|任期");
@@ -47,7 +47,7 @@ class PaxosWordingTest {
   }
 
   @Test
-  void whatUsersTypedStaysAsItIs() {
+  void leavesUserInputUnchanged() {
     assertThat(
             Messages.strict(Language.ENGLISH)
                 .about(Algorithm.PAXOS)

@@ -8,7 +8,7 @@ class ShortcutKeyTest {
   private static final String TEXT = "Ctrl+K, hold Ctrl, and Ctrl+C stops the run";
 
   @Test
-  void macNamesTheKeyThatItBinds() {
+  void showsCmdInsteadOfCtrlOnMac() {
     assertThat(ShortcutKey.named(TEXT, "Mac OS X"))
         .isEqualTo("Cmd+K, hold Cmd, and Ctrl+C stops the run");
     assertThat(ShortcutKey.named(TEXT, "Windows 11")).isEqualTo(TEXT);

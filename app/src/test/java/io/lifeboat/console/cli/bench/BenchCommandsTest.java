@@ -70,7 +70,7 @@ class BenchCommandsTest {
   }
 
   @Test
-  void printsALineForEachStateOfTheWindow() {
+  void printsRowForEachWindowState() {
     assertThat(execute("bench", "console", "--lang", "en", "--seconds", "2")).isZero();
 
     assertThat(out.toString().lines().map(line -> line.trim().replaceAll(" {2,}", " | ")))
@@ -95,7 +95,7 @@ class BenchCommandsTest {
   }
 
   @Test
-  void ageThatEndsEarlyKeepsItsStepsAndIsNotKnown() {
+  void incompleteAgeRunKeepsStepsAndExitsUnknown() {
     stepsMeasured = 2;
 
     assertThat(execute("bench", "age", "--lang", "en", "--json", "--writes", "5000")).isEqualTo(3);
@@ -106,7 +106,7 @@ class BenchCommandsTest {
   }
 
   @Test
-  void printsTheSameForPrograms() {
+  void printsSameResultsAsJson() {
     assertThat(execute("bench", "console", "--json", "--seconds", "2")).isZero();
 
     JsonNode json = JsonMapper.shared().readTree(out.toString());

@@ -18,7 +18,7 @@ class PlainSymbolsTest {
       Path.of("../assets/src/main/resources/io/lifeboat/assets/messages");
 
   @Test
-  void replacesOnlyWhatTheEncodingLacks() throws IOException {
+  void replacesOnlyUnencodableCharacters() throws IOException {
     String text = "“é” ✗ ├─┤ → 🚤";
     assertThat(printed(text, "UTF-8")).isEqualTo(text);
     assertThat(printed(text, "IBM437")).isEqualTo("\"é\" x ├─┤ -> ?");
@@ -27,7 +27,7 @@ class PlainSymbolsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"IBM437", "windows-1252", "GBK"})
-  void englishMessagesLoseNoSymbol(String encoding) throws IOException {
+  void everyEnglishMessageSymbolIsPrintable(String encoding) throws IOException {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(MESSAGES, "*[!N].properties")) {
       for (Path file : files) {
         String symbols = Files.readString(file).replaceAll("[\\p{ASCII}\\p{IsHan}]", "");

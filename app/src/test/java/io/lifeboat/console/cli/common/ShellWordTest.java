@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 class ShellWordTest {
 
   @Test
-  void plainPathsStayAsTheyAre() {
+  void leavesPlainPathsUnquoted() {
     assertThat(ShellWord.of("/data/救生艇-1.json", false)).isEqualTo("/data/救生艇-1.json");
     assertThat(ShellWord.of("C:\\data\\run_1", true)).isEqualTo("C:\\data\\run_1");
   }
 
   @Test
-  void whatAShellWouldSplitOrExpandIsQuoted() {
+  void quotesSpacesAndShellMetacharacters() {
     assertThat(ShellWord.of("new dir", false)).isEqualTo("'new dir'");
     assertThat(ShellWord.of("$HOME(1)", false)).isEqualTo("'$HOME(1)'");
     assertThat(ShellWord.of("a\\b", false)).isEqualTo("'a\\b'");

@@ -60,7 +60,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void anExerciseIsLedWithADrillOrWithout() {
+  void instructOpensExerciseWithOrWithoutDrill() {
     assertThat(execute("instruct", "--seed", "8", "--theme", "dark", "--lang", "en")).isEqualTo(7);
     assertThat(opened.getLast().led()).isTrue();
     assertThat(opened.getLast().drill()).isNull();
@@ -80,7 +80,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void allDrillsAreListedWithTheirGrade() {
+  void listsAllDrillsWithGrade() {
     assertThat(execute("drills", "--lang", "en")).isZero();
     assertThat(out.toString().lines())
         .contains("the-leader-dies · Respond to your first alarm (basic, 3 nodes, at most 3 min)");
@@ -88,13 +88,13 @@ class DrillCommandTest {
   }
 
   @Test
-  void theyAreListedInChinese() {
+  void listsDrillsInChinese() {
     assertThat(execute("drills", "--lang", "zh")).isZero();
     assertThat(out.toString()).contains("the-leader-dies · 处理第一个报警 (基础，3 个节点");
   }
 
   @Test
-  void aDesktopOpensAFileOfADrillOrTheConsole() throws IOException {
+  void openLaunchesDrillFileOrPlainConsole() throws IOException {
     Path file = Files.writeString(directory.resolve("mine.drill.json"), DrillRun.text());
     assertThat(execute("open", file.toString())).isEqualTo(7);
     assertThat(opened.getFirst().drill().drill().id()).isEqualTo("the-leader-dies");
@@ -107,7 +107,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void aSoundFileIsSound() throws IOException {
+  void checkAcceptsValidFile() throws IOException {
     Path file = Files.writeString(directory.resolve("mine.json"), DrillRun.text());
     assertThat(execute("drill", "check", file.toString(), "--lang", "en")).isZero();
     assertThat(out.toString())
@@ -118,7 +118,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void aMistakeIsToldWithLineAndColumn() throws IOException {
+  void reportsErrorWithLineAndColumn() throws IOException {
     Path file =
         Files.writeString(
             directory.resolve("mine.json"), DrillRun.text().replace("\"basic\"", "\"easy\""));
@@ -129,7 +129,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void aDrillOpensTheConsoleOnItsCluster() {
+  void opensConsoleWithDrillCluster() {
     assertThat(execute("drill", "the-campaign", "--seed", "5", "--lang", "zh")).isEqualTo(7);
     ConsoleOptions options = opened.getFirst();
     assertThat(options.drill().drill().id()).isEqualTo("the-campaign");
@@ -140,14 +140,14 @@ class DrillCommandTest {
   }
 
   @Test
-  void aFileOpensAsWell() throws IOException {
+  void opensDrillFromFile() throws IOException {
     Path file = Files.writeString(directory.resolve("mine.json"), DrillRun.text());
     assertThat(execute("drill", file.toString())).isEqualTo(7);
     assertThat(opened.getFirst().drill().drill().id()).isEqualTo("the-leader-dies");
   }
 
   @Test
-  void withoutANameOrWithAnUnknownOneNothingOpens() {
+  void rejectsMissingOrUnknownDrillName() {
     assertThat(execute("drill", "--lang", "en")).isEqualTo(2);
     assertThat(execute("drill", "the-ledger-dies", "--lang", "en")).isEqualTo(2);
     assertThat(err.toString()).contains("There is no file and no drill the-ledger-dies.");
@@ -155,7 +155,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void aRecordingIsScoredWithItsReasons() throws IOException {
+  void scoresRecordingWithBreakdown() throws IOException {
     Path file = record(DrillRun.model());
     assertThat(execute("score", file.toString(), "--lang", "en")).isZero();
     assertThat(out.toString())
@@ -170,7 +170,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void theSameInJson() throws IOException {
+  void printsScoreAsJson() throws IOException {
     Path file =
         record(
             DrillRun.begun()
@@ -188,7 +188,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void whatHasNoDrillOrNoEndIsNotKnown() throws IOException {
+  void scoreIsUnknownForMissingOrUnfinishedDrill() throws IOException {
     assertThat(execute("score", record(DrillRun.begun()).toString(), "--lang", "en")).isEqualTo(3);
     assertThat(out.toString()).contains("The drill has not ended.");
     Path empty = directory.resolve("empty.jsonl");
@@ -198,7 +198,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void aDamagedRecordingIsScoredUpToTheDamage() throws IOException {
+  void scoresCorruptRecordingUpToCorruption() throws IOException {
     Path file = record(DrillRun.model());
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
     lines.set(lines.size() - 3, "oops");
@@ -208,7 +208,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void aRecordingThatLeftFactsOutIsNotKnown() throws IOException {
+  void scoreIsUnknownWhenRecordingDroppedFacts() throws IOException {
     Path file = record(DrillRun.model());
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
     lines.add(5, "{\"note\":\"levels-left-out\",\"count\":9}");
@@ -222,7 +222,7 @@ class DrillCommandTest {
   }
 
   @Test
-  void aForeignFileIsRefused() throws IOException {
+  void rejectsNonRecordingFile() throws IOException {
     Path file = Files.writeString(directory.resolve("other.txt"), "hello\n");
     assertThat(execute("score", file.toString(), "--lang", "en")).isEqualTo(2);
     assertThat(err.toString()).contains("a history starts with");

@@ -44,7 +44,7 @@ class HuntCommandTest {
   private Runnable atStart = () -> {};
 
   @Test
-  void stackTraceIsShrunkAndWrittenForRunAndOpen() throws Exception {
+  void shrinksStackTraceFindingAndSavesScenarioAndRecording() throws Exception {
     atStart = HuntCommandTest::logTrace;
     Files.writeString(directory.resolve("stack-trace-7.txt"), "mine");
 
@@ -88,7 +88,7 @@ class HuntCommandTest {
   }
 
   @Test
-  void huntWithoutVerdictsIsNotKnownAndWritesNothing() {
+  void huntWithoutVerdictsExitsUnknownAndWritesNothing() {
     assertThat(hunt("--runs", "2", "--verbose", "--lang", "en")).isEqualTo(3);
 
     assertThat(out.toString()).contains("has no verdict. The cluster did not start", "2 runs in");
@@ -105,7 +105,7 @@ class HuntCommandTest {
         "--off auto-repair|--off must be one of vote-guard",
         "--off vote-guard --algorithm paxos|paxos has no guard “vote-guard”"
       })
-  void mistakeIsOneLine(String arguments, String words) {
+  void reportsUsageErrorInOneLine(String arguments, String words) {
     assertThat(hunt((arguments + " --lang en").split(" ", -1))).isEqualTo(2);
 
     assertThat(err.toString()).contains(words).hasLineCount(1);
@@ -113,7 +113,7 @@ class HuntCommandTest {
   }
 
   @Test
-  void fileIsNoFolderForFindings() throws Exception {
+  void rejectsFileAsFindingsFolder() throws Exception {
     directory = Files.writeString(directory.resolve("file"), "mine");
 
     assertThat(hunt("--runs", "1", "--lang", "en")).isEqualTo(2);

@@ -49,7 +49,7 @@ class InstallationCommandsTest {
   // The doctor
 
   @Test
-  void tellsNoSecrets() {
+  void machineReportOmitsSecrets() {
     Map<MachineFact, Object> found =
         new MachineReport(
                 Map.of(
@@ -77,7 +77,7 @@ class InstallationCommandsTest {
   }
 
   @Test
-  void tellsTheNewestErrorCodesAndNothingElseOfTheLogs() throws IOException {
+  void reportsOnlyLatestErrorCodesFromLogs() throws IOException {
     Files.writeString(
         places.logs().resolve("console.1.log"),
         "2026-11-23T10:00:00.000+01:00 ERROR [main] x: LB-002: /home/u/secret\n");
@@ -95,7 +95,7 @@ class InstallationCommandsTest {
   }
 
   @Test
-  void onlyTheLastErrorsAreTold() throws IOException {
+  void limitsReportToLastTenErrors() throws IOException {
     Files.write(
         places.logs().resolve("console.log"),
         IntStream.range(10, 40)
@@ -110,7 +110,7 @@ class InstallationCommandsTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void speaksBothLanguages(Language language) {
+  void doctorPrintsInBothLanguages(Language language) {
     Messages messages = Messages.strict(language);
     LifeboatCommand command = command(options -> 0);
 
@@ -126,7 +126,7 @@ class InstallationCommandsTest {
   }
 
   @Test
-  void speaksToPrograms() {
+  void doctorPrintsJson() {
     assertThat(command(options -> 0).execute(List.of("doctor", "--json"))).isZero();
     JsonNode json = JsonMapper.shared().readTree(out.toString());
 
@@ -142,7 +142,7 @@ class InstallationCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"en", "zh"})
-  void theManualHasEveryCommandAndOption(String language) {
+  void manualCoversEveryCommandAndOption(String language) {
     assertThat(command(options -> 0).execute(List.of("manual", "--lang", language))).isZero();
     String page = out.toString();
 
@@ -155,7 +155,7 @@ class InstallationCommandsTest {
   }
 
   @Test
-  void theManualIsNotOfferedToUsers() {
+  void helpHidesManualCommand() {
     command(options -> 0).execute(List.of("--lang", "en", "--help"));
 
     assertThat(out.toString()).contains("doctor", "smoke").doesNotContain("manual");
@@ -164,7 +164,7 @@ class InstallationCommandsTest {
   // Trying it out
 
   @Test
-  void tellsEachStepOfATrial() {
+  void smokeReportsEachStep() {
     ToIntFunction<ConsoleOptions> opener =
         options -> {
           ConsoleOptions.Smoke smoke = options.smoke();

@@ -19,7 +19,7 @@ class TerminalLayoutTest {
   }
 
   @Test
-  void errorTakesOneLineThatNamesItsCause() {
+  void printsErrorAndCauseOnOneLine() {
     assertThat(shown(false).lines())
         .singleElement()
         .asString()
@@ -27,7 +27,7 @@ class TerminalLayoutTest {
   }
 
   @Test
-  void verboseShowsTheStackTrace() {
+  void verboseShowsStackTrace() {
     assertThat(shown(true)).contains("\tat ", "TerminalLayoutTest.shown");
   }
 }

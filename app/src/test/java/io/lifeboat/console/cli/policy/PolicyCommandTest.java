@@ -43,7 +43,7 @@ class PolicyCommandTest {
   }
 
   @Test
-  void aSoundPolicyShowsItsTablesAndItsCost() throws IOException {
+  void printsTablesAndCostForValidPolicy() throws IOException {
     String file =
         file(
             "night.lua",
@@ -65,7 +65,7 @@ class PolicyCommandTest {
   }
 
   @Test
-  void faultsNameFileAndLineAndEndWithOne() throws IOException {
+  void reportsErrorsWithFileAndLineAndExitsOne() throws IOException {
     String file = file("night.lua", "function decide(r, h)", "  return nosuch()", "end");
     assertThat(execute("policy", "check", file, "--lang", "en")).isEqualTo(1);
     assertThat(out.toString().lines())
@@ -77,7 +77,7 @@ class PolicyCommandTest {
   }
 
   @Test
-  void pythonIsCheckedToo() throws IOException {
+  void checksPythonPolicies() throws IOException {
     String file = file("night.py", "import os", "def decide(r, h):", "    return 'FULL'");
     assertThat(execute("policy", "check", file, "--lang", "en")).isEqualTo(1);
     assertThat(out.toString())
@@ -86,7 +86,7 @@ class PolicyCommandTest {
   }
 
   @Test
-  void jsonHasAllOfIt() throws IOException {
+  void jsonContainsFullReport() throws IOException {
     String file = file("night.lua", "function decide(r, h)", "  return 'FULL'", "end");
     assertThat(execute("policy", "check", file, "--json", "--lang", "en")).isZero();
     JsonNode report = JsonMapper.shared().readTree(out.toString());
@@ -107,7 +107,7 @@ class PolicyCommandTest {
   }
 
   @Test
-  void whatIsNoPolicyIsAMistake() throws IOException {
+  void rejectsNonPolicyFiles() throws IOException {
     assertMistake(directory.resolve("no.lua").toString(), "cannot be read (no such file");
     assertMistake(directory.toString(), "is a directory");
     assertMistake(file("night.txt", "x"), "must end in .lua or .py");
@@ -125,7 +125,7 @@ class PolicyCommandTest {
   }
 
   @Test
-  void shippedOnesAreListedShownAndChecked() {
+  void listsShowsAndChecksShippedPolicies() {
     assertThat(execute("policy", "list", "--lang", "en")).isZero();
     assertThat(out.toString())
         .contains("conservative.lua, conservative.py", "availability-first.lua", "cost-first.py");
@@ -141,7 +141,7 @@ class PolicyCommandTest {
   }
 
   @Test
-  void withoutASubcommandItHelps() {
+  void printsHelpWithoutSubcommand() {
     assertThat(execute("policy", "--lang", "en")).isEqualTo(2);
     assertThat(out.toString()).contains("check", "list", "show");
   }

@@ -62,7 +62,7 @@ class CheckHistoryCommandTest {
   }
 
   @Test
-  void theExitCodeIsThatOfTheWorstFile() throws IOException {
+  void exitCodeReflectsWorstFile() throws IOException {
     String right = file("right.log", STALE_READ.replace(":read 2", ":read 1"));
     String wrong = file("wrong.log", STALE_READ);
     assertThat(execute("check-history", right, "--lang", "en")).isZero();
@@ -77,7 +77,7 @@ class CheckHistoryCommandTest {
   }
 
   @Test
-  void theResultIsAlsoJsonAndAPage() throws IOException {
+  void writesResultAsJsonAndHtml() throws IOException {
     String wrong = file("wrong.log", STALE_READ);
     Path page = directory.resolve("why.html");
     assertThat(

@@ -28,7 +28,7 @@ class RecordingCommandsTest {
   private final List<ConsoleOptions> opened = new ArrayList<>();
 
   @Test
-  void recordingsAreListedWithWhatIsInThem() throws IOException {
+  void listsRecordingsWithSummary() throws IOException {
     write("2026-04-01_12-00-00_42.lifeboat");
     Files.writeString(folder.resolve("broken.lifeboat"), "no recording\n");
 
@@ -42,13 +42,13 @@ class RecordingCommandsTest {
   }
 
   @Test
-  void anEmptyFolderSaysSo() {
+  void reportsEmptyFolder() {
     execute("recordings", "--lang", "zh", "--folder", folder.toString());
     assertThat(out.toString()).contains("还没有录像");
   }
 
   @Test
-  void aReportSaysWhatItDoesNotCover() throws IOException {
+  void reportWarnsAboutUnreadableInput() throws IOException {
     Path file = write("a.lifeboat");
     Files.writeString(folder.resolve("a.lifeboat.notes.json"), "by hand");
     String csv = folder.resolve("a.csv").toString();
@@ -69,7 +69,7 @@ class RecordingCommandsTest {
   }
 
   @Test
-  void aReportDoesNotReplaceItsRecording() throws IOException {
+  void reportRefusesToOverwriteRecording() throws IOException {
     Path file = write("a.lifeboat");
     byte[] before = Files.readAllBytes(file);
 
@@ -81,7 +81,7 @@ class RecordingCommandsTest {
   }
 
   @Test
-  void openHandsTheFileToTheConsole() throws IOException {
+  void openPassesFileToConsole() throws IOException {
     Path file = write("a.lifeboat");
 
     assertThat(execute("open", "--theme", "dark", file.toString())).isEqualTo(7);
@@ -93,7 +93,7 @@ class RecordingCommandsTest {
   }
 
   @Test
-  void whatIsNoRecordingIsRefusedInOneLine() throws IOException {
+  void rejectsNonRecordingInOneLine() throws IOException {
     Path letter = folder.resolve("letter.txt");
     Files.writeString(letter, "Dear Sir or Madam\n");
 
@@ -107,7 +107,7 @@ class RecordingCommandsTest {
   }
 
   @Test
-  void theConsoleIsRecordedUnderAPseudonymUnlessToldOtherwise() {
+  void recordsUnderPseudonymByDefault() {
     execute();
     assertThat(opened.getFirst().records()).isTrue();
     assertThat(opened.getFirst().operator()).isNull();

@@ -60,7 +60,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void eachRunIsALineAndAllAreCompared() {
+  void printsLinePerRunAndComparison() {
     assertThat(execute("--lang", "en", "--repeat", "3", "--seed", "7")).isZero();
 
     assertThat(seeds).containsExactly(7L, 8L, 9L);
@@ -93,7 +93,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void aFailoverWithoutAClientSuccessIsCountedApart() {
+  void countsFailoversWithoutClientSuccessSeparately() {
     Messages english = Messages.of(Language.ENGLISH);
 
     assertThat(english.format(RepeatedRun.failovers(Arrays.asList(null, null))))
@@ -103,7 +103,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void itIsToldInChinese() {
+  void printsOutputInChinese() {
     assertThat(execute("--lang", "zh", "--repeat", "2", "--seed", "7")).isZero();
     assertThat(out.toString())
         .contains("种子 7 到 8", "第 1 次，共 2 次", "中位数", "结论：成立。")
@@ -116,7 +116,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void theReportIsTheListOfWhatSingleRunsWrite() throws IOException {
+  void reportListsIndividualRunReports() throws IOException {
     Path single = directory.resolve("single.json");
     execute("--seed", "7", "--report", single.toString());
     execute("--seed", "7", "--repeat", "2", "--report", report.toString());
@@ -130,7 +130,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void onceIsTheSameAsNotAskingForIt() {
+  void repeatOnceBehavesLikeSingleRun() {
     execute("--seed", "7", "--repeat", "1", "--report", report.toString());
 
     assertThat(read(report).has("runs")).isFalse();
@@ -140,7 +140,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void theExitCodeIsThatOfTheWorstRun() {
+  void exitCodeReflectsWorstRun() {
     audits = seed -> seed == 8 ? UNREADABLE : SOUND;
     assertThat(execute("--lang", "en", "--repeat", "3", "--seed", "7")).isEqualTo(3);
     assertThat(out.toString())
@@ -154,7 +154,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void eachRunHasAHistoryWithItsSeedInTheName() throws IOException {
+  void writesHistoryPerRunNamedBySeed() throws IOException {
     Path history = directory.resolve("facts.jsonl");
     execute("--seed", "7", "--repeat", "2", "--history", history.toString());
 
@@ -166,7 +166,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void whatIsKnownWhenItIsInterruptedIsAWholeReport() {
+  void interruptionLeavesValidReportOfFinishedRuns() {
     audits =
         seed -> {
           if (seed == 9) {
@@ -188,7 +188,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void whateverEndsItTheReportIsWholeAfterEachRun() throws IOException {
+  void reportIsValidAfterEachRunDespiteCrash() throws IOException {
     Files.writeString(report, "{\"scenario\": \"yesterday\"}");
     List<Integer> sizes = new ArrayList<>();
     audits =
@@ -209,7 +209,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void aReportThroughALinkLeavesTheLink() throws IOException {
+  void writingReportPreservesSymlink() throws IOException {
     Path link = Files.createSymbolicLink(directory.resolve("link.json"), report);
     Files.writeString(report, "");
     execute("--repeat", "2", "--seed", "7", "--report", link.toString());
@@ -219,7 +219,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void aReportOnStandardOutputIsAloneThere() {
+  void reportOnStdoutMovesOtherOutputToStderr() {
     execute("--lang", "en", "--repeat", "2", "--seed", "7", "--report", "-");
 
     assertThat(JsonMapper.shared().readTree(out.toString()).get("runs")).hasSize(2);

@@ -77,7 +77,7 @@ class BackupCommandsTest {
   }
 
   @Test
-  void aBackupIsListedVerifiedRestoredAndReadBack() throws Exception {
+  void listsVerifiesRestoresAndReadsBackup() throws Exception {
     Path data = directory.resolve("data");
     try (EmbeddedCluster cluster = new EmbeddedCluster(config(data))) {
       start(cluster);
@@ -125,7 +125,7 @@ class BackupCommandsTest {
   }
 
   @Test
-  void aFlippedBitIsRefusedWithTheFilesNameAndNothingIsStarted() throws Exception {
+  void rejectsFlippedBitNamingFileWithoutStartingCluster() throws Exception {
     Path backups = directory.resolve("backups");
     TreeMap<String, Versioned> kept =
         new TreeMap<>(
@@ -162,7 +162,7 @@ class BackupCommandsTest {
   }
 
   @Test
-  void mistakesAreToldInOneLine() {
+  void reportsUsageErrorsInOneLine() {
     assertThat(execute("backup", "list", directory.toString(), "--lang", "en")).isEqualTo(2);
     assertThat(err.toString()).contains("contains no backup");
     assertThat(execute("backup", "verify", directory.resolve("no").toString(), "--lang", "en"))

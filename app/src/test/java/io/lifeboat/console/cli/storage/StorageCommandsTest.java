@@ -72,7 +72,7 @@ class StorageCommandsTest {
   // scrub
 
   @Test
-  void aSoundDataDirectoryEndsWithZero() throws IOException {
+  void intactDataDirectoryExitsZero() throws IOException {
     node("n1", 100);
     node("n2", 90);
     assertThat(execute("scrub", directory.toString(), "--lang", "en")).isZero();
@@ -83,7 +83,7 @@ class StorageCommandsTest {
   }
 
   @Test
-  void damageIsToldInWordsAndEndsWithOne() throws IOException {
+  void describesCorruptionAndExitsOne() throws IOException {
     node("n1", 100);
     Path n2 = node("n2", 100);
     FileCorruptor.flip(n2, FileCorruptor.Choice.record(40), 1, 3);
@@ -96,14 +96,14 @@ class StorageCommandsTest {
   }
 
   @Test
-  void oneNodesFolderWillDoAndAlsoInChinese() throws IOException {
+  void scrubsSingleNodeFolderWithChineseOutput() throws IOException {
     Path n1 = node("n1", 10);
     assertThat(execute("scrub", n1.toString(), "--lang", "zh")).isZero();
     assertThat(out.toString()).contains("n1：完好", "10 条记录");
   }
 
   @Test
-  void aFolderWithoutAJournalIsAMistake() throws IOException {
+  void rejectsFolderWithoutJournal() throws IOException {
     assertThat(execute("scrub", directory.toString(), "--lang", "en")).isEqualTo(2);
     assertThat(err.toString()).contains("contains no journal of a node");
     assertThat(execute("scrub", directory.resolve("no").toString(), "--lang", "en")).isEqualTo(2);
@@ -111,7 +111,7 @@ class StorageCommandsTest {
   }
 
   @Test
-  void aNodeWithoutAJournalBesideOthersIsNotSound() throws IOException {
+  void nodeMissingJournalFailsScrub() throws IOException {
     node("n1", 10);
     Files.createDirectory(directory.resolve("n2"));
     assertThat(execute("scrub", directory.toString(), "--lang", "en")).isEqualTo(1);
@@ -119,7 +119,7 @@ class StorageCommandsTest {
   }
 
   @Test
-  void jsonHasAllOfIt() throws IOException {
+  void jsonContainsFullReport() throws IOException {
     Path n1 = node("n1", 50);
     FileCorruptor.flip(n1, FileCorruptor.Choice.record(20), 2, 3);
     assertThat(execute("scrub", n1.toString(), "--json", "--lang", "en")).isEqualTo(1);
@@ -133,7 +133,7 @@ class StorageCommandsTest {
   }
 
   @Test
-  void aDirectoryInUseIsReadOnWithANote() throws IOException {
+  void scrubsDirectoryInUseWithWarning() throws IOException {
     Path n1 = node("n1", 10);
     try (DataDirectory held = DataDirectory.open(directory, 1)) {
       assertThat(held.root()).isEqualTo(directory.toRealPath());
@@ -148,7 +148,7 @@ class StorageCommandsTest {
   // lab checksums
 
   @Test
-  void theLaboratoryShowsWhatParityMisses() {
+  void labReportsErrorsMissedByParity() {
     assertThat(
             execute("lab", "checksums", "--trials", "500", "--seed", "4", "--lang", "en", "--json"))
         .isZero();
@@ -163,7 +163,7 @@ class StorageCommandsTest {
   }
 
   @Test
-  void theLaboratoryPrintsATable() {
+  void labPrintsTable() {
     assertThat(
             execute(
                 "lab",
@@ -188,7 +188,7 @@ class StorageCommandsTest {
   }
 
   @Test
-  void aRealRecordCanBeChosen() throws IOException {
+  void labAcceptsRealJournalRecord() throws IOException {
     Path n1 = node("n1", 30);
     assertThat(
             execute(
@@ -220,14 +220,14 @@ class StorageCommandsTest {
         "--trials=many",
         "--text=abc --bytes=12"
       })
-  void mistakesEndInOneLine(String options) {
+  void reportsUsageErrorsInOneLine(String options) {
     String[] arguments = ("lab checksums --lang=en " + options).split(" ");
     assertThat(execute(arguments)).isEqualTo(2);
     assertThat(err.toString().lines()).hasSize(1);
   }
 
   @Test
-  void theLaboratoryAloneNamesItsExperiments() {
+  void labWithoutSubcommandListsExperiments() {
     assertThat(execute("lab", "--lang", "en")).isEqualTo(2);
     assertThat(out.toString()).contains("checksums");
   }

@@ -49,7 +49,7 @@ class AlarmBoardTest {
   }
 
   @Test
-  void thereIsNoBannerWhileNothingWaits() {
+  void hidesBannerWithoutPendingAlarms() {
     assertThat(AlarmBannerModel.of(AlarmsView.NONE, 1)).isEmpty();
     assertThat(
             AlarmBannerModel.of(
@@ -59,7 +59,7 @@ class AlarmBoardTest {
   }
 
   @Test
-  void theBannerSaysSinceWhenAndHowManyMoreWait() {
+  void bannerShowsStartTimeAndPendingCount() {
     AlarmsView alarms =
         view(
             List.of(
@@ -77,7 +77,7 @@ class AlarmBoardTest {
   }
 
   @Test
-  void anAlarmThatIsOverSaysHowLongItLasted() {
+  void clearedAlarmShowsDuration() {
     AlarmsView alarms =
         view(List.of(line(AlarmKind.REPLICA_LAGGING, 3, AlarmState.RETURNED)), false);
 
@@ -93,12 +93,12 @@ class AlarmBoardTest {
     "3599000000, 59 min 59 s",
     "7260000000, 2 h 1 min"
   })
-  void spansAreAsLongAsAPersonSaysThem(long micros, String said) {
+  void formatsDurationsInReadableUnits(long micros, String said) {
     assertThat(text(AlarmWords.span(micros))).isEqualTo(said);
   }
 
   @Test
-  void aFloodIsSummedUpUntilItIsOpened() {
+  void summarizesAlarmFloodUntilExpanded() {
     List<AlarmLine> many = new ArrayList<>();
     for (int node = 1; node <= 7; node++) {
       many.add(line(AlarmKind.STALE_LEADER, node, AlarmState.UNACKNOWLEDGED));
@@ -116,7 +116,7 @@ class AlarmBoardTest {
   }
 
   @Test
-  void theHistoryHasTheLatestFirst() {
+  void historyListsNewestFirst() {
     AlarmKey key = line(AlarmKind.REPLICA_LAGGING, 1, AlarmState.NORMAL).key();
     AlarmTransition raised =
         new AlarmTransition(1, key, AlarmState.NORMAL, AlarmState.UNACKNOWLEDGED, Reason.RAISED);
@@ -132,7 +132,7 @@ class AlarmBoardTest {
   }
 
   @Test
-  void thePulseIsSlowerThanOnceASecond() {
+  void pulsesSlowerThanOncePerSecond() {
     int changes = 0;
     for (int ms = 100; ms <= 12_000; ms += 100) {
       boolean is = AlarmBlink.isOn(ms * 1_000_000L);

@@ -37,7 +37,7 @@ class ComparisonModelTest {
   }
 
   @Test
-  void beginsWithTheFourLevelsAndAnySeed() {
+  void defaultsToFourLevelsAndArbitrarySeed() {
     assertThat(model.whyNot()).isNull();
     assertThat(model.order().orElseThrow().clusters())
         .containsExactly(
@@ -52,7 +52,7 @@ class ComparisonModelTest {
   }
 
   @Test
-  void saysWhatIsMissing() {
+  void reportsMissingInput() {
     for (ComparedCluster cluster : ComparedCluster.values()) {
       model.choose(cluster, false);
     }
@@ -64,14 +64,14 @@ class ComparisonModelTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "seven", "1.5", "1234567890123456789", "--1", "７"})
-  void aSeedIsAWholeNumber(String typed) {
+  void requiresIntegerSeed(String typed) {
     model.typeSeed(typed);
     assertThat(key(model.whyNot())).isEqualTo(ComparisonMsg.CANNOT_SEED);
     assertThat(model.order()).isEmpty();
   }
 
   @Test
-  void afterARunThereIsSomethingToSave() {
+  void enablesSaveAfterRun() {
     model.typeSeed(" 7 ");
     desk.run(model.order().orElseThrow());
     assertThat(key(model.status())).isEqualTo(ComparisonMsg.NOTE_DONE);
@@ -81,7 +81,7 @@ class ComparisonModelTest {
   }
 
   @Test
-  void aBurstDoesNotFlattenTheRest() {
+  void burstDoesNotFlattenChart() {
     List<Moment> moments =
         List.of(
             new Moment(0, 1, 200, 0, 0),
@@ -96,7 +96,7 @@ class ComparisonModelTest {
   }
 
   @Test
-  void allChartsHaveTheSameScales() {
+  void allChartsShareScales() {
     desk.run(model.order().orElseThrow());
     ServicePlot plot = ServicePlot.of(Objects.requireNonNull(desk.shown()));
     assertThat(plot).isEqualTo(new ServicePlot(15, 200));

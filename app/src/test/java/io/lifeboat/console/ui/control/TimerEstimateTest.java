@@ -29,7 +29,7 @@ class TimerEstimateTest {
   }
 
   @Test
-  void itCountsFromTheLastWordOfTheLeader() {
+  void countsFromLastLeaderMessage() {
     Facts facts = Facts.healthy(3).heard(2, 1, 1);
 
     assertThat(timeouts(facts, 2, 100)).isEqualTo(0.2, NEAR);
@@ -39,7 +39,7 @@ class TimerEstimateTest {
   }
 
   @Test
-  void whoLeadsOrDoesNotRunOrNeverHeardHasNone() {
+  void noEstimateForLeaderDeadOrUncontactedNode() {
     Facts facts = Facts.healthy(3).heard(1, 1, 1).heard(2, 1, 1).killed(2);
 
     assertThat(after(facts, 1, 100)).isEmpty();
@@ -48,7 +48,7 @@ class TimerEstimateTest {
   }
 
   @Test
-  void itStopsAtTwoTimeoutsAndIsForgottenWhenItMustHaveFiredLongAgo() {
+  void capsAtTwoTimeoutsAndDropsStaleEstimate() {
     Facts facts = Facts.healthy(3).heard(2, 1, 1);
 
     assertThat(timeouts(facts, 2, 1_300)).isEqualTo(TimerEstimate.LONGEST);
@@ -56,7 +56,7 @@ class TimerEstimateTest {
   }
 
   @Test
-  void whoAsksForVotesHasNoTimerUntilItWaitsAnew() {
+  void noEstimateWhileNodeRequestsVotes() {
     Facts facts = Facts.healthy(3).heard(2, 1, 1).pause(700);
     facts.asks(2, 1, MessageKind.POLL, 1).asks(2, 3, MessageKind.POLL, 1);
 
@@ -66,7 +66,7 @@ class TimerEstimateTest {
   }
 
   @Test
-  void aVoteForAnotherBeginsTheWaitAnewAndAPreVoteDoesNot() {
+  void grantingVoteResetsTimerButPreVoteDoesNot() {
     Facts voted = Facts.healthy(3).heard(3, 1, 1).pause(700);
     voted.asks(2, 3, MessageKind.VOTE, 2).answers(2, 3, MessageKind.VOTE, 2, true);
     Facts preVoted = Facts.healthy(3).heard(3, 1, 1).pause(700);
@@ -77,7 +77,7 @@ class TimerEstimateTest {
   }
 
   @Test
-  void withoutAnElectionTimeoutThereIsNothingToEstimate() {
+  void noEstimateWithoutElectionTimeout() {
     Facts facts = Facts.healthy(3).heard(2, 1, 1);
     ConsoleState state = facts.state();
 

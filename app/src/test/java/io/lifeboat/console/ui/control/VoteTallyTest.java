@@ -35,7 +35,7 @@ class VoteTallyTest {
   }
 
   @Test
-  void whoSaidWhatIsToldWhileTheRoundRuns() {
+  void showsEachAnswerDuringRound() {
     Facts facts =
         asked(MessageKind.POLL, 0)
             .answers(2, 1, MessageKind.POLL, 0, true)
@@ -56,7 +56,7 @@ class VoteTallyTest {
   }
 
   @Test
-  void moreVotesThanNeededAreNotShownAsAFraction() {
+  void omitsFractionWhenVotesExceedQuorum() {
     Facts facts = asked(MessageKind.VOTE, 1);
     for (int voter : new int[] {1, 3, 4}) {
       facts.answers(2, voter, MessageKind.VOTE, 1, true);
@@ -67,7 +67,7 @@ class VoteTallyTest {
   }
 
   @Test
-  void anAnswerAfterTheRoundIsShownAsLateAndChangesNothing() {
+  void marksLateAnswerWithoutChangingResult() {
     Facts facts = asked(MessageKind.POLL, 0);
     facts.answers(2, 1, MessageKind.POLL, 0, true).answers(2, 3, MessageKind.POLL, 0, true);
     facts.silent(2, 5, MessageKind.POLL, 0);
@@ -89,7 +89,7 @@ class VoteTallyTest {
   }
 
   @Test
-  void anAnswerToARoundBeforeDoesNotCountInTheNextOfAnotherTerm() {
+  void ignoresAnswerFromEarlierTermInNextRound() {
     Facts facts = asked(MessageKind.VOTE, 4);
     for (int other : new int[] {1, 3, 4, 5}) {
       facts.asks(2, other, MessageKind.VOTE, 5);
@@ -105,7 +105,7 @@ class VoteTallyTest {
   }
 
   @Test
-  void aRoundThatCannotWinSaysSoBeforeItIsOver() {
+  void reportsUnwinnableRoundEarly() {
     Facts facts =
         asked(MessageKind.VOTE, 4)
             .answers(2, 1, MessageKind.VOTE, 4, false)
@@ -116,7 +116,7 @@ class VoteTallyTest {
   }
 
   @Test
-  void preVotesAndVotesOfAnElectionStandBesideEachOtherTheNewestFirst() {
+  void listsPreVoteAndVoteRoundsNewestFirst() {
     Facts facts = asked(MessageKind.POLL, 0);
     facts.answers(2, 1, MessageKind.POLL, 0, true).answers(2, 3, MessageKind.POLL, 0, true);
     facts.add(new Fact.RoleChanged(N2, Role.CANDIDATE, 1));
@@ -135,7 +135,7 @@ class VoteTallyTest {
   }
 
   @Test
-  void aVoteIsKnownOnlyFromAnAnswer() {
+  void infersVoteOnlyFromAnswer() {
     Facts facts =
         asked(MessageKind.VOTE, 4)
             .answers(2, 1, MessageKind.VOTE, 4, true)
@@ -149,14 +149,14 @@ class VoteTallyTest {
   }
 
   @Test
-  void aPreVoteIsNoVote() {
+  void preVoteDoesNotCountAsVote() {
     Facts facts = asked(MessageKind.POLL, 4).answers(2, 1, MessageKind.POLL, 4, true);
 
     assertThat(VoteTally.voteOf(facts.state().elections(), N1, 4)).isEmpty();
   }
 
   @Test
-  void aLostRoundSaysThatNobodyWasElected() {
+  void lostRoundReportsNoLeaderElected() {
     Facts facts = asked(MessageKind.VOTE, 4).answers(2, 1, MessageKind.VOTE, 4, false);
     facts.add(new Fact.RoleChanged(N2, Role.FOLLOWER, 5));
     for (int other : new int[] {1, 3, 4, 5}) {

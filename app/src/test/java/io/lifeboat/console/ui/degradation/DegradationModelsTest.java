@@ -41,7 +41,7 @@ class DegradationModelsTest {
   }
 
   @Test
-  void nothingIsTakenForFine() {
+  void showsUnreportedStateAsUnknown() {
     DegradationModel model = of(Facts.healthy(3));
     assertThat(said(model.level())).isEqualTo("The service level is not known yet");
     assertThat(model.degraded()).isFalse();
@@ -54,7 +54,7 @@ class DegradationModelsTest {
   }
 
   @Test
-  void whoWhenWhyAndUntilWhen() {
+  void forcedSwitchShowsOperatorAgeReasonAndExpiry() {
     Facts facts = Facts.healthy(3);
     long at = facts.state().nowMicros() + 1_000;
     facts
@@ -70,7 +70,7 @@ class DegradationModelsTest {
   }
 
   @Test
-  void theLevelHasItsAgeItsReasonAndWhoChoseIt() {
+  void levelShowsAgeReasonAndOperator() {
     Facts facts = Facts.healthy(3);
     facts.add(
         new Fact.ServiceLevelChanged(
@@ -94,7 +94,7 @@ class DegradationModelsTest {
   }
 
   @Test
-  void whatIsMissingToALevelOfToleranceIsSaid() {
+  void reportsUnmetToleranceRequirements() {
     Facts facts = Facts.healthy(3).add(new Fact.ToleranceChanged(ToleranceLevel.MEDIUM));
     assertThat(of(facts).notes()).isEmpty();
     assertThat(of(facts).nothingDecides()).isNull();
@@ -108,7 +108,7 @@ class DegradationModelsTest {
   }
 
   @Test
-  void thePolicyItsHashAndItsFault() {
+  void showsPolicyWithHashAndFault() {
     Facts facts =
         Facts.healthy(3)
             .add(new Fact.PolicyActivated(Degradations.POLICY, "Ada", Degradations.EPOCH))
@@ -126,7 +126,7 @@ class DegradationModelsTest {
   }
 
   @Test
-  void theGatewaysFiguresAsRates() {
+  void showsGatewayCountsAsRates() {
     Facts facts = Facts.healthy(3).add(new Fact.NodeKilled(NodeId.of(3)));
     assertThat(GatewayModel.of(facts.state().degradation().gateway()).figures()).isNull();
     facts.add(Degradations.figures(25, 3));
@@ -146,7 +146,7 @@ class DegradationModelsTest {
   }
 
   @Test
-  void whatBecomesOfRequestsIsOnTheTrendsASecond() {
+  void trendsShowRequestOutcomesPerSecond() {
     Facts facts = Facts.healthy(3);
     assertThat(facts.state().trends().admission().full().size()).isZero();
     facts.add(Degradations.figures(25, 3));

@@ -79,14 +79,14 @@ class DetectionModelsTest {
   }
 
   @Test
-  void beforeAnythingWasLookedAtNothingIsKnown() {
+  void reportsUnknownBeforeFirstScan() {
     assertThat(cell(N1, FilePart.JOURNAL).soundness()).isEqualTo(Soundness.NOT_KNOWN);
     assertThat(cell(N1, FilePart.JOURNAL).age()).isNull();
     assertThat(say(DetectionModel.of(facts.state()).summary())).contains("is not known");
   }
 
   @Test
-  void aSoundScanSaysUpToWhereAndWhen() {
+  void cleanScanShowsLastIndexAndAge() {
     facts.add(scrubbed(N1, 0)).pause(7_000).add(scrubbed(N2, 0));
 
     assertThat(cell(N1, FilePart.JOURNAL).detail()).isEqualTo(30);
@@ -98,7 +98,7 @@ class DetectionModelsTest {
   }
 
   @Test
-  void whereAllWasLookedAtAllIsSound() {
+  void reportsIntactWhenAllChecksPass() {
     for (NodeId node : List.of(N1, N2, N3)) {
       facts.add(scrubbed(node, 0));
     }
@@ -110,7 +110,7 @@ class DetectionModelsTest {
   }
 
   @Test
-  void damageIsNamedWithTheCopiesThatAreLeft() {
+  void reportsDamageWithRemainingCopies() {
     facts
         .add(
             new Fact.DamageFound(
@@ -124,7 +124,7 @@ class DetectionModelsTest {
   }
 
   @Test
-  void aScanThatGoesOnShowsHowFarItIs() {
+  void runningScanShowsProgress() {
     facts.add(new Fact.ScrubProgress(N3, ScanOccasion.BACKGROUND, 25, 100));
 
     assertThat(row(N3).progress()).isEqualTo(0.25);
@@ -132,7 +132,7 @@ class DetectionModelsTest {
   }
 
   @Test
-  void theHighestSuspicionCounts() {
+  void showsHighestSuspicion() {
     LinkSuspicion low = new LinkSuspicion(N1, N3, 80, 0.4);
     LinkSuspicion high = new LinkSuspicion(N2, N3, 900, 6.1);
     facts.add(new Fact.Suspicions(List.of(low, high)));
@@ -142,7 +142,7 @@ class DetectionModelsTest {
   }
 
   @Test
-  void whatLiesBehindDamageIsHiddenInAllSegmentsAfterIt() {
+  void marksEverythingAfterDamageHiddenAcrossSegments() {
     facts
         .add(
             new Fact.DamageFound(
@@ -165,7 +165,7 @@ class DetectionModelsTest {
   }
 
   @Test
-  void aJournalThatNobodyReadSaysSo() {
+  void reportsUnscannedJournal() {
     JournalModel model = JournalModel.of(facts.state(), N1);
 
     assertThat(model.strips()).isEmpty();
@@ -173,7 +173,7 @@ class DetectionModelsTest {
   }
 
   @Test
-  void withoutAMajorityNoGroupIsCalledRight() {
+  void trustsNoGroupWithoutMajority() {
     facts.add(
         new Fact.ReplicasDiffer(
             40,
@@ -189,7 +189,7 @@ class DetectionModelsTest {
   }
 
   @Test
-  void theLargestGroupComesFirstAndTheSuspectIsMarked() {
+  void listsLargestGroupFirstAndMarksSuspect() {
     facts.add(
         new Fact.ReplicasDiffer(
             40,
@@ -203,7 +203,7 @@ class DetectionModelsTest {
   }
 
   @Test
-  void timesUntilFoundAndUntilRepairedAreCountedFromTheFacts() {
+  void derivesDetectionAndRepairTimesFromFacts() {
     facts.requested("c1", new DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, false)).pause(2_999);
     facts.add(
         new Fact.DamageFound(
@@ -221,7 +221,7 @@ class DetectionModelsTest {
   }
 
   @Test
-  void aRepairOfDamageThatNobodyFoundHasNoTimes() {
+  void repairOfUndetectedDamageHasNoDurations() {
     facts.add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "left", null));
 
     HistoryModel.Repair repair = HistoryModel.of(facts.state()).repairs().getFirst();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class HexLineTest {
   @Test
-  void sixteenBytesALineWithTheirCharacters() {
+  void showsSixteenBytesPerLineWithCharacters() {
     List<HexLine> lines = HexLine.of("52616674".repeat(4) + "00ff", null);
 
     assertThat(lines).hasSize(2);
@@ -19,7 +19,7 @@ class HexLineTest {
   }
 
   @Test
-  void bytesThatDifferFromTheCopyAreWrong() {
+  void flagsBytesThatDifferFromCopy() {
     List<HexLine> lines = HexLine.of("00112233", "00112a33");
 
     assertThat(HexLine.wrong(lines)).isEqualTo(1);
@@ -27,12 +27,12 @@ class HexLineTest {
   }
 
   @Test
-  void whatTheCopyDoesNotHaveIsWrongToo() {
+  void flagsBytesMissingFromCopy() {
     assertThat(HexLine.wrong(HexLine.of("001122", "00"))).isEqualTo(2);
   }
 
   @Test
-  void anIndexIsTakenFromWhatIsTyped() {
+  void parsesIndexFromTypedText() {
     assertThat(RecordInspector.from("1,912")).isEqualTo(1_912);
     assertThat(RecordInspector.from("")).isEqualTo(1);
     assertThat(LabPage.number("100,000", 1_000_000)).isEqualTo(100_000);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class PaxosDetectionTest {
   @Test
-  void onlyThePartsOfAPaxosNodeHaveAColumn() {
+  void showsColumnsOnlyForPaxosNodeParts() {
     ConsoleState state =
         new Facts()
             .add(

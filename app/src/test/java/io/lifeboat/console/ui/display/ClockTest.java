@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ClockTest {
 
   @Test
-  void timesCountFromTheInjectionOfTheLastFaultNotFromItsLaterPhases() {
+  void measuresFromLastFaultInjectionNotLaterPhases() {
     Facts facts = Facts.healthy(3).fault("f1", FaultKind.KILL, 2, FaultPhase.INJECTING, null);
     long injected = facts.state().nowMicros();
     ConsoleState later =

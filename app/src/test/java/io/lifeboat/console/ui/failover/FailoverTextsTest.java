@@ -46,7 +46,7 @@ class FailoverTextsTest {
   }
 
   @Test
-  void cellsSayNumbersAndWhatIsNotKnown() {
+  void cellsShowNumbersAndUnknownValues() {
     assertThat(texts.leader(over())).isEqualTo("n1 · 3 → n2 · 4");
     assertThat(texts.leader(running())).isEqualTo("n1 · 3 → none");
     assertThat(over().readings())
@@ -60,7 +60,7 @@ class FailoverTextsTest {
   }
 
   @Test
-  void pointingAtOneSaysWhy() {
+  void hoverTextExplainsReadings() {
     assertThat(texts.explained(over()))
         .contains(
             "Detected: Not known: no fact shows this moment.",
@@ -73,7 +73,7 @@ class FailoverTextsTest {
   }
 
   @Test
-  void theTableIsCopiedWithItsSpread() {
+  void copiesTableWithSpread() {
     MilestoneSpread spread = new MilestoneSpread(Milestone.ELECTED, 4, new Figures(600, 652, 700));
     MilestoneSpread few = new MilestoneSpread(Milestone.DETECTED, 1, null);
     FailoverTable table =

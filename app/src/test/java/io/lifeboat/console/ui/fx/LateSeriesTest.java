@@ -21,13 +21,13 @@ class LateSeriesTest {
   }
 
   @Test
-  void nothingLateIsNothingToTell() {
+  void reportsNothingWithoutDelays() {
     assertThat(series.ended(ms(60_000))).isEmpty();
     assertThat(series.end()).isEmpty();
   }
 
   @Test
-  void aSeriesIsOneLineWithThePlaceOfTheLongest() {
+  void logsSeriesOnceWithLocationOfLongestDelay() {
     series.add(ms(1_150), ms(150), ELSEWHERE);
     series.add(ms(2_000), ms(400), HERE);
     series.add(ms(3_000), ms(120), null);
@@ -40,7 +40,7 @@ class LateSeriesTest {
   }
 
   @Test
-  void aSeriesWithoutEndIsToldInParts() {
+  void logsEndlessSeriesInParts() {
     int lines = 0;
     for (int second = 0; second < 600; second++) {
       series.add(ms(second * 1_000L), ms(200), HERE);

@@ -27,7 +27,7 @@ class KeyMapTest {
   }
 
   @Test
-  void kKillsWhatRunsAndRestartsWhatDoesNot() {
+  void keyKKillsRunningAndRestartsStoppedNode() {
     assertThat(KeyMap.fault("k", Facts.healthy(3).state(), N2, 5_000))
         .contains(new KillNode(N2, 5_000));
     assertThat(KeyMap.fault("k", Facts.healthy(3).killed(2).state(), N2, 0))
@@ -35,14 +35,14 @@ class KeyMapTest {
   }
 
   @Test
-  void iIsolatesAndRejoins() {
+  void keyIIsolatesAndRejoinsNode() {
     assertThat(KeyMap.fault("i", Facts.healthy(3).state(), N2, 0)).contains(new IsolateNode(N2, 0));
     assertThat(KeyMap.fault("I", Facts.healthy(3).isolated(2, 3).state(), N2, 0))
         .contains(new RejoinNode(N2));
   }
 
   @Test
-  void tHandsOver() {
+  void keyTTransfersLeadership() {
     assertThat(KeyMap.fault("t", Facts.healthy(3).state(), N2, 0))
         .contains(new TransferLeadership(N2));
     assertThat(KeyMap.fault("t", Facts.healthy(3).state(), null, 0)).isEmpty();

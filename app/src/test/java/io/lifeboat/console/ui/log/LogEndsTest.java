@@ -30,7 +30,7 @@ class LogEndsTest {
   }
 
   @Test
-  void theEntriesOfAnOldLeaderThatWillBeOverwrittenAreConflicts() {
+  void marksOldLeaderDivergentEntriesAsConflicts() {
     Facts facts = Facts.healthy(3).isolated(1, 3).ready(2, 2);
     log(facts, 1, 12, 10, 12);
     log(facts, 2, 10, 13, 14);
@@ -46,7 +46,7 @@ class LogEndsTest {
   }
 
   @Test
-  void theEndOfALogThatIsFarBehindStaysInSight() {
+  void endOfLaggingLogStaysVisible() {
     Facts facts = Facts.healthy(3).killed(1).ready(2, 2);
     log(facts, 1, 10, 10, 10);
     log(facts, 2, 10, 900, 900);

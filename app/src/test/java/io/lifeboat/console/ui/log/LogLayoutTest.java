@@ -11,7 +11,7 @@ class LogLayoutTest {
 
   @ParameterizedTest
   @CsvSource({"3, 13", "5, 13", "9, 13", "5, 20"})
-  void everyRowIsInSightFromTheLeastHeightOn(int rows, double px) {
+  void allRowsVisibleFromMinimumHeight(int rows, double px) {
     double least = LogLayout.least(rows, px);
 
     for (double height : new double[] {least, least * 1.3, LogLayout.comfortable(rows, px), 900}) {
@@ -26,7 +26,7 @@ class LogLayoutTest {
   }
 
   @Test
-  void lettersOfMarksEndAboveTheNextRow() {
+  void markLettersEndAboveNextRow() {
     double px = 13;
     LogLayout layout = new LogLayout(600, LogLayout.comfortable(5, px), 5, px);
 
@@ -36,14 +36,14 @@ class LogLayoutTest {
   }
 
   @Test
-  void aLowRowHasNoLetters() {
+  void shortRowHasNoLetters() {
     LogLayout layout = new LogLayout(600, LogLayout.least(9, 13), 9, 13);
 
     assertThat(layout.hasLetters()).isFalse();
   }
 
   @Test
-  void thePointerIsOnTheWholeLogTheAxisOrARow() {
+  void hitTestsWholeLogAxisAndRows() {
     LogLayout layout = new LogLayout(600, 300, 3, 13);
 
     assertThat(layout.isOnWhole(layout.wholeTop() + 2)).isTrue();
@@ -55,7 +55,7 @@ class LogLayoutTest {
   }
 
   @Test
-  void aViewTooSmallForAnythingStillHasAWidth() {
+  void tinyViewKeepsPositiveWidth() {
     assertThat(new LogLayout(10, 10, 0, 13).cellsWidth()).isEqualTo(1);
     assertThat(new LogLayout(10, 10, 0, 13).rowAt(60)).isEqualTo(-1);
   }

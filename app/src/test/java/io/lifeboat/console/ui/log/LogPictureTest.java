@@ -52,7 +52,7 @@ class LogPictureTest {
   }
 
   @Test
-  void nothingIsKnownAtFirst() {
+  void startsUnknown() {
     assertThat(LogPicture.of(ConsoleState.BLANK)).isEqualTo(LogPicture.NONE);
 
     LogPicture starting = LogPicture.of(Facts.starting(3).state());
@@ -62,7 +62,7 @@ class LogPictureTest {
   }
 
   @Test
-  void theLeadersLogIsTheOneToCompareWith() {
+  void usesLeaderLogAsReference() {
     LogPicture picture = LogPicture.of(three().state());
 
     assertThat(picture.reference()).isEqualTo(N1);
@@ -73,7 +73,7 @@ class LogPictureTest {
   }
 
   @Test
-  void withoutALeaderItIsTheMostUpToDateOneByTermBeforeLength() {
+  void withoutLeaderPicksReferenceByTermThenLength() {
     Facts facts = Facts.starting(3);
     shape(facts, 1, 1, 120, 0, new TermRun(1, 1));
     shape(facts, 2, 1, 101, 0, new TermRun(1, 1), new TermRun(101, 2));
@@ -87,7 +87,7 @@ class LogPictureTest {
   }
 
   @Test
-  void entriesOfAnotherTermAtTheSameIndexDiffer() {
+  void detectsTermMismatchAtSameIndex() {
     Facts facts = three();
     shape(facts, 3, 1, 103, 0, new TermRun(1, 1), new TermRun(99, 2));
     levels(facts, 3, 2, 98, 97, 103);
@@ -104,7 +104,7 @@ class LogPictureTest {
   }
 
   @Test
-  void aDifferenceBelowBothCommitIndicesBreaksLogMatching() {
+  void committedDifferenceViolatesLogMatching() {
     Facts facts = three();
     shape(facts, 3, 1, 100, 0, new TermRun(1, 1), new TermRun(97, 2), new TermRun(98, 1));
 
@@ -113,7 +113,7 @@ class LogPictureTest {
   }
 
   @Test
-  void whatOneOfThemDoesNotKnowIsNoDifference() {
+  void ignoresUnknownRangesWhenComparing() {
     Facts facts = three();
     shape(facts, 2, 60, 100, 59, new TermRun(80, 1));
     facts.add(new Fact.NodeLevels(N3, 1, N1, 100, 100, 100));
@@ -124,7 +124,7 @@ class LogPictureTest {
   }
 
   @Test
-  void differencesOfMillionsOfEntriesAreFoundRunByRun() {
+  void comparesMillionsOfEntriesByTermRun() {
     Facts facts = Facts.healthy(2);
     List<TermRun> ours = new ArrayList<>();
     List<TermRun> theirs = new ArrayList<>();
@@ -144,7 +144,7 @@ class LogPictureTest {
   }
 
   @Test
-  void committedAndUncommittedArePiecesOfTheirOwn() {
+  void splitsCommittedAndUncommittedPieces() {
     assertThat(LogPiece.of(log(three(), N2), 95, 200, 1))
         .containsExactly(
             new LogPiece(Kind.ENTRIES, 95, 98, 1, true),
@@ -152,7 +152,7 @@ class LogPictureTest {
   }
 
   @Test
-  void whatASnapshotCoversIsToldFromWhatIsMissing() {
+  void distinguishesSnapshotRangeFromMissingEntries() {
     Facts facts = three();
     shape(facts, 2, 41, 100, 40, new TermRun(51, 1));
     shape(facts, 3, 41, 100, 30, new TermRun(41, 1));
@@ -170,7 +170,7 @@ class LogPictureTest {
   }
 
   @Test
-  void manyTermsInFewPixelsAreOnePiece() {
+  void mergesDenseTermsIntoOnePiece() {
     Facts facts = Facts.healthy(1);
     List<TermRun> runs = new ArrayList<>();
     for (long i = 0; i < 2_000; i++) {
@@ -188,7 +188,7 @@ class LogPictureTest {
   }
 
   @Test
-  void aStaleLeaderAndItsTermAreInItsRow() {
+  void rowShowsStaleLeaderAndTerm() {
     Facts facts = three().isolated(1, 3).ready(2, 5);
 
     Row stale = row(facts.state(), N1);
@@ -199,7 +199,7 @@ class LogPictureTest {
   }
 
   @Test
-  void marksStandTogetherWhereTheyWouldOverlap() {
+  void groupsOverlappingMarks() {
     Facts facts = three();
     facts.add(new Fact.Replication(N1, 1, List.of(new ReplicationProgress(N2, 101, 100, 0))));
     Row row = row(facts.state(), N2);
@@ -217,7 +217,7 @@ class LogPictureTest {
   }
 
   @Test
-  void aNodeIsAskedForWhatIsAroundTheEntryAndNothingElse() {
+  void requestsOnlyRangeAroundEntry() {
     NodeLog log = log(three(), N2);
 
     assertThat(LogInquiry.of(log, 50)).contains(new InspectLog(N2, 42, 32));
@@ -228,7 +228,7 @@ class LogPictureTest {
   }
 
   @Test
-  void aKnownEntryIsNotAskedForAgainUntilItsTermChanges() {
+  void cachesEntryUntilTermChanges() {
     Facts facts = three();
     facts.add(
         new Fact.LogEntries(N2, List.of(new LogEntry(99, 1, "Command", 123, "put k7, 64 bytes"))));
@@ -239,7 +239,7 @@ class LogPictureTest {
   }
 
   @Test
-  void noAnswerInTimeIsNotKnownAndNotAFailure() {
+  void treatsTimeoutAsUnknownNotFailure() {
     Facts facts = three();
     InspectLog question = new InspectLog(N2, 42, 32);
     assertThat(status(facts, 50)).isEqualTo(LogMsg.ENTRY_NOT_ASKED);
@@ -259,7 +259,7 @@ class LogPictureTest {
   }
 
   @Test
-  void theOthersAtTheSameIndexAreComparedInWords() {
+  void describesOtherLogsAtSameIndex() {
     Facts facts = three();
     shape(facts, 2, 60, 100, 59, new TermRun(60, 1));
     shape(facts, 3, 1, 99, 0, new TermRun(1, 1), new TermRun(99, 2));

@@ -17,7 +17,7 @@ class LogWindowTest {
   }
 
   @Test
-  void theEndHasRoomForTheEntriesThatComeNext() {
+  void leavesRoomAtEndForNewEntries() {
     LogWindow end = start();
 
     assertThat(end.indexAt(end.x(48_000_000.0) + 1)).isEqualTo(48_000_000);
@@ -26,7 +26,7 @@ class LogWindowTest {
   }
 
   @Test
-  void millionsFitIntoOneViewAndEachIndexHasItsPlace() {
+  void fitsAndPositionsMillionsOfEntries() {
     LogWindow whole = start().whole(MILLIONS);
 
     assertThat(whole.first()).isEqualTo(1_000_001);
@@ -37,7 +37,7 @@ class LogWindowTest {
   }
 
   @Test
-  void whatIsUnderThePointerStaysThereWhileItZooms() {
+  void zoomKeepsIndexUnderPointer() {
     LogWindow before = start().centredOn(20_000_000, MILLIONS);
     long pointed = before.indexAt(300);
 
@@ -48,7 +48,7 @@ class LogWindowTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0.000_000_001, 0.3, 1, 3, 1_000_000_000})
-  void noZoomLeavesTheBounds(double factor) {
+  void zoomStaysWithinBounds(double factor) {
     LogWindow zoomed = start().zoomed(factor, WIDTH, MILLIONS);
 
     assertThat(zoomed.left()).isGreaterThanOrEqualTo(1_000_001);
@@ -58,13 +58,13 @@ class LogWindowTest {
   }
 
   @Test
-  void movingStopsAtBothEnds() {
+  void panningStopsAtBothEnds() {
     assertThat(start().movedBy(-1e12, MILLIONS).left()).isEqualTo(1_000_001.0);
     assertThat(start().movedBy(1e12, MILLIONS)).isEqualTo(start());
   }
 
   @Test
-  void aShortLogBeginsAtTheLeftEdge() {
+  void shortLogStartsAtLeftEdge() {
     LogBounds three = new LogBounds(1, 3);
 
     assertThat(LogWindow.start(WIDTH).atEnd(three).left()).isEqualTo(1.0);
@@ -73,7 +73,7 @@ class LogWindowTest {
   }
 
   @Test
-  void itStaysWhereItIsWhileTheIndexIsInSight() {
+  void doesNotScrollWhileIndexIsVisible() {
     LogWindow window = start().centredOn(30_000_000, MILLIONS);
 
     assertThat(window.showing(30_000_003, MILLIONS)).isEqualTo(window);
@@ -82,7 +82,7 @@ class LogWindowTest {
   }
 
   @Test
-  void whenTheLogsAreCutOffAtTheEndItComesBackIntoThem() {
+  void scrollsBackIntoBoundsAfterTruncation() {
     LogWindow before = start();
 
     LogWindow after = before.within(new LogBounds(1_000_001, 40_000_000));
@@ -91,7 +91,7 @@ class LogWindowTest {
   }
 
   @Test
-  void aWiderViewShowsMoreAndNotLarger() {
+  void widerViewShowsMoreEntriesAtSameScale() {
     LogWindow wide = start().resized(1_800, MILLIONS);
 
     assertThat(wide.cell()).isEqualTo(LogWindow.CELL);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class SlotWindowTest {
   @Test
-  void theHolesOfALaggingNodeAreInViewWhileItRuns() {
+  void keepsLaggingNodeHolesVisibleWhileRunning() {
     SlotRow holes =
         SlotRow.of(
             NodeId.of(2), 101, 110, slot -> slot == 101 ? SlotState.HOLE : SlotState.ACCEPTED);

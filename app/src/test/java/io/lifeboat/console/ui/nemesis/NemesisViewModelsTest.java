@@ -43,7 +43,7 @@ class NemesisViewModelsTest {
   }
 
   @Test
-  void bothGroupsNeedAMember() {
+  void rejectsEmptyGroup() {
     ConsoleState state = Facts.healthy(3).state();
     FaultForm one = FaultForm.of(FaultType.PARTITION).withInA(N1, true);
 
@@ -55,7 +55,7 @@ class NemesisViewModelsTest {
 
   @ParameterizedTest
   @CsvSource({"3, 1, 2", "4, 1, 3", "5, 2, 3", "9, 4, 5"})
-  void theHalvesAreTheLargestMinorityAndTheRest(int nodes, int minority, int majority) {
+  void splitsIntoLargestMinorityAndRest(int nodes, int minority, int majority) {
     ConsoleState state = Facts.healthy(nodes).state();
 
     FaultForm minor = Preset.LEADER_IN_MINORITY.form(state);
@@ -69,7 +69,7 @@ class NemesisViewModelsTest {
 
   @ParameterizedTest
   @EnumSource(Preset.class)
-  void everyNamedShapeIsCompleteInAHealthyCluster(Preset preset) {
+  void everyPresetIsCompleteInHealthyCluster(Preset preset) {
     ConsoleState state = Facts.healthy(5).state();
 
     assertThat(plan(preset.form(state), state).isComplete()).isTrue();
@@ -77,7 +77,7 @@ class NemesisViewModelsTest {
 
   @ParameterizedTest
   @EnumSource(FaultType.class)
-  void everyFaultBecomesCommandsWithItsStandardNumbers(FaultType type) {
+  void everyFaultYieldsCommandsWithDefaultValues(FaultType type) {
     ConsoleState state = Facts.healthy(5).state();
     FaultForm form =
         FaultForm.of(type)
@@ -95,7 +95,7 @@ class NemesisViewModelsTest {
   }
 
   @Test
-  void aRoleIsLookedUpAmongThoseThatCanBeMeant() {
+  void resolvesRoleAmongEligibleNodes() {
     ConsoleState state = Facts.healthy(5).killed(4).state();
     FaultForm start =
         FaultForm.of(FaultType.START).withTargets(TargetChoice.of(RoleTargets.Role.ALL, 0));
@@ -112,7 +112,7 @@ class NemesisViewModelsTest {
     "BACK, n2→n1 n3→n1 client→n1",
     "BOTH, n1→n2 n1→n3 n1→client n2→n1 n3→n1 client→n1"
   })
-  void linksOfANodeAreThoseWithAllOthers(FaultForm.Direction direction, String links) {
+  void nodeLinksCoverAllPeers(FaultForm.Direction direction, String links) {
     FaultForm form =
         FaultForm.of(FaultType.CUT).withSides(Set.of(N1), Set.of()).withDirection(direction);
 
@@ -121,7 +121,7 @@ class NemesisViewModelsTest {
   }
 
   @Test
-  void pickedLinksCountBeforeTheSides() {
+  void pickedLinksOverrideSides() {
     Set<Link> picked = Set.of(new Link(N2, N1));
     FaultForm form = FaultForm.of(FaultType.CUT).withSides(Set.of(N1), Set.of()).withPicked(picked);
 
@@ -144,7 +144,7 @@ class NemesisViewModelsTest {
     "SHARE, 0, false",
     "RATE, 5000, true"
   })
-  void numbersAreCheckedAsTheyAreTyped(Parameter parameter, String typed, boolean good) {
+  void validatesNumbersWhileTyping(Parameter parameter, String typed, boolean good) {
     assertThat(parameter.parse(typed).isPresent()).isEqualTo(good);
   }
 
@@ -154,12 +154,12 @@ class NemesisViewModelsTest {
     "DELAY, 100, -1, 50", "DELAY, 1, -1, 0", "DELAY, 60000, 1, 60000", "LOSS, 0, 1, 0.1",
     "LOSS, 0.2, 1, 0.5", "LOSS, 100, 1, 100", "LOSS, 37, -1, 20"
   })
-  void upAndDownGoToTheNextRoundNumber(Parameter p, double from, int direction, double to) {
+  void upAndDownStepToNextRoundNumber(Parameter p, double from, int direction, double to) {
     assertThat(p.step(from, direction)).isEqualTo(to);
   }
 
   @Test
-  void aFaultIsNamedWithWhatItsCommandAskedFor() {
+  void namesFaultFromCommandParameters() {
     HoldMessages command = new HoldMessages(Set.of(new Link(N1, N2)), Set.of(MessageKind.VOTE), 0);
     ConsoleState state =
         Facts.healthy(3)
@@ -175,7 +175,7 @@ class NemesisViewModelsTest {
   }
 
   @Test
-  void theLedgerShowsPhaseTimeLeftAndTheWayBack() {
+  void ledgerShowsPhaseTimeLeftAndRevertCommand() {
     ConsoleState state =
         Facts.healthy(3).fault("f1", FaultKind.KILL, 2, FaultPhase.RUNNING, 4_200L).state();
     Entry entry = LedgerViewModel.of(state).entries().getFirst();
@@ -187,7 +187,7 @@ class NemesisViewModelsTest {
   }
 
   @Test
-  void aPartitionCanBeRevertedAlone() {
+  void revertsPartitionIndividually() {
     ConsoleState state =
         Facts.healthy(3).fault("f1", FaultKind.PARTITION, 2, FaultPhase.VERIFIED, null).state();
 
@@ -202,7 +202,7 @@ class NemesisViewModelsTest {
   }
 
   @Test
-  void everyDamageToDataBecomesACommand() {
+  void everyDataDamageYieldsCommand() {
     ConsoleState state = Facts.healthy(3).state();
     Set<Command> commands =
         FaultFamily.DATA.types().stream()
@@ -218,7 +218,7 @@ class NemesisViewModelsTest {
   }
 
   @Test
-  void bitsAndTheRecordAreTypedAndTheLastMajorityIsMeantOnPurpose() {
+  void passesBitsIndexAndLastMajorityOverrideToCommand() {
     ConsoleState state = Facts.healthy(3).state();
     FaultForm form =
         FaultForm.of(FaultType.FLIP_BITS)

@@ -18,12 +18,12 @@ class FaceplateViewModelTest {
   }
 
   @Test
-  void withoutASelectionThereIsNothing() {
+  void isEmptyWithoutSelection() {
     assertThat(FaceplateViewModel.of(Facts.healthy(3).state(), null)).isEmpty();
   }
 
   @Test
-  void aNodeThatAgreesShowsNoDisagreement() {
+  void agreeingNodeShowsNoDisagreement() {
     ConsoleState state = Facts.healthy(3).levels(2, 1, 1, 10).state();
 
     assertThat(of(state, 2).disagreement()).isNull();
@@ -31,7 +31,7 @@ class FaceplateViewModelTest {
   }
 
   @Test
-  void aStaleLeaderIsSaidInWords() {
+  void describesStaleLeader() {
     ConsoleState state = Facts.healthy(5).levels(1, 1, 1, 10).isolated(1, 5).ready(2, 2).state();
     FaceplateViewModel model = of(state, 1);
 
@@ -41,7 +41,7 @@ class FaceplateViewModelTest {
   }
 
   @Test
-  void aDeadNodeBelievesNothing() {
+  void deadNodeShowsNoBeliefs() {
     ConsoleState state = Facts.healthy(5).killed(1).ready(2, 2).state();
     FaceplateViewModel model = of(state, 1);
 
@@ -51,7 +51,7 @@ class FaceplateViewModelTest {
   }
 
   @Test
-  void anUnknownDigestAndWholeLinksAreSaidSo() {
+  void showsUnknownDigestAndIntactLinks() {
     FaceplateViewModel model = of(Facts.healthy(3).state(), 1);
 
     assertThat(model.rows())
@@ -63,7 +63,7 @@ class FaceplateViewModelTest {
   }
 
   @Test
-  void cutLinksAreNamed() {
+  void listsCutLinks() {
     ConsoleState state = Facts.healthy(3).cut(NodeId.of(1), NodeId.of(3)).state();
 
     assertThat(of(state, 1).rows().getLast().value().arguments()).containsExactly("n3");

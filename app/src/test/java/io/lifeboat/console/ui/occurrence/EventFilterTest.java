@@ -25,12 +25,12 @@ class EventFilterTest {
   }
 
   @Test
-  void withoutAFilterAllPass() {
+  void emptyFilterMatchesAll() {
     assertThat(apply(EventFilter.ALL, Language.ENGLISH)).isEqualTo(all);
   }
 
   @Test
-  void allWordsMustOccurWhateverTheirCase() {
+  void requiresAllWordsIgnoringCase() {
     assertThat(apply(new EventFilter("KILLED n1", every, null), Language.ENGLISH))
         .hasSize(1)
         .allMatch(o -> o.category() == Category.PROCESS);
@@ -38,12 +38,12 @@ class EventFilterTest {
   }
 
   @Test
-  void wordsAreThoseOfTheLanguageOnShow() {
+  void matchesWordsInDisplayLanguage() {
     assertThat(apply(new EventFilter("终止", every, null), Language.CHINESE)).isNotEmpty();
   }
 
   @Test
-  void categoriesAndNodesNarrow() {
+  void filtersByCategoryAndNode() {
     assertThat(apply(new EventFilter("", Set.of(Category.ELECTION), null), Language.ENGLISH))
         .isNotEmpty()
         .allMatch(o -> o.category() == Category.ELECTION);

@@ -24,7 +24,7 @@ class EventGroupTest {
   }
 
   @Test
-  void aFailoverIsSummedUpByItsCauseAndItsResult() {
+  void summarizesFailoverByCauseAndResult() {
     List<ClusterEvent> all = failover().state().occurrences();
     List<EventGroup> groups = EventGroup.of(all);
 
@@ -36,7 +36,7 @@ class EventGroupTest {
   }
 
   @Test
-  void theNextCommandIsNotHiddenInIt() {
+  void keepsNextCommandOutsideGroup() {
     Facts facts = failover().requested("c2", new OperatorCommand.StartNode(NodeId.of(1)));
 
     assertThat(EventRow.folded(EventGroup.of(facts.state().occurrences()), Set.of()))

@@ -21,7 +21,7 @@ class LinkPickTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4, 5, 6, 9})
-  void everyLinkCanBePointedAtSomewhereAlongIt(int nodes) {
+  void everyLinkHasPickablePoint(int nodes) {
     RingLayout layout = RingLayout.of(nodes, 900, 500, 13);
     List<Edge> edges = edges(nodes);
 
@@ -38,7 +38,7 @@ class LinkPickTest {
 
   @ParameterizedTest
   @CsvSource({"0, true", "5, true", "9, false", "40, false"})
-  void aLinkIsSomePixelsThick(double beside, boolean picked) {
+  void picksLinkWithinPixelTolerance(double beside, boolean picked) {
     RingLayout layout = RingLayout.of(2, 900, 500, 13);
     List<Edge> edges = edges(2).stream().filter(edge -> edge.a().isClient()).toList();
     NodeId n2 = NodeId.of(2);
@@ -50,7 +50,7 @@ class LinkPickTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
-  void onAMarkTheNodeIsMeant(int node) {
+  void picksNoLinkOverNodeMark(int node) {
     RingLayout layout = RingLayout.of(5, 900, 500, 13);
     NodeId id = NodeId.of(node);
 

@@ -37,7 +37,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void aBlankPictureSaysThatNothingWasHeard() {
+  void emptyOverviewReportsNoData() {
     OverviewViewModel model = OverviewViewModel.of(ConsoleState.BLANK);
 
     assertThat(model.cards()).isEmpty();
@@ -47,7 +47,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void aStartingClusterHasNoNoticeThatWouldMoveTheRing() {
+  void startingClusterShowsNoNoticeThatShiftsRing() {
     OverviewViewModel model = OverviewViewModel.of(Facts.starting(3).state());
 
     assertThat(model.cards()).hasSize(3);
@@ -55,7 +55,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void theLeaderHasItsOwnShapeAndAHealthyNodeNoNote() {
+  void leaderHasDistinctShapeAndHealthyNodeNoNote() {
     ConsoleState state = Facts.healthy(5).state();
 
     assertThat(card(state, 1).mark().shape()).isEqualTo(Mark.Shape.LEADER);
@@ -65,7 +65,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void aKilledLeaderIsNoLeaderAnyMore() {
+  void killedLeaderIsNoLongerShownAsLeader() {
     ConsoleState state = Facts.healthy(5).killed(1).ready(2, 2).state();
 
     assertThat(card(state, 1).mark().shape()).isEqualTo(Mark.Shape.KILLED);
@@ -75,7 +75,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void anIsolatedLeaderIsStaleOnceAnotherLeads() {
+  void isolatedLeaderIsStaleAfterNewElection() {
     ConsoleState state = Facts.healthy(5).isolated(1, 5).ready(2, 2).state();
 
     assertThat(card(state, 1).mark().shape()).isEqualTo(Mark.Shape.STALE_LEADER);
@@ -85,7 +85,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void aLinkCutInOneDirectionIsNotDrawnAsCutInBoth() {
+  void drawsOneWayCutInOneDirectionOnly() {
     ConsoleState state = Facts.healthy(3).add(new Fact.LinkCut(NodeId.of(2), NodeId.of(1))).state();
 
     assertThat(edge(state, NodeId.of(1), NodeId.of(2)).forth()).isEmpty();
@@ -93,7 +93,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void aCandidateShowsItsVotes() {
+  void candidateShowsVotes() {
     ConsoleState state =
         Facts.healthy(3)
             .add(new Fact.RoleChanged(NodeId.of(2), Role.CANDIDATE, 2))
@@ -108,7 +108,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void anUnknownDigestIsNotShownAsEqual() {
+  void unknownDigestIsNotShownAsEqual() {
     Card card = card(Facts.healthy(3).state(), 1);
 
     assertThat(card.details().getLast().key()).isEqualTo(UiMsg.DIGEST_NONE);
@@ -140,7 +140,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void onlyTheLinksOfTheLeaderAreDrawnInAHealthyCluster() {
+  void drawsOnlyLeaderLinksInHealthyCluster() {
     assertThat(OverviewViewModel.of(Facts.healthy(5).state()).edges())
         .filteredOn(Edge::isDrawn)
         .hasSize(5)
@@ -148,7 +148,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void aPartitionIsTwoRegionsAndOnlyItsLosersAreHollow() {
+  void partitionShowsTwoRegionsWithHollowMinority() {
     ConsoleState state = split(Facts.healthy(5), List.of(4, 5), List.of(1, 2, 3)).state();
     OverviewViewModel model = OverviewViewModel.of(state);
 
@@ -162,14 +162,14 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void aBridgeIsNoPartitionAndShowsItsCutLinks() {
+  void bridgeShowsCutLinksWithoutPartition() {
     ConsoleState state = split(Facts.healthy(5), List.of(4, 5), List.of(1, 2)).state();
     assertThat(OverviewViewModel.of(state).sides()).isEqualTo(Sides.NONE);
     assertThat(edge(state, NodeId.of(2), NodeId.of(4)).isDrawn()).isTrue();
   }
 
   @Test
-  void aLostQuorumIsOneRegion() {
+  void lostQuorumShowsOneRegion() {
     Sides sides =
         OverviewViewModel.of(Facts.healthy(5).killed(2).killed(3).killed(4).state()).sides();
     assertThat(sides.groups())
@@ -178,7 +178,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void aNodeIsBehindOnlyByMoreThanReportsDiffer() {
+  void marksNodeBehindOnlyBeyondReportingSkew() {
     Facts facts = Facts.healthy(3).levels(1, 1, 1, 200).levels(2, 1, 1, 195).levels(3, 1, 1, 24);
     assertThat(card(facts.state(), 2).note()).isNull();
     assertThat(note(facts.state(), 3)).isEqualTo("176 behind");
@@ -186,7 +186,7 @@ class OverviewViewModelTest {
   }
 
   @Test
-  void damageHasAMarkBeforeItIsDetected() {
+  void marksDamageBeforeDetection() {
     ConsoleState state =
         Facts.healthy(3)
             .fault("f1", FaultKind.FILES, 2, FaultPhase.VERIFIED, null, "1 bit", "c1")

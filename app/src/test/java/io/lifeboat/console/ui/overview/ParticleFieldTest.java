@@ -31,7 +31,7 @@ class ParticleFieldTest {
   }
 
   @Test
-  void aPeriodIsTakenOnce() {
+  void ignoresDuplicatePeriod() {
     field.take(traffic(1, 1, 0));
     field.take(traffic(1, 1, 0));
 
@@ -39,7 +39,7 @@ class ParticleFieldTest {
   }
 
   @Test
-  void theMarksOfAPausedReplayNeedNoFrames() {
+  void pausedReplayNeedsNoFrames() {
     field.take(traffic(1, 1, 0));
     field.advance(5, 0);
 
@@ -49,7 +49,7 @@ class ParticleFieldTest {
   }
 
   @Test
-  void marksAreBoundedHoweverManyMessages() {
+  void capsParticlesRegardlessOfMessageCount() {
     for (int period = 1; period <= 20; period++) {
       field.take(traffic(period, 10_000, 0));
     }
@@ -58,7 +58,7 @@ class ParticleFieldTest {
   }
 
   @Test
-  void marksArriveAndGo() {
+  void particlesArriveAndDisappear() {
     field.take(traffic(1, 1, 0));
     for (int frame = 0; frame < 120; frame++) {
       field.advance(1 / 60.0, 1);
@@ -68,14 +68,14 @@ class ParticleFieldTest {
   }
 
   @Test
-  void aLostMessageEndsAtTheGap() {
+  void lostMessageStopsAtGap() {
     field.take(traffic(1, 1, 1));
 
     assertThat(field.particles()).allMatch(particle -> particle.lost && particle.end() < 0.5);
   }
 
   @Test
-  void aDeadNodeNeitherSendsNorReceives() {
+  void deadNodeNeitherSendsNorReceives() {
     field.take(traffic(1, 1, 0));
     field.follow(Facts.healthy(9).killed(1).state());
     assertThat(field.particles())
@@ -84,7 +84,7 @@ class ParticleFieldTest {
   }
 
   @Test
-  void aVoteTravelsToItsCandidateOnceAndArrivesInSlowMotion() {
+  void voteReachesCandidateOnceInSlowMotion() {
     Facts facts = Facts.healthy(5).killed(1).asks(2, 3, MessageKind.VOTE, 2);
     field.follow(facts.state());
     field.follow(facts.answers(2, 3, MessageKind.VOTE, 2, true).state());

@@ -62,7 +62,7 @@ class RingCutTest {
           # outside the ring
            20, 560,  20,  40, ,             n1 n2 n3 n4 n5 client,
           """)
-  void theSidesOfALine(
+  void splitsEndpointsBySideOfLine(
       double x1, double y1, double x2, double y2, String left, String right, String touched) {
     RingCut cut = RingCut.of(FIVE, all(FIVE), new Stroke(x1, y1, x2, y2));
 
@@ -73,13 +73,13 @@ class RingCutTest {
   }
 
   @Test
-  void aSlipOfTheHandIsNoLine() {
+  void ignoresAccidentalStroke() {
     assertThat(new Stroke(10, 10, 20, 20).isLine()).isFalse();
     assertThat(new Stroke(10, 10, 40, 10).isLine()).isTrue();
   }
 
   @Test
-  void everyEndpointIsOnOneSideOrTouchedWhateverTheLine() {
+  void classifiesEveryEndpointForAnyLine() {
     SplittableRandom random = new SplittableRandom(3);
     for (int i = 0; i < 2_000; i++) {
       RingLayout layout = RingLayout.of(1 + random.nextInt(9), 320 + random.nextInt(1600), 400, 13);

@@ -22,7 +22,7 @@ class RingLayoutTest {
     "9, 980, 470",
     "9, 1500, 620"
   })
-  void nodesAreInsideAndApart(int nodes, double width, double height) {
+  void nodesStayInBoundsWithoutOverlap(int nodes, double width, double height) {
     RingLayout layout = RingLayout.of(nodes, width, height, 13);
 
     for (Place place : layout.places()) {
@@ -40,7 +40,7 @@ class RingLayoutTest {
 
   @ParameterizedTest
   @CsvSource({"3", "5", "9"})
-  void theFirstNodeStandsAtTwelve(int nodes) {
+  void placesFirstNodeAtTop(int nodes) {
     RingLayout layout = RingLayout.of(nodes, 900, 500, 13);
 
     assertThat(layout.places().getFirst().x()).isEqualTo(layout.centreX());

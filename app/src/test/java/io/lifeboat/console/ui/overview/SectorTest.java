@@ -18,7 +18,7 @@ class SectorTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 9})
-  void theSectorsCoverThePictureAndEachBorderLiesHalfwayToItsNeighbour(int nodes) {
+  void sectorsCoverViewWithBordersHalfwayBetweenNeighbours(int nodes) {
     RingLayout layout = RingLayout.of(nodes, AREA.getWidth(), AREA.getHeight(), 13);
     Point2D apex = layout.point(NodeId.CLIENT).add(20, 10);
     Map<NodeId, Point2D> directions = new HashMap<>();

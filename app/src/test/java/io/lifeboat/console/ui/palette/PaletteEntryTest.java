@@ -16,7 +16,7 @@ class PaletteEntryTest {
   }
 
   @Test
-  void lettersInOrderAreEnoughAndWordStartsCountMore() {
+  void matchesSubsequenceAndFavorsWordStarts() {
     assertThat(
             find("kn2", entry("Freeze n2", true), entry("Kill n1", true), entry("Kill n2", true)))
         .containsExactly("Kill n2");
@@ -25,13 +25,13 @@ class PaletteEntryTest {
   }
 
   @Test
-  void whatIsPossibleComesFirst() {
+  void ranksEnabledEntriesFirst() {
     assertThat(find("kill", entry("Kill n1", false), entry("Kill n2", true)))
         .containsExactly("Kill n2", "Kill n1");
   }
 
   @Test
-  void anExactNameComesFirst() {
+  void ranksExactMatchFirst() {
     assertThat(
             find(
                 "back up",
@@ -45,7 +45,7 @@ class PaletteEntryTest {
   }
 
   @Test
-  void aNameThatContainsTheWordsComesBeforeScatteredLetters() {
+  void ranksWordMatchAboveScatteredLetters() {
     assertThat(
             find(
                 "read-only", entry("Restart each node only", true), entry("Force read-only", true)))
@@ -53,12 +53,12 @@ class PaletteEntryTest {
   }
 
   @Test
-  void chineseNamesAreFoundToo() {
+  void findsChineseNames() {
     assertThat(find("隔2", entry("隔离 n1", true), entry("隔离 n2", true))).containsExactly("隔离 n2");
   }
 
   @Test
-  void nothingTypedShowsAllInTheirOrder() {
+  void emptyQueryListsAllInOriginalOrder() {
     assertThat(find(" ", entry("b", false), entry("a", true))).containsExactly("b", "a");
   }
 }

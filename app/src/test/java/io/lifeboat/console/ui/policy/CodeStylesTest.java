@@ -31,7 +31,7 @@ class CodeStylesTest {
   }
 
   @Test
-  void wordsHaveTheirClasses() {
+  void assignsStyleClassesToTokens() {
     assertThat(styled("if h.samples > 5 -- why\n", Set.of()))
         .containsExactly(
             "if [code-keyword]",
@@ -41,7 +41,7 @@ class CodeStylesTest {
   }
 
   @Test
-  void aLineWithAFaultIsUnderlinedFromItsFirstCharacterOn() {
+  void underlinesFaultyLineFromFirstCharacter() {
     assertThat(styled("a\n  if x\nb", Set.of(2)))
         .containsExactly("if [code-keyword, code-fault]", " x\n [code-fault]");
     assertThat(styled("--[[ a\nb ]]", Set.of(2)))
@@ -49,7 +49,7 @@ class CodeStylesTest {
   }
 
   @Property(tries = 300)
-  void theSpansCoverTheText(
+  void spansCoverWholeText(
       @ForAll @NotEmpty String text, @ForAll @IntRange(min = 1, max = 4) int faulty) {
     Draft draft = new Draft("p", ScriptLanguage.PYTHON, text);
     assertThat(CodeStyles.of(draft, Set.of(faulty)).length()).isEqualTo(text.length());

@@ -29,7 +29,7 @@ class FramePaceTest {
   }
 
   @Test
-  void figuresFollowTwiceASecondInCalm() {
+  void drawsTwicePerSecondWhenCalm() {
     drawn(CALM, 10);
 
     assertThat(drawn(CALM, 10)).isEqualTo(20);
@@ -37,7 +37,7 @@ class FramePaceTest {
   }
 
   @Test
-  void costlyPanelsOmitEverySecondDrawingOnlyInCalm() {
+  void costlyPanelsSkipAlternateFramesOnlyWhenCalm() {
     drawn(CALM, 10);
     assertThat(skippedDrawings(CALM, 4)).isEqualTo(4);
 
@@ -55,7 +55,7 @@ class FramePaceTest {
   }
 
   @Test
-  void whatHappensIsFollowedTenTimesASecond() {
+  void drawsTenTimesPerSecondDuringActivity() {
     drawn(CALM, 10);
 
     assertThat(drawn(Facts.healthy(5).killed(1).ready(2, 2).state(), 5)).isEqualTo(50);
@@ -63,7 +63,7 @@ class FramePaceTest {
   }
 
   @Test
-  void littleIsDrawnUntilTheFirstNodeHasStarted() {
+  void drawsRarelyUntilFirstNodeStarts() {
     Facts waiting = new Facts();
     waiting.add(new Fact.ClusterStarting(List.of(NodeId.of(1)), 500, 100, false, 42));
     waiting.add(new Fact.NodeStarting(NodeId.of(1)));
@@ -73,7 +73,7 @@ class FramePaceTest {
   }
 
   @Test
-  void aClusterWithoutALeaderIsNeverCalm() {
+  void leaderlessClusterIsNeverCalm() {
     ConsoleState leaderless = Facts.healthy(5).killed(1).state();
     drawn(leaderless, 30);
 
@@ -81,7 +81,7 @@ class FramePaceTest {
   }
 
   @Test
-  void aWindowThatIsUsedAnswersAtOnce() {
+  void respondsImmediatelyToUserInput() {
     drawn(CALM, 10);
     pace.use(now);
 
@@ -91,7 +91,7 @@ class FramePaceTest {
   }
 
   @Test
-  void messagesMoveWhileTheRingIsLookedAt() {
+  void animatesMessagesWhileRingIsWatched() {
     drawn(CALM, 10);
     pace.lookAtRing(now);
 

@@ -40,7 +40,7 @@ class StatusModelTest {
   }
 
   @Test
-  void nothingHeardIsNotKnownAndNotFine() {
+  void showsUnknownBeforeFirstReport() {
     StatusModel model = StatusModel.of(ConsoleState.BLANK);
     assertThat(model.tone()).isEqualTo(Tone.UNKNOWN);
     assertThat(model.writesTone()).isEqualTo(Tone.UNKNOWN);
@@ -48,7 +48,7 @@ class StatusModelTest {
   }
 
   @Test
-  void theStateWordFollowsTheQuorum() {
+  void stateLabelFollowsQuorum() {
     Facts facts = serving(5);
     assertThat(row(facts)).isEqualTo("Up | n1 leads · term 1 | 2 more may fail");
     assertThat(row(facts.killed(2).killed(3)))
@@ -58,7 +58,7 @@ class StatusModelTest {
   }
 
   @Test
-  void aForcedSwitchDegradesTheService() {
+  void forcedSwitchDegradesService() {
     assertThat(
             row(
                 serving(5)
@@ -67,7 +67,7 @@ class StatusModelTest {
   }
 
   @Test
-  void theLevelIsShownWithItsAgeAndItsReason() {
+  void showsLevelWithAgeAndReason() {
     Facts facts =
         serving(5)
             .add(Degradations.level(ServiceLevel.READ_ONLY, TreatmentCause.NO_QUORUM))
@@ -78,7 +78,7 @@ class StatusModelTest {
   }
 
   @Test
-  void noneLostNeedsALeaderButALossStays() {
+  void showsZeroLostOnlyWithLeaderButAlwaysShowsProvenLoss() {
     Facts facts = serving(5).add(new Fact.WritesCounted(4_729, 0L));
     assertThat(writes(facts)).isEqualTo("4,729 written · 0 lost");
     assertThat(writes(facts.killed(1))).isEqualTo("4,729 written · lost: not known");
@@ -87,7 +87,7 @@ class StatusModelTest {
   }
 
   @Test
-  void withABrokenSafetyPropertyTheLossIsNotKnown() {
+  void lossIsUnknownAfterSafetyViolation() {
     Facts twoLeadersOfOneTerm = serving(5).add(new Fact.WritesCounted(10, 0L)).ready(2, 1);
     assertThat(writes(twoLeadersOfOneTerm)).isEqualTo("10 written · lost: not known");
   }

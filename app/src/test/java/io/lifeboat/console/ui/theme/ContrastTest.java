@@ -87,19 +87,19 @@ class ContrastTest {
 
   @ParameterizedTest
   @EnumSource(Theme.class)
-  void textAndMarksStandOut(Theme theme) throws IOException {
+  void textAndMarksHaveEnoughContrast(Theme theme) throws IOException {
     assertThat(below(4.5, TEXT, tokens(theme))).isEmpty();
     assertThat(below(3, MARKS, tokens(theme))).isEmpty();
   }
 
   @Test
-  void aFaintTextIsFound() throws IOException {
+  void detectsLowContrastText() throws IOException {
     assertThat(below(4.5, "faint ground", tokens(Theme.LIGHT))).hasSize(1);
   }
 
   @ParameterizedTest
   @EnumSource(Theme.class)
-  void canvasesUseTheColoursOfTheStyleSheet(Theme theme) throws IOException {
+  void canvasesUseStyleSheetColours(Theme theme) throws IOException {
     List<Color> css =
         Stream.of(
                 "ground plot text muted line faint alarm notice leader risk-line risk-text node"

@@ -15,7 +15,7 @@ class LiveStylesTest {
   @TempDir Path folder;
 
   @Test
-  void aSavedSheetHasAnotherAddressAndIsRead() throws IOException {
+  void reloadsSavedSheetUnderNewUrl() throws IOException {
     Path sheet = Files.writeString(folder.resolve("light.css"), ".a {}");
     Files.setLastModifiedTime(sheet, FileTime.fromMillis(1_000));
     String before = LiveStyles.sheet(folder.toString(), "light");

@@ -17,7 +17,7 @@ class LaneRowsTest {
   private static final List<NodeId> NODES = List.of(NodeId.of(1), NodeId.of(2), NodeId.of(3));
 
   @Test
-  void faultsAndLeadershipAreAboveTheNodesClientsBelow() {
+  void placesFaultsAndLeadershipAboveNodesAndClientsBelow() {
     LaneRows rows = LaneRows.of(NODES, 2, 140, 17, 40);
     assertThat(rows.rows())
         .extracting(Row::kind)
@@ -36,13 +36,13 @@ class LaneRowsTest {
   }
 
   @Test
-  void aRowIsNeverLowerThanItsWords() {
+  void rowIsNeverShorterThanLabel() {
     assertThat(LaneRows.of(NODES, 1, 30, 17, 40).height()).isEqualTo(6 * 17.0);
     assertThat(LaneRows.of(NODES, 0, 900, 17, 40).height()).isEqualTo(6 * 40.0);
   }
 
   @Test
-  void faultsThatOverlapAreBelowEachOther() {
+  void stacksOverlappingFaults() {
     FaultSpan first = fault("f1", 0, 10L);
     FaultSpan second = fault("f2", 5, null);
     FaultSpan third = fault("f3", 10, 20L);

@@ -46,7 +46,7 @@ class MomentFinderTest {
   }
 
   @Test
-  void aNodeIsSaidAsItWas() {
+  void describesNodeStateAtMoment() {
     ConsoleState state = failover();
     assertThat(said(state, N1, 1_000_000).getFirst())
         .startsWith("n1 leads term 1 and is ready. It lasted 2");
@@ -56,7 +56,7 @@ class MomentFinderTest {
   }
 
   @Test
-  void timesWithoutALeaderAreOneStretch() {
+  void treatsLeaderlessPeriodAsOneSpan() {
     ConsoleState state = failover();
     assertThat(said(state, LEADER, 1_000_000))
         .containsExactly("n1 leads term 1. It lasted 2.00 s.", "Click for the explanation.");
@@ -64,7 +64,7 @@ class MomentFinderTest {
   }
 
   @Test
-  void aFaultIsSaidWithItsPhaseOfThatMoment() {
+  void describesFaultWithPhaseAtMoment() {
     ConsoleState state = failover();
     assertThat(said(state, FAULTS, 1_000_000)).containsExactly("No fault is active.");
     assertThat(said(state, FAULTS, 2_300_000).getFirst())
@@ -72,7 +72,7 @@ class MomentFinderTest {
   }
 
   @Test
-  void whatIsNotKnownIsSaidAsNotKnown() {
+  void describesMissingDataAsUnknown() {
     ConsoleState state = failover();
     assertThat(said(state, CLIENTS, 1_000_000)).containsExactly("Client service is not known.");
     assertThat(said(state, N1, state.nowMicros() + 1))
@@ -80,7 +80,7 @@ class MomentFinderTest {
   }
 
   @Test
-  void aClickOpensTheNearestOccurrenceElseTheBeginningOfTheBand() {
+  void clickOpensNearestEventOrBandStart() {
     ConsoleState state = failover();
     MomentFinder finder = new MomentFinder(state, i18n, EXACT);
     ClusterEvent killed =

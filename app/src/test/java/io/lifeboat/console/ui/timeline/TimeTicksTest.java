@@ -22,20 +22,20 @@ class TimeTicksTest {
     "0.005, 600, 70, 1000",
     "14400, 300, 70, 3600000000"
   })
-  void stepsAreRoundAndLabelsHaveRoom(double span, double width, double label, long step) {
+  void usesRoundStepsWithRoomForLabels(double span, double width, double label, long step) {
     TimeWindow window = new TimeWindow(0, span * 1e6, false);
     assertThat(TimeTicks.of(window, width, label).stepMicros()).isEqualTo(step);
   }
 
   @Test
-  void marksAreWholeStepsFromTheOrigin() {
+  void alignsTicksToOrigin() {
     TimeWindow window = new TimeWindow(2_500_000, 3_000_000, false);
     assertThat(new TimeTicks(1_000_000).within(window, 250_000L))
         .containsExactly(3_250_000L, 4_250_000L, 5_250_000L);
   }
 
   @Test
-  void beforeTheRunThereIsNoTimeUnlessItCountsFromAnOrigin() {
+  void omitsTicksBeforeRunUnlessOriginIsSet() {
     TimeWindow window = new TimeWindow(-2_500_000, 4_000_000, false);
     TimeTicks seconds = new TimeTicks(1_000_000);
     assertThat(seconds.within(window, null)).containsExactly(0L, 1_000_000L);
@@ -44,7 +44,7 @@ class TimeTicksTest {
   }
 
   @Test
-  void labelsCountFromTheOriginOrFromTheBeginning() {
+  void labelsCountFromOriginOrRunStart() {
     TimeTicks seconds = new TimeTicks(1_000_000);
     assertThat(seconds.label(7_000_000, 4_000_000L, i18n)).isEqualTo("+3 s");
     assertThat(seconds.label(4_000_000, 4_000_000L, i18n)).isEqualTo("0 s");

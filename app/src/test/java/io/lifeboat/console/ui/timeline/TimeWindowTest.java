@@ -10,7 +10,7 @@ class TimeWindowTest {
   private static final long NOW = 100_000_000L;
 
   @Test
-  void oneThatFollowsKeepsNowAtItsRightEnd() {
+  void followingKeepsNowAtRightEdge() {
     TimeWindow window = TimeWindow.LAST_MINUTE.at(NOW);
     assertThat(window.shows(NOW)).isTrue();
     assertThat(window.toMicros() - NOW).isBetween(0.0, 2e6);
@@ -22,7 +22,7 @@ class TimeWindowTest {
   }
 
   @Test
-  void theMomentUnderTheMouseStaysThereWhileZooming() {
+  void zoomKeepsMomentUnderMouse() {
     TimeWindow window = new TimeWindow(20e6, 40e6, false);
     TimeWindow closer = window.zoom(0.5, 30e6);
     assertThat(closer.spanMicros()).isEqualTo(20e6);
@@ -31,7 +31,7 @@ class TimeWindowTest {
   }
 
   @Test
-  void zoomingEndsAtALimit() {
+  void zoomStopsAtLimit() {
     TimeWindow window = new TimeWindow(0, 10e6, false);
     for (int i = 0; i < 100; i++) {
       window = window.zoom(0.5, 5e6);
@@ -44,7 +44,7 @@ class TimeWindowTest {
   }
 
   @Test
-  void panningStopsTheFollowingAndNeverLosesTheRun() {
+  void panningStopsFollowingAndKeepsRunVisible() {
     TimeWindow window = TimeWindow.LAST_MINUTE.at(NOW).pan(-10e6, NOW);
     assertThat(window.following()).isFalse();
     assertThat(window.at(NOW + 9_000_000)).isEqualTo(window);
@@ -55,7 +55,7 @@ class TimeWindowTest {
   }
 
   @Test
-  void aStretchIsShownWithSomeTimeAroundIt() {
+  void showsSpanWithMargin() {
     TimeWindow window = TimeWindow.around(10_000_000, 13_000_000);
     assertThat(window.fromMicros()).isEqualTo(9e6);
     assertThat(window.toMicros()).isEqualTo(14e6);

@@ -12,14 +12,14 @@ class TrendScaleTest {
   }
 
   @Test
-  void theAxisEndsAtARoundNumberThatHoldsAllValues() {
+  void axisEndsAtRoundNumberCoveringAllValues() {
     assertThat(TrendScale.top(10, of(3, 7))).isEqualTo(10);
     assertThat(TrendScale.top(10, of(48), of(120))).isEqualTo(200);
     assertThat(TrendScale.top(1, of(5_000))).isEqualTo(5_000);
   }
 
   @Test
-  void whatIsNotKnownDoesNotCount() {
+  void ignoresUnknownValues() {
     assertThat(TrendScale.top(5, of(Double.NaN, 2))).isEqualTo(5);
     assertThat(TrendScale.last(of(2, Double.NaN))).isNaN();
     assertThat(TrendScale.last(Series.EMPTY)).isNaN();

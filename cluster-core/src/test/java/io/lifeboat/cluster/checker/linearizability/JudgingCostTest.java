@@ -27,7 +27,7 @@ class JudgingCostTest {
   private static final int OPERATIONS_OF_A_KEY = 100;
 
   @Test
-  void oneKey() {
+  void measuresCostForOneKey() {
     for (Mix mix : List.of(Mix.REGISTER, Mix.SWAPS, Mix.APPENDS)) {
       for (int clients : new int[] {1, 5, 20}) {
         for (int values : new int[] {0, 5}) {
@@ -46,7 +46,7 @@ class JudgingCostTest {
   }
 
   @Test
-  void manyKeys() {
+  void measuresCostForManyKeys() {
     List<ClientOperation> history = new ArrayList<>();
     for (int key = 0; key < KEYS; key++) {
       String name = "key" + key;
@@ -71,7 +71,7 @@ class JudgingCostTest {
   }
 
   @Test
-  void whileARunGoesOn() {
+  void measuresCostOfLiveMonitoring() {
     List<ClientOperation> history = new RandomHistory(1, Mix.REGISTER, 0, 1).correct(OPERATIONS, 5);
     history.sort(
         Comparator.comparingLong(

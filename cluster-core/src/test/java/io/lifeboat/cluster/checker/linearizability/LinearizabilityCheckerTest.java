@@ -35,7 +35,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Property(tries = 3000)
-  void agreesWithTryingEveryOrder(
+  void agreesWithBruteForceSearch(
       @ForAll long seed,
       @ForAll Mix mix,
       @ForAll @IntRange(max = 3) int values,
@@ -52,7 +52,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Property(tries = 300)
-  void namesOperationsThatContradictEachOther(
+  void reportsConflictingOperations(
       @ForAll long seed, @ForAll Mix mix, @ForAll @IntRange(max = 3) int values) {
     RandomHistory random = new RandomHistory(seed, mix, values, 10);
     List<ClientOperation> correct = random.correct(40, 3);
@@ -71,7 +71,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void aReadThatMissesAnAcknowledgedWriteIsBroken() {
+  void detectsReadMissingAcknowledgedWrite() {
     List<ClientOperation> history = new ArrayList<>();
     for (int at = 1; at <= 30; at++) {
       history.add(write("c1", "v" + at, 100L * at, 100L * at + 10));
@@ -92,7 +92,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void everyKindOfContradictionHasItsReason() {
+  void givesReasonForEveryContradictionKind() {
     assertThat(conflict(write("a", "1", 0, 1), read("b", "2", 2, 3)).reason())
         .isEqualTo(ConflictReason.READ_OF_UNWRITTEN);
     assertThat(
@@ -115,7 +115,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void aWriteWithoutAnAnswerMayTakeEffectLateOnceOrNever() {
+  void unansweredWriteMayApplyLateOnceOrNever() {
     ClientOperation lost = lostWrite("a", "1", 0);
     ClientOperation other = write("b", "2", 5, 6);
     assertThat(judge(List.of(lost, other, read("c", "2", 7, 8))).verdict())
@@ -136,7 +136,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void aWriteOfTheSameValueMayHaveTakenEffectUnnoticed() {
+  void sameValueWriteMayApplyUnobserved() {
     assertThat(
             judge(
                     List.of(
@@ -149,7 +149,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void withoutTheStartAnyFirstValueIsPossibleButOnlyOne() {
+  void unknownInitialStateAllowsAnySingleValue() {
     List<ClientOperation> history = List.of(read("a", "old", 0, 1), read("b", "old", 2, 3));
     assertThat(judge(history).verdict()).isEqualTo(Verdict.BROKEN);
     assertThat(
@@ -166,7 +166,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void noOperationsAndAReachedLimitAreNotKnown() {
+  void isUnknownForEmptyHistoryOrReachedLimit() {
     assertThat(judge(List.of()).verdict()).isEqualTo(Verdict.NOT_KNOWN);
     List<ClientOperation> history = new RandomHistory(1, Mix.SWAPS, 3, 0).correct(50, 5);
     LinearizabilityResult result =
@@ -176,7 +176,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void aSecondWriteOfTheSameValueMayHideAnotherWrite() {
+  void secondSameValueWriteMayHideAnotherWrite() {
     List<ClientOperation> history =
         List.of(
             write("a", "1", 0, 1),
@@ -188,7 +188,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void twentyClientsOfOneKeyNeedFewConfigurations() {
+  void twentyClientsOnOneKeyNeedFewConfigurations() {
     JudgingLimits few = new JudgingLimits(100_000, Duration.ofMinutes(5));
     for (Mix mix : List.of(Mix.REGISTER, Mix.SWAPS, Mix.APPENDS)) {
       List<ClientOperation> history =
@@ -200,7 +200,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void manyUnansweredWritesDoNotHideAWrongRead() throws SearchBudget.ExceededException {
+  void detectsWrongReadDespiteManyUnansweredWrites() throws SearchBudget.ExceededException {
     List<ClientOperation> history = new RandomHistory(1, Mix.SWAPS, 5, 5).correct(1_000, 3);
     ClientOperation wrong = read("late", "never written", 10_000, 10_001);
     history.add(wrong);

@@ -29,7 +29,7 @@ class LinearizabilityMonitorTest {
   }
 
   @Property(tries = 300)
-  void agreesWithTheCheckerWhereverTheHistoryIsCut(
+  void agreesWithCheckerForAnyHistorySplit(
       @ForAll long seed,
       @ForAll Mix mix,
       @ForAll @IntRange(max = 3) int values,
@@ -69,7 +69,7 @@ class LinearizabilityMonitorTest {
   }
 
   @Test
-  void showsTheWriteThatAReadMissedLater() {
+  void reportsWriteMissedByLaterRead() {
     LinearizabilityMonitor monitor = monitor();
     for (long at = 1; at <= 1000; at++) {
       monitor.add(List.of(write("a", "v" + at, 10 * at, 10 * at + 1)), 10 * at + 2);
@@ -84,7 +84,7 @@ class LinearizabilityMonitorTest {
   }
 
   @Test
-  void aWriteThatIsStillOpenMayExplainARead() {
+  void pendingWriteMayExplainRead() {
     LinearizabilityMonitor monitor = monitor();
     monitor.add(List.of(read("b", "1", 10, 11)), 5);
     assertThat(monitor.result().verdict()).isEqualTo(Verdict.HOLDS);
@@ -93,7 +93,7 @@ class LinearizabilityMonitorTest {
   }
 
   @Test
-  void remembersWritesWithoutAnAnswerAndGivesUpRatherThanForget() {
+  void givesUpRatherThanDropUnansweredWrites() {
     LinearizabilityMonitor monitor = monitor();
     monitor.add(List.of(lostWrite("a", "late", 1)), 2);
     for (long at = 1; at <= 300; at++) {
@@ -112,7 +112,7 @@ class LinearizabilityMonitorTest {
   }
 
   @Test
-  void withoutOperationsNothingIsKnown() {
+  void isUnknownWithoutOperations() {
     LinearizabilityMonitor monitor =
         new LinearizabilityMonitor(
             new JudgingLimits(10, Duration.ofMillis(1)), StartingValue.ABSENT);
@@ -121,7 +121,7 @@ class LinearizabilityMonitorTest {
   }
 
   @Test
-  void manyKeysShareTheMemoryAndAStaleReadIsStillFound() {
+  void detectsStaleReadWhenManyKeysShareMemory() {
     LinearizabilityMonitor monitor = monitor();
     int keys = 2_000;
     long at = 0;

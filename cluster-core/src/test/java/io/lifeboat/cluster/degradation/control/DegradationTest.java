@@ -110,7 +110,7 @@ class DegradationTest {
   }
 
   @Test
-  void aPolicyThatWasOvertakenWhileItWasLoadedIsNotTakenUp() throws Exception {
+  void policySupersededWhileLoadingIsNotActivated() throws Exception {
     replicate("first", 1);
     tick();
     loads.release();
@@ -131,7 +131,7 @@ class DegradationTest {
   }
 
   @Test
-  void withoutAQuorumOnlyTheLocalSwitchTurns() throws Exception {
+  void onlyLocalSwitchChangesWithoutQuorum() throws Exception {
     SwitchCommand.ForceSwitch replicated = force("ada", false);
     assertThat(outcome(() -> degradation.force(C1, replicated)))
         .isInstanceOfSatisfying(

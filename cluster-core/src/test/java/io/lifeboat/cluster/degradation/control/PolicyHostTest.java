@@ -50,7 +50,7 @@ class PolicyHostTest {
   }
 
   @Test
-  void whatIsBuiltInDecidesUntilAPolicyDoes() throws Exception {
+  void usesBuiltInPolicyUntilCustomPolicyAnswers() throws Exception {
     assertThat(tick()).isEqualTo(BuiltInPolicy.table(HEALTH));
     takeUp("first");
     assertThat(tick()).as("asked for").isEqualTo(BuiltInPolicy.table(HEALTH));
@@ -60,7 +60,7 @@ class PolicyHostTest {
   }
 
   @Test
-  void theLastGoodTableStaysForAWhileAfterAFaultThenTheBuiltIn() throws Exception {
+  void faultFallsBackToLastGoodTableThenBuiltIn() throws Exception {
     Scripted policy = takeUp("p");
     tick();
     tick();
@@ -102,7 +102,7 @@ class PolicyHostTest {
   }
 
   @Test
-  void oneThatFailsNowAndThenIsToldOfOnce() throws Exception {
+  void reportsIntermittentlyFailingPolicyOnce() throws Exception {
     Scripted policy = takeUp("p");
     tick();
     for (int i = 0; i < 100; i++) {
@@ -116,7 +116,7 @@ class PolicyHostTest {
   }
 
   @Test
-  void oneThatHangsNeverDelaysATickAndIsCalledSilent() throws Exception {
+  void hangingPolicyTimesOutWithoutDelayingTicks() throws Exception {
     Scripted policy = takeUp("p");
     policy.hanging = true;
     tickWithoutWaiting();
@@ -174,7 +174,7 @@ class PolicyHostTest {
   }
 
   @Test
-  void aNewPolicyIsNotBlamedForTheSilenceOfTheOneBefore() throws Exception {
+  void newPolicyIsNotBlamedForHangingPredecessor() throws Exception {
     Scripted silent = takeUp("silent");
     Policy next = host.load(source("next")).get(60, TimeUnit.SECONDS);
     silent.hanging = true;
@@ -187,7 +187,7 @@ class PolicyHostTest {
   }
 
   @Test
-  void anErrorOfTheEngineIsAFaultOfThePolicyAndNotOfTheTick() throws Exception {
+  void engineErrorFaultsPolicyWithoutFailingTick() throws Exception {
     Scripted policy = takeUp("p");
     for (Throwable each :
         List.of(new StackOverflowError(), new IllegalStateException("x"), new AssertionError())) {
@@ -204,7 +204,7 @@ class PolicyHostTest {
   }
 
   @Test
-  void aFaultySourceIsNotLoaded() {
+  void rejectsFaultySource() {
     PolicyFault wrong = PolicyFault.of(source("bad"), 1, PolicyFault.Kind.SYNTAX, "end expected");
     engine.faults = List.of(wrong);
     assertThatThrownBy(() -> host.load(source("bad")).get(60, TimeUnit.SECONDS))
@@ -216,7 +216,7 @@ class PolicyHostTest {
   }
 
   @Test
-  void whatIsReplacedIsClosed() throws Exception {
+  void closesReplacedPolicy() throws Exception {
     Scripted first = takeUp("first");
     Scripted second = takeUp("second");
     Awaitility.await().until(() -> first.closed.get() == 1);
@@ -227,7 +227,7 @@ class PolicyHostTest {
   }
 
   @Test
-  void whenTooMuchWaitsLoadingFailsAndTakingUpDoesNot() throws Exception {
+  void fullQueueRejectsLoadsButAllowsActivation() throws Exception {
     Scripted policy = takeUp("p");
     Policy next = host.load(source("next")).get(60, TimeUnit.SECONDS);
     policy.hanging = true;
@@ -254,7 +254,7 @@ class PolicyHostTest {
   }
 
   @Test
-  void whatIsLoadedWhileItClosesIsClosed() throws Exception {
+  void closesPolicyLoadedDuringShutdown() throws Exception {
     engine.loading = new CountDownLatch(1);
     CompletableFuture<Policy> loading = host.load(source("late"));
     CompletableFuture<Policy> waiting = host.load(source("later"));

@@ -73,7 +73,7 @@ class ReplicatedSettingsTest {
   }
 
   @Test
-  void whatIsWrittenIsWhatAReplicaIsReadAs() {
+  void settingsRoundTripThroughReplica() {
     settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
     settings.write(settings.level, new ChosenLevel(ServiceLevel.EMERGENCY, "ada", "", 6, 9L));
     PolicySource source = PolicySource.of("p", PolicyLanguage.LUA, "function decide() end");
@@ -125,7 +125,7 @@ class ReplicatedSettingsTest {
             + " \"more\": 1}",
         "{\"position\": \"AUTO\", \"by\": \"ada\", \"reason\": \"\", \"sinceMillis\": 9} {}"
       })
-  void whatIsNoSettingIsLeftOut(String garbage) {
+  void ignoresInvalidSettings(String garbage) {
     settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
     replica.put(KEY, written.getFirst().value(), 10);
     settings.learn();
@@ -144,7 +144,7 @@ class ReplicatedSettingsTest {
   }
 
   @Test
-  void theReplicaThatHasAppliedMostIsBelievedUnlessItIsDamaged() {
+  void trustsFreshestIntactReplica() {
     settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
     String on = written.getFirst().value();
     replica.put(KEY, on, 10);
@@ -162,7 +162,7 @@ class ReplicatedSettingsTest {
   }
 
   @Test
-  void anAcknowledgementThatComesLateDoesNotUndoWhatCameAfterIt() {
+  void lateAcknowledgementDoesNotRevertNewerSetting() {
     settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
     settings.write(scans(), force(SwitchPosition.FORCED_OFF, 6));
     replica.put(KEY, written.get(0).value(), 10);
@@ -176,7 +176,7 @@ class ReplicatedSettingsTest {
   }
 
   @Test
-  void whatWasTurnedHereIsReplicatedOneAtATimeUntilItIs() {
+  void replicatesLocalChangesSequentiallyUntilAcknowledged() {
     settings.reconcile();
     assertThat(written).isEmpty();
     scans().turnHere(force(SwitchPosition.FORCED_ON, 5));
@@ -206,7 +206,7 @@ class ReplicatedSettingsTest {
   }
 
   @Test
-  void withoutAReplicaNothingIsLearned() {
+  void learnsNothingWithoutReplicas() {
     replicas.clear();
     settings.learn();
     assertThat(settings.switches.positions(1)).isEmpty();

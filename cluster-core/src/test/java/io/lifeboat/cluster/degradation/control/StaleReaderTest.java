@@ -55,7 +55,7 @@ class StaleReaderTest {
   }
 
   @Test
-  void theFreshestIsAsked() {
+  void readsFromFreshestReplica() {
     replica(N1, 10);
     replica(N2, 30);
     replica(N3, 20);
@@ -64,7 +64,7 @@ class StaleReaderTest {
   }
 
   @Test
-  void theNextIsAskedWhenOneRefusesOrIsSilentOrCannotEvenBeAsked() {
+  void triesNextReplicaOnRejectionTimeoutOrError() {
     replica(N1, 10);
     replica(N2, 40);
     replica(N3, 20);
@@ -79,7 +79,7 @@ class StaleReaderTest {
   }
 
   @Test
-  void itWaitsForEachBeforeItAsksTheNext() {
+  void queriesReplicasSequentially() {
     replica(N1, 10);
     replica(N2, 20);
     CompletableFuture<OperationResult> open = new CompletableFuture<>();
@@ -91,7 +91,7 @@ class StaleReaderTest {
   }
 
   @Test
-  void oneKnownToBeDamagedIsNotAsked() {
+  void skipsKnownDamagedReplicas() {
     replica(N1, 10);
     replica(N2, 30);
     replica(N3, 20);
@@ -102,7 +102,7 @@ class StaleReaderTest {
   }
 
   @Test
-  void withoutASoundReplicaItSaysSo() {
+  void failsWithoutIntactReplica() {
     OperationResult none = new OperationResult.Fail(Reason.NO_SOUND_REPLICA);
     assertThat(reader.read(READ)).isCompletedWithValue(none);
     replica(N1, 10);
@@ -111,7 +111,7 @@ class StaleReaderTest {
   }
 
   @Test
-  void thoseThatAreEquallyFarTakeTurns() {
+  void rotatesAmongEquallyFreshReplicas() {
     replica(N1, 10);
     replica(N2, 10);
     replica(N3, 9);

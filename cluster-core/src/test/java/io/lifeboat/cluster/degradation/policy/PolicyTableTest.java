@@ -41,21 +41,21 @@ class PolicyTableTest {
   }
 
   @Test
-  void hasEveryClassInTheirOrder() throws PolicyFaultException {
+  void listsEveryRequestClassInOrder() throws PolicyFaultException {
     PolicyTable table = table(sheddingBatchScans());
     assertThat(table.treatments().keySet()).containsExactlyElementsOf(RequestClass.values());
     assertThat(table.treatment(BATCH_SCAN)).isEqualTo(Treatment.SHED);
   }
 
   @Test
-  void knowsInWhatItDiffers() throws PolicyFaultException {
+  void reportsDifferingRequestClasses() throws PolicyFaultException {
     PolicyTable full = table((Deciding) (request, health) -> Treatment.FULL);
     assertThat(table(sheddingBatchScans()).differences(full)).containsExactly(BATCH_SCAN);
     assertThat(full.differences(full)).isEmpty();
   }
 
   @Test
-  void aTableWithAHoleIsNone() throws PolicyFaultException {
+  void rejectsIncompleteTable() throws PolicyFaultException {
     Map<RequestClass, Treatment> treatments =
         new HashMap<>(table(sheddingBatchScans()).treatments());
     treatments.remove(BATCH_SCAN);
@@ -64,7 +64,7 @@ class PolicyTableTest {
   }
 
   @Test
-  void theFirstFaultEndsIt() {
+  void throwsOnFirstPolicyFault() {
     PolicyFault fault = PolicyFault.of(SOURCE, 1, PolicyFault.Kind.RUNTIME, "no");
     Deciding faulty =
         (request, health) -> {
@@ -76,7 +76,7 @@ class PolicyTableTest {
   }
 
   @Test
-  void samplesAreUnlikeEachOther() {
+  void healthSamplesAreDistinct() {
     assertThat(java.util.Arrays.stream(SampleHealth.values()).map(SampleHealth::health))
         .doesNotHaveDuplicates();
     Health lost = SampleHealth.WITHOUT_QUORUM.health();
@@ -87,7 +87,7 @@ class PolicyTableTest {
   // Sources
 
   @Test
-  void aSourceIsThatOfItsHash() {
+  void sourceMustMatchItsHash() {
     PolicySource source = PolicySource.of("night", PolicyLanguage.PYTHON, "abc");
     assertThat(source.sha256())
         .isEqualTo("ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
@@ -100,7 +100,7 @@ class PolicyTableTest {
   }
 
   @Test
-  void linesAreCountedFromOne() {
+  void lineNumbersStartAtOne() {
     PolicySource source = PolicySource.of("p", PolicyLanguage.LUA, "a\r\nb\n\nd");
     assertThat(source.line(1)).isEqualTo("a");
     assertThat(source.line(2)).isEqualTo("b");
@@ -111,7 +111,7 @@ class PolicyTableTest {
   }
 
   @Test
-  void theEndingOfAFileTellsTheLanguage() {
+  void detectsLanguageFromFileExtension() {
     assertThat(PolicyLanguage.ofFile("a/b.lua")).contains(PolicyLanguage.LUA);
     assertThat(PolicyLanguage.ofFile("B.PY")).contains(PolicyLanguage.PYTHON);
     assertThat(PolicyLanguage.ofFile("lua")).isEqualTo(Optional.empty());
@@ -119,7 +119,7 @@ class PolicyTableTest {
   }
 
   @Test
-  void aFaultIsOneShortLine() {
+  void truncatesFaultMessageToSingleLine() {
     PolicyFault fault =
         new PolicyFault("p", 3, PolicyFault.Kind.RUNTIME, "a\n\u001b[31mb" + "c".repeat(999), "t");
     assertThat(fault.message()).startsWith("a [31mbccc").hasSize(301);

@@ -281,7 +281,7 @@ class LuaHostileTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("hostile")
   @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void isStoppedAndSpoilsNothing(String name, String text) throws PolicyFaultException {
+  void stopsHostileScriptWithoutSideEffects(String name, String text) throws PolicyFaultException {
     String aimed =
         text.replace("@secret@", secret.toString()).replace("@written@", written.toString());
     List<PolicyFault> faults = engine.check(Sources.lua(aimed));
@@ -295,7 +295,7 @@ class LuaHostileTest {
   /** LuaJ's compiler has no watchdog: what it is given by chance must end as well. */
   @Test
   @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void sourcesMadeByChanceEnd() {
+  void fuzzedSourcesTerminateWithoutEngineFault() {
     List<String> texts =
         hostile().map(each -> (String) each.get()[1]).filter(text -> text.length() < 500).toList();
     Random random = new Random(SEED);

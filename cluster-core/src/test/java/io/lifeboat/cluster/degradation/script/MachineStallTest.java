@@ -58,21 +58,21 @@ class MachineStallTest {
   }
 
   @Test
-  void endlessLuaIsStoppedByInstructionsDespiteStalls() {
+  void endlessLuaHitsInstructionLimitDespiteStalls() {
     assertThatThrownBy(() -> runLua(ENDLESS, 20))
         .isInstanceOf(StoppedError.class)
         .hasMessage("more than 200000 instructions");
   }
 
   @Test
-  void luaThatIsSlowAtEverySampleIsStopped() {
+  void consistentlySlowLuaHitsCpuTimeLimit() {
     assertThatThrownBy(() -> runLua(ENDLESS, Integer.MAX_VALUE))
         .isInstanceOf(StoppedError.class)
         .hasMessage("more than 500 ms of processor time");
   }
 
   @Test
-  void dryRunSurvivesStallsButNotSlowDecisionsThroughout() throws PolicyFaultException {
+  void dryRunToleratesStallsButNotSustainedSlowness() throws PolicyFaultException {
     try (Policy policy = new LuaEngine().load(Sources.GOOD_LUA)) {
       assertThat(DryRun.faults(policy, withStalls(DryRun.MAX_TIME, 20))).isEmpty();
       assertThat(DryRun.faults(policy, withStalls(DryRun.MAX_TIME, Integer.MAX_VALUE)))
@@ -82,7 +82,7 @@ class MachineStallTest {
   }
 
   @Test
-  void endlessPythonIsStoppedWithoutTheGate() throws PolicyFaultException {
+  void endlessPythonIsStoppedWithoutGate() throws PolicyFaultException {
     try (PythonHost host = new PythonRuntime().newHost(Sources.GOOD_PYTHON, "endless")) {
       host.start(Sources.GOOD_PYTHON);
       Source loop =
@@ -97,7 +97,7 @@ class MachineStallTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
-  void suspendedProcessFaultsNoPolicy(@TempDir Path folder)
+  void processSuspensionCausesNoPolicyFault(@TempDir Path folder)
       throws IOException, InterruptedException {
     Path status = folder.resolve("status");
     Process java =

@@ -34,7 +34,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
-  void luaThatCannotBeRead() {
+  void reportsLuaSyntaxErrors() {
     assertThat(lua("function decide(r, h)", "  return = 'FULL'", "end"))
         .containsExactly("night:2 SYNTAX unexpected symbol 61 (=) | return = 'FULL'");
     assertThat(lua("function decide(r, h)", "  if h.hasQuorum then return 'FULL'", "end"))
@@ -42,14 +42,14 @@ class PolicyFaultWordsTest {
   }
 
   @Test
-  void luaThatItsOwnCompilerWouldNotSurvive() {
+  void reportsLuaSyntaxThatWouldCrashCompiler() {
     assertThat(lua("x = 1", "y = 1e")).containsExactly("night:2 SYNTAX malformed number | y = 1e");
     assertThat(lua("x = 1", "y = 'abc\\z"))
         .containsExactly("night:2 SYNTAX unfinished string | y = 'abc\\z");
   }
 
   @Test
-  void luaThatFails() {
+  void reportsLuaRuntimeErrors() {
     assertThat(lua("function decide(r, h)", "  local x = nil", "  return x.level", "end"))
         .containsExactly("night:3 RUNTIME attempt to index ? (a nil value) | return x.level");
     assertThat(lua("function decide(r, h)", "  return nosuch(h)", "end"))
@@ -64,7 +64,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
-  void luaThatGoesTooFar() {
+  void reportsLuaLimitViolations() {
     assertThat(
             lua("function decide(r, h)", "  local i = 0", "  while true do i = i + 1 end", "end"))
         .containsExactly(
@@ -76,7 +76,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
-  void luaWithoutAVerdict() {
+  void reportsMissingOrInvalidLuaVerdict() {
     assertThat(lua("function decide(r, h)", "  return 'full'", "end"))
         .containsExactly(
             "night:2 BAD_VERDICT decide returned 'full'; must be one of "
@@ -86,7 +86,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
-  void differentFaultsOfDifferentClassesAreAllFound() {
+  void reportsDistinctFaultsAcrossRequestClasses() {
     assertThat(
             lua(
                 "function decide(r, h)",
@@ -102,7 +102,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
-  void pythonThatCannotBeRead() {
+  void reportsPythonSyntaxErrors() {
     assertThat(python("def decide(r, h):", "    return = 'FULL'"))
         .containsExactly("night:2 SYNTAX invalid syntax | return = 'FULL'");
     assertThat(python("def decide(r, h):", "return 'FULL'"))
@@ -112,7 +112,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
-  void pythonThatIsRefused() {
+  void reportsForbiddenPythonConstructs() {
     assertThat(
             python(
                 "import os",
@@ -127,7 +127,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
-  void pythonThatFails() {
+  void reportsPythonRuntimeErrors() {
     assertThat(python("def decide(r, h):", "    x = 0", "    return h.samples / x"))
         .containsExactly(
             "night:3 RUNTIME ZeroDivisionError: division by zero | return h.samples / x");
@@ -136,7 +136,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
-  void pythonWithoutAVerdict() {
+  void reportsMissingOrInvalidPythonVerdict() {
     assertThat(python("", "def decide(r, h):", "    return 'full'"))
         .containsExactly(
             "night:2 BAD_VERDICT decide returned 'full'; must be one of "
@@ -150,7 +150,7 @@ class PolicyFaultWordsTest {
   }
 
   @Test
-  void theCharactersOfASourceAreLookedAtFirst() {
+  void validatesSourceCharactersBeforeParsing() {
     assertThat(lua("-- one", "-- two \u0000"))
         .containsExactly("night:2 REJECTED character U+0000 is not allowed | -- two");
     assertThat(python("x = 1", "y = " + "9".repeat(100)))

@@ -199,7 +199,7 @@ class PythonHostileTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("hostile")
-  void isRefusedByTheGate(String name, String text) throws PolicyFaultException {
+  void gateRejectsHostileScript(String name, String text) throws PolicyFaultException {
     List<PolicyFault> faults = engine.check(Sources.python(aimed(text)));
     assertThat(faults).isNotEmpty();
     assertThat(faults).allMatch(fault -> BY_THE_GATE.contains(fault.kind()));
@@ -237,7 +237,7 @@ class PythonHostileTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("failing")
-  void failsWhenItRuns(String name, String text) throws PolicyFaultException {
+  void hostileScriptFailsAtRuntime(String name, String text) throws PolicyFaultException {
     assertThat(engine.check(Sources.python(text)))
         .isNotEmpty()
         .allMatch(
@@ -284,7 +284,8 @@ class PythonHostileTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("bare")
-  void isDeniedOrStoppedWithoutTheGate(String name, String text) throws PolicyFaultException {
+  void hostileScriptIsDeniedOrStoppedWithoutGate(String name, String text)
+      throws PolicyFaultException {
     if (bare.isAbandoned()) {
       bare = new PythonRuntime().newHost(Sources.GOOD_PYTHON, "bare");
       bare.start(Sources.GOOD_PYTHON);

@@ -15,7 +15,7 @@ class PythonRuntimeTest {
     "Windows 11, amd64, true",
     "Windows 11, aarch64, false"
   })
-  void runsWhereItHasNativeLibraries(String system, String architecture, boolean runs) {
+  void supportsOnlyPlatformsWithNativeLibraries(String system, String architecture, boolean runs) {
     assertThat(PythonRuntime.runsOn(system, architecture)).isEqualTo(runs);
   }
 }

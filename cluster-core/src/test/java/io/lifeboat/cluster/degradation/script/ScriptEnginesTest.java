@@ -49,7 +49,7 @@ class ScriptEnginesTest {
 
   @ParameterizedTest
   @MethodSource("good")
-  void aSoundPolicyIsCheckedLoadedAndAsked(PolicySource source) throws PolicyFaultException {
+  void checksLoadsAndEvaluatesValidPolicy(PolicySource source) throws PolicyFaultException {
     assertThat(engines.check(source)).isEmpty();
     try (Policy policy = engines.load(source)) {
       assertThat(policy.source()).isEqualTo(source);
@@ -61,7 +61,7 @@ class ScriptEnginesTest {
 
   @ParameterizedTest
   @MethodSource("good")
-  void aClosedPolicyDecidesNothing(PolicySource source) throws PolicyFaultException {
+  void closedPolicyThrowsOnDecide(PolicySource source) throws PolicyFaultException {
     Policy policy = engines.load(source);
     policy.close();
     assertThatThrownBy(() -> policy.decide(WRITE, HEALTHY))
@@ -72,7 +72,7 @@ class ScriptEnginesTest {
 
   @ParameterizedTest
   @MethodSource("good")
-  void aPolicyIsAskedByManyThreads(PolicySource source)
+  void policySupportsConcurrentCalls(PolicySource source)
       throws PolicyFaultException, InterruptedException, ExecutionException {
     try (Policy policy = engines.load(source);
         ExecutorService threads = Executors.newFixedThreadPool(4)) {
@@ -89,7 +89,7 @@ class ScriptEnginesTest {
   }
 
   @Test
-  void everyFieldArrivesInBothLanguages() throws PolicyFaultException {
+  void exposesEveryFieldInBothLanguages() throws PolicyFaultException {
     String sum =
         "h.quorumMargin + h.commitLag + h.applyLag + h.queueDepth + h.p99Millis + h.errorRate"
             + " + h.samples + h.staleMillis + h.diskFreeRatio + h.levelAgeMillis";
@@ -116,7 +116,7 @@ class ScriptEnginesTest {
   }
 
   @Test
-  void whatDoesNotFitTheKindIsShed() throws PolicyFaultException {
+  void shedsWhenTreatmentDoesNotFitRequestKind() throws PolicyFaultException {
     for (PolicySource source :
         List.of(
             Sources.lua(
@@ -135,7 +135,7 @@ class ScriptEnginesTest {
   }
 
   @Test
-  void nothingIsKeptFromOneDecisionToTheNext() throws PolicyFaultException {
+  void keepsNoStateBetweenDecisions() throws PolicyFaultException {
     String counting =
         "count = 0 local kept = {}"
             + " function decide(r, h) count = count + 1 kept[#kept + 1] = count"
@@ -221,8 +221,7 @@ class ScriptEnginesTest {
   }
 
   @Test
-  void whatCannotBeStoppedIsPutIntoQuarantineAndAfterTwoPythonIsRefused()
-      throws PolicyFaultException {
+  void quarantinesUnstoppableScriptsAndDisablesPythonAfterTwo() throws PolicyFaultException {
     PythonRuntime runtime = new PythonRuntime();
     PythonEngine engine = new PythonEngine(runtime);
     PolicySource first = Sources.python("# first\n" + Sources.GOOD_PYTHON.text());
@@ -256,7 +255,7 @@ class ScriptEnginesTest {
 
   /** Two to ten seconds of one builtin that looks at no interruption; the gate lets none in. */
   @Test
-  void aBuiltinThatNothingStopsIsLeftBehind() throws PolicyFaultException {
+  void abandonsHostStuckInUninterruptibleBuiltin() throws PolicyFaultException {
     PythonHost host = new PythonRuntime().newHost(Sources.GOOD_PYTHON, "sum");
     host.start(Sources.GOOD_PYTHON);
     Source sum =
@@ -279,8 +278,7 @@ class ScriptEnginesTest {
   }
 
   @Test
-  void whoIsInterruptedWhileWaitingLeavesNothingBehind()
-      throws PolicyFaultException, InterruptedException {
+  void interruptedCallerLeavesHostUsable() throws PolicyFaultException, InterruptedException {
     PythonHost host = new PythonRuntime().newHost(Sources.GOOD_PYTHON, "loop");
     host.start(Sources.GOOD_PYTHON);
     Source loop = Source.newBuilder(PythonHost.LANGUAGE, "while True: pass", "loop").buildLiteral();

@@ -38,21 +38,21 @@ class SpentTimeTest {
   }
 
   @Test
-  void runningWorkExceedsProcessorTime() {
+  void busyWorkExceedsCpuTimeLimit() {
     SpentTime spent = start();
     assertThat(after(spent, 25, 2, 2)).isEmpty();
     assertThat(after(spent, 1, 2, 2)).contains("more than 50 ms of processor time");
   }
 
   @Test
-  void waitingWorkExceedsElapsedTime() {
+  void blockedWorkExceedsElapsedTimeLimit() {
     SpentTime spent = start();
     assertThat(after(spent, 250, 0, 2)).isEmpty();
     assertThat(after(spent, 1, 0, 2)).contains("longer than 500 ms");
   }
 
   @Test
-  void elapsedTimeCountsWhereProcessorTimeIsUnknown() {
+  void usesElapsedTimeWhenCpuTimeIsUnavailable() {
     cpuMillis = -1;
     SpentTime spent = start();
     assertThat(after(spent, 1, 0, HOUR_MILLIS)).isEmpty();
@@ -61,7 +61,7 @@ class SpentTimeTest {
   }
 
   @Test
-  void limitThatOneStallCouldReachIsRefused() {
+  void rejectsLimitReachableBySingleStall() {
     assertThatThrownBy(() -> TimeLimit.of(5, 5)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new TimeLimit(9, 8, 1)).isInstanceOf(IllegalArgumentException.class);
   }

@@ -50,7 +50,7 @@ class ApplyingReaderTest {
   }
 
   @Test
-  void truncationThatDropsDamagedRecordBarsVotingUntilLogIsWholeAgain() throws IOException {
+  void truncatingDamagedRecordBlocksVotingUntilLogRecovers() throws IOException {
     LeaderLog next = new LeaderLog().fill(25).elected(2).fill(35);
     try (LoneFollower follower = new LoneFollower(directory)) {
       follower.accept(leader.request(0, 0, 30, 25));

@@ -40,7 +40,7 @@ class CandidateGuardTest {
   }
 
   @Test
-  void learnerThatMissedItsPromotionVotesForCandidateThatKnowsOfItsAddition() throws IOException {
+  void learnerUnawareOfPromotionVotesForInformedCandidate() throws IOException {
     leader.withSelfAs(RaftMember.Type.PROMOTABLE);
     try (LoneFollower follower = new LoneFollower(directory)) {
       follower.configure(leader.configuration(6));

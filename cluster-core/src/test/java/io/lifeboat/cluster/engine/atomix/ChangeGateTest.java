@@ -14,7 +14,7 @@ class ChangeGateTest {
   }
 
   @Test
-  void theSecondChangeIsRefusedUntilTheFirstHasAnAnswer() {
+  void rejectsSecondChangeUntilFirstCompletes() {
     CompletableFuture<String> first = new CompletableFuture<>();
     CompletableFuture<String> passed = change(first);
     assertThat(change(new CompletableFuture<>())).isCompletedWithValue("refused");
@@ -24,7 +24,7 @@ class ChangeGateTest {
   }
 
   @Test
-  void aChangeThatFailsLetsTheNextOneThrough() {
+  void failedChangeReleasesGate() {
     assertThat(change(CompletableFuture.failedFuture(new IllegalStateException())))
         .isCompletedExceptionally();
     assertThatThrownBy(

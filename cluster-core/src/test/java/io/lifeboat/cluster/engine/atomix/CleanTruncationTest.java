@@ -27,7 +27,7 @@ class CleanTruncationTest {
   @TempDir Path directory;
 
   @Test
-  void theEngineHandsAnEntryThatWasTakenAwayToWhoeverApplies() {
+  void uncleanTruncationExposesRemovedEntryToApplier() {
     try (JournalModel journal = new JournalModel(directory)) {
       RaftLogReader applier = applied(journal);
       journal.truncateUncleanly(2);
@@ -36,7 +36,7 @@ class CleanTruncationTest {
   }
 
   @Test
-  void aCleanTruncationLeavesNothingToHandOver() throws Exception {
+  void cleanTruncationHidesRemovedEntryFromApplier() throws Exception {
     try (JournalModel journal = new JournalModel(directory)) {
       RaftLogReader applier = applied(journal);
       journal.truncate(2);
@@ -45,7 +45,7 @@ class CleanTruncationTest {
   }
 
   @Test
-  void aLogThatWasCutUncleanlyGrowsByItselfWhenItIsOpenedAgain() {
+  void uncleanlyTruncatedEntriesReappearOnReopen() {
     try (JournalModel journal = new JournalModel(directory)) {
       applied(journal);
       journal.truncateUncleanly(2);
@@ -56,7 +56,7 @@ class CleanTruncationTest {
   }
 
   @Test
-  void aLogThatWasCutCleanlyStaysAsItIs() throws Exception {
+  void cleanlyTruncatedLogIsUnchangedOnReopen() throws Exception {
     try (JournalModel journal = new JournalModel(directory)) {
       applied(journal);
       journal.truncate(2);
@@ -91,7 +91,7 @@ class CleanTruncationTest {
   }
 
   @Test
-  void whatALeaderWroteInVainIsReplacedWithoutATrace() throws Exception {
+  void uncommittedEntriesOfOldLeaderAreFullyReplaced() throws Exception {
     ClusterConfig config = ClusterConfig.defaults(20_261_123).withSize(3).withSegmentKb(64);
     try (GrowingCluster cluster = new GrowingCluster(config, directory)) {
       cluster.startVoters();

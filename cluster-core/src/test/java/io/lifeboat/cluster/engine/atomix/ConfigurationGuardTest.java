@@ -50,7 +50,7 @@ class ConfigurationGuardTest {
   }
 
   @Test
-  void uncommittedConfigurationSurvivesRestartAndIsRolledBackAfterIt() throws IOException {
+  void uncommittedConfigurationSurvivesRestartThenRollsBack() throws IOException {
     try (LoneFollower follower = new LoneFollower(directory)) {
       follower.accept(first.request(0, 0, 6, 5));
     }
@@ -64,7 +64,7 @@ class ConfigurationGuardTest {
   }
 
   @Test
-  void otherConfigurationAtSameIndexReplacesIt() throws IOException {
+  void conflictingConfigurationAtSameIndexReplacesExisting() throws IOException {
     LeaderLog other = new LeaderLog().fill(4).elected(2).voters("n1", "n2", "n3", "n4");
     try (LoneFollower follower = new LoneFollower(directory)) {
       follower.accept(first.request(0, 0, 6, 4));
@@ -76,7 +76,7 @@ class ConfigurationGuardTest {
   }
 
   @Test
-  void committedConfigurationIsStoredAlthoughNewerOneIsOpen() throws IOException {
+  void storesCommittedConfigurationWhileNewerIsPending() throws IOException {
     first.voters("n1", "n2", "n4");
     try (LoneFollower follower = new LoneFollower(directory)) {
       follower.accept(first.request(0, 0, 7, 6));
@@ -99,7 +99,7 @@ class ConfigurationGuardTest {
   }
 
   @Test
-  void voterIsLearnerAgainWhenItsPromotionIsRolledBack() throws IOException {
+  void voterRevertsToLearnerOnPromotionRollback() throws IOException {
     LeaderLog promoting = new LeaderLog().withSelfAs(RaftMember.Type.PROMOTABLE);
     promoting.withSelfAs(RaftMember.Type.ACTIVE);
     LeaderLog next = new LeaderLog().withSelfAs(RaftMember.Type.PROMOTABLE).elected(2);
@@ -115,8 +115,7 @@ class ConfigurationGuardTest {
 
   @ParameterizedTest
   @CsvSource({"true, FOLLOWER", "false, LEADER"})
-  void staleLeaderStepsDownWhenItGetsConfigurationOfLaterTerm(boolean guarded, Role role)
-      throws IOException {
+  void staleLeaderStepsDownOnLaterTermConfiguration(boolean guarded, Role role) throws IOException {
     SwitchName[] off =
         guarded ? new SwitchName[0] : new SwitchName[] {SwitchName.CONFIGURATION_GUARD};
     LeaderLog alone = new LeaderLog().voters("n2");

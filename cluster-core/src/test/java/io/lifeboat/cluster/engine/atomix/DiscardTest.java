@@ -35,7 +35,7 @@ class DiscardTest {
   }
 
   @Test
-  void noTaskRunsOnTheClosedLogAndNoRequestStaysOpen() throws Exception {
+  void skipsTasksAndFailsRequestsAfterLogCloses() throws Exception {
     AtomicInteger foundClosed = new AtomicInteger();
     GuardedContext engine;
     CompletableFuture<Void> request;

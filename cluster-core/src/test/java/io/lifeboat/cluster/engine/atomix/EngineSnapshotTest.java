@@ -43,7 +43,7 @@ class EngineSnapshotTest {
   @TempDir Path other;
 
   @Test
-  void bareEngineDeletesSnapshotThatItHasReceivedAndTaken() throws IOException {
+  void bareEngineDeletesSnapshotBothReceivedAndTaken() throws IOException {
     LeaderLog leader = new LeaderLog().fill(200);
     SnapshotImage snapshot = LoneFollower.snapshotOf(leader, 200, other);
     EngineHandlers handlers = new EngineHandlers();

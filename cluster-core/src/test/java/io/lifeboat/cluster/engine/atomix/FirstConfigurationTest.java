@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FirstConfigurationTest {
   @Test
-  void isSetOnlyOnTheRaftThread(@TempDir Path data) throws IOException {
+  void isSetOnlyOnRaftThread(@TempDir Path data) throws IOException {
     Path stored = data.resolve("n1/n1.conf");
     try (GatedCluster cluster =
         new GatedCluster(ClusterConfig.defaults(7).withSize(1), data, () -> true)) {

@@ -41,7 +41,7 @@ class IndexedLogTest {
   /** Each entry has its index as its term. */
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void readerKeepsItsPlaceWhileLogChanges(long seed) throws IOException {
+  void readerKeepsPositionWhileLogChanges(long seed) throws IOException {
     Random random = new Random(seed);
     try (JournalModel journal = new JournalModel(directory)) {
       IndexedLog log = new IndexedLog(journal.log(), directory, false);

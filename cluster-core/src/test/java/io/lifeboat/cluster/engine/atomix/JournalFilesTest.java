@@ -27,7 +27,7 @@ class JournalFilesTest {
   @TempDir Path directory;
 
   @Test
-  void saysInWordsWhatEachEntryIs() {
+  void describesEachEntryType() {
     try (JournalModel journal = new JournalModel(directory)) {
       journal.initialize(3);
       journal.put(3, "k7", "x".repeat(64));
@@ -72,7 +72,7 @@ class JournalFilesTest {
   }
 
   @Test
-  void readsWhatIsThereAndNothingElse() throws Exception {
+  void readsOnlyExistingEntries() throws Exception {
     try (JournalModel journal = new JournalModel(directory)) {
       for (int i = 1; i <= 500; i++) {
         journal.put(1, "k", "v".repeat(i % 50));
@@ -101,7 +101,7 @@ class JournalFilesTest {
   }
 
   @Test
-  void sizesAreThoseInTheJournal() {
+  void entrySizesMatchJournal() {
     try (JournalModel journal = new JournalModel(directory)) {
       journal.initialize(1);
       journal.put(1, "k", "v");

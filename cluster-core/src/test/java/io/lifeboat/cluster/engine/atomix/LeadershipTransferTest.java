@@ -30,13 +30,13 @@ class LeadershipTransferTest {
   }
 
   @Test
-  void aNodeThatHasTheWholeLogLeadsAtOnce() {
+  void transfersImmediatelyToUpToDateNode() {
     log.matchIndex = 10;
     assertThat(toN3()).isCompletedWithValue("stepped down");
   }
 
   @Test
-  void theNodeCatchesUpFirstAndWritesWaitOnlyWhenItIsNear() {
+  void pausesWritesOnlyWhenTargetIsNearlyCaughtUp() {
     log.matchIndex = 4;
     CompletableFuture<String> handedOver = toN3();
     log.lastIndex = 12;
@@ -55,7 +55,7 @@ class LeadershipTransferTest {
   }
 
   @Test
-  void aNodeThatDoesNotCatchUpDoesNotLeadAndWritesGoOn() {
+  void transferToLaggingNodeFailsAndWritesContinue() {
     log.matchIndex = 4;
     CompletableFuture<String> handedOver = toN3();
     log.passes(LIMIT.toMillis());
@@ -70,7 +70,7 @@ class LeadershipTransferTest {
   }
 
   @Test
-  void writesWaitForTheLimitAtMost() {
+  void pausedWritesResumeAfterTimeout() {
     log.matchIndex = 9;
     CompletableFuture<String> handedOver = toN3();
     log.lastIndex = 11;
@@ -86,7 +86,7 @@ class LeadershipTransferTest {
   }
 
   @Test
-  void whatIsNotCommittedIsNotHandedOver() {
+  void transferWaitsForUncommittedEntries() {
     log.matchIndex = 10;
     log.commitIndex = 9;
     CompletableFuture<String> handedOver = toN3();
@@ -98,7 +98,7 @@ class LeadershipTransferTest {
   }
 
   @Test
-  void onlyALeaderHandsOverToAVoterOnceAtATime() {
+  void rejectsConcurrentTransferNonLeaderAndNonVoter() {
     log.matchIndex = 4;
     CompletableFuture<String> first = toN3();
     assertThatThrownBy(toN3()::join).hasMessageContaining("hands over already");

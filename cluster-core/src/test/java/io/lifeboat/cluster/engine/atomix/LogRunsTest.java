@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class LogRunsTest {
   @Test
-  void anEmptyLogHasNoRuns() {
+  void emptyLogHasNoRuns() {
     assertThat(new LogRuns(4).runs()).isEmpty();
     assertThat(new LogRuns(4).lastIndex()).isZero();
   }
@@ -46,7 +46,7 @@ class LogRunsTest {
   }
 
   @Property
-  void isAlwaysWhatTheEntriesSay(
+  void runsAlwaysMatchLogEntries(
       @ForAll("steps") List<Step> steps, @ForAll @IntRange(min = 1, max = 40) int limit) {
     LogRuns all = new LogRuns(Integer.MAX_VALUE);
     LogRuns bounded = new LogRuns(limit);

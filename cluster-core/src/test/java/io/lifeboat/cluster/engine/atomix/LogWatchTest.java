@@ -27,7 +27,7 @@ class LogWatchTest {
   private final Facts facts = new Facts();
 
   @Test
-  void tellsTheShapeOnceAndThenWhenItChanges() {
+  void reportsShapeInitiallyAndOnChange() {
     try (JournalModel journal = new JournalModel(directory)) {
       LogWatch watch = watch(journal);
       watch.sample(0, 0);
@@ -53,7 +53,7 @@ class LogWatchTest {
   }
 
   @Test
-  void entriesTakenAwayAreToldEvenWhenTheTermsAreTheSameAfterwards() throws Exception {
+  void reportsTruncationEvenWhenTermsAreUnchanged() throws Exception {
     try (JournalModel journal = new JournalModel(directory)) {
       LogWatch watch = watch(journal);
       journal.initialize(1);
@@ -71,7 +71,7 @@ class LogWatchTest {
    * readers; a reader that has peeped at it goes on with it though another was written there.
    */
   @Test
-  void bytesOfTruncatedEntriesAreNotTakenForEntries() {
+  void ignoresLeftoverBytesOfTruncatedEntries() {
     try (JournalModel journal = new JournalModel(directory)) {
       LogWatch watch = watch(journal);
       journal.initialize(1);
@@ -98,7 +98,7 @@ class LogWatchTest {
   }
 
   @Test
-  void recordDamagedAfterItsAppendDoesNotChangeTheBlock() throws Exception {
+  void recordDamagedAfterAppendLeavesBlockUnchanged() throws Exception {
     try (JournalModel journal = new JournalModel(directory)) {
       LogWatch watch = watch(journal);
       for (int i = 0; i < LogBlocks.BLOCK; i++) {
@@ -114,7 +114,7 @@ class LogWatchTest {
   }
 
   @Test
-  void aWholeLogIsKnownAfterARestartAndItsLastBlocksAreDigestedAgain() {
+  void restartRebuildsShapeAndRehashesLastBlocks() {
     try (JournalModel journal = new JournalModel(directory)) {
       for (int term = 1; term <= 40; term++) {
         journal.initialize(term);
@@ -145,7 +145,7 @@ class LogWatchTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 4, 6, 8, 11, 12})
-  void isRightWhateverHappensToTheLog(long seed) throws Exception {
+  void staysAccurateUnderRandomLogOperations(long seed) throws Exception {
     Random random = new Random(seed);
     try (JournalModel journal = new JournalModel(directory)) {
       LogWatch watch = watch(journal);

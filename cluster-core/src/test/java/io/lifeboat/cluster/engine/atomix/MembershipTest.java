@@ -31,7 +31,7 @@ class MembershipTest {
   @TempDir Path data;
 
   @Test
-  void serversAreAddedAndTakenOutAndNoAcknowledgedWriteIsLost() throws Exception {
+  void addingAndRemovingServersLosesNoAcknowledgedWrite() throws Exception {
     try (GrowingCluster cluster = cluster()) {
       cluster.startVoters();
       NodeId leader = cluster.leader();
@@ -67,7 +67,7 @@ class MembershipTest {
   }
 
   @Test
-  void theQuorumIsThatOfTheNewConfiguration() throws Exception {
+  void quorumFollowsNewConfiguration() throws Exception {
     try (GrowingCluster cluster = cluster()) {
       cluster.startVoters();
       NodeId leader = cluster.leader();
@@ -83,7 +83,7 @@ class MembershipTest {
   }
 
   @Test
-  void onlyTheLeaderTakesOutMembersAndNeverTheLastVoter() throws Exception {
+  void onlyLeaderRemovesMembersAndNeverLastVoter() throws Exception {
     try (GrowingCluster cluster = cluster()) {
       cluster.startVoters();
       NodeId leader = cluster.leader();
@@ -102,7 +102,7 @@ class MembershipTest {
   }
 
   @Test
-  void anAddedServerStartsAgainWithTheConfigurationItStored() throws Exception {
+  void addedServerRestartsWithStoredConfiguration() throws Exception {
     List<Member> four =
         Stream.of(1, 2, 3, 4).map(n -> new Member(NodeId.of(n), MemberType.VOTER)).toList();
     try (GrowingCluster cluster = cluster()) {

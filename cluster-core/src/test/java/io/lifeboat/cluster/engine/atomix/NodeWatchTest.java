@@ -30,7 +30,7 @@ class NodeWatchTest {
   @TempDir Path data;
 
   @Test
-  void nodesTellTheirLogsTheirLeaderAndTheirConfiguration() throws Exception {
+  void nodesReportLogLeaderAndConfiguration() throws Exception {
     try (GatedCluster cluster = cluster()) {
       cluster.startAll();
       Fact.LeaderReady leader = cluster.awaitLeader();
@@ -67,7 +67,7 @@ class NodeWatchTest {
   }
 
   @Test
-  void aLeaderThatStepsDownKeepsItsTermAndItsVoteAndOthersElectAgain() throws Exception {
+  void stepDownKeepsTermAndVoteAndTriggersElection() throws Exception {
     try (GatedCluster cluster = cluster()) {
       cluster.startAll();
       Fact.LeaderReady first = cluster.awaitLeader();
@@ -97,7 +97,7 @@ class NodeWatchTest {
   }
 
   @Test
-  void aFollowerThatStandsDeposesALivingLeader() throws Exception {
+  void campaigningFollowerDeposesLiveLeader() throws Exception {
     try (GatedCluster cluster = cluster()) {
       cluster.startAll();
       Fact.LeaderReady first = cluster.awaitLeader();

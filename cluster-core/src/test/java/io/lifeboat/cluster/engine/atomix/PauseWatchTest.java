@@ -28,14 +28,14 @@ class PauseWatchTest implements PauseWatch.Follower {
   }
 
   @Test
-  void aLookThatIsALittleLateIsNoPause() {
+  void slightlyLateCheckDoesNotCountAsPause() {
     nextLookAfter(100);
     nextLookAfter(340);
     assertThat(woundUp).isZero();
   }
 
   @Test
-  void aPauseIsGivenBack() {
+  void pauseResetsElectionTimer() {
     nextLookAfter(100);
     nextLookAfter(1_200);
     assertThat(woundUp).isEqualTo(1);
@@ -44,7 +44,7 @@ class PauseWatchTest implements PauseWatch.Follower {
   }
 
   @Test
-  void aLeaderThatIsNotHeardAgainIsGivenTimeOnce() {
+  void silentLeaderGetsOnlyOneGracePeriod() {
     nextLookAfter(1_200);
     nextLookAfter(1_200);
     assertThat(woundUp).isEqualTo(1);

@@ -31,12 +31,12 @@ class PreVoteOrderTest {
   }
 
   @Test
-  void aNodeThatAsksAloneGoesOn() {
+  void soleCandidateProceeds() {
     assertThat(order.givesWay(asks(N2, 3, 10))).isFalse();
   }
 
   @Test
-  void ofEqualLogsTheLowestNameGoesOnIfBothHaveAsked() {
+  void lowestNameBreaksTieBetweenEqualLogs() {
     assertThat(order.givesWay(asks(N2, 3, 10))).isFalse();
     order.otherAsks(asks(N3, 3, 10));
     assertThat(order.givesWay(asks(N2, 3, 10))).isFalse();
@@ -45,7 +45,7 @@ class PreVoteOrderTest {
   }
 
   @Test
-  void aNodeThatHasNotAskedYetLeavesItToOneThatHas() {
+  void yieldsToNodeThatPolledFirst() {
     order.otherAsks(asks(N3, 3, 10));
     assertThat(order.givesWay(asks(N2, 3, 10))).isTrue();
     after(500);
@@ -53,7 +53,7 @@ class PreVoteOrderTest {
   }
 
   @Test
-  void theMoreCompleteLogGoesOn() {
+  void candidateWithMoreCompleteLogProceeds() {
     order.otherAsks(asks(N1, 3, 9));
     assertThat(order.givesWay(asks(N2, 3, 10))).isFalse();
     order.otherAsks(asks(N1, 2, 90));
@@ -63,7 +63,7 @@ class PreVoteOrderTest {
   }
 
   @Test
-  void aNodeThatRefusedItsVoteDoesNotDeposeTheNewLeader() {
+  void nodeThatRefusedVoteDoesNotDeposeNewLeader() {
     order.otherStands(NodeId.of(N3));
     after(100);
     assertThat(order.givesWay(asks(N2, 3, 10))).isTrue();
@@ -73,7 +73,7 @@ class PreVoteOrderTest {
   }
 
   @Test
-  void aLateAnswerDoesNotMakeAllOfThemGiveWay() {
+  void lateResponseDoesNotMakeAllCandidatesYield() {
     assertThat(order.givesWay(asks(N2, 3, 10))).isFalse();
     after(200);
     order.otherAsks(asks(N3, 3, 10));
@@ -82,14 +82,14 @@ class PreVoteOrderTest {
   }
 
   @Test
-  void allRequestsOfARoundHaveOneResult() {
+  void requestsInSameRoundShareOneResult() {
     order.otherAsks(asks(N1, 3, 10));
     assertThat(order.givesWay(asks(N2, 3, 10))).isTrue();
     assertThat(order.givesWay(asks(N2, 3, 10))).isTrue();
   }
 
   @Test
-  void aNodeThatDidNotWinKeepsNobodyFromStandingAgain() {
+  void failedCandidateDoesNotBlockOthers() {
     order.otherAsks(asks(N1, 3, 10));
     assertThat(order.givesWay(asks(N2, 3, 10))).isTrue();
     after(500);
@@ -101,14 +101,14 @@ class PreVoteOrderTest {
   }
 
   @Test
-  void anOldRequestDoesNotCount() {
+  void ignoresExpiredRequest() {
     order.otherAsks(asks(N1, 3, 10));
     after(250);
     assertThat(order.givesWay(asks(N2, 3, 10))).isFalse();
   }
 
   @Test
-  void aRequestOfAnEarlierTermDoesNotCount() {
+  void ignoresRequestFromEarlierTerm() {
     order.otherAsks(
         PollRequest.builder()
             .withTerm(3)

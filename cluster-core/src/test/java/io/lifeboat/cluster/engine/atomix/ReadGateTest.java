@@ -63,7 +63,7 @@ class ReadGateTest {
   }
 
   @Test
-  void aNewLeaderAnswersOnceTheFirstEntryOfItsTermIsApplied() {
+  void newLeaderServesReadsAfterApplyingFirstEntry() {
     cluster.commitIndex = 7;
     cluster.appliedIndex = 7;
     gate.leads(5, 10);
@@ -80,7 +80,7 @@ class ReadGateTest {
   }
 
   @Test
-  void whatWasCommittedWhenTheReadArrivedIsAppliedFirst() {
+  void readWaitsUntilCommittedEntriesAreApplied() {
     isReady(gate, cluster);
     cluster.commitIndex = 12;
     CompletableFuture<QueryResponse> read = read();
@@ -92,7 +92,7 @@ class ReadGateTest {
   }
 
   @Test
-  void aReadThatArrivesDuringARoundWaitsForTheNextOneAndSharesIt() {
+  void readsArrivingMidRoundShareNextRound() {
     isReady(gate, cluster);
     CompletableFuture<QueryResponse> first = read();
     List<Heartbeat> firstRound = cluster.sent();
@@ -109,7 +109,7 @@ class ReadGateTest {
   }
 
   @Test
-  void onlyAsManyVotersAreAskedAsAMajorityNeedsUntilAnAnswerIsLate() {
+  void contactsMinimalQuorumUntilResponseIsLate() {
     cluster.voters.addAll(List.of(N4, N5));
     isReady(gate, cluster);
     CompletableFuture<QueryResponse> read = read();
@@ -131,7 +131,7 @@ class ReadGateTest {
   }
 
   @Test
-  void aDeposedLeaderThatHasNotNoticedRefuses() {
+  void staleLeaderRejectsReads() {
     isReady(gate, cluster);
     CompletableFuture<QueryResponse> read = read();
     cluster.sent().forEach(heartbeat -> heartbeat.answer().complete(false));
@@ -146,7 +146,7 @@ class ReadGateTest {
   }
 
   @Test
-  void aNodeThatDoesNotLeadRefusesAndSoDoesOneThatStopsLeading() {
+  void rejectsReadsOnNonLeaderAndAfterStepDown() {
     assertThat(value(read())).isNull();
     isReady(gate, cluster);
     CompletableFuture<QueryResponse> waiting = read();
@@ -162,7 +162,7 @@ class ReadGateTest {
   }
 
   @Test
-  void aReadThatWaitsForItsEntriesIsRefusedWhenTheTermEnds() {
+  void rejectsReadAwaitingApplyWhenTermEnds() {
     cluster.commitIndex = 7;
     gate.leads(5, 10);
     CompletableFuture<QueryResponse> read = read();
@@ -175,7 +175,7 @@ class ReadGateTest {
   }
 
   @Test
-  void aLeaderThatWasFrozenAsksAfterItsThaw() {
+  void frozenLeaderReconfirmsLeadershipAfterThaw() {
     isReady(gate, cluster);
     CompletableFuture<QueryResponse> before = read();
     List<Heartbeat> sentBefore = cluster.sent();
@@ -190,7 +190,7 @@ class ReadGateTest {
   }
 
   @Test
-  void onlyVotersCount() {
+  void onlyVotersCountTowardQuorum() {
     cluster.voters.remove(N1);
     cluster.voters.add(N4);
     isReady(gate, cluster);
@@ -204,7 +204,7 @@ class ReadGateTest {
   }
 
   @Test
-  void aSingleVoterNeedsNobody() {
+  void singleVoterServesReadsWithoutHeartbeats() {
     cluster.voters.removeAll(List.of(N2, N3));
     isReady(gate, cluster);
     assertThat(value(read())).isEqualTo(10);
@@ -216,7 +216,7 @@ class ReadGateTest {
    * with entry 10; with the gate the read is refused.
    */
   @Test
-  void withoutTheGateAnAcknowledgedWriteIsMissed() {
+  void ungatedReadMissesAcknowledgedWrite() {
     isReady(gate, cluster);
     long acknowledged = 11;
     Supplier<CompletableFuture<QueryResponse>> engineAlone = this::state;

@@ -20,7 +20,7 @@ class RepeatedHeartbeatsTest {
   private final RepeatedHeartbeats repeated = new RepeatedHeartbeats(100, () -> nowMs);
 
   @Test
-  void aHeartbeatThatFollowsItsAnswerIsAnsweredOnce() {
+  void reusesResponseOnceForDuplicateHeartbeat() {
     AppendResponse response = accepted(5, 40);
     repeated.answered(N2, heartbeat(5, 40, 39), nowMs, response);
     nowMs += 2;
@@ -29,20 +29,20 @@ class RepeatedHeartbeatsTest {
   }
 
   @Test
-  void theNextHeartbeatIsSent() {
+  void sendsNextScheduledHeartbeat() {
     repeated.answered(N2, heartbeat(5, 40, 39), nowMs, accepted(5, 40));
     nowMs += 100;
     assertThat(repeated.answer(N2, heartbeat(5, 40, 39))).isNull();
   }
 
   @Test
-  void inTheSameMillisecondItIsSentBecauseTheEngineWouldAskAgain() {
+  void sendsDuplicateHeartbeatWithinSameMillisecond() {
     repeated.answered(N2, heartbeat(5, 40, 39), nowMs, accepted(5, 40));
     assertThat(repeated.answer(N2, heartbeat(5, 40, 39))).isNull();
   }
 
   @Test
-  void whatSaysSomethingNewIsSent() {
+  void sendsRequestsWithNewInformation() {
     for (AppendRequest news :
         List.of(
             heartbeat(5, 40, 40),
@@ -57,7 +57,7 @@ class RepeatedHeartbeatsTest {
   }
 
   @Test
-  void aFollowerThatRefusedOrDidNotAnswerIsAskedAgain() {
+  void resendsAfterRejectionOrMissingResponse() {
     repeated.answered(N2, heartbeat(5, 40, 39), nowMs, accepted(5, 40));
     repeated.answered(N2, heartbeat(5, 40, 39), nowMs, response(6, 40, false));
     nowMs += 2;

@@ -23,7 +23,7 @@ class SessionRegistryTest {
   @TempDir Path root;
 
   @Test
-  void loadingSnapshotDoesNotCountThroughCoveredEntries() throws IOException {
+  void loadingSnapshotDoesNotIterateOverCoveredEntries() throws IOException {
     SnapshotImage young =
         LoneFollower.snapshotOf(new LeaderLog().fill(300), 300, root.resolve("leader"));
     byte[] content = young.content().clone();

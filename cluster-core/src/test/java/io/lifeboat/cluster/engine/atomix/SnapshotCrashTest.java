@@ -99,7 +99,7 @@ class SnapshotCrashTest {
   }
 
   @Test
-  void deletingSegmentsBeforeSnapshotIsCompleteWouldBeFound() throws IOException {
+  void detectsSegmentsDeletedBeforeSnapshotCompletes() throws IOException {
     stages.add(nodeWithSnapshotAndLogUpTo400());
     deleteSegmentsBefore(300);
 

@@ -70,7 +70,7 @@ class SnapshotReceiverTest {
   }
 
   @Test
-  void partsOfTwoLeadersAreNotJoined() throws IOException {
+  void partsFromDifferentLeadersAreNotMerged() throws IOException {
     try (LoneFollower follower = new LoneFollower(directory)) {
       List<InstallRequest> ofNext = LoneFollower.parts(snapshot, 3);
       assertThat(follower.installs(LoneFollower.parts(snapshot, 2).subList(0, 1))).isTrue();
@@ -82,7 +82,7 @@ class SnapshotReceiverTest {
   }
 
   @Test
-  void candidateThatLacksEntriesOfSnapshotGetsNoVote() throws IOException {
+  void deniesVoteToCandidateBehindSnapshot() throws IOException {
     try (LoneFollower follower = new LoneFollower(directory)) {
       assertThat(follower.installs(LoneFollower.parts(snapshot, 2))).isTrue();
       assertThat(follower.report().lastLogIndex()).isZero();

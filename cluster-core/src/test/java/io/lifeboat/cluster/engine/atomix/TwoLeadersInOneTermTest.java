@@ -35,7 +35,7 @@ class TwoLeadersInOneTermTest {
   @TempDir Path data;
 
   @Test
-  void theBareEngineElectsTwoLeadersInOneTerm() throws Exception {
+  void bareEngineElectsTwoLeadersInOneTerm() throws Exception {
     try (GatedCluster cluster = new GatedCluster(CONFIG, data, () -> false)) {
       MessageGate.Held preVote = electTheFirst(cluster);
       cluster.awaitNoLeaderKnownTo(VOTER);
@@ -49,7 +49,7 @@ class TwoLeadersInOneTermTest {
   }
 
   @Test
-  void theVoteGuardRefusesTheSecondWhichWinsTheNextTerm() throws Exception {
+  void voteGuardRejectsSecondCandidateUntilNextTerm() throws Exception {
     try (GatedCluster cluster = new GatedCluster(CONFIG, data, () -> true)) {
       MessageGate.Held preVote = electTheFirst(cluster);
       cluster.awaitNoLeaderKnownTo(VOTER);
@@ -61,7 +61,7 @@ class TwoLeadersInOneTermTest {
   }
 
   @Test
-  void theBareEngineForgetsItsVoteForGoodWhenItHasLearnedOfALeader() throws Exception {
+  void bareEnginePermanentlyForgetsVoteAfterDiscoveringLeader() throws Exception {
     try (GatedCluster cluster = new GatedCluster(CONFIG, data, () -> false)) {
       MessageGate.Held preVote = electTheFirst(cluster);
       restartTheVoter(cluster);
@@ -72,7 +72,7 @@ class TwoLeadersInOneTermTest {
   }
 
   @Test
-  void theVoteGuardKeepsThePromiseOverARestart() throws Exception {
+  void voteGuardKeepsVoteAcrossRestart() throws Exception {
     try (GatedCluster cluster = new GatedCluster(CONFIG, data, () -> true)) {
       MessageGate.Held preVote = electTheFirst(cluster);
       restartTheVoter(cluster);
@@ -88,7 +88,7 @@ class TwoLeadersInOneTermTest {
    * kept in the dark, the other takes over and is heard of once; then the first stands too.
    */
   @Test
-  void anEstablishedClusterIsBroughtToItByHoldingMessages() throws Exception {
+  void delayedMessagesCauseTwoLeadersInEstablishedCluster() throws Exception {
     try (GatedCluster cluster = new GatedCluster(CONFIG, data, () -> false)) {
       MessageGate gate = cluster.gate;
       gate.passAllOthers();

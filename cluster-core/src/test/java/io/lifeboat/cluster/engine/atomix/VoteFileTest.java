@@ -27,13 +27,13 @@ class VoteFileTest {
   }
 
   @Test
-  void aNodeThatNeverVotedHasNone() throws IOException {
+  void returnsEmptyBeforeFirstVote() throws IOException {
     assertThat(file.read()).isEmpty();
     assertThat(VoteFile.of(N1, directory.resolve("not-there-yet")).read()).isEmpty();
   }
 
   @Test
-  void theLastPromiseIsKeptInWordsAPersonCanRead() throws IOException {
+  void storesLatestVoteAsReadableText() throws IOException {
     file.write(new VotePromise(17, N1));
     file.write(PROMISE);
     assertThat(file.read()).contains(PROMISE);
@@ -41,7 +41,7 @@ class VoteFileTest {
   }
 
   @Test
-  void everyFlippedBitIsFound() throws IOException {
+  void detectsEveryFlippedBit() throws IOException {
     file.write(PROMISE);
     byte[] sound = Files.readAllBytes(bytes);
     for (int bit = 0; bit < sound.length * 8; bit++) {
@@ -52,7 +52,7 @@ class VoteFileTest {
   }
 
   @Test
-  void everyMissingOrAddedByteIsFound() throws IOException {
+  void detectsEveryMissingOrAddedByte() throws IOException {
     file.write(PROMISE);
     byte[] sound = Files.readAllBytes(bytes);
     for (int length = 0; length <= sound.length + 1; length++) {
@@ -71,7 +71,7 @@ class VoteFileTest {
   }
 
   @Test
-  void aCrashWhileWritingLeavesTheOldPromise() throws IOException {
+  void crashDuringWriteKeepsPreviousVote() throws IOException {
     file.write(PROMISE);
     Files.writeString(directory.resolve("n1.vote.next"), "lifeboat-vote 1\nterm 1");
     assertThat(file.read()).contains(PROMISE);

@@ -35,7 +35,7 @@ class VoteGuardTest {
   private final Facts facts = new Facts();
 
   @Test
-  void theSecondCandidateOfATermIsRefusedAndItIsSaidWhy() throws Exception {
+  void rejectsSecondCandidateInTermAndReportsReason() throws Exception {
     VoteGuard guard = open(0);
     assertThat(asks(guard, N2, 5)).isTrue();
     assertThat(asks(guard, N2, 5)).as("the same may ask again").isTrue();
@@ -47,7 +47,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void whatTheEngineRefusesStaysRefusedAndIsNotKept() throws Exception {
+  void passesEngineRejectionThroughWithoutRecordingVote() throws Exception {
     VoteGuard guard = open(0);
     assertThat(
             guard
@@ -59,7 +59,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void aCandidateHasVotedForItself() throws Exception {
+  void candidacyCountsAsSelfVote() throws Exception {
     VoteGuard guard = open(0);
     assertThat(stands(guard, 5).get(60, TimeUnit.SECONDS)).isEqualTo(response(5, true));
     assertThat(asks(guard, N2, 5)).isFalse();
@@ -72,7 +72,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void theNextLifeKeepsThePromiseOfTheOneBefore() throws Exception {
+  void voteSurvivesRestart() throws Exception {
     assertThat(asks(open(0), N2, 5)).isTrue();
     VoteGuard next = open(5);
     assertThat(asks(next, N3, 5)).isFalse();
@@ -81,7 +81,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void anEngineThatHasFallenBehindIsToldTheTermItHadReached() throws Exception {
+  void restoresStoredTermWhenEngineIsBehind() throws Exception {
     assertThat(asks(open(0), N2, 5)).isTrue();
     VoteGuard next = VoteGuard.open(N1, directory, on::get, facts);
     assertThat(next.meet(3)).isEqualTo(5);
@@ -90,7 +90,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void inATermItsFileDoesNotKnowNobodyGetsAVote() throws Exception {
+  void deniesVotesInTermUnknownToVoteFile() throws Exception {
     assertThat(asks(open(0), N2, 5)).isTrue();
     VoteGuard olderThanTheEngine = open(8);
     assertThat(asks(olderThanTheEngine, N2, 5)).isFalse();
@@ -101,7 +101,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void switchedOffItRefusesNobodyAndForgetsNothing() throws Exception {
+  void disabledGuardAllowsVotesButStillRecordsThem() throws Exception {
     on.set(false);
     VoteGuard guard = open(0);
     assertThat(asks(guard, N2, 5)).isTrue();
@@ -117,7 +117,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void aVoteThatCannotBeWrittenIsNotGiven() throws Exception {
+  void deniesVoteWhenWriteFails() throws Exception {
     VoteGuard guard = open(0);
     Files.delete(directory);
     assertThat(asks(guard, N2, 5)).isFalse();
@@ -132,7 +132,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void aDamagedFileIsNeverTakenForNone() throws Exception {
+  void damagedFileIsNeverTreatedAsMissing() throws Exception {
     assertThat(asks(open(0), N2, 5)).isTrue();
     Files.writeString(directory.resolve("n1.vote"), "");
     on.set(false);
@@ -140,7 +140,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void aLifeThatHasEndedVotesForNobody() throws Exception {
+  void closedGuardDeniesVotes() throws Exception {
     VoteGuard guard = open(0);
     guard.close();
     assertThat(asks(guard, N2, 5)).isFalse();

@@ -22,7 +22,7 @@ class VotePromiseTest {
     "4,   , 4, n1, false",
     "4,   , 5, n1, true",
   })
-  void oneVoteATermFirstComeFirstServed(
+  void permitsOnlyFirstCandidatePerTerm(
       long term, @Nullable String candidate, long askedTerm, String asker, boolean permitted) {
     VotePromise promise = new VotePromise(term, candidate == null ? null : new NodeId(candidate));
     assertThat(promise.permits(askedTerm, new NodeId(asker))).isEqualTo(permitted);

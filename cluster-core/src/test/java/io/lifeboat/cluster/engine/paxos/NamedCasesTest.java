@@ -40,7 +40,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void aClientWhoseRequestIsNotAnsweredCanGiveUp() {
+  void clientCanAbandonUnansweredRequest() {
     Simulation cluster = new Simulation(3, 1, 1);
     cluster.partition();
     cluster.client(1).write("k", "v", cluster.now());
@@ -52,7 +52,7 @@ class NamedCasesTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.2})
-  void oneClientAfterAnotherOperation(double loss) {
+  void singleClientRunsSequentialOperations(double loss) {
     Simulation cluster = new Simulation(3, 1, 2);
     cluster.lose(loss);
     SimulatedClient client = cluster.client(1);
@@ -68,7 +68,7 @@ class NamedCasesTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.2})
-  void whatOneClientWroteTheNextOneReads(double loss) {
+  void clientReadsLatestWriteOfOtherClients(double loss) {
     Simulation cluster = new Simulation(5, 3, 3);
     cluster.lose(loss);
     cluster.client(1).write("k", "one", cluster.now());
@@ -81,7 +81,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void aMajorityGoesOnAlone() {
+  void majorityPartitionMakesProgress() {
     Simulation cluster = new Simulation(5, 1, 4);
     cluster.partition(1, 2, 3);
     cluster.client(1).write("k", "v", cluster.now());
@@ -89,7 +89,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void aMinorityDecidesNothingUntilItIsOneAgain() {
+  void minorityDecidesNothingUntilHealed() {
     Simulation cluster = new Simulation(5, 2, 5);
     cluster.partition(1, 2);
     cluster.client(1).write("k", "v", cluster.now());
@@ -104,7 +104,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void aNodeThatChangesSidesTakesTheDecreesAlong() {
+  void nodeCarriesDecreesIntoNewMajority() {
     Simulation cluster = new Simulation(5, 2, 6);
     cluster.partition(1, 2, 3);
     cluster.client(1).write("k", "v", cluster.now());
@@ -117,7 +117,7 @@ class NamedCasesTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.2})
-  void clientsThatReadAfterAllHaveWrittenReadTheSame(double loss) {
+  void clientsReadSameValueAfterConcurrentWrites(double loss) {
     Simulation cluster = new Simulation(3, 15, 7);
     cluster.lose(loss);
     for (int round = 0; round < 5; round++) {
@@ -135,7 +135,7 @@ class NamedCasesTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.2})
-  void eachOfManyWritesToOneKeyCountsOnce(double loss) {
+  void concurrentWritesToOneKeyApplyExactlyOnce(double loss) {
     Simulation cluster = new Simulation(3, 25, 8);
     cluster.lose(loss);
     for (int round = 0; round < 5; round++) {
@@ -155,7 +155,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void aDecreeTakesOneRoundOfMessages() {
+  void decreeTakesOneRoundTrip() {
     Simulation cluster = new Simulation(5, 1, 9);
     cluster.calm(30);
     long before = cluster.sent();
@@ -168,7 +168,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void aNodeThatMissedForgottenDecreesGetsTheState() {
+  void nodeMissingCompactedDecreesReceivesSnapshot() {
     Simulation cluster = new Simulation(3, 1, 10);
     cluster.partition(1, 2);
     for (int i = 0; i < 40; i++) {
@@ -185,13 +185,13 @@ class NamedCasesTest {
   }
 
   @Test
-  void clientsHardlyNoticeAPartitionThatLeavesAMajority() {
+  void partitionWithMajorityBarelyDelaysClients() {
     assertTrue(longestWait(16, 0, 1) <= 60);
   }
 
   @ParameterizedTest
   @ValueSource(doubles = {0, 0.2})
-  void clientsGoOnWhileThePartitionChangesAllTheTime(double loss) {
+  void clientsMakeProgressUnderShiftingPartitions(double loss) {
     assertTrue(longestWait(17, loss, 6) <= 150);
   }
 
@@ -227,7 +227,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void theSecondWriteSeesTheFirstInEveryOtherMajority() {
+  void secondWriteSeesFirstInEveryOtherMajority() {
     for (int other = 1; other <= 2; other++) {
       Simulation cluster = new Simulation(3, 2, 20 + other);
       cluster.partition(1, 2);
@@ -245,7 +245,7 @@ class NamedCasesTest {
    * one's, and must take that of the higher ballot over: it is decided.
    */
   @Test
-  void aLaterLeaderKeepsWhatAnEarlierOneHadDecided() {
+  void newLeaderPreservesEarlierDecisions() {
     Simulation cluster = new Simulation(5, 2, 23);
     lead(cluster, 4);
     cluster.partition(3, 4);
@@ -273,7 +273,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void oneNodeAloneDecidesAtOnce() {
+  void singleNodeDecidesWithoutMessages() {
     Simulation cluster = new Simulation(1, 10, 26);
     for (int round = 0; round < 30; round++) {
       cluster.clients().forEach(each -> each.write("k", "v" + each.id, cluster.now()));
@@ -289,7 +289,7 @@ class NamedCasesTest {
   // Ours
 
   @Test
-  void aNodeThatWasCutOffDoesNotOverthrowTheLeader() {
+  void isolatedNodeDoesNotDeposeLeaderAfterHeal() {
     Simulation cluster = new Simulation(5, 1, 30);
     lead(cluster, 1);
     cluster.partition(1, 2, 3, 4);
@@ -300,7 +300,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void aLeaderWithoutAMajorityStopsLeading() {
+  void leaderWithoutMajorityStepsDown() {
     Simulation cluster = new Simulation(5, 1, 31);
     lead(cluster, 1);
     cluster.partition(1, 2);
@@ -310,7 +310,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void aDuelOfTwoProposersEnds() {
+  void duelingProposersEventuallyDecide() {
     Simulation cluster = new Simulation(5, 1, 32);
     for (int round = 0; round < 20; round++) {
       cluster.server(1).running().stand();
@@ -323,7 +323,7 @@ class NamedCasesTest {
   }
 
   @Test
-  void aHoleIsFilledWithNothing() {
+  void fillsLogGapWithNoOp() {
     Simulation cluster = new Simulation(3, 2, 33);
     lead(cluster, 1);
     PaxosNode second = cluster.server(2).running();

@@ -38,7 +38,7 @@ class PaxosCodecTest {
 
   @ParameterizedTest
   @MethodSource("messages")
-  void aMessageArrivesAsItWasSent(PaxosMessage message) {
+  void roundTripsMessageAndRejectsTruncatedBytes(PaxosMessage message) {
     byte[] bytes = PaxosCodec.write(message);
     assertEquals(message, PaxosCodec.readMessage(bytes));
     for (int length = 0; length < bytes.length; length++) {
@@ -48,7 +48,7 @@ class PaxosCodecTest {
   }
 
   @Test
-  void everyKindOfMessageIsTested() {
+  void samplesCoverEveryMessageType() {
     assertEquals(
         PaxosMessage.class.getPermittedSubclasses().length,
         messages().stream().map(Object::getClass).distinct().count());

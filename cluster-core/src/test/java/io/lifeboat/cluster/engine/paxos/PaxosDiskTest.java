@@ -65,7 +65,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void whatWasWrittenIsThereAfterACrash() throws IOException {
+  void writtenRecordsSurviveCrash() throws IOException {
     write(RECORDS);
     PaxosMemory memory = reopened();
     assertEquals(new Ballot(22), memory.promised());
@@ -92,7 +92,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void tornRecordAboveTheMarkIsCutAway() throws IOException {
+  void truncatesTornRecordBeyondMark() throws IOException {
     write(RECORDS.subList(0, 4));
     long before = Files.size(file);
     byte[] next = PaxosFile.frame(5, RECORDS.subList(4, 5)).array();
@@ -109,7 +109,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void tailOfZerosIsHarmless() throws IOException {
+  void toleratesTrailingZeros() throws IOException {
     write(RECORDS);
     appendBytes(new byte[4_096]);
     write(List.of(new DiskRecord.Promised(new Ballot(33))));
@@ -118,7 +118,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void acknowledgedRecordsThatAreCutOffOrZeroedAreFound() throws IOException {
+  void detectsTruncatedOrZeroedAcknowledgedRecords() throws IOException {
     write(List.of());
     int header = (int) Files.size(file);
     write(RECORDS);
@@ -132,7 +132,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void fileFromBeforeACompactionIsFound() throws IOException {
+  void detectsStaleFileFromBeforeCompaction() throws IOException {
     write(RECORDS);
     byte[] old = Files.readAllBytes(file);
     compact();
@@ -161,7 +161,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void damagedMarkIsFound() throws IOException {
+  void detectsDamagedMark() throws IOException {
     write(RECORDS);
     Files.write(directory.resolve("n2.mark"), new byte[] {1, 2, 3});
     assertRefused(FindingKind.BAD_SEALS);
@@ -169,7 +169,7 @@ class PaxosDiskTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyKindOfDamageIsFoundAndAWipeRemovesIt(FileDamage kind) throws IOException {
+  void everyDamageKindIsDetectedAndClearedByWipe(FileDamage kind) throws IOException {
     for (long seed = 1; seed <= 10; seed++) {
       PaxosDisk.wipe(directory, NODE, List.of(NodeId.of(3)));
       assertEquals(
@@ -190,7 +190,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void missingSnapshotIsNamed() throws IOException {
+  void corruptorReportsMissingSnapshot() throws IOException {
     write(RECORDS);
     DamageFiles command = new DamageFiles(NODE, FileDamage.CORRUPT_SNAPSHOT, 0, 1, false);
     assertEquals(
@@ -200,7 +200,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void withoutTheScanDamageEndsTheFile() throws IOException {
+  void truncatesAtDamageWhenScanIsSkipped() throws IOException {
     write(RECORDS);
     PaxosCorruptor.inflict(
         directory, new DamageFiles(NODE, FileDamage.FLIP_BITS, 2, 1, false), 0, 1);
@@ -213,7 +213,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void recordThatARunningNodeIsWritingIsNoFinding() throws IOException {
+  void scanIgnoresPartialRecordOnRunningNode() throws IOException {
     write(RECORDS);
     appendBytes(Arrays.copyOf(PaxosFile.frame(6, RECORDS).array(), 25));
     assertEquals(
@@ -240,7 +240,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void firstFormatOpensAndGetsAMark() throws IOException {
+  void opensLegacyFormatAndAddsMark() throws IOException {
     Files.write(file, firstFormat());
     appendBytes(new byte[100]);
     assertFalse(scan().sealed());
@@ -252,13 +252,13 @@ class PaxosDiskTest {
   }
 
   @Test
-  void cutRecordWithoutAMarkMayHaveBeenAcknowledged() throws IOException {
+  void rejectsTruncatedRecordWithoutMark() throws IOException {
     Files.write(file, Arrays.copyOf(firstFormat(), firstFormat().length - 1));
     assertRefused(FindingKind.MISSING_TAIL);
   }
 
   @Test
-  void everyChangedByteIsFound() throws IOException {
+  void detectsEveryChangedByte() throws IOException {
     write(RECORDS);
     byte[] whole = Files.readAllBytes(file);
     for (int at = 0; at < whole.length; at++) {
@@ -270,7 +270,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void aShorterFileSaysTheSame() throws IOException {
+  void compactionPreservesState() throws IOException {
     Bytes state = Bytes.of(new byte[] {9});
     try (PaxosDisk disk = PaxosDisk.open(directory, NODE, false, false)) {
       disk.append(RECORDS);
@@ -287,7 +287,7 @@ class PaxosDiskTest {
   }
 
   @Test
-  void aNodeThatLostItsVotesIsNotStarted() throws IOException {
+  void nodeWithLostVotesRefusesToStart() throws IOException {
     assertThrows(IOException.class, this::reopened);
     write(RECORDS);
     assertThrows(

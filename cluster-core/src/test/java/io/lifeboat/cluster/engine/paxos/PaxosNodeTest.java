@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class PaxosNodeTest {
   @Test
-  void aLostFetchIsRepeatedWhileTheLeaderKeepsSending() {
+  void retriesLostFetchWhileLeaderKeepsSending() {
     NodeId leader = NodeId.of(1);
     PaxosNode node =
         new PaxosNode(

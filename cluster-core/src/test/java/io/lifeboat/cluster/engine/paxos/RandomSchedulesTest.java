@@ -21,13 +21,13 @@ class RandomSchedulesTest {
   private static final int ACTIONS = 1_500;
 
   @Test
-  void nothingIsEverDecidedTwice() {
+  void neverDecidesTwice() {
     run(200);
   }
 
   @Test
   @Tag("bench")
-  void nothingIsEverDecidedTwiceInTenThousandSchedules() {
+  void neverDecidesTwiceInTenThousandSchedules() {
     run(10_000);
   }
 
@@ -54,7 +54,7 @@ class RandomSchedulesTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void everyPlantedMistakeIsFound(Plant plant) {
+  void detectsEveryPlantedBug(Plant plant) {
     for (long seed = plant.firstSeed(); seed <= plant.firstSeed() + 3_000; seed++) {
       if (finds(seed, plant)) {
         return;
@@ -71,7 +71,7 @@ class RandomSchedulesTest {
         "REBUILD_ASKS_ONLY_A_MAJORITY"
       })
   @Tag("bench")
-  void plantedMistakeIsFoundRepeatedly(Plant plant) {
+  void detectsPlantedBugWithMultipleSeeds(Plant plant) {
     long[] seeds = LongStream.rangeClosed(1, 2_000).filter(seed -> finds(seed, plant)).toArray();
     assertTrue(seeds.length > 1, "it was found at most once");
     LOG.warn("{}: {} of 2,000 schedules, first with seed {}", plant, seeds.length, seeds[0]);

@@ -31,7 +31,7 @@ class RejoinTest {
   }
 
   @Test
-  void wipedNodeCatchesUpWithoutDisturbingTheLeader() {
+  void wipedNodeCatchesUpWithoutDisruptingLeader() {
     cluster.propose(1, "A");
     cluster.settle();
     Ballot ballot = cluster.node(1).ballot();
@@ -45,7 +45,7 @@ class RejoinTest {
   }
 
   @Test
-  void wipedNodeNeitherAcceptsNorConfirmsNorPromisesNorStands() {
+  void wipedNodeNeverAcceptsConfirmsPromisesOrCampaigns() {
     cluster.wipe(2, 100);
 
     cluster.propose(1, "A");
@@ -62,7 +62,7 @@ class RejoinTest {
   }
 
   @Test
-  void promiseThatOnlyItsCandidateKnowsIsKept() {
+  void honorsPromiseKnownOnlyToCandidate() {
     cluster.stand(5);
     cluster.deliver(among(2, 5));
     cluster.loseAll();
@@ -77,7 +77,7 @@ class RejoinTest {
   }
 
   @Test
-  void stoppedMemberNeedNotAnswerButAMajorityMust() {
+  void rejoinRequiresMajorityButNotStoppedMembers() {
     cluster.wipe(2, 100, 4, 5);
     askAmong(2, 1, 2, 3);
     assertThat(cluster.node(2).role()).isEqualTo(Role.PROMOTABLE);
@@ -87,7 +87,7 @@ class RejoinTest {
   }
 
   @Test
-  void decreeSurvivesWhenItsLeaderIsWipedDuringTheFirstRound() {
+  void decreeSurvivesLeaderWipeDuringFirstRound() {
     cluster.propose(1, "A");
     cluster.deliver(among(1, 2));
     Message lateAccept = cluster.hold(among(1, 3));
@@ -111,7 +111,7 @@ class RejoinTest {
   }
 
   @Test
-  void promisesForTheBallotOfAnEarlierLifeDoNotCount() {
+  void ignoresPromisesForBallotFromBeforeWipe() {
     cluster.stand(2);
     Ballot unsuccessful = cluster.node(2).ballot();
     Message toThird = cluster.hold(among(2, 3));
@@ -131,7 +131,7 @@ class RejoinTest {
   }
 
   @Test
-  void answersFromBeforeARestartDoNotCount() {
+  void ignoresResponsesFromBeforeRestart() {
     cluster.wipe(2, 100, 1, 3, 4, 5);
     cluster.beat(2);
     cluster.deliver(ofKind(PaxosMessage.RejoinRequest.class));

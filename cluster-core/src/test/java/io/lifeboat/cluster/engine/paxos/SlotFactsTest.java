@@ -29,7 +29,7 @@ class SlotFactsTest {
 
   @ParameterizedTest
   @CsvSource({"0, HOLDS", "1, BROKEN", "23, BROKEN", "32, BROKEN"})
-  void aSlotWithTwoDecreesIsFound(long wrongSlot, Verdict expected) {
+  void detectsSlotWithTwoDecrees(long wrongSlot, Verdict expected) {
     SafetyChecker checker =
         SafetyChecker.start()
             .next(
@@ -58,7 +58,7 @@ class SlotFactsTest {
   }
 
   @Test
-  void aBlockWhoseStartCameInACheckpointIsNotReported() {
+  void skipsBlockPartlyCoveredByCheckpoint() {
     SlotFacts facts = new SlotFacts(N1);
     assertThat(
             LongStream.concat(LongStream.of(1, 2), LongStream.rangeClosed(9, 32))
@@ -69,7 +69,7 @@ class SlotFactsTest {
   }
 
   @Test
-  void aTakeoverShowsWhatIsFetchedAdoptedAndFilled() {
+  void takeoverReportsFetchedAdoptedAndFilledSlots() {
     Ballot ballot = Ballot.of(2, N1);
     Takeover takeover = new Takeover();
     takeover.add(N1, new PaxosMessage.Promise(ballot, 1, new TreeMap<>(), 0));

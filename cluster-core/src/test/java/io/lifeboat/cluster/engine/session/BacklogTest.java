@@ -9,13 +9,13 @@ class BacklogTest {
   private final Backlog<String> backlog = new Backlog<>(4, 1_000, () -> now);
 
   @Test
-  void nothingWaitsInAnEmptyOne() {
+  void pollReturnsNullWhenEmpty() {
     assertThat(backlog.isEmpty()).isTrue();
     assertThat(backlog.poll()).isNull();
   }
 
   @Test
-  void servesInTheOrderTheyCame() {
+  void servesInArrivalOrder() {
     backlog.offer("a");
     now = 900;
     backlog.offer("b");
@@ -27,7 +27,7 @@ class BacklogTest {
   }
 
   @Test
-  void servesTheNewestFirstWhileTheOldestHasWaitedForLong() {
+  void servesNewestFirstWhileOldestIsOverdue() {
     backlog.offer("a");
     now = 500;
     backlog.offer("b");
@@ -43,7 +43,7 @@ class BacklogTest {
   }
 
   @Test
-  void whoTakesTheirOldestOutServesInOrderAgain() {
+  void removingOverdueEntryRestoresArrivalOrder() {
     backlog.offer("a");
     now = 1_001;
     backlog.offer("b");
@@ -55,7 +55,7 @@ class BacklogTest {
   }
 
   @Test
-  void whatIsUrgentWaitsForNoOther() {
+  void servesUrgentEntriesFirst() {
     backlog.offer("a");
     now = 1_001;
     backlog.offerUrgent("compare");
@@ -69,7 +69,7 @@ class BacklogTest {
   }
 
   @Test
-  void refusesTheNewestWhenItIsFull() {
+  void rejectsNewEntryWhenFull() {
     for (String each : new String[] {"a", "b", "c", "d"}) {
       assertThat(backlog.offer(each)).isTrue();
     }
@@ -79,7 +79,7 @@ class BacklogTest {
   }
 
   @Test
-  void whatIsNotThereIsNotTakenOut() {
+  void ignoresRemovalOfUnknownEntry() {
     backlog.offer("a");
     backlog.remove("z");
 

@@ -63,7 +63,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void aLeaderThatNeedsLongerThanAnAttemptStillServes() throws Exception {
+  void writesSucceedWhenLeaderExceedsAttemptTimeout() throws Exception {
     leader.delayMs = 6 * ATTEMPT_MS;
     pool.elected(N1, 1);
     List<CompletableFuture<OperationResult>> writes = new ArrayList<>();
@@ -78,7 +78,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void aSlowLeaderIsNotKeptBusyWithRepetitions() throws Exception {
+  void doesNotFloodSlowLeaderWithRetries() throws Exception {
     leader.delayMs = 20 * ATTEMPT_MS;
     pool.elected(N1, 1);
     OperationResult result =
@@ -91,7 +91,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void aSessionThatIsOpenedLateServesWhatComesNext() throws Exception {
+  void sessionOpenedLateServesSubsequentRequests() throws Exception {
     leader.delayMs = 8 * ATTEMPT_MS;
     pool.elected(N1, 1);
     OperationResult gaveUp =
@@ -109,7 +109,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void aSessionThatTwoLeadersInTurnOpenedAndNobodyUsesIsClosed() throws Exception {
+  void closesUnusedDuplicateSessionAfterLeaderChange() throws Exception {
     leader.delayMs = LIMIT_MS / 4;
     pool.elected(N1, 1);
     CompletableFuture<OperationResult> first = write(LIMIT_MS);
@@ -134,7 +134,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void aSessionIsAskedForOnceHoweverOftenTheLeaderIsToldOf() throws Exception {
+  void opensSessionOnceDespiteRepeatedLeaderNotifications() throws Exception {
     leader.delayMs = 8 * ATTEMPT_MS;
     pool.elected(N1, 1);
     List<CompletableFuture<OperationResult>> writes = new ArrayList<>();
@@ -150,7 +150,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void anotherLeaderIsAskedForASessionAtOnce() throws Exception {
+  void requestsSessionFromNewLeaderImmediately() throws Exception {
     leader.delayMs = LIMIT_MS;
     pool.elected(N1, 1);
     CompletableFuture<OperationResult> write = write(LIMIT_MS / 2);
@@ -163,7 +163,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void aWriteThatHasItsTurnIsNotRepeatedSoonAndNotWhenTheLeaderIsReady() throws Exception {
+  void inOrderWriteIsNotRetriedEarlyOnLeaderReady() throws Exception {
     pool.elected(N1, 1);
     assertThat(end(write(LIMIT_MS))).isInstanceOf(OperationResult.Ok.class);
     leader.commandsAtNanos.clear();
@@ -181,7 +181,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void aWriteThatMayWaitForItsTurnIsRepeatedWhenTheLeaderIsReady() throws Exception {
+  void retriesPossiblyBlockedWriteWhenLeaderIsReady() throws Exception {
     pool.close();
     pool = pool(LIMIT_MS);
     pool.elected(N1, 1);
@@ -198,8 +198,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void whoHasNoTurnWhileSomebodyLeadsWasRefusedForLoadAndOtherwiseForWantOfALeader()
-      throws Exception {
+  void queueTimeoutReportsOverloadedOrNoLeader() throws Exception {
     leader.delayMs = LIMIT_MS;
     CompletableFuture<OperationResult> leaderless = write(2 * ATTEMPT_MS);
     assertThat(end(leaderless))
@@ -216,7 +215,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void theDeadlineCountsFromTheSubmissionHoweverBusyTheClientIs() throws Exception {
+  void deadlineStartsAtSubmissionEvenWhenClientIsBusy() throws Exception {
     CountDownLatch busy = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
     leader.whenAskedForASession =
@@ -239,7 +238,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void anAnswerThatCameAfterAnotherWasElectedIsCreditedToNoTerm() throws Exception {
+  void responseAfterLeaderChangeHasNoTerm() throws Exception {
     pool.elected(N1, 1);
     assertThat(end(write(LIMIT_MS)))
         .isInstanceOfSatisfying(OperationResult.Ok.class, ok -> assertThat(ok.term()).isEqualTo(1));
@@ -260,7 +259,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void aReadIsNotSentBeforeTheLeaderIsReady() throws Exception {
+  void holdsReadUntilLeaderIsReady() throws Exception {
     pool.elected(N1, 1);
     assertThat(end(write(LIMIT_MS))).isInstanceOf(OperationResult.Ok.class);
     CompletableFuture<OperationResult> read = pool.submit(new Operation.Get("k"), LIMIT_MS);

@@ -54,7 +54,7 @@ class HealingTest {
   }
 
   @Test
-  void mendsOneKindAfterAnotherAndReportsIt() {
+  void healsInStagesAndReportsResult() {
     Healing healing = begin(false);
     assertThat(healing.next(state(), 1)).containsExactly(new HealAll(""));
     facts.add(new Fact.FaultsBlocked(""));
@@ -82,7 +82,7 @@ class HealingTest {
   }
 
   @Test
-  void namesWhatItCouldNotDo() {
+  void reportsFailedRepair() {
     Healing healing = begin(false);
     healing.next(state(), 1);
     facts.fault("f1", FaultKind.KILL, 4, FaultPhase.COMPLETED, null);
@@ -97,7 +97,7 @@ class HealingTest {
   }
 
   @Test
-  void givesUpWhatDoesNotChange() {
+  void givesUpWithoutProgress() {
     Healing healing = begin(false);
     long now = 1;
     for (int i = 0; i < 20 && !healing.isOver(); i++) {
@@ -109,7 +109,7 @@ class HealingTest {
   }
 
   @Test
-  void aLockThatAnInstructorSetStays() {
+  void keepsFaultLockSetByInstructor() {
     Facts locked = Facts.healthy(3).add(new Fact.FaultsBlocked("pause"));
     ConsoleState state = locked.fold().state();
     Healing kept = new Healing(state, "", true, (command, now) -> true, 0);
@@ -120,7 +120,7 @@ class HealingTest {
   }
 
   @Test
-  void aCertificateThatIsRefusedWithoutAFaultIsRenewed() {
+  void renewsRejectedCertificateWithoutActiveFault() {
     ConsoleState state =
         Facts.healthy(3)
             .add(new Fact.Certificates(List.of(), List.of(new Link(N2, N3)), Map.of()))
@@ -131,7 +131,7 @@ class HealingTest {
   }
 
   @Test
-  void clusterWithoutLeaderIsNotNormal() {
+  void leaderlessClusterIsNotReportedAsNormal() {
     Facts leaderless = Facts.healthy(3).pause(5_000).add(new Fact.SteppedDown(NodeId.of(1), 1));
     Healing healing = new Healing(leaderless.state(), "", false, (command, now) -> true, 0);
 
@@ -148,7 +148,7 @@ class HealingTest {
   }
 
   @Test
-  void silentProcessIsContinued() {
+  void resumesUnresponsiveProcess() {
     Facts silent = Facts.healthy(3).pause(5_000).add(new Fact.NodeAnswering(N2, false));
     Healing healing = new Healing(silent.state(), "", false, (command, now) -> true, 0);
 
@@ -159,7 +159,7 @@ class HealingTest {
   }
 
   @Test
-  void nodeThatIsQuarantinedAtItsStartIsRebuilt() {
+  void rebuildsNodeQuarantinedOnStartup() {
     Facts down = Facts.healthy(3).pause(5_000).killed(2);
     Healing healing = new Healing(down.state(), "", false, (command, now) -> true, 0);
     assertThat(healing.next(down.state(), 1)).containsExactly(new StartNode(N2));

@@ -10,7 +10,7 @@ class ProcessReadingTest {
   private static final long SECOND = 1_000_000_000L;
 
   @Test
-  void knowsThreadsByTheirNames() {
+  void groupsThreadsByName() {
     assertThat(CpuGroup.of("QuantumRenderer-0")).isEqualTo(CpuGroup.RENDERER);
     assertThat(CpuGroup.of("JavaFX Application Thread")).isEqualTo(CpuGroup.WINDOW);
     assertThat(CpuGroup.of("console-state")).isEqualTo(CpuGroup.CONSOLE);
@@ -18,7 +18,7 @@ class ProcessReadingTest {
   }
 
   @Test
-  void whatNoLivingThreadSpentWasTheMachines() {
+  void attributesUnaccountedCpuTimeToMachineGroup() {
     ProcessReading before =
         new ProcessReading(0, SECOND, Map.of(1L, SECOND / 2), Map.of(1L, CpuGroup.RENDERER));
     ProcessReading after =

@@ -65,7 +65,7 @@ class ClientHistoriesTest {
         "{:a 1 :b 2}|{:b 2, :a 1}|HOLDS",
         "#{1 2}|#{2 1}|HOLDS",
       })
-  void valuesAreComparedWithTheirTypes(String written, String read, Verdict expected)
+  void valueComparisonIsTypeSensitive(String written, String read, Verdict expected)
       throws HistoryMistakeException {
     String history =
         "0 :invoke :write %s\n0 :ok :write %s\n1 :invoke :read nil\n1 :ok :read %s\n"
@@ -75,7 +75,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void stringKeyIsNotNumberKey() throws HistoryMistakeException {
+  void distinguishesStringKeyFromNumericKey() throws HistoryMistakeException {
     assertThat(
             verdict(
                 """
@@ -99,7 +99,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void jsonGivesSameOperationsAsEdn() throws HistoryMistakeException {
+  void jsonAndEdnParseToSameOperations() throws HistoryMistakeException {
     String lines =
         """
         {"process":0,"type":"invoke","f":"cas","value":[null,1]}
@@ -115,7 +115,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void wholeLogGivesOnlyItsOperations() throws HistoryMistakeException {
+  void extractsOnlyOperationsFromFullLog() throws HistoryMistakeException {
     String log =
         """
         [main] INFO jepsen.core: Running test:
@@ -139,7 +139,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void readsMapsInEveryWayTheyAreWritten() throws HistoryMistakeException {
+  void parsesAllEdnMapNotations() throws HistoryMistakeException {
     String plain =
         """
         ; a comment
@@ -168,7 +168,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void aValueMayCarryItsKey() throws HistoryMistakeException {
+  void parsesKeyEmbeddedInValue() throws HistoryMistakeException {
     List<ClientOperation> operations =
         HistoryFile.parse(
                 """
@@ -191,7 +191,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void whatHasNoCertainAnswerMayHaveTakenEffect() throws HistoryMistakeException {
+  void indeterminateOperationMayHaveTakenEffect() throws HistoryMistakeException {
     String lost =
         """
         2026-12-24 10:00:00 INFO  jepsen.core - Running test
@@ -214,7 +214,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void stringsKeepWhatTheyHold() throws HistoryMistakeException {
+  void decodesStringEscapes() throws HistoryMistakeException {
     ClientOperation append =
         parse("{:process 0 :type :invoke :f :append :key \"a\\\"b\" :value \"x\\n\\u0041\"}")
             .operations()
@@ -243,7 +243,8 @@ class ClientHistoriesTest {
         "INFO  jepsen.core - Hello|1|1|MISTAKE_NONE",
         "``|1|1|MISTAKE_NONE",
       })
-  void aMistakeIsNamedWithItsPlace(String text, long line, int column, LinearizabilityMsg what) {
+  void reportsParseErrorWithLineAndColumn(
+      String text, long line, int column, LinearizabilityMsg what) {
     assertThatThrownBy(() -> parse(text))
         .isInstanceOfSatisfying(
             HistoryMistakeException.class,
@@ -254,7 +255,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void aProcessHasOneOperationAtATimeAndTextIsText() {
+  void rejectsOverlappingInvokesInvalidUtf8AndDeepNesting() {
     assertThatThrownBy(
             () ->
                 parse(
@@ -269,7 +270,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void thePictureShowsOrderCulpritAndFaults() throws HistoryMistakeException {
+  void diagramShowsOrderCulpritAndFaults() throws HistoryMistakeException {
     String text =
         """
         0 :invoke :write 17
@@ -310,7 +311,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void readsLogsAndRecordingsAsEditorsSaveThem(@TempDir Path folder)
+  void toleratesEditorEncodingsAndLineEndings(@TempDir Path folder)
       throws IOException, HistoryMistakeException {
     String log =
         "INFO starts\nINFO jepsen.util - 0 :invoke :read nil\nINFO jepsen.util - 0 :ok :read 1\n";

@@ -22,7 +22,7 @@ class PublicHistoriesTest {
   }
 
   @Test
-  void agreesWithPorcupineInBothReadingsOfFailedCas() throws Exception {
+  void agreesWithPorcupineInLenientAndStrictCasModes() throws Exception {
     List<String> lines = Files.readAllLines(FOLDER.resolve("expected.tsv"));
     assertThat(lines).isNotEmpty();
     for (String line : lines) {

@@ -34,14 +34,14 @@ class CoreFolderTest {
   private static final NodeId N3 = NodeId.of(3);
 
   @Test
-  void aRunWithAGapAndAViolationIsTheSame() {
+  void matchesSequentialFoldWithGapAndViolation() {
     ConsoleState last = compare(lines()).state();
     assertThat(last.alarms().history()).isNotEmpty();
     assertThat(last.safety().isBroken()).isTrue();
   }
 
   @Test
-  void aRealDrillIsTheSameWithFewStates(@TempDir Path folder) throws IOException {
+  void realDrillMatchesSequentialFoldWithFewerStates(@TempDir Path folder) throws IOException {
     List<HistoryLine> lines = new ArrayList<>();
     Path file = Released.unpack(folder).resolve("drill-not-what-he-wrote.lifeboat");
     try (HistoryTape tape = HistoryTape.open(file)) {
@@ -54,7 +54,7 @@ class CoreFolderTest {
   }
 
   @Test
-  void aViolationThatAMeasurementShowsIsReportedAtThatFact() {
+  void reportsViolationAtTriggeringMeasurement() {
     Facts facts = Facts.healthy(3).digest(1, 9, "aa").heard(2, 1, 1).digest(2, 9, "bb");
     long violating = facts.records().getLast().sequence();
     ConsoleState last = compare(linesOf(facts.heard(2, 1, 1).heard(3, 1, 1))).state();
@@ -82,7 +82,7 @@ class CoreFolderTest {
   }
 
   @Test
-  void aMeasuredTermClearsTheAlarmOfAStaleLeader() {
+  void measuredTermClearsStaleLeaderAlarm() {
     Facts facts = Facts.healthy(3).ready(2, 2).pause(5_000).heard(3, 2, 2).levels(1, 2, 2, 9);
     ConsoleState last = compare(linesOf(facts.pause(60_000).heard(3, 2, 2))).state();
     assertThat(last.alarms().history())
@@ -93,7 +93,7 @@ class CoreFolderTest {
 
   @Test
   @SuppressWarnings("NullAway") // No file can hold this fact. It stands for an error in a reducer.
-  void aFactThatFailsLeavesAGapAndKeepsTheMeasurementsBeforeIt() {
+  void failingFactLeavesGapAndKeepsEarlierMeasurements() {
     Facts facts = Facts.healthy(3).levels(2, 1, 1, 77).add(new Fact.LeaderHeard(null, N1, 1, 5));
     ConsoleState last = compare(linesOf(facts.heard(3, 1, 1).heard(2, 1, 1))).state();
     assertThat(last.nodes().get(1).commitIndex()).isEqualTo(77);

@@ -55,7 +55,7 @@ class LongRunTest {
   }
 
   @Test
-  void reportAndReplayReachTheLastFault() throws IOException {
+  void reportAndReplayIncludeLastFault() throws IOException {
     int count = 9_000;
     List<FactRecord> facts = failovers(count);
     List<String> lines = new ArrayList<>(List.of("{\"lifeboatHistory\":1}"));
@@ -89,7 +89,7 @@ class LongRunTest {
   }
 
   @Test
-  void endlessElectionsHideNoFault() {
+  void electionFloodDoesNotCrowdOutFaultLandmarks() {
     Facts facts = Facts.healthy(3);
     for (int term = 2; term < Landmarks.MOST_OF_A_KIND + 10; term++) {
       facts.elected(1, term);

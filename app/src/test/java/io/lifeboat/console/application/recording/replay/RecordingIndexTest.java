@@ -32,7 +32,7 @@ class RecordingIndexTest {
   @TempDir Path folder;
 
   @Test
-  void thePictureAtAnyPlaceIsTheFoldOfTheFactsBeforeIt() throws IOException {
+  void stateAtAnyLineEqualsFoldOfPrecedingFacts() throws IOException {
     List<FactRecord> facts = RecordedRuns.killed(700);
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
     List<ConsoleState> expected = new ArrayList<>();
@@ -57,7 +57,7 @@ class RecordingIndexTest {
   }
 
   @Test
-  void findsTheLinesOfEveryMomentWithOneEntryForABlock() throws IOException {
+  void sparseIndexFindsLinesForEveryTimestamp() throws IOException {
     List<FactRecord> facts = RecordedRuns.killed(300);
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
     Files.writeString(file, Files.readString(file).replace("\n", "\n\n"));
@@ -76,7 +76,7 @@ class RecordingIndexTest {
   }
 
   @Test
-  void aPausedIndexHasTheStartAndReadsTheRestWhenResumed() throws IOException {
+  void pausedIndexReadsRemainderOnResume() throws IOException {
     List<FactRecord> facts = RecordedRuns.killed(RecordingIndex.START_LINES / 2);
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
     try (RecordingIndex index = RecordingIndex.openPaused(file)) {
@@ -90,7 +90,7 @@ class RecordingIndexTest {
   }
 
   @Test
-  void aMomentBetweenFactsHasTheAlarmsThatHaveFallenDueByThen() throws IOException {
+  void seekBetweenFactsIncludesDueAlarms() throws IOException {
     List<FactRecord> facts = RecordedRuns.killed(3);
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
     try (RecordingIndex index = opened(file)) {
@@ -109,7 +109,7 @@ class RecordingIndexTest {
   }
 
   @Test
-  void landmarksAndOccurrencesAreFoundWithTheirMoments() throws IOException {
+  void indexesLandmarksAndEventsWithTimestamps() throws IOException {
     List<FactRecord> facts = RecordedRuns.killed(3);
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
     try (RecordingIndex index = opened(file)) {
@@ -130,7 +130,7 @@ class RecordingIndexTest {
   }
 
   @Test
-  void damageIsReadUpToAndNamedWithLineAndColumn() throws IOException {
+  void stopsAtCorruptionAndReportsLineAndColumn() throws IOException {
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), RecordedRuns.killed(700));
     List<String> lines = Files.readAllLines(file);
     lines.set(1_500, lines.get(1_500).replace("\"atMicros\":", "\"atMicro\":"));
@@ -146,7 +146,7 @@ class RecordingIndexTest {
   }
 
   @Test
-  void aForeignFileIsRefusedAtItsFirstLine() throws IOException {
+  void rejectsUnrecognizedFileAtFirstLine() throws IOException {
     Path file = folder.resolve("letter");
     Files.writeString(file, "Dear Sir or Madam\n");
     assertThatThrownBy(() -> RecordingIndex.open(file, false))
@@ -157,7 +157,7 @@ class RecordingIndexTest {
   }
 
   @Test
-  void aTornEndIsLeftOut() throws IOException {
+  void ignoresTornLastLine() throws IOException {
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), RecordedRuns.killed(5));
     String text = Files.readString(file);
     Files.writeString(file, text.substring(0, text.length() - 60));
@@ -167,7 +167,7 @@ class RecordingIndexTest {
   }
 
   @Test
-  void aRecordingThatIsBeingWrittenIsFollowed() throws IOException {
+  void tailsRecordingInProgress() throws IOException {
     List<FactRecord> facts = RecordedRuns.killed(100);
     Path file = folder.resolve("a.lifeboat");
     HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES);
@@ -186,7 +186,7 @@ class RecordingIndexTest {
   }
 
   @Test
-  void missingFactsAreShownAsAGap() throws IOException {
+  void showsMissingFactsAsGap() throws IOException {
     List<FactRecord> facts = new ArrayList<>(RecordedRuns.killed(5));
     facts.subList(12, 14).clear();
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
@@ -198,7 +198,7 @@ class RecordingIndexTest {
   }
 
   @Test
-  void aLineLongerThanAnyPieceIsReadWhole() throws IOException {
+  void readsLineLongerThanBuffer() throws IOException {
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), RecordedRuns.killed(2));
     String text = Files.readString(file);
     String begin = text.substring(0, text.indexOf('\n') + 1);

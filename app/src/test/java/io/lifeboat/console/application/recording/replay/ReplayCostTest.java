@@ -59,14 +59,14 @@ class ReplayCostTest {
   @TempDir Path folder;
 
   @Test
-  void aMillionFacts() throws Exception {
+  void opensAndSeeksMillionFactRecording() throws Exception {
     Path file = LongRecording.make(real(), folder.resolve("long.lifeboat"), FACTS);
     assertThat(openAndSeek(file)).isEqualTo(FACTS);
   }
 
   /** Eight hours at the default load, with a killed leader every minute and a half. */
   @Test
-  void aDay() throws Exception {
+  void processesDayLongRecording() throws Exception {
     Path file =
         Path.of(System.getProperty("replay.day", folder.resolve("day.lifeboat").toString()));
     LongRecording.make(real(ScenarioParser.parse("day", DAY)), file, Duration.ofHours(8));
@@ -137,7 +137,7 @@ class ReplayCostTest {
 
   /** Processor time and time, of the whole process: some threads work ahead of others. */
   @Test
-  void reportAndScoreOfAMillionFacts() throws Exception {
+  void reportsAndScoresMillionFactRecording() throws Exception {
     Path file = LongRecording.make(withDrill(real()), folder.resolve("drill.lifeboat"), FACTS);
     measure("report", () -> assertThat(RunReader.read(file).facts()).isEqualTo(FACTS));
     measure("score", () -> assertThat(RecordedScore.of(file).score()).isPresent());

@@ -45,7 +45,7 @@ class ReplayPlayerTest {
   }
 
   @Test
-  void aMomentIsShownWithItsPicture() {
+  void seekShowsStateAtTargetTime() {
     long end = facts.getLast().atMicros();
     player.seek(end);
     at(end);
@@ -64,7 +64,7 @@ class ReplayPlayerTest {
   }
 
   @Test
-  void aStepStartsFromAMomentThatIsNotShownYet() {
+  void relativeSeekStartsFromPendingPosition() {
     for (int step = 0; step < 2_000; step++) {
       player.seekBy(1_000);
       player.landmarks(); // gives the player's thread time to take the step
@@ -73,7 +73,7 @@ class ReplayPlayerTest {
   }
 
   @Test
-  void itPlaysAsFastAsAskedAndStopsAtTheEnd() {
+  void playsAtRequestedSpeedAndStopsAtEnd() {
     player.play();
     nanos.addAndGet(1_500_000_000L);
     at(1_500_000);
@@ -96,7 +96,7 @@ class ReplayPlayerTest {
   }
 
   @Test
-  void itStepsFromOccurrenceToOccurrence() {
+  void stepsBetweenEvents() {
     LongColumn all = player.index().occurrences();
     assertThat(all.size()).isGreaterThan(5);
     for (int i = 0; i < 4; i++) {
@@ -111,7 +111,7 @@ class ReplayPlayerTest {
   }
 
   @Test
-  void itJumpsToEveryKindOfLandmark() {
+  void jumpsToEveryLandmarkKind() {
     for (Kind kind : Kind.values()) {
       player.seek(0);
       at(0);
@@ -132,7 +132,7 @@ class ReplayPlayerTest {
   }
 
   @Test
-  void notesAreKeptBesideTheRecordingWhichStaysAsItIs() throws IOException {
+  void savesNotesWithoutModifyingRecording() throws IOException {
     byte[] before = Files.readAllBytes(file);
     player.seek(1_234_000);
     at(1_234_000);
@@ -153,7 +153,7 @@ class ReplayPlayerTest {
   }
 
   @Test
-  void nothingCanBeAskedOfARecordedCluster() throws Exception {
+  void recordedClusterRejectsCommands() throws Exception {
     player.toEnd();
     at(facts.getLast().atMicros());
     try (RecordedCluster cluster = new RecordedCluster(player::latest)) {

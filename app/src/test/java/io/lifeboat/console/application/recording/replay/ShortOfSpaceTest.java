@@ -44,7 +44,7 @@ class ShortOfSpaceTest {
   @TempDir Path folder;
 
   @Test
-  void liveEventLogSaysWhatIsLeftOut() throws IOException {
+  void liveEventLogReportsOmittedFacts() throws IOException {
     try (ConsoleStore store = ConsoleStore.of(new FakeCluster());
         HistoryWriter writer = HistoryWriter.open(folder.resolve("a.lifeboat"), SMALL)) {
       writer.onShortage(store::show);
@@ -58,7 +58,7 @@ class ShortOfSpaceTest {
   }
 
   @Test
-  void replayHasTheLastFaultAndSaysWhatIsLeftOut() throws IOException {
+  void replayKeepsLastFaultAndReportsOmissions() throws IOException {
     try (RecordingIndex index = RecordingIndex.open(record(SMALL), false)) {
       await().atMost(LIMIT).until(() -> index.progress().complete());
 
@@ -70,7 +70,7 @@ class ShortOfSpaceTest {
   }
 
   @Test
-  void listAndReportDoNotCallItComplete() throws IOException {
+  void listAndReportMarkRecordingIncomplete() throws IOException {
     Path file = record(SMALL);
 
     assertThat(new Recordings(folder).summary(file).state().key())
@@ -83,7 +83,7 @@ class ShortOfSpaceTest {
   }
 
   @Test
-  void linearizabilityIsKnownOnlyWithAllOperations() throws Exception {
+  void linearizabilityIsUnknownWhenOperationsAreOmitted() throws Exception {
     assertThat(verdict(record(SMALL))).isEqualTo(Verdict.NOT_KNOWN);
     assertThat(verdict(record(HistoryWriter.DEFAULT_MAX_BYTES))).isEqualTo(Verdict.HOLDS);
   }

@@ -94,13 +94,13 @@ class RunReportTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void thePageIsTheOneThatWasReviewed(Language language) throws IOException {
+  void htmlMatchesGoldenFile(Language language) throws IOException {
     String page = HtmlReport.of(RunReader.read(file), Messages.strict(language));
     Golden.compare("reports", "night-shift." + language.tag() + ".html", page.lines().toList());
   }
 
   @Test
-  void theDataIsWhatWasReviewed() throws IOException {
+  void jsonAndCsvMatchGoldenFiles() throws IOException {
     RunReport report = RunReader.read(file);
     Golden.compare(
         "reports", "night-shift.json", DataReport.json(report, ENGLISH).lines().toList());
@@ -108,7 +108,7 @@ class RunReportTest {
   }
 
   @Test
-  void figuresAreThoseOfTheFacts() throws IOException {
+  void metricsMatchRecordedFacts() throws IOException {
     RunReport report = RunReader.read(file);
 
     assertThat(report.end()).isEqualTo(History.End.CLOSED);
@@ -128,7 +128,7 @@ class RunReportTest {
   }
 
   @Test
-  void nothingOfARecordingBecomesMarkupOrAFormula() throws Exception {
+  void escapesMarkupAndSpreadsheetFormulas() throws Exception {
     write(
         run()
             .requested("c9", new LogbookCommand.WriteNote(EVIL, false))
@@ -154,7 +154,7 @@ class RunReportTest {
   }
 
   @Test
-  void aDamagedRecordingIsReportedUpToItsDamage() throws IOException {
+  void reportsCorruptRecordingUpToFirstError() throws IOException {
     List<String> lines = Files.readAllLines(file);
     lines.set(20, "{\"sequence\":20,");
     Files.write(file, lines);
@@ -166,7 +166,7 @@ class RunReportTest {
   }
 
   @Test
-  void anUnfinishedAndAnEmptyRecordingAreReported() throws IOException {
+  void handlesUnfinishedAndEmptyRecordings() throws IOException {
     write(run().records().subList(0, 5), false);
     assertThat(RunReader.read(file).end()).isEqualTo(History.End.OPEN);
     write(List.of(), true);
@@ -179,7 +179,7 @@ class RunReportTest {
   }
 
   @Test
-  void aForeignFileIsRefused() throws IOException {
+  void rejectsUnrecognizedFile() throws IOException {
     Files.writeString(file, "Dear Sir or Madam\n");
     assertThatThrownBy(() -> RunReader.read(file)).isInstanceOf(HistoryDamagedException.class);
   }
@@ -195,7 +195,7 @@ class RunReportTest {
   }
 
   @Test
-  void acknowledgementByHealAllIsNoResponse() throws IOException {
+  void healAllAcknowledgementDoesNotCountAsResponse() throws IOException {
     Facts facts = Facts.healthy(5).pause(5_000).killed(5).pause(3_000);
     facts.add(new Fact.NodeStarting(NodeId.of(5))).add(new Fact.NodeStarted(NodeId.of(5), 1, 10));
     facts.pause(2_000).requested("c1", new ActOnAlarm("node-down/n5", AlarmAct.DISMISS, 0));
@@ -208,7 +208,7 @@ class RunReportTest {
   }
 
   @Test
-  void shareOfServedRequestsComesFirst() {
+  void listsServedRequestPercentageFirst() {
     RunReport.Service service = new RunReport.Service(9_397, 603, 0, 603, 1, 82_547, 195_007, 0, 0);
 
     assertThat(new ReportWords(ENGLISH).service(service).getFirst())

@@ -73,7 +73,7 @@ class ComparisonDeskTest {
   }
 
   @Test
-  void runsOneAfterTheOtherAndTellsHowFarItIs() {
+  void runsVariantsSequentiallyAndReportsProgress() {
     List<String> ran = new ArrayList<>();
     ComparisonDesk desk =
         desk(
@@ -101,7 +101,7 @@ class ComparisonDeskTest {
   }
 
   @Test
-  void oneComparisonAtATime() {
+  void ignoresRequestsWhileComparisonRuns() {
     CountDownLatch go = new CountDownLatch(1);
     AtomicInteger ran = new AtomicInteger();
     ComparisonDesk desk =
@@ -121,7 +121,7 @@ class ComparisonDeskTest {
   }
 
   @Test
-  void cancellingInterruptsTheRunOnceAndKeepsWhatWasMeasured() {
+  void cancelInterruptsOnceAndKeepsPartialResults() {
     AtomicInteger interruptions = new AtomicInteger();
     ComparisonDesk desk =
         desk(
@@ -150,7 +150,7 @@ class ComparisonDeskTest {
   }
 
   @Test
-  void closingGivesUpWhatIsUnderWayAndWaitsForItsEnd() {
+  void closeAbortsRunAndAwaitsTermination() {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);
     ComparisonDesk desk =
@@ -172,7 +172,7 @@ class ComparisonDeskTest {
   }
 
   @Test
-  void anErrorIsSaidInWords() {
+  void showsErrorMessageWhenRunFails() {
     ComparisonDesk desk =
         desk(
             (scenario, config, variant) -> {
@@ -230,7 +230,7 @@ class ComparisonDeskTest {
   }
 
   @Test
-  void knowsWhatScenariosSayOfThemselvesOnceSomebodyLooks() {
+  void loadsScenarioDescriptionsOnRefresh() {
     ComparisonDesk desk = desk(refusing());
     assertThat(desk.offer("leader-loss")).isEmpty();
     desk.refresh();
@@ -241,7 +241,7 @@ class ComparisonDeskTest {
   }
 
   @Test
-  void theSameOnTheCommandLine() {
+  void buildsEquivalentCommandLine() {
     assertThat(ORDER.command())
         .isEqualTo("lifeboat compare leader-loss --levels none --strategies retry --seed 7");
     List<String> words =

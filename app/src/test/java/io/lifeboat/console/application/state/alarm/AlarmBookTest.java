@@ -53,7 +53,7 @@ class AlarmBookTest {
   }
 
   @Test
-  void theUrgentComeFirstAndOfEqualOnesTheLatest() {
+  void sortsByPriorityThenNewestFirst() {
     holds(0, LINK);
     holds(10_000, lagging(2));
     holds(20_000, LAGGING);
@@ -71,7 +71,7 @@ class AlarmBookTest {
   }
 
   @Test
-  void theBannerShowsOnlyWhatWaitsForAnAcknowledgement() {
+  void bannerShowsOnlyUnacknowledgedAlarms() {
     holds(0, QUORUM, LINK);
     pass(10_000);
     act(11_000, new AlarmAction.Acknowledge(QUORUM));
@@ -84,7 +84,7 @@ class AlarmBookTest {
   }
 
   @Test
-  void toAcknowledgeAllLeavesTheShelvedAlone() {
+  void acknowledgeAllSkipsShelvedAlarms() {
     holds(0, QUORUM, LINK);
     pass(10_000);
     act(11_000, new AlarmAction.Shelve(LINK, ShelfTime.FIVE_MINUTES));
@@ -98,21 +98,21 @@ class AlarmBookTest {
   }
 
   @Test
-  void toAcknowledgeWhatIsNotThereDoesNothing() {
+  void ignoresActionsOnAbsentAlarm() {
     assertThat(act(1_000, new AlarmAction.Acknowledge(QUORUM))).isEmpty();
     assertThat(act(1_000, new AlarmAction.Unshelve(QUORUM))).isEmpty();
     assertThat(book.view()).isSameAs(AlarmsView.NONE);
   }
 
   @Test
-  void nothingIsDueWhenNothingCanHappen() {
+  void hasNoDeadlineUntilConditionHolds() {
     assertThat(book.nextDueMicros()).isEqualTo(Long.MAX_VALUE);
     holds(1_000, QUORUM);
     assertThat(book.nextDueMicros()).isEqualTo(micros(1_500));
   }
 
   @Test
-  void timeThatGoesBackStandsStill() {
+  void clampsTimeThatMovesBackwards() {
     holds(1_000, QUORUM);
     pass(9_000);
     gone(2_000, QUORUM);
@@ -123,7 +123,7 @@ class AlarmBookTest {
   }
 
   @Test
-  void theHistoryIsBoundedAndInOrder() {
+  void historyIsBoundedAndOrdered() {
     for (int i = 0; i < 1_000; i++) {
       holds(i * 10_000L, QUORUM);
       gone(i * 10_000L + 5_000, QUORUM);
@@ -134,7 +134,7 @@ class AlarmBookTest {
   }
 
   @Test
-  void chatteringIsMarkedAndEndsByItself() {
+  void chatteringFlagIsSetAndExpires() {
     for (int i = 0; i < 3; i++) {
       holds(i * 10_000L, QUORUM);
       gone(i * 10_000L + 5_000, QUORUM);
@@ -165,7 +165,7 @@ class AlarmBookTest {
   }
 
   @Test
-  void tenInTenMinutesAreNoFlood() {
+  void tenAlarmsInTenMinutesDoNotTriggerFlood() {
     manyLinks(10, 1_000);
     pass(20_000);
     assertThat(book.view().recent()).isEqualTo(10);
@@ -174,7 +174,7 @@ class AlarmBookTest {
   }
 
   @Test
-  void moreThanTenInTenMinutesAreSummedUpAndNoneIsLost() {
+  void summarizesFloodWithoutLosingAlarms() {
     manyLinks(22, 1_000);
     holds(25_000, QUORUM);
     pass(30_000);
@@ -197,7 +197,7 @@ class AlarmBookTest {
   }
 
   @Test
-  void elevenInMoreThanTenMinutesAreNoFlood() {
+  void elevenAlarmsSpreadBeyondWindowDoNotTriggerFlood() {
     manyLinks(11, 60_000);
     pass(10 * 60_000 + 1_000);
     assertThat(book.view().active()).hasSize(11);
@@ -206,7 +206,7 @@ class AlarmBookTest {
   }
 
   @Test
-  void theFloodEndsWhenFewerThanFiveCameInTenMinutes() {
+  void floodEndsBelowFiveAlarmsInTenMinutes() {
     manyLinks(22, 30_000);
     long last = 21 * 30_000 + 1_000;
     pass(last);
@@ -220,7 +220,7 @@ class AlarmBookTest {
   }
 
   @Test
-  void theLeaderAlarmWaitsForTwoElectionTimeouts() {
+  void noLeaderAlarmWaitsTwoElectionTimeouts() {
     holds(0, NO_LEADER);
     pass(999);
     assertThat(book.view().active()).isEmpty();

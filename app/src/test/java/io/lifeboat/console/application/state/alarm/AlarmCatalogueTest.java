@@ -56,7 +56,7 @@ class AlarmCatalogueTest {
 
   @ParameterizedTest
   @EnumSource(AlarmKind.class)
-  void saysAllThereIsToSayInEveryLanguage(AlarmKind kind) {
+  void everyAlarmHasCompleteTextsInEveryLanguage(AlarmKind kind) {
     for (Language language : Language.values()) {
       Messages messages = Messages.strict(language);
       for (AlarmSubject subject : subjects(kind)) {
@@ -75,7 +75,7 @@ class AlarmCatalogueTest {
 
   @ParameterizedTest
   @EnumSource(AlarmKind.class)
-  void delaysAreShortAgainstAnOperatorsReactionAndNeverNegative(AlarmKind kind) {
+  void delaysAreBetweenZeroAndFiveSeconds(AlarmKind kind) {
     assertThat(kind.onDelayMs(500)).isBetween(0L, 5_000L);
     assertThat(kind.offDelayMs()).isBetween(0L, 5_000L);
   }

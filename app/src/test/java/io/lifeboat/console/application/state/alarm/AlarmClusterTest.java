@@ -26,7 +26,7 @@ class AlarmClusterTest {
   private static final long SEED = 20_261_123;
 
   @Test
-  void aLostMajorityIsRaisedAcknowledgedAndCleared() throws Exception {
+  void quorumLossAlarmIsRaisedAcknowledgedAndCleared() throws Exception {
     ClusterConfig config = ClusterConfig.defaults(SEED).withSize(3);
     try (EmbeddedCluster cluster = new EmbeddedCluster(config);
         ConsoleStore store = ConsoleStore.of(cluster)) {

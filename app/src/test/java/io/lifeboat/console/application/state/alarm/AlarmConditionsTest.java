@@ -64,7 +64,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void aCalmClusterHasNone() {
+  void healthyClusterRaisesNoAlarm() {
     Facts facts = Facts.healthy(5);
     for (int i = 0; i < 50; i++) {
       facts.pause(100);
@@ -81,14 +81,14 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void anElectionIsNoAlarm() {
+  void quickElectionRaisesNoAlarm() {
     Facts facts = Facts.healthy(5).pause(5_000).killed(1).pause(900);
     facts.ready(2, 2);
     assertThat(later(facts, 60_000)).isEmpty();
   }
 
   @Test
-  void noLeaderForLongerThanTheLongestElectionTimeoutIs() {
+  void raisesNoLeaderAlarmAfterLongestElectionTimeout() {
     Facts facts = Facts.healthy(5).pause(5_000).killed(1);
     assertThat(later(facts, 999)).isEmpty();
     assertThat(later(facts, 1_000)).containsExactly("no-leader/cluster");
@@ -99,21 +99,21 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void aClusterThatComesUpHasItsTime() {
+  void startingClusterGetsGracePeriod() {
     Facts facts = Facts.starting(5);
     assertThat(later(facts, 59_000)).isEmpty();
     assertThat(later(facts, 62_000)).containsExactly("no-leader/cluster");
   }
 
   @Test
-  void aMajorityThatEndsDuringTheStartIsAnAlarmAtOnce() {
+  void quorumLossDuringStartupSkipsGracePeriod() {
     Facts facts = Facts.starting(5).pause(1_000).killed(1).killed(2);
     assertThat(later(facts, 30_000)).isEmpty();
     assertThat(later(facts.killed(3), 2_000)).contains("quorum-lost/cluster");
   }
 
   @Test
-  void aMemberThatComesUpLateHasTheOnDelayFromTheFirstLeaderOn() {
+  void onDelayForLateMemberStartsAtFirstLeader() {
     Facts facts = new Facts();
     facts.add(new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1));
     for (NodeId node : List.of(N1, N2)) {
@@ -136,7 +136,7 @@ class AlarmConditionsTest {
     "1, 0, ''",
     "2, 1, 'quorum-lost no-leader'"
   })
-  void theQuorumCounts(int nodes, int lost, String kinds) {
+  void quorumAlarmsDependOnNumberOfLostNodes(int nodes, int lost, String kinds) {
     Facts facts = Facts.healthy(nodes).pause(5_000);
     for (int n = nodes; n > nodes - lost; n--) {
       facts.killed(n);
@@ -150,7 +150,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void clientsInVainAreAnAlarmAfterTwoElectionTimeouts() {
+  void raisesServiceUnavailableAfterTwoElectionTimeouts() {
     Facts facts = Facts.healthy(5).pause(5_000).levels(1, 1, 1, 10);
     long since = last(facts);
     facts.pause(299).add(new Fact.ServiceUnavailable(since));
@@ -163,7 +163,7 @@ class AlarmConditionsTest {
   // Replicas
 
   @Test
-  void aReplicaThatStandsStillWhileTheOthersCommitLags() {
+  void stalledReplicaRaisesLagAlarm() {
     Facts facts = Facts.healthy(3).levels(3, 1, 1, 10);
     for (int i = 1; i <= 50; i++) {
       facts.pause(98).levels(1, 1, 1, 10 + i).levels(2, 1, 1, 10 + i);
@@ -184,7 +184,7 @@ class AlarmConditionsTest {
 
   @ParameterizedTest(name = "{0} entries a sample, {1} samples behind: lags {2}")
   @CsvSource({"1, 30, true", "1, 5, false", "4000, 5, false", "4000, 30, true"})
-  void laggingIsAMatterOfTimeNotOfEntries(int entries, int samples, boolean lags) {
+  void measuresLagInTimeNotEntries(int entries, int samples, boolean lags) {
     Facts facts = Facts.healthy(3);
     for (int i = 0; i <= 80; i++) {
       facts.pause(98).levels(1, 1, 1, 100 + (long) i * entries);
@@ -194,7 +194,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void whatAReplicaNeverToldIsNotKnown() {
+  void replicaWithoutReportsRaisesNoLagAlarm() {
     Facts facts = Facts.healthy(3);
     for (int i = 0; i <= 80; i++) {
       facts.pause(98).levels(1, 1, 1, 100 + i);
@@ -203,7 +203,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void aRestartedReplicaHasTimeToCatchUpAndADeadOneDoesNotLag() {
+  void lagAlarmSkipsDeadReplicaAndWaitsAfterRestart() {
     Facts facts = Facts.healthy(5).levels(3, 1, 1, 10).killed(3);
     for (int i = 0; i <= 80; i++) {
       facts.pause(98).levels(1, 1, 1, 100 + i);
@@ -217,7 +217,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void aReplicaWhoseAppliedIndexStandsStillBelowItsCommitIndexDoesNotApply() {
+  void stalledAppliedIndexRaisesNotApplyingAlarm() {
     Facts facts = Facts.healthy(3);
     for (int i = 0; i < 60; i++) {
       facts.pause(99).add(new Fact.NodeLevels(N2, 1, N1, 72 + i, 23, 72 + i));
@@ -229,7 +229,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void aReplicaThatAppliesALittleBehindIsFine() {
+  void smallApplyLagRaisesNoAlarm() {
     Facts facts = Facts.healthy(3);
     for (int i = 0; i < 100; i++) {
       facts.pause(99).add(new Fact.NodeLevels(N2, 1, N1, 72 + i, 23 + i, 72 + i));
@@ -239,7 +239,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void oneThatNeverCatchesUpWhenTheClusterIsIdleDoesNotApply() {
+  void detectsStalledApplyInIdleCluster() {
     Facts facts = Facts.healthy(3).add(new Fact.NodeLevels(N2, 1, N1, 132, 23, 132));
     assertThat(later(facts, 4_999)).isEmpty();
     assertThat(later(facts, 5_000)).containsExactly("replica-not-applying/n2");
@@ -248,7 +248,7 @@ class AlarmConditionsTest {
   // Leaders
 
   @Test
-  void aStaleLeaderIsAnAlarmAfterASecondAndNoneWhileItIsFrozen() {
+  void raisesStaleLeaderAfterOneSecondUnlessFrozen() {
     Facts facts = Facts.healthy(5).add(new Fact.NodeFrozen(N1)).pause(700);
     facts.ready(2, 2);
     assertThat(later(facts, 60_000)).isEmpty();
@@ -260,7 +260,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void threeChangesOfTheLeaderInAMinuteAreFlapping() {
+  void threeLeaderChangesPerMinuteRaiseFlappingAlarm() {
     Facts facts = Facts.healthy(5);
     facts.pause(10_000).ready(2, 2).pause(20_000).ready(3, 3).pause(41_000);
     facts.ready(1, 4);
@@ -273,7 +273,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void theFirstLeaderFollowsNobodyAndAnOldTermIsNoChange() {
+  void flappingIgnoresFirstLeaderAndStaleTerms() {
     Facts facts = Facts.healthy(5).pause(100).ready(2, 2).pause(100).ready(3, 3);
     facts.elected(2, 2).elected(1, 1);
     assertThat(later(facts, 0)).doesNotContain("leader-flapping/cluster");
@@ -300,7 +300,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void aCutBetweenTwoNodesIsAnAlarmOneWayToo() {
+  void oneWayCutRaisesLinkAlarm() {
     Facts facts = Facts.healthy(5).add(new Fact.LinkCut(N4, N3));
     assertThat(later(facts, 999)).isEmpty();
     assertThat(later(facts, 1_000)).containsExactly("link-degraded/n3-n4");
@@ -310,19 +310,19 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void aCutToTheClientOrToADeadNodeIsNone() {
+  void ignoresCutToClientOrDeadNode() {
     Facts facts = Facts.healthy(5).cut(N1, NodeId.CLIENT).killed(5).cut(N4, N5);
     assertThat(later(facts, 60_000)).isEmpty();
   }
 
   @Test
-  void anIsolatedNodeIsOneAlarm() {
+  void isolatedNodeRaisesSingleAlarm() {
     Facts facts = Facts.healthy(5).isolated(4, 5);
     assertThat(later(facts, 1_500)).containsExactly("link-degraded/n4");
   }
 
   @Test
-  void aPartitionIsOneAlarm() {
+  void partitionRaisesSingleLinkAlarm() {
     Facts facts = Facts.healthy(5);
     for (NodeId a : List.of(N4, N2)) {
       for (NodeId b : List.of(N1, N3, N5)) {
@@ -334,7 +334,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void withABridgeEachCutLinkIsAnAlarm() {
+  void bridgedPartitionRaisesAlarmPerCutLink() {
     Facts facts = Facts.healthy(5);
     facts.cut(N1, N4).cut(N1, N5).cut(N2, N4).cut(N2, N5);
     assertThat(later(facts, 2_500))
@@ -348,13 +348,13 @@ class AlarmConditionsTest {
 
   @ParameterizedTest(name = "{0} sent, {1} lost in each quarter of a second: {2}")
   @CsvSource({"30, 3, true", "30, 2, false", "30, 0, false", "2, 1, true", "0, 1, true"})
-  void aTenthOfTheMessagesLostIsAnAlarm(long sent, long lost, boolean degraded) {
+  void tenPercentMessageLossRaisesAlarm(long sent, long lost, boolean degraded) {
     Facts facts = counted(Facts.healthy(5).pause(5_000), 12, sent, lost, null);
     assertThat(later(facts, 0)).hasSize(degraded ? 1 : 0);
   }
 
   @Test
-  void aFewLostMessagesAreNone() {
+  void ignoresOccasionalMessageLoss() {
     Facts facts = counted(Facts.healthy(5).pause(5_000), 10, 1, 0, null);
     counted(facts, 1, 1, 2, null);
     counted(facts, 10, 1, 0, null);
@@ -362,7 +362,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void whenNothingIsCountedAnyMoreTheLossIsNotKnownAndTheAlarmReturns() {
+  void lossConditionClearsWhenTrafficReportsStop() {
     Facts facts = counted(Facts.healthy(5).pause(5_000), 12, 30, 10, null);
     assertThat(holding(facts, 5_999)).containsExactly("link-degraded/n1-n2");
     assertThat(holding(facts, 6_000)).isEmpty();
@@ -370,7 +370,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void aLinkGetsBetterLaterThanItGetsBad() {
+  void linkAlarmClearsWithHysteresis() {
     Facts facts = counted(Facts.healthy(5).pause(5_000), 12, 30, 10, null);
     counted(facts, 40, 30, 2, null);
     assertThat(holding(facts, 0)).as("a fifteenth is lost").isNotEmpty();
@@ -381,32 +381,32 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void whenNoTwoNodesAreWellLinkedItIsOneAlarm() {
+  void cuttingAllLinksRaisesSingleClusterLinkAlarm() {
     Facts facts = Facts.healthy(3).cut(N1, N2).cut(N2, N3).cut(N1, N3);
     assertThat(later(facts, 1_200)).contains("link-degraded/cluster").hasSize(3);
   }
 
   @Test
-  void twoNodesHaveOneLink() {
+  void cutInTwoNodeClusterRaisesLinkAlarm() {
     Facts facts = Facts.healthy(2).cut(N1, N2);
     assertThat(later(facts, 1_200)).contains("link-degraded/n1-n2");
   }
 
   @Test
-  void slowAnswersWhileTheClusterComesUpAreNotJudged() {
+  void ignoresSlowResponsesDuringStartup() {
     Facts facts = counted(Facts.starting(5), 12, 30, 10, 600_000L).ready(1, 1);
     counted(facts, 4, 30, 0, 400_000L);
     assertThat(later(counted(facts, 20, 30, 0, 5_000L), 0)).isEmpty();
   }
 
   @Test
-  void whatADeadNodeDoesNotAnswerIsNotTheLinksFault() {
+  void ignoresMessageLossToDeadNode() {
     Facts facts = counted(Facts.healthy(5).killed(2), 12, 30, 30, null);
     assertThat(later(facts, 0)).isEmpty();
   }
 
   @Test
-  void inTheFirstSecondAfterARestartOrAHealingNothingIsJudged() {
+  void ignoresLossInFirstSecondAfterRestartOrHeal() {
     Facts restarted = Facts.healthy(5).killed(2).pause(5_000);
     restarted.add(new Fact.NodeStarting(N2)).add(new Fact.NodeStarted(N2, 1, 10));
     assertThat(later(counted(restarted, 4, 30, 30, null), 60_000)).isEmpty();
@@ -416,7 +416,7 @@ class AlarmConditionsTest {
 
   @ParameterizedTest(name = "answers after {0} µs: {1}")
   @CsvSource({"2000, false", "100000, false", "100001, true", "350000, true"})
-  void answersThatTakeLongerThanAHeartbeatAreAnAlarm(long rttMicros, boolean degraded) {
+  void roundTripAboveHeartbeatIntervalRaisesAlarm(long rttMicros, boolean degraded) {
     Facts facts = counted(Facts.healthy(5).pause(5_000), 12, 30, 0, rttMicros);
     assertThat(later(facts, 0)).hasSize(degraded ? 1 : 0);
   }
@@ -428,7 +428,7 @@ class AlarmConditionsTest {
     "400000, 120000, true",
     "600000, 600000, true"
   })
-  void aBusyMachineMakesAllLinksSlow(long one, long others, boolean degraded) {
+  void toleratesModerateSlowdownOfAllLinks(long one, long others, boolean degraded) {
     Facts facts = Facts.healthy(3).pause(5_000);
     for (int i = 0; i < 12; i++) {
       List<LinkTraffic> links = new ArrayList<>();
@@ -448,7 +448,7 @@ class AlarmConditionsTest {
   // Safety, and the end
 
   @Test
-  void twoLeadersInOneTermBreakElectionSafetyForGood() {
+  void twoLeadersInOneTermRaisePermanentSafetyAlarm() {
     Facts facts = Facts.healthy(3).elected(3, 18).pause(40).elected(1, 18);
     ConsoleReducer fold = foldLater(facts, 0);
     AlarmLine line = fold.state().alarms().active().getFirst();
@@ -462,7 +462,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void whenTheRunIsOverTheListStaysAsItWas() {
+  void freezesAlarmListAfterClusterStops() {
     Facts facts = Facts.healthy(3).killed(1).pause(3_000).killed(2);
     facts.add(new Fact.ClusterStopped());
     ConsoleReducer fold = foldLater(facts, 3_600_000);
@@ -476,7 +476,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void whatTheLogbookHoldsActsOnAlarms() {
+  void appliesLoggedAlarmActions() {
     Facts facts = Facts.healthy(5).isolated(4, 5).pause(5_000).levels(1, 1, 1, 10);
     AlarmKey alarm = facts.fold().state().alarms().active().getFirst().key();
     int before = facts.fold().state().alarms().unacknowledged();
@@ -494,7 +494,7 @@ class AlarmConditionsTest {
   }
 
   @Test
-  void whatHappensToAlarmsIsTold() {
+  void logsAlarmTransitionsAsEvents() {
     Facts facts = Facts.healthy(5).isolated(4, 5).pause(5_000).levels(1, 1, 1, 10);
     ConsoleReducer fold = facts.fold();
     AlarmKey alarm = fold.state().alarms().active().getFirst().key();

@@ -136,7 +136,7 @@ class AlarmMachineTest {
         "'shelved, came and went', unshelved, returned, unshelved",
         "'shelved, came and went', time over, returned, shelf_time_over",
       })
-  void figure(String state, String event, String next, String reason) {
+  void followsStateTransitionTable(String state, String event, String next, String reason) {
     Bench bench = new Bench().in(state).happens(event);
     assertThat(bench.alarm.state()).isEqualTo(AlarmState.valueOf(upper(next)));
     if (reason == null) {
@@ -155,7 +155,7 @@ class AlarmMachineTest {
   }
 
   @Test
-  void isRaisedWhenTheConditionHasHeldForTheOnDelayAndNotAMicrosecondBefore() {
+  void raisesExactlyWhenOnDelayElapses() {
     Bench bench = new Bench().at(10_000).holds();
     long due = micros(10_000 + ON);
     assertThat(AlarmMachine.nextDueMicros(bench.alarm)).isEqualTo(due);
@@ -168,14 +168,14 @@ class AlarmMachineTest {
   }
 
   @Test
-  void isNotRaisedByAConditionThatEndsWithinTheOnDelay() {
+  void ignoresConditionShorterThanOnDelay() {
     Bench bench = new Bench().holds().later(ON - 1).gone().later(1_000_000);
     assertThat(bench.told).isEmpty();
     assertThat(bench.alarm.isAtRest()).isTrue();
   }
 
   @Test
-  void theOnDelayBeginsAnewWithEachInterruption() {
+  void interruptionRestartsOnDelay() {
     Bench bench = new Bench().holds().later(ON - 1).gone().later(1).holds().later(ON - 1);
     assertThat(bench.told).isEmpty();
     bench.later(1);
@@ -183,14 +183,14 @@ class AlarmMachineTest {
   }
 
   @Test
-  void isToldAtItsOwnTimeHoweverLateSomebodyLooks() {
+  void transitionKeepsDueTimeWhenPolledLate() {
     Bench bench = new Bench().holds().at(3_600_000);
     assertThat(bench.told).hasSize(1);
     assertThat(bench.told.getFirst().atMicros()).isEqualTo(micros(ON));
   }
 
   @Test
-  void clearsWhenTheConditionIsGoneForTheOffDelayAndNotAMicrosecondBefore() {
+  void clearsExactlyWhenOffDelayElapses() {
     Bench bench = new Bench().holds().at(2_000).acknowledged().gone();
     long due = micros(2_000 + OFF);
     assertThat(AlarmMachine.nextDueMicros(bench.alarm)).isEqualTo(due);
@@ -203,7 +203,7 @@ class AlarmMachineTest {
   }
 
   @Test
-  void aGapShorterThanTheOffDelayIsNone() {
+  void ignoresGapShorterThanOffDelay() {
     Bench bench = new Bench().holds().later(ON).acknowledged().gone().later(OFF - 1).holds();
     bench.later(1_000_000);
     assertThat(bench.alarm.state()).isEqualTo(AlarmState.ACKNOWLEDGED);
@@ -219,7 +219,7 @@ class AlarmMachineTest {
   }
 
   @Test
-  void whatEndsByItselfClearsWithoutAFurtherFact() {
+  void expiringConditionClearsWithoutFurtherInput() {
     Bench bench = new Bench();
     bench.give(new AlarmInput.Observed(between(QUORUM, 1_000, 5_000)));
     bench.at(60_000);
@@ -230,7 +230,7 @@ class AlarmMachineTest {
   }
 
   @Test
-  void whatLiesInTheFutureMayStillBeRevoked() {
+  void revokedFutureConditionRaisesNoAlarm() {
     Bench bench = new Bench();
     bench.give(new AlarmInput.Observed(since(QUORUM, 5_000)));
     bench.at(4_999).gone().at(60_000);
@@ -238,7 +238,7 @@ class AlarmMachineTest {
   }
 
   @Test
-  void whatIsLearnedLateIsNotToldAsIfItHadBeenKnown() {
+  void doesNotBackdateLateObservation() {
     Bench bench = new Bench().at(10_000);
     bench.give(new AlarmInput.Observed(since(QUORUM, 2_000)));
     assertThat(bench.told).extracting(AlarmTransition::atMicros).containsExactly(micros(10_000));
@@ -246,7 +246,7 @@ class AlarmMachineTest {
 
   @ParameterizedTest
   @CsvSource({"FIVE_MINUTES, 5", "A_QUARTER, 15", "AN_HOUR, 60"})
-  void theShelfGivesBackWhenItsTimeIsOver(ShelfTime time, int minutes) {
+  void unshelvesWhenShelfTimeExpires(ShelfTime time, int minutes) {
     assertThat(time.minutes()).isEqualTo(minutes);
     Bench bench = new Bench().in("unacknowledged");
     long from = bench.nowMs;
@@ -257,7 +257,7 @@ class AlarmMachineTest {
   }
 
   @Test
-  void shelvingAgainSetsTheTimeAnew() {
+  void reshelvingRestartsTimer() {
     Bench bench = new Bench().in("unacknowledged");
     bench.shelved(ShelfTime.FIVE_MINUTES).later(4 * 60_000L).shelved(ShelfTime.A_QUARTER);
     bench.later(14 * 60_000L);
@@ -267,7 +267,7 @@ class AlarmMachineTest {
   }
 
   @Test
-  void threeRaisesWithinAMinuteAreChattering() {
+  void threeRaisesPerMinuteCountAsChattering() {
     Bench bench = new Bench().in("unacknowledged");
     long firstRaise = bench.nowMs;
     bench.gone().later(OFF).in("unacknowledged").gone().later(OFF);
@@ -280,7 +280,7 @@ class AlarmMachineTest {
   }
 
   @Test
-  void raisesFurtherApartAreNotChattering() {
+  void widelySpacedRaisesDoNotCountAsChattering() {
     Bench bench = new Bench();
     for (int i = 0; i < 5; i++) {
       bench.in("unacknowledged").gone().later(30_000);

@@ -132,7 +132,7 @@ class AlarmPropertiesTest {
   }
 
   @Property(tries = 500)
-  void everyAlarmIsWhereItsPlainDoubleIs(@ForAll("lives") List<Happening> life) {
+  void alarmStatesMatchReferenceModel(@ForAll("lives") List<Happening> life) {
     Trial trial = new Trial();
     for (Happening happening : life) {
       trial.happens(happening);
@@ -171,8 +171,8 @@ class AlarmPropertiesTest {
   }
 
   @Example
-  void whatFallsDueComesBeforeWhatIsDoneAtTheSameTime() {
-    lookingMoreOftenChangesNothing(
+  void dueTransitionsPrecedeSimultaneousActions() {
+    pollingFrequencyDoesNotAffectResult(
         List.of(
             new Happening(0, 2, What.SHELVE),
             new Happening(0, 1, What.BEGINS),
@@ -183,7 +183,7 @@ class AlarmPropertiesTest {
   }
 
   @Property(tries = 300)
-  void lookingMoreOftenChangesNothing(
+  void pollingFrequencyDoesNotAffectResult(
       @ForAll("lives") List<Happening> life, @ForAll List<Byte> looks) {
     Trial seldom = new Trial();
     Trial often = new Trial();

@@ -103,14 +103,14 @@ class CalmStartTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aStartRaisesNoAlarm(int seed) {
+  void startupRaisesNoAlarm(int seed) {
     Facts facts = start(seed);
     calm(facts);
     assertThat(fold(facts.records()).state().alarms().history()).isEmpty();
   }
 
   @Test
-  void beforeAClientWasServedTheServiceIsNeitherUpNorDown() {
+  void serviceStatusIsUnknownUntilFirstClientIsServed() {
     Facts facts = start(1);
     ConsoleReducer fold = ConsoleReducer.blank();
     for (FactRecord record : facts.records()) {
@@ -125,7 +125,7 @@ class CalmStartTest {
   }
 
   @Test
-  void aClusterThatNeverServesAClientIsAnAlarm() {
+  void raisesAlarmWhenClusterNeverServesClients() {
     Facts facts = Facts.starting(5).add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT));
     facts.pause(500).ready(1, 1).add(new Fact.ServiceUnavailable(1_000));
     long from = facts.records().getLast().atMicros();

@@ -183,7 +183,7 @@ class CausesAndAlarmsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aCauseIsOneAlarm(Row row) {
+  void showsOneAlarmPerCause(Row row) {
     for (long ms : new long[] {2_000, 34_000}) {
       assertThat(shown(after(row.happen(), ms)))
           .as("%s, %s ms later", row.cause, ms)
@@ -194,7 +194,7 @@ class CausesAndAlarmsTest {
   }
 
   @Test
-  void theTableInTheManualIsThisOne() throws IOException {
+  void documentedCauseTableMatchesTestCases() throws IOException {
     String page = Files.readString(Path.of("..", "docs", "alarms.md"));
     String table = page.substring(page.indexOf("## One alarm for each cause"));
     List<String> rows =
@@ -210,7 +210,7 @@ class CausesAndAlarmsTest {
   }
 
   @Test
-  void drillsAndReportsStillHaveEachAlarmByItsName() {
+  void keepsIndividualAlarmsForDrillsAndReports() {
     ConsoleReducer fold = after(Row.MAJORITY.happen(), 2_000);
     assertThat(fold.state().alarms().active())
         .extracting(line -> line.key().kind())
@@ -223,13 +223,13 @@ class CausesAndAlarmsTest {
   }
 
   @Test
-  void twoCausesAreTwoAlarms() {
+  void showsTwoAlarmsForTwoCauses() {
     Facts facts = Facts.healthy(5).pause(5_000).killed(5).pause(60_000).cut(N1, N2);
     assertThat(shown(after(facts, 2_000))).hasSize(2);
   }
 
   @Test
-  void whatIsDoneAboutAnAlarmIsDoneAboutItsConsequences() {
+  void acknowledgingCauseAcknowledgesConsequences() {
     ConsoleReducer fold = after(Row.MAJORITY.happen(), 2_000);
     long now = fold.state().nowMicros() + 3_000_000;
     AlarmsView seen = fold.state().shownAlarms();
@@ -243,7 +243,7 @@ class CausesAndAlarmsTest {
   }
 
   @Test
-  void theMostUrgentConsequenceThatHoldsMakesItsCauseUrgent() {
+  void causeInheritsHighestActiveConsequencePriority() {
     Facts facts = Facts.healthy(3).pause(5_000).killed(3);
     AlarmLine line = after(facts, 2_000).state().shownAlarms().active().getFirst();
     assertThat(line.key().kind()).isEqualTo(AlarmKind.NODE_DOWN);
@@ -251,7 +251,7 @@ class CausesAndAlarmsTest {
   }
 
   @Test
-  void somethingWorseThanWhatIsKnownIsAnAlarmByItself() {
+  void showsMoreSevereConsequenceAsSeparateAlarm() {
     Facts facts = Facts.healthy(5).pause(5_000).killed(5);
     long now = facts.records().getLast().atMicros() + 1_000_000;
     ConsoleReducer known = after(facts, 1_000).next(new AlarmAction.AcknowledgeAll(), now);
@@ -266,7 +266,7 @@ class CausesAndAlarmsTest {
   // What has cleared
 
   @Test
-  void whatEndedWithinSecondsIsInTheHistoryOnly() {
+  void shortLivedAlarmAppearsOnlyInHistory() {
     Facts facts = Facts.healthy(3).pause(5_000).add(new Fact.NodeFrozen(N1)).pause(3_000);
     facts.add(new Fact.NodeUnfrozen(N1)).ready(2, 2);
     facts.add(new Fact.RoleChanged(N1, Role.FOLLOWER, 2));
@@ -280,7 +280,7 @@ class CausesAndAlarmsTest {
   }
 
   @Test
-  void whatStillHoldsComesFirst() {
+  void listsOngoingAlarmsFirst() {
     Facts facts = Facts.healthy(5).pause(5_000).killed(4).killed(5).pause(20_000);
     facts.add(new Fact.NodeStarting(NodeId.of(4))).add(new Fact.NodeStarted(NodeId.of(4), 1, 10));
     facts.add(new Fact.NodeStarting(NodeId.of(5))).add(new Fact.NodeStarted(NodeId.of(5), 1, 10));
@@ -294,7 +294,7 @@ class CausesAndAlarmsTest {
   // Pauses of the machine
 
   @Test
-  void aPauseIsNotCounted() {
+  void machinePauseDoesNotCountTowardsOnDelay() {
     Facts facts = Facts.healthy(5).pause(5_000).add(new Fact.NodeFrozen(N1)).pause(500);
     facts.add(new Fact.MachinePaused(4_000));
     assertThat(after(facts, 4_490).state().alarms().active()).isEmpty();
@@ -304,7 +304,7 @@ class CausesAndAlarmsTest {
   }
 
   @Test
-  void withoutThePauseTheSameTimeIsAnAlarm() {
+  void sameDelayWithoutPauseRaisesAlarm() {
     Facts facts = Facts.healthy(5).pause(5_000).add(new Fact.NodeFrozen(N1)).pause(500);
     facts.add(new Fact.MessageSent(N2, N3, MessageKind.POLL, 1));
     assertThat(after(facts, 4_000).state().alarms().active()).isNotEmpty();
@@ -329,7 +329,7 @@ class CausesAndAlarmsTest {
   }
 
   @Test
-  void nameOfAlarmBecomesItsTitle() {
+  void resolvesAlarmIdToTitle() {
     assertThat(Stream.of("quorum-margin-zero/cluster", "link-degraded/n1-n2", "node-down/n3"))
         .map(id -> Messages.strict(Language.ENGLISH).format(AlarmNames.title(id).orElseThrow()))
         .containsExactly("No further node may fail", "The link n1–n2 is degraded", "n3 is down");

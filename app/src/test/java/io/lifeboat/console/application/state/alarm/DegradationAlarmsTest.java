@@ -49,7 +49,7 @@ class DegradationAlarmsTest {
   }
 
   @Test
-  void whatIsAsUsualIsNoAlarm() {
+  void normalOperationRaisesNoAlarm() {
     Facts facts = calm();
     for (int i = 0; i < 40; i++) {
       facts.pause(249).add(Degradations.figures(40, 4));
@@ -59,7 +59,7 @@ class DegradationAlarmsTest {
   }
 
   @Test
-  void aLevelBelowNormalIsAnAlarmAfterFiveSeconds() {
+  void degradedLevelRaisesAlarmAfterFiveSeconds() {
     Facts facts = calm().add(Degradations.level(ServiceLevel.REDUCED, TreatmentCause.POLICY));
     assertThat(raised(facts, 4_999)).isEmpty();
     assertThat(raised(facts, 5_000)).containsExactly("degraded/cluster");
@@ -75,7 +75,7 @@ class DegradationAlarmsTest {
     "MAINTENANCE, MAINTENANCE, degraded/cluster, LOW",
     "READ_ONLY, , degraded/cluster, LOW"
   })
-  void anEmergencyThatNobodyChoseIsCritical(
+  void automaticEmergencyLevelRaisesCriticalAlarm(
       ServiceLevel level, @Nullable ServiceLevel chosen, String alarm, AlarmPriority priority) {
     Facts facts =
         calm()
@@ -87,7 +87,7 @@ class DegradationAlarmsTest {
   }
 
   @Test
-  void aFaultOfThePolicyIsAnAlarmUntilItRecovers() {
+  void policyFaultRaisesAlarmUntilRecovery() {
     Facts facts =
         calm()
             .add(
@@ -100,7 +100,7 @@ class DegradationAlarmsTest {
   }
 
   @Test
-  void aForceIsAnAlarmInItsLastHalfMinute() {
+  void warnsThirtySecondsBeforeForcedSwitchExpires() {
     Facts facts = calm();
     long at = facts.state().nowMicros() + 1_000;
     facts.add(Degradations.forced(DegradeSwitch.SHED_BATCH, at + 20_000_000, 60_000));
@@ -111,7 +111,7 @@ class DegradationAlarmsTest {
   }
 
   @Test
-  void aForceThatWasEndedBeforeIsNone() {
+  void releasedSwitchRaisesNoExpiryAlarm() {
     Facts facts = calm();
     long at = facts.state().nowMicros() + 1_000;
     facts.add(Degradations.forced(DegradeSwitch.SHED_BATCH, at + 20_000_000, 60_000)).pause(2_000);
@@ -120,7 +120,7 @@ class DegradationAlarmsTest {
   }
 
   @Test
-  void aChosenLevelEndsLikewise() {
+  void warnsBeforeManualLevelExpires() {
     Facts facts = calm();
     long ends = Degradations.EPOCH + facts.state().nowMicros() / 1_000 + 20_000 + 60_000;
     facts.add(
@@ -137,7 +137,7 @@ class DegradationAlarmsTest {
     "0, 1, 17, false",
     "40, 20, 17, false"
   })
-  void manyRefusedRequestsAreAnAlarm(long answered, long refused, int periods, boolean alarm) {
+  void highRejectionRateRaisesAlarm(long answered, long refused, int periods, boolean alarm) {
     Facts facts = calm();
     for (int i = 0; i < periods; i++) {
       facts.pause(249).add(Degradations.figures(answered, refused));
@@ -146,7 +146,7 @@ class DegradationAlarmsTest {
   }
 
   @Test
-  void whenNoFiguresComeAnyMoreRefusalsAreNotKnown() {
+  void shedRateConditionClearsWhenMetricsStop() {
     Facts facts = calm();
     for (int i = 0; i < 20; i++) {
       facts.pause(249).add(Degradations.figures(10, 20));
@@ -156,7 +156,7 @@ class DegradationAlarmsTest {
   }
 
   @Test
-  void aBreakerThatLetsNotAllThroughIsAnAlarm() {
+  void openBreakerRaisesAlarmUntilClosed() {
     Facts facts = calm().add(new Fact.BreakerChanged(Degradations.breaker(BreakerState.OPEN)));
     assertThat(raised(facts, 0)).containsExactly("breaker-open/cluster");
     facts.pause(3_000).add(new Fact.BreakerChanged(Degradations.breaker(BreakerState.HALF_OPEN)));

@@ -28,7 +28,7 @@ class FailoverTableTest {
   }
 
   @Test
-  void oneThatIsOverHasFourDurations() {
+  void completedFailoverHasFourDurations() {
     Facts facts = killed(Facts.healthy(3), 1, 2, 2, 600);
     facts.add(new Fact.FirstWriteAcknowledged(NodeId.of(2), 2));
     FailoverRow row = table(facts).rows().getFirst();
@@ -39,7 +39,7 @@ class FailoverTableTest {
   }
 
   @Test
-  void whatHasNotBeenYetIsSaidWithTheTimeSoFar() {
+  void pendingMilestonesShowElapsedTime() {
     Facts facts = Facts.healthy(3).killed(1).pause(199);
     facts.asks(2, 3, MessageKind.VOTE, 2);
     FailoverRow row = table(facts).rows().getFirst();
@@ -50,7 +50,7 @@ class FailoverTableTest {
   }
 
   @Test
-  void afterTheFirstCommitOnlyTheClientIsWaitedForAndOnlyWhileOneAsks() {
+  void awaitsClientAfterFirstCommitOnlyWhileWorkloadRuns() {
     Facts facts = killed(Facts.healthy(3), 1, 2, 2, 600);
     FailoverRow row = table(facts).rows().getFirst();
     assertThat(row.running()).isFalse();
@@ -63,7 +63,7 @@ class FailoverTableTest {
   }
 
   @Test
-  void whatCanNoLongerBeIsNotKnownAndSaysWhy() {
+  void unreachableMilestoneIsUnknownWithReason() {
     Facts facts = killed(Facts.healthy(3), 1, 2, 2, 600);
     facts.add(new Fact.NodeStarting(NodeId.of(1)));
     facts.add(new Fact.NodeStarted(NodeId.of(1), 2, 1));
@@ -78,7 +78,7 @@ class FailoverTableTest {
   }
 
   @Test
-  void aMilestoneThatNoFactTellsIsNotKnownThoughALaterOneIs() {
+  void unreportedMilestoneDoesNotHideLaterOne() {
     Facts facts = Facts.healthy(3).killed(1).pause(600).ready(2, 2);
     FailoverRow row = table(facts).rows().getFirst();
     assertThat(row.reading(Milestone.DETECTED)).isIn(new Unknown(Why.NOT_TOLD), new Known(601));
@@ -86,7 +86,7 @@ class FailoverTableTest {
   }
 
   @Test
-  void threeOrMoreHaveAMedianAndAScaleThatNoOutlierSpoils() {
+  void computesMedianAndExcludesOutlierFromScale() {
     Facts facts = Facts.healthy(3);
     long[] pauses = {500, 600, 700, 60_000};
     for (int i = 0; i < pauses.length; i++) {
@@ -109,7 +109,7 @@ class FailoverTableTest {
 
   @ParameterizedTest
   @CsvSource({"1000, 1000", "1001, 2000", "640, 1000", "2100, 5000", "5100, 10000"})
-  void theScaleIsRound(double ms, double rounded) {
+  void roundsAxisScale(double ms, double rounded) {
     assertThat(FailoverTable.round(ms)).isEqualTo(rounded);
   }
 }

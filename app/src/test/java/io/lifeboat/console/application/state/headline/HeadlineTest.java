@@ -54,13 +54,13 @@ class HeadlineTest {
   }
 
   @Test
-  void aCalmClusterSaysWhoLeads() {
+  void namesLeaderOfHealthyCluster() {
     assertThat(said(Facts.starting(3))).isEqualTo("The nodes elect their first leader.");
     assertThat(said(Facts.healthy(5))).isEqualTo("n1 leads. 5 of 5 nodes run.");
   }
 
   @Test
-  void onlyARequestedBackupIsNews() {
+  void announcesOnlyRequestedBackups() {
     Fact written =
         new Fact.BackupWritten(new BackupInfo("b1", 600, 214, 18_912, "2026-07-01T10:00:00Z"), 31);
 
@@ -69,7 +69,7 @@ class HeadlineTest {
   }
 
   @Test
-  void aLostLeaderIsOneSentenceUntilSomethingElseHappens() {
+  void keepsLeaderLossHeadlineUntilNextEvent() {
     assertThat(said(leaderKilled()))
         .isEqualTo("n1 died. There is no leader; the nodes are electing one.");
     Facts elected =
@@ -90,7 +90,7 @@ class HeadlineTest {
   }
 
   @Test
-  void aClusterThatHasNotServedYetIsNotSaidToKeepWorking() {
+  void omitsKeepsWorkingClaimBeforeFirstWrite() {
     Facts facts =
         Facts.starting(5)
             .add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT))
@@ -104,21 +104,21 @@ class HeadlineTest {
   }
 
   @Test
-  void anElectionTooShortToShowHasNoTime() {
+  void omitsDurationOfVeryShortElection() {
     Facts elected = leaderKilled().pause(10).asks(2, 3, MessageKind.VOTE, 2).ready(2, 2);
 
     assertThat(said(elected)).startsWith("n1 died. n2 leads now. ");
   }
 
   @Test
-  void withoutAQuorumItSaysWhatIsMissing() {
+  void reportsNodesNeededForQuorum() {
     Facts facts = Facts.healthy(5).pause(5_000).killed(1).killed(2).killed(3);
     assertThat(said(facts))
         .contains("No leader can be elected: 2 of 5 nodes reach each other, 3 are needed.");
   }
 
   @Test
-  void silentDamageOffersTheScanThenTheRebuild() {
+  void offersScanThenRebuildForSilentCorruption() {
     Facts damaged =
         Facts.healthy(5)
             .pause(5_000)
@@ -141,13 +141,13 @@ class HeadlineTest {
   }
 
   @Test
-  void leaderThatLosesItsFollowersIsNotCalledDead() {
+  void leaderLosingMajorityIsNotReportedDead() {
     assertThat(said(Facts.healthy(3).pause(5_000).killed(2).pause(5_000).killed(3)))
         .startsWith("n3 is killed. The leader n1 lost its majority. No leader can be elected");
   }
 
   @Test
-  void newFaultReplacesSentenceAboutRepair() {
+  void newFaultReplacesRepairHeadline() {
     Facts facts =
         Facts.healthy(5)
             .pause(5_000)
@@ -161,7 +161,7 @@ class HeadlineTest {
   }
 
   @Test
-  void lossDuringFaultNamesThatFault() {
+  void leadershipLossNamesActiveFault() {
     Facts facts =
         Facts.healthy(5)
             .pause(5_000)
@@ -173,7 +173,7 @@ class HeadlineTest {
   }
 
   @Test
-  void refusedCertificatesAreNamedAndRenewalIsOffered() {
+  void reportsRejectedCertificatesAndOffersRenewal() {
     List<Link> refused = List.of(new Link(N2, NodeId.of(1)), new Link(NodeId.of(3), NodeId.of(1)));
     Facts facts =
         Facts.healthy(3)
@@ -193,7 +193,7 @@ class HeadlineTest {
   }
 
   @Test
-  void silentProcessCountsAsLost() {
+  void unresponsiveProcessCountsAsLost() {
     Facts facts = Facts.healthy(3).pause(5_000).add(new Fact.NodeAnswering(N2, false));
 
     assertThat(said(facts))
@@ -204,7 +204,7 @@ class HeadlineTest {
   }
 
   @Test
-  void traineeGetsNoOffer() {
+  void traineeGetsNoSuggestedAction() {
     Facts facts = Facts.healthy(3).pause(5_000).add(new Fact.NodeQuarantined(N2, "damage"));
     facts.add(
         new Fact.DamageFound(

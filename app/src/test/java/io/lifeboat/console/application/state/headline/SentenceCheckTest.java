@@ -44,20 +44,20 @@ class SentenceCheckTest {
   }
 
   @Test
-  void acceptsWhatConsoleSays() {
+  void acceptsActualConsoleMessages() {
     assertThat(check.untrue()).isEmpty();
   }
 
   @ParameterizedTest
   @MethodSource("falseHeadlines")
-  void findsFalseHeadline(Text sentence) {
+  void detectsFalseHeadline(Text sentence) {
     check.headline(new Headline(sentence, facts.fold().state().nowMicros(), false, null));
 
     assertThat(check.untrue()).hasSize(1);
   }
 
   @Test
-  void findsPromiseOfKeptWritesAfterSafetyIsBroken() {
+  void detectsDurabilityClaimAfterSafetyViolation() {
     SentenceCheck broken = SentenceCheck.after(facts.ready(3, 1).records());
 
     broken.headline(new Headline(Text.of(HeadlineMsg.WRITES_KEPT), null, false, null));
@@ -66,7 +66,7 @@ class SentenceCheckTest {
   }
 
   @Test
-  void findsFalseStatus() {
+  void detectsFalseStatus() {
     check.status(new ServiceView(ServiceStatus.UP, N2, 1, true, 5, 5, 3, 2, true, null));
     check.status(new ServiceView(ServiceStatus.UP, null, 1, false, 5, 4, 3, 1, true, null));
 
@@ -74,7 +74,7 @@ class SentenceCheckTest {
   }
 
   @Test
-  void findsFalsePreview() {
+  void detectsFalsePreview() {
     check.promised(new KillNode(N2, 0), 2);
 
     assertThat(check.untrue()).hasSize(1);
@@ -83,7 +83,7 @@ class SentenceCheckTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"BAD_VOTE", "[DigestGroup[digest=1]]", "quorum-margin-zero/cluster", "c3 Unlock"})
-  void findsInternalName(String name) {
+  void detectsLeakedInternalName(String name) {
     check.words(Text.of(FactsMsg.DETAIL, name));
 
     assertThat(check.untrue()).hasSize(1);

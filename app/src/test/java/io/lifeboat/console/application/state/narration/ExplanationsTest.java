@@ -19,7 +19,7 @@ class ExplanationsTest {
 
   @ParameterizedTest
   @EnumSource
-  void hasBothLanguages(Explanation explanation) {
+  void everyExplanationHasEnglishAndChineseText(Explanation explanation) {
     String words = explanation.with(explanation.sampleArguments());
     assertThat(in(Language.ENGLISH, words)).isNotBlank().doesNotContain("{");
     if (explanation != Explanation.READ_VALUE) {
@@ -40,12 +40,12 @@ class ExplanationsTest {
           another change is under way: adding n4 | 另一处变更正在进行：加入 n4
           a record is damaged (n1-1.log, index 5); its files were left as they are | 一条记录已损坏（n1-1.log，索引 5）；文件原样保留
           """)
-  void putsWhatTheClusterSaysIntoChinese(String words, String expected) {
+  void translatesClusterMessagesIntoChinese(String words, String expected) {
     assertThat(in(Language.CHINESE, words)).isEqualTo(expected);
   }
 
   @Test
-  void leavesErrorsAndUsersTextsAsTheyAre() {
+  void leavesErrorsAndUserTextUntranslated() {
     assertThat(Explanations.of("No space left on device")).isEqualTo("No space left on device");
     String read = new ReadAnswer("n1 is not running", 4, null).words();
     assertThat(in(Language.CHINESE, read)).isEqualTo("n1 is not running（索引 4）");

@@ -19,7 +19,7 @@ class MembershipEventsTest {
   private static final Member THIRD = new Member(NodeId.of(3), MemberType.PROMOTABLE);
 
   @Test
-  void joiningNodeAnnouncesOnlyItsOwnJoining() {
+  void joiningNodeAnnouncesOnlyItsOwnJoin() {
     List<Member> joined = List.of(FIRST, SECOND, THIRD);
     Facts facts =
         Facts.healthy(2)

@@ -59,7 +59,7 @@ class NarrationHistoryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-  void anyFactsAreTold(long seed) {
+  void narratesRandomFactSequences(long seed) {
     RandomRun run = new RandomRun(seed);
     ConsoleReducer fold = ConsoleReducer.blank();
     List<Messages> languages =
@@ -92,7 +92,7 @@ class NarrationHistoryTest {
   }
 
   @Test
-  void cutsOfOneCommandAreOneOccurrenceAndOfTwoAreTwo() {
+  void groupsLinkCutsByCommand() {
     Facts facts = Facts.healthy(3);
     facts.requested("c1", new NemesisCommand.IsolateNode(N1, 0));
     facts.add(new Fact.LinkCut(N1, N2), "c1").add(new Fact.LinkCut(N2, N1), "c1");
@@ -102,7 +102,7 @@ class NarrationHistoryTest {
   }
 
   @Test
-  void aFlappingLinkIsCutAnew() {
+  void flappingLinkCreatesNewEventPerCut() {
     Facts facts = Facts.healthy(3);
     for (int i = 0; i < 3; i++) {
       facts.add(new Fact.LinkCut(N1, N2), "c1").add(new Fact.LinkCut(N2, N1), "c1").pause(2_000);
@@ -111,7 +111,7 @@ class NarrationHistoryTest {
   }
 
   @Test
-  void aRequestWithoutAnAnswerAgainAndAgainIsOneOccurrence() {
+  void groupsRepeatedUnansweredRequestsIntoOneEvent() {
     Facts facts = Facts.healthy(3);
     int before = facts.state().occurrences().size();
     for (int i = 0; i < 500; i++) {
@@ -129,7 +129,7 @@ class NarrationHistoryTest {
   }
 
   @Test
-  void aGroupThatWasPushedOutBeginsAnew() {
+  void startsNewGroupAfterEviction() {
     Facts facts = Facts.healthy(3);
     facts.silent(1, 2, MessageKind.CONFIGURE, 1);
     for (int i = 0; i < RecordView.OCCURRENCES; i++) {

@@ -43,7 +43,7 @@ class NarrativeOfRunsTest {
   private record Run(String name, Supplier<Facts> facts) {}
 
   @TestFactory
-  Stream<DynamicTest> tells() {
+  Stream<DynamicTest> narrativesMatchGoldenFiles() {
     return Stream.of(
             new Run("leader-lost", NarrativeOfRunsTest::leaderLost),
             new Run("leader-isolated", NarrativeOfRunsTest::leaderIsolated),

@@ -252,14 +252,14 @@ class NarrativeTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void tellsWhatTheNemesisDoes(Language language) {
+  void narratesNemesisActions(Language language) {
     Golden.compare(
         "narratives", "nemesis." + language.tag() + ".txt", Narratives.of(nemesis(), 20, language));
   }
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void tellsHowALeaderIsReplaced(Language language) {
+  void narratesLeaderFailover(Language language) {
     Golden.compare(
         "narratives",
         "leader-killed." + language.tag() + ".txt",
@@ -268,7 +268,7 @@ class NarrativeTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void tellsWhateverElseCanHappen(Language language) {
+  void narratesAllOtherEvents(Language language) {
     Golden.compare(
         "narratives",
         "everything-else." + language.tag() + ".txt",
@@ -276,7 +276,7 @@ class NarrativeTest {
   }
 
   @Test
-  void everyKindOfOccurrenceIsInTheGoldenFiles() {
+  void goldenFilesCoverEveryEventKind() {
     Set<String> told =
         Stream.of(
                 leaderKilled(),
@@ -302,7 +302,7 @@ class NarrativeTest {
   }
 
   @Test
-  void saysNothingOfLevelsAndCountedMessages() {
+  void ignoresLevelsAndCountedMessages() {
     List<Fact> quiet =
         List.of(
             new Fact.NodeLevels(N1, 1, N1, 1, 1, 1),

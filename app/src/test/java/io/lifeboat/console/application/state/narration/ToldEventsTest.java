@@ -23,7 +23,7 @@ class ToldEventsTest {
       List.of(new Fact.TermAdvanced(N1, 1), new Fact.LeaderElected(N1, 1));
 
   @Test
-  void aSearchByKindFindsWhatASearchOfAllEventsFinds() {
+  void searchByKindMatchesFullScan() {
     Random random = new Random(3);
     Predicate<Told> fits = told -> told.record().sequence() % 3 == 0;
     ToldEvents events = ToldEvents.NONE;
@@ -40,7 +40,7 @@ class ToldEventsTest {
   }
 
   @Test
-  void anEventThatWasDroppedIsNotFound() {
+  void doesNotFindEvictedEvent() {
     ToldEvents events = plus(ToldEvents.NONE, RARE);
     for (int i = 1; i < ToldEvents.CAPACITY; i++) {
       events = plus(events, FREQUENT.getFirst());
@@ -51,7 +51,7 @@ class ToldEventsTest {
   }
 
   @Test
-  void aSearchFromAPositionEndsThere() {
+  void backwardSearchStopsAtGivenPosition() {
     ToldEvents events = ToldEvents.NONE;
     for (int i = 0; i < ToldEvents.CAPACITY + 100; i++) {
       events = plus(events, RARE);

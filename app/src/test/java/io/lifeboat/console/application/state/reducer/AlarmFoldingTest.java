@@ -36,7 +36,7 @@ class AlarmFoldingTest {
   }
 
   @Test
-  void whileACheckpointIsSavedNothingIsMissed() {
+  void ignoresStoppedNodesWhileSavingCheckpoint() {
     Facts stopped =
         Facts.healthy(3)
             .add(new Fact.CommandRequested(new CommandId("h1"), new Housekeeping(true)))
@@ -58,7 +58,7 @@ class AlarmFoldingTest {
 
   @ParameterizedTest
   @EnumSource(SafetyView.Property.class)
-  void aBrokenPropertyIsAnAlarmWhateverFactTellsIt(SafetyView.Property property) {
+  void everyViolatedSafetyPropertyRaisesAlarm(SafetyView.Property property) {
     assertThat(AlarmFolding.broken(judged(property, SafetyView.Verdict.HOLDS))).isEmpty();
     assertThat(AlarmFolding.broken(judged(property, SafetyView.Verdict.NOT_KNOWN))).isEmpty();
     List<BrokenProperty> broken = AlarmFolding.broken(judged(property, SafetyView.Verdict.BROKEN));

@@ -140,7 +140,7 @@ class ConsoleReducerTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("pictures")
-  void answersTheFourQuestions(String situation, Facts facts, String expected) {
+  void derivesStatusLeaderMarginAndDowntime(String situation, Facts facts, String expected) {
     ServiceView s = facts.state().service();
     String told =
         "%s %s/%d%s %d of %d margin %d%s"
@@ -157,7 +157,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void anIsolatedLeaderIsStaleOnceAnotherLeads() {
+  void isolatedLeaderBecomesStaleAfterNewElection() {
     Facts facts = Facts.healthy(3).isolated(1, 3);
     assertThat(node(facts, 1).staleLeader()).isFalse();
     facts.ready(2, 2);
@@ -173,7 +173,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void healedLinksAreForgotten() {
+  void removesHealedLinksFromCutLinks() {
     Facts facts = Facts.healthy(3).cut(N1, N3);
     assertThat(facts.state().cutLinks()).contains(new Link(N1, N3), new Link(N3, N1)).hasSize(2);
     facts.healed(N1, N3);
@@ -182,7 +182,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void countsTheVotesOfARound() {
+  void countsVotesPerRound() {
     Facts facts = Facts.healthy(5).killed(1);
     facts.asks(2, 3, MessageKind.POLL, 1).asks(2, 4, MessageKind.POLL, 1);
     assertThat(node(facts, 2).votesGranted()).containsExactly(N2);
@@ -200,7 +200,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void aFollowerThatHearsALeaderAsksNoMore() {
+  void clearsPreVotesWhenFollowerHearsLeader() {
     Facts facts = Facts.healthy(3).asks(2, 3, MessageKind.POLL, 1).levels(2, 1, 0, 5);
     assertThat(node(facts, 2).votesGranted()).containsExactly(N2);
     facts.levels(2, 1, 1, 5);
@@ -245,7 +245,7 @@ class ConsoleReducerTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("digests")
-  void comparesDigestsAtTheSameIndex(String situation, Facts facts, String expected) {
+  void comparesDigestsAtSameIndex(String situation, Facts facts, String expected) {
     List<String> told =
         facts.state().nodes().stream()
             .map(
@@ -263,7 +263,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void keepsOnlyTheLastDigests() {
+  void keepsOnlyRecentDigests() {
     Facts facts = Facts.healthy(3).digest(1, 1, "a").digest(2, 1, "a");
     for (int index = 2; index < 40; index++) {
       facts.digest(1, index, "a");
@@ -273,7 +273,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void keepsALedgerOfActiveFaults() {
+  void tracksActiveFaults() {
     Facts facts = Facts.healthy(3);
     facts.fault("f1", FaultKind.FREEZE, 2, FaultPhase.INJECTING, null);
     long since = facts.state().nowMicros();
@@ -289,7 +289,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void knowsTheSafetyLever() {
+  void tracksFaultBlockingAndRearming() {
     Facts facts = Facts.healthy(3).add(new Fact.FaultsBlocked("lunch"));
     assertThat(facts.state().blockedReason()).isEqualTo("lunch");
     assertThat(facts.add(new Fact.FaultsRearmed()).state().faultsBlocked()).isFalse();
@@ -308,7 +308,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void bordersWhatItKeeps() {
+  void boundsEventAndCommandHistory() {
     Facts facts = Facts.healthy(3);
     long before = facts.state().occurrences().size();
     for (int i = 0; i < RecordView.OCCURRENCES; i++) {
@@ -322,7 +322,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void showsTheFailover() {
+  void recordsFailover() {
     Facts facts = Facts.healthy(3).killed(1).asks(2, 3, MessageKind.POLL, 1).ready(2, 2);
     assertThat(facts.state().failovers())
         .singleElement()
@@ -330,7 +330,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void countsOperationsAndDrawsTheirTrends() {
+  void countsOperationsAndRecordsTrends() {
     Facts facts =
         Facts.healthy(3)
             .add(new Fact.ClientOperations(500, 10, 15, 1, 0, 2, 3, 1_500, 4_000, 9_000))
@@ -351,7 +351,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void measuresTheSpreadOfRunningNodesOnly() {
+  void measuresSpreadAcrossRunningNodesOnly() {
     Facts facts = Facts.healthy(3).levels(1, 1, 1, 100).levels(2, 1, 1, 90).levels(3, 1, 1, 40);
     assertThat(lastSpread(facts)).isEqualTo(60);
     facts.killed(3).pause(1_000).levels(1, 1, 1, 110);
@@ -364,13 +364,13 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void numbersTheTraffic() {
+  void numbersTrafficSamples() {
     Facts facts = Facts.healthy(3).add(new Fact.Traffic(250, List.of()));
     assertThat(facts.add(new Fact.Traffic(250, List.of())).state().traffic().number()).isEqualTo(2);
   }
 
   @Test
-  void saysWhyANodeWasNotStarted() {
+  void reportsWhyNodeFailedToStart() {
     Facts facts = Facts.healthy(3).killed(2).add(new Fact.NodeStartRefused(N2, "bad checksum"));
     assertThat(node(facts, 2).status()).isEqualTo(NodeStatus.STOPPED);
     assertThat(node(facts, 2).statusReason()).isEqualTo("bad checksum");
@@ -379,7 +379,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void aPictureStaysAsItWas() {
+  void earlierStateIsUnchangedByLaterFacts() {
     Facts facts = Facts.healthy(3);
     ConsoleReducer fold = facts.fold();
     ConsoleState before = fold.state();
@@ -393,7 +393,7 @@ class ConsoleReducerTest {
   }
 
   @Test
-  void showsAGapOfItsOwn() {
+  void reportsMissingFactsAsAbnormalEvent() {
     ConsoleState state = Facts.healthy(3).fold().missing(7).state();
     assertThat(state.occurrences().getLast().weight()).isEqualTo(ClusterEvent.Weight.ABNORMAL);
   }

@@ -22,7 +22,7 @@ class ConsoleStoreTest {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
   @Test
-  void publishesTheLatestPictureFromItsOwnThread() {
+  void publishesLatestStateOnDedicatedThread() {
     FakeCluster cluster = new FakeCluster();
     List<String> threads = new CopyOnWriteArrayList<>();
     try (ConsoleStore store =
@@ -37,7 +37,7 @@ class ConsoleStoreTest {
   }
 
   @Test
-  void endsItsThreadAndSubscription() {
+  void closeStopsThreadAndUnsubscribes() {
     FakeCluster cluster = new FakeCluster();
     ConsoleStore store = ConsoleStore.of(cluster);
     cluster.tell(Facts.healthy(3).records());
@@ -51,7 +51,7 @@ class ConsoleStoreTest {
   }
 
   @Test
-  void aFactItCannotFoldIsShownAsAGap() {
+  void showsUnprocessableFactAsGap() {
     FakeCluster cluster = new FakeCluster();
     try (ConsoleStore store = ConsoleStore.of(cluster)) {
       Fact broken = new Fact.Traffic(0, List.of());
@@ -65,7 +65,7 @@ class ConsoleStoreTest {
   }
 
   @Test
-  void alarmsAreRaisedWhileNoFactComesAndOperatorsAcknowledgeThem() {
+  void raisesAndAcknowledgesAlarmsWithoutNewFacts() {
     FakeCluster cluster = new FakeCluster();
     try (ConsoleStore store = ConsoleStore.of(cluster)) {
       cluster.tell(Facts.healthy(5).pause(5_000).add(new Fact.NodeFrozen(NodeId.of(1))).records());
@@ -81,7 +81,7 @@ class ConsoleStoreTest {
   }
 
   @Test
-  void whatOperatorsAskForIsTakenUntilItIsClosed() {
+  void rejectsOperatorActionsAfterClose() {
     ConsoleStore store = ConsoleStore.of(new FakeCluster());
     store.close();
     assertThat(store.submit(new AlarmAction.AcknowledgeAll())).isFalse();

@@ -37,7 +37,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void whatWasNotToldIsNotKnown() {
+  void unreportedValuesAreUnknown() {
     DegradationView view = of(Facts.healthy(3));
     assertThat(view.tolerance()).isNull();
     assertThat(view.level()).isNull();
@@ -50,7 +50,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void whatIsWantedAndWhatIsForcedAreBothKept() {
+  void keepsBothComputedAndForcedSwitchState() {
     Facts facts = Facts.healthy(3);
     facts.add(
         new Fact.DegradeSwitchChanged(
@@ -73,7 +73,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void theLevelKeepsItsAgeWhileOnlyItsCauseChanges() {
+  void levelKeepsStartTimeWhenOnlyCauseChanges() {
     Facts facts = Facts.healthy(3).add(Degradations.level(ServiceLevel.NORMAL, null)).pause(5_000);
     facts.add(Degradations.level(ServiceLevel.READ_ONLY, TreatmentCause.NO_QUORUM));
     long began = facts.state().nowMicros();
@@ -85,7 +85,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void anEndInTimeOfDayIsPutOnTheClockOfTheFacts() {
+  void convertsWallClockExpiryToFactTime() {
     Facts facts = Facts.healthy(3);
     long at = facts.state().nowMicros() + 1_000;
     facts.add(Degradations.forced(DegradeSwitch.READ_ONLY, at, MINUTE_MS));
@@ -95,7 +95,7 @@ class DegradationReducerTest {
 
   /** What was turned in an earlier run is told late; it says nothing of when this one began. */
   @Test
-  void theLatestTimeOfDayTellsBestWhenTheRunBegan() {
+  void olderWallClockTimeDoesNotShiftRunEpoch() {
     Facts facts = Facts.healthy(3);
     facts.add(new Fact.PolicyActivated(Degradations.POLICY, null, Degradations.EPOCH));
     long epoch = Objects.requireNonNull(of(facts).epochMicros());
@@ -104,7 +104,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void withoutATimeOfDayTheEndIsNotKnownOnTheClockOfTheFacts() {
+  void expiryInFactTimeIsUnknownWithoutEpoch() {
     Facts facts = Facts.healthy(3);
     facts.add(
         new Fact.ServiceLevelChanged(
@@ -121,7 +121,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void theTraceSaysWhatChangedAndWhatWasMeasuredOtherwise() {
+  void traceListsChangedTreatmentsAndHealthFields() {
     Facts facts = Facts.healthy(3);
     facts.add(
         new Fact.TreatmentsChanged(
@@ -145,7 +145,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void theTraceIsBounded() {
+  void traceIsBounded() {
     Facts facts = Facts.healthy(3);
     for (int i = 0; i < 130; i++) {
       facts.add(
@@ -161,7 +161,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void aFaultOfThePolicyStandsUntilItRecoversOrAnotherDecides() {
+  void policyFaultPersistsUntilRecoveryOrReplacement() {
     Fact faulted =
         new Fact.PolicyFaulted(
             new PolicyFault("conservative", 2, PolicyFault.Kind.RUNTIME, "nil", "x"),
@@ -181,7 +181,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void whatOnlyADegradingGatewayTellsIsNotKnownWhenItDegradesNoMore() {
+  void clearsGatewayStateWhenDegradationIsDisabled() {
     Facts facts =
         Facts.healthy(3)
             .add(new Fact.ToleranceChanged(ToleranceLevel.MEDIUM))
@@ -195,7 +195,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void periodsThatAreTakenTogetherAddUp() {
+  void sumsMetricsOfMergedPeriods() {
     Fact.GatewayFigures sum =
         FiguresSum.of(Degradations.figures(10, 2), Degradations.figures(30, 1));
     assertThat(sum.periodMs()).isEqualTo(500);
@@ -207,7 +207,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void whatIsTreatedAlikeIsSaidInOne() {
+  void groupsChangesWithSameTreatment() {
     Facts facts = Facts.healthy(3);
     facts.add(table(ServiceLevel.NORMAL)).add(table(ServiceLevel.REDUCED));
     assertThat(changes(facts)).containsExactly("all batch requests → shed");

@@ -37,7 +37,7 @@ class DetectionReducerTest {
   }
 
   @Test
-  void nothingIsKnownBeforeAScan() {
+  void integrityIsUnknownBeforeScan() {
     DetectionView view = after();
 
     for (FilePart part : FilePart.values()) {
@@ -47,7 +47,7 @@ class DetectionReducerTest {
   }
 
   @Test
-  void aScanFindsOnePartDamagedAndTheOthersSound() {
+  void scanMarksOnePartCorruptAndOthersIntact() {
     DetectionView view =
         after(
             DamageRun.damage(ScanOccasion.ON_DEMAND),
@@ -60,7 +60,7 @@ class DetectionReducerTest {
   }
 
   @Test
-  void aScanWithoutFindingsClearsWhatWasKnown() {
+  void cleanScanClearsEarlierFindings() {
     DetectionView view =
         after(
             DamageRun.damage(ScanOccasion.ON_DEMAND),
@@ -72,14 +72,14 @@ class DetectionReducerTest {
   }
 
   @Test
-  void aQuarantinedNodeSaysSoInItsStatus() {
+  void nodeStatusShowsQuarantine() {
     ConsoleState state = DamageRun.facts().state();
 
     assertThat(state.node(N2)).map(NodeView::status).hasValue(NodeStatus.QUARANTINED);
   }
 
   @Test
-  void aMajorityMakesOneReplicaWrongAndWithoutOneNobodyIs() {
+  void blamesDivergentReplicaOnlyWithMajority() {
     DetectionView majority = after(DamageRun.differ(600, List.of(N3)));
     DetectionView none = after(DamageRun.differ(700, List.of()));
 
@@ -90,7 +90,7 @@ class DetectionReducerTest {
   }
 
   @Test
-  void aLaterAgreementOfAllSettlesTheDifference() {
+  void laterAgreementClearsDivergence() {
     DetectionView view =
         after(
             DamageRun.differ(600, List.of(N3)),
@@ -102,7 +102,7 @@ class DetectionReducerTest {
   }
 
   @Test
-  void aChangedValueInMemoryIsDamageUntilANewLifeWhateverAComparisonSays() {
+  void memoryCorruptionPersistsUntilRestartDespiteMatchingDigests() {
     Fact.DamageFound changed = changedValue();
     DetectionView view = after(changed, new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
 
@@ -113,7 +113,7 @@ class DetectionReducerTest {
   }
 
   @Test
-  void aChangedValueIsToldWithNodeAndKey() {
+  void reportsCorruptValueWithNodeAndKey() {
     Facts all = Facts.healthy(3);
     all.add(changedValue());
 
@@ -130,7 +130,7 @@ class DetectionReducerTest {
   }
 
   @Test
-  void recordsOfSeveralNodesAreKeptSideBySide() {
+  void keepsJournalRecordsPerNode() {
     DetectionView view =
         after(
             new Fact.JournalRecords(N2, List.of(DamageRun.record())),
@@ -141,7 +141,7 @@ class DetectionReducerTest {
   }
 
   @Test
-  void aBackupIsRefusedOnceItsDamageIsKnown() {
+  void marksBackupCorruptAfterFailedCheck() {
     BackupInfo backup = new BackupInfo("b1", 600, 214, 18_912, "2026-07-01T10:00:00Z");
     DetectionView view =
         after(
@@ -153,7 +153,7 @@ class DetectionReducerTest {
   }
 
   @Test
-  void suspicionsAreTheLatestOnes() {
+  void keepsOnlyLatestSuspicions() {
     LinkSuspicion early = new LinkSuspicion(N1, N2, 80, 0.4);
     LinkSuspicion late = new LinkSuspicion(N1, N2, 900, 6.1);
 

@@ -13,20 +13,20 @@ class FactClockTest {
   }
 
   @Test
-  void standsAtZeroBeforeTheFirstFact() {
+  void returnsZeroBeforeFirstFact() {
     pass(5_000);
     assertThat(clock.nowMicros()).isZero();
   }
 
   @Test
-  void runsOnBetweenFacts() {
+  void advancesBetweenFacts() {
     clock.observe(1_000_000);
     pass(250_000);
     assertThat(clock.nowMicros()).isEqualTo(1_250_000);
   }
 
   @Test
-  void theFastestFactTellsTheTimeBest() {
+  void syncsToLeastDelayedFact() {
     clock.observe(1_000_000);
     pass(100_000);
     clock.observe(1_130_000);
@@ -34,7 +34,7 @@ class FactClockTest {
   }
 
   @Test
-  void aLateFactDoesNotPutItBack() {
+  void lateFactDoesNotRewindClock() {
     clock.observe(1_000_000);
     pass(100_000);
     clock.observe(1_020_000);

@@ -13,7 +13,7 @@ class FactInboxTest {
   private static final NodeId N2 = NodeId.of(2);
 
   @Test
-  void keepsEverythingWhileThereIsRoom() throws InterruptedException {
+  void keepsAllFactsBelowCapacity() throws InterruptedException {
     FactInbox inbox = new FactInbox(10, 20);
     offer(inbox, 1, levels(N1, 5));
     offer(inbox, 2, levels(N1, 6));
@@ -35,7 +35,7 @@ class FactInboxTest {
   }
 
   @Test
-  void addsUpWhatIsCounted() throws InterruptedException {
+  void sumsCountersWhenCoalescing() throws InterruptedException {
     FactInbox inbox = new FactInbox(0, 10);
     offer(inbox, 1, new Fact.ClientOperations(500, 1, 2, 3, 4, 5, 6, 70, 80, 90));
     offer(inbox, 2, new Fact.ClientOperations(500, 1, 2, 3, 4, 5, 9, 60, 70, 95));
@@ -48,7 +48,7 @@ class FactInboxTest {
   }
 
   @Test
-  void countsWhatItHadToDrop() throws InterruptedException {
+  void countsDroppedFacts() throws InterruptedException {
     FactInbox inbox = new FactInbox(1, 2);
     for (int i = 1; i <= 5; i++) {
       offer(inbox, i, new Fact.NodeKilled(N1));
@@ -60,7 +60,7 @@ class FactInboxTest {
   }
 
   @Test
-  void givesWhatHasComeAndThenEnds() throws InterruptedException {
+  void drainsQueuedFactsAfterClose() throws InterruptedException {
     FactInbox inbox = new FactInbox(10, 20);
     offer(inbox, 1, new Fact.NodeKilled(N1));
     inbox.close();
@@ -70,7 +70,7 @@ class FactInboxTest {
   }
 
   @Test
-  void letsItsReaderGoOnWhenWokenOrWhenTheTimeIsOver() throws InterruptedException {
+  void takeReturnsOnWakeOrTimeout() throws InterruptedException {
     FactInbox inbox = new FactInbox(10, 20);
     assertThat(inbox.take(1_000)).isEqualTo(new FactInbox.Batch(List.of(), 0));
     inbox.wake();

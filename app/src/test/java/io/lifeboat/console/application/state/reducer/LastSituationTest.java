@@ -33,7 +33,7 @@ class LastSituationTest {
 
   @ParameterizedTest
   @MethodSource("runs")
-  void theCachedDataAreNeverOutOfDate(Facts run) {
+  void cachedSituationIsNeverStale(Facts run) {
     ConsoleReducer fold = ConsoleReducer.blank();
     LastSituation last = LastSituation.of(fold.state(), null);
     for (FactRecord record : run.records()) {
@@ -44,7 +44,7 @@ class LastSituationTest {
   }
 
   @Test
-  void aNewTermKeepsTheSameObject() {
+  void reusesCachedSituationOnNewTerm() {
     Facts facts = Facts.healthy(3);
     LastSituation first = LastSituation.of(facts.state(), null);
     Situation next = LastSituation.of(facts.levels(2, 2, 0, 30).state(), first).situation();

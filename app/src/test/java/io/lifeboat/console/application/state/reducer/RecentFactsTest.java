@@ -12,7 +12,7 @@ class RecentFactsTest {
   private final RecentFactsFixture recent = new RecentFactsFixture();
 
   @Test
-  void aMomentLooksAgainAsItDidForwardsAndBackwards() {
+  void reconstructsPastStateSeekingForwardAndBackward() {
     Facts facts = Facts.healthy(3).pause(1_200).killed(1).pause(1_200).ready(2, 2).pause(900);
     recent.fold(facts);
     FactRecord middle = facts.records().get(facts.records().size() - 4);
@@ -31,7 +31,7 @@ class RecentFactsTest {
   }
 
   @Test
-  void theLastElectionIsKeptLongAfterAllOtherFacts() {
+  void keepsLastElectionBeyondRetentionWindow() {
     Facts facts = Facts.healthy(3).killed(1).pause(600).ready(2, 2);
     Failover first = facts.state().failovers().getLast();
     passAnHour(facts);

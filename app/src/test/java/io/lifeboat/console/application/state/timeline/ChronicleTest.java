@@ -13,7 +13,7 @@ class ChronicleTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 5, 63, 64, 65, 150})
-  void isTheTailOfAllThatWasAppended(int capacity) {
+  void keepsNewestElementsUpToCapacity(int capacity) {
     Chronicle<Integer> chronicle = Chronicle.ofCapacity(capacity);
     List<Integer> all = new ArrayList<>();
     for (int i = 0; i < 400; i++) {
@@ -37,7 +37,7 @@ class ChronicleTest {
   }
 
   @Test
-  void cannotBeChanged() {
+  void rejectsMutationAndInvalidIndex() {
     Chronicle<String> chronicle = Chronicle.<String>ofCapacity(3).plus("a");
     assertThatThrownBy(() -> chronicle.add("b")).isInstanceOf(UnsupportedOperationException.class);
     assertThatThrownBy(() -> chronicle.get(1)).isInstanceOf(IndexOutOfBoundsException.class);

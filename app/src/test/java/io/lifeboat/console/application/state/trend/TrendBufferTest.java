@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class TrendBufferTest {
 
   @Test
-  void mergesTheSamplesOfOneBucket() {
+  void mergesSamplesInSameBucket() {
     assertThat(tell(buffer(TrendBuffer.Merge.MEAN).plus(0, 1).plus(4, 2).plus(9, 6)))
         .isEqualTo("0:3.0");
     assertThat(tell(buffer(TrendBuffer.Merge.MAX).plus(0, 1).plus(4, 7).plus(9, 6)))
@@ -17,14 +17,14 @@ class TrendBufferTest {
   }
 
   @Test
-  void notKnownYieldsToANumberAndElseStays() {
+  void keepsNanOnlyUntilBucketHasNumber() {
     TrendBuffer buffer = buffer(TrendBuffer.Merge.MEAN).plus(0, Double.NaN);
     assertThat(tell(buffer)).isEqualTo("0:NaN");
     assertThat(tell(buffer.plus(1, 4).plus(2, Double.NaN))).isEqualTo("0:4.0");
   }
 
   @Test
-  void neverHasMorePointsThanItsCapacity() {
+  void neverExceedsCapacity() {
     TrendBuffer buffer = buffer(TrendBuffer.Merge.LAST);
     for (int i = 0; i < 100; i++) {
       buffer = buffer.plus(i * 10L, i);
@@ -33,7 +33,7 @@ class TrendBufferTest {
   }
 
   @Test
-  void aLongSeriesKeepsEveryPointWhateverElseContinuesIt() {
+  void branchingFromLongSeriesPreservesEveryPoint() {
     TrendBuffer buffer = TrendBuffer.of(TrendBuffer.Merge.LAST, 1_000, 100);
     for (int i = 0; i < 300; i++) {
       TrendBuffer before = buffer;
@@ -51,13 +51,13 @@ class TrendBufferTest {
   }
 
   @Test
-  void forgetsWhatIsOlderThanItsWindow() {
+  void dropsPointsOlderThanWindow() {
     TrendBuffer buffer = buffer(TrendBuffer.Merge.LAST).plus(0, 1).plus(10, 2).plus(45, 3);
     assertThat(tell(buffer)).isEqualTo("10:2.0 45:3.0");
   }
 
   @Test
-  void aPublishedSeriesDoesNotChange() {
+  void publishedSeriesIsImmutable() {
     TrendBuffer buffer = buffer(TrendBuffer.Merge.LAST).plus(0, 1);
     Series published = buffer.series();
     assertThat(tell(buffer.plus(1, 2))).isEqualTo("0:2.0");

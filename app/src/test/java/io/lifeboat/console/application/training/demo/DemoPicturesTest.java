@@ -58,7 +58,7 @@ class DemoPicturesTest {
   }
 
   @Test
-  void aReplayShowsWhatItsCaptionSaysAndCountsTheTimeWithoutALeader() {
+  void replayMatchesCaptionAndCountsLeaderlessTime() {
     Facts facts = Facts.healthy(5).pause(1_500);
     ConsoleReducer before = recent.fold(facts);
     goTo(1, before.state());
@@ -98,7 +98,7 @@ class DemoPicturesTest {
   }
 
   @Test
-  void withoutKeptFactsTheClusterIsShownAsItIs() {
+  void showsLiveClusterWithoutRetainedFacts() {
     ConsoleState after = killed(Facts.healthy(5)).state();
     goTo(4, after);
     assertThat(pictures.at(after, now)).isNull();

@@ -38,7 +38,7 @@ class DemoTest {
   }
 
   @Test
-  void theShippedOnesTakeAsLongAsTheySay() {
+  void shippedDemosMatchDeclaredDuration() {
     List<Integer> minutes =
         ShippedDemos.NAMES.stream().map(ShippedDemos::demo).map(Demo::minutes).toList();
     assertThat(minutes).containsExactly(3, 5, 5, 5);
@@ -51,7 +51,7 @@ class DemoTest {
   }
 
   @Test
-  void aLeaderIsKilledWithinFifteenSecondsAndThatMomentIsShownAgain() {
+  void killsLeaderWithinFifteenSecondsAndReplaysKill() {
     for (String name : ShippedDemos.NAMES) {
       List<Demo.Part> parts = ShippedDemos.demo(name).parts();
       int kill = 0;
@@ -68,7 +68,7 @@ class DemoTest {
   }
 
   @Test
-  void theClickerGoesBackByOnePartAndNothingIsDoneTwice() {
+  void goingBackOnePartRepeatsNoActions() {
     DemoRun run = new DemoRun(ShippedDemos.demo("a-leader-dies"), 7);
     ConsoleState healthy = picture(Facts.healthy(5));
     after(run, healthy, 0);
@@ -90,7 +90,7 @@ class DemoTest {
   }
 
   @Test
-  void goesOnByItselfWaitsForFactsAndSaysWhatDidNotCome() {
+  void autoAdvancesWaitsForFactsAndReportsTimeouts() {
     DemoRun run = new DemoRun(ShippedDemos.demo("a-leader-dies"), 7);
     ConsoleState healthy = picture(Facts.healthy(5));
     assertThat(after(run, healthy, 0)).isEmpty();
@@ -116,7 +116,7 @@ class DemoTest {
   }
 
   @Test
-  void rolesAreLookedUpWhenAPartBeginsAndNothingIsDoneBeforeWhatCameBeforeIt() {
+  void resolvesRolesAtPartStartAndRunsActionsInOrder() {
     DemoRun run = new DemoRun(ShippedDemos.demo("a-leader-dies"), 7);
     Facts facts = Facts.healthy(5).killed(1).pause(300).ready(2, 2);
     assertThat(after(run, picture(facts), 0)).containsExactly(new StartNode(N1));
@@ -142,7 +142,7 @@ class DemoTest {
   }
 
   @Test
-  void faultsAreAllowedAgainOnlyOnceTheyAreKnownToBeBlocked() {
+  void rearmsFaultsOnlyAfterBlockIsConfirmed() {
     DemoRun run = new DemoRun(ShippedDemos.demo("a-leader-dies"), 7);
     Facts facts = Facts.healthy(5).killed(1).pause(300).ready(2, 2);
     facts.add(
@@ -162,7 +162,7 @@ class DemoTest {
   }
 
   @Test
-  void aLeaderIsLostAlsoWhenTheNextOneCameBetweenTwoLooks() {
+  void detectsLeaderChangeBetweenPolls() {
     DemoRun run = new DemoRun(ShippedDemos.demo("a-leader-dies"), 7);
     Facts facts = Facts.healthy(5);
     after(run, picture(facts), 0);
@@ -178,7 +178,7 @@ class DemoTest {
   }
 
   @Test
-  void whatTheUserHadSetIsSetAgainAtTheEndAndWhenItIsLeft() {
+  void restoresUserSettingsOnFinishOrExit() {
     Demo demo = ShippedDemos.demo("doing-less-on-purpose");
     DemoRun run = new DemoRun(demo, 7);
     Facts facts = Facts.healthy(5);
@@ -202,7 +202,7 @@ class DemoTest {
   }
 
   @Test
-  void aMistakeIsToldWithItsPlace() {
+  void reportsErrorWithLocation() {
     assertThatThrownBy(
             () ->
                 DemoParser.parse(

@@ -39,7 +39,7 @@ class EveryDemoPlayedTest {
   @ParameterizedTest(name = "{0}, seed " + SEED)
   @FieldSource("NAMES")
   @Timeout(1_800)
-  void allOfItHappens(String name) throws Exception {
+  void playsEveryPartToCompletion(String name) throws Exception {
     Demo demo = ShippedDemos.demo(name);
     try (PlayedDemo played = PlayedDemo.on(demo, SEED)) {
       ConsoleState before = played.state();
@@ -62,7 +62,7 @@ class EveryDemoPlayedTest {
   @ParameterizedTest(name = "{0}, seed " + SEED)
   @ValueSource(strings = {"a-leader-dies", "a-network-breaks"})
   @Timeout(600)
-  void nothingIsSkippedByPressingContinueAllTheTime(String name) throws Exception {
+  void repeatedContinueSkipsNoActions(String name) throws Exception {
     try (PlayedDemo played = PlayedDemo.on(ShippedDemos.demo(name), SEED)) {
       ConsoleState before = played.state();
       played.play(LIMIT, run -> run.number() > 0);

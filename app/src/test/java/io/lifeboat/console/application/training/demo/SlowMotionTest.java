@@ -26,7 +26,7 @@ class SlowMotionTest {
   }
 
   @Test
-  void eachVoteStaysLongEnoughToBeSeenEvenAfterALongWait() {
+  void eachVoteStaysVisibleEvenAfterLongWait() {
     Facts facts =
         Facts.healthy(5).killed(1).pause(500).asks(2, 3, MessageKind.POLL, 1).pause(2_000);
     for (int voter = 3; voter <= 5; voter++) {
@@ -46,7 +46,7 @@ class SlowMotionTest {
   }
 
   @Test
-  void theAftermathOfAnIsolationStopsWhileThereAreTwoLeaders() {
+  void isolationReplayStopsAtTwoLeaders() {
     Facts facts =
         Facts.healthy(5)
             .isolated(1, 5)

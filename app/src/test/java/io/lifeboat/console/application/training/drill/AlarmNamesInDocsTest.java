@@ -23,7 +23,7 @@ class AlarmNamesInDocsTest {
   }
 
   @Test
-  void theListIsTheCatalogue() throws IOException {
+  void documentedAlarmsMatchCatalogue() throws IOException {
     String page = Files.readString(Path.of("..", "docs", "drills.md"));
     List<String> catalogue = Arrays.stream(AlarmKind.values()).map(AlarmKind::id).toList();
 

@@ -44,7 +44,7 @@ class DrillDeskTest {
   }
 
   @Test
-  void itOffersOursAndTheUsersOwn() throws Exception {
+  void offersShippedAndUserDrills() throws Exception {
     Files.createDirectories(directory.resolve("own"));
     Files.writeString(
         directory.resolve("own").resolve("mine.json"),
@@ -60,7 +60,7 @@ class DrillDeskTest {
   }
 
   @Test
-  void aDrillThatAsksForAPolicyNobodyHasIsNotBegun() throws Exception {
+  void rejectsDrillWithUnknownPolicy() throws Exception {
     String text =
         DrillRun.text()
             .replaceFirst("\"cluster\": *\\{", "\"cluster\": {\"policy\": \"mine.lua\", ");
@@ -71,7 +71,7 @@ class DrillDeskTest {
   }
 
   @Test
-  void anEndIsLookedBackOnAndKeptOnce() {
+  void finishedDrillIsDebriefedAndSavedOnce() {
     AtomicLong nanos = new AtomicLong(1);
     PlayedCluster cluster = new PlayedCluster(() -> nanos.get() / 1_000);
     desk.setName("Ada");
@@ -103,7 +103,7 @@ class DrillDeskTest {
   }
 
   @Test
-  void aTextIsSavedUnlessThereIsAMistakeInIt() {
+  void savesDrillTextOnlyWhenValid() {
     desk.save(DrillRun.text().replace("\"the-leader-dies\"", "\"mine\""));
     work();
     assertThat(Messages.strict(Language.ENGLISH).format(desk.note()))
@@ -116,7 +116,7 @@ class DrillDeskTest {
   }
 
   @Test
-  void aDebriefPutsWhatWasSeenBesideWhatWasSo() {
+  void debriefComparesObservedAndActualEvents() {
     DrillReducer fold = DrillRun.model().fold();
     Debrief debrief = Debrief.of(fold, fold.course());
     assertThat(debrief.seen())
@@ -147,7 +147,7 @@ class DrillDeskTest {
   }
 
   @Test
-  void theBlindDrillDrawsFromManyKinds() {
+  void blindDrillDrawsManyMalfunctionKinds() {
     Drill blind = BlindDrill.drill();
     assertThat(blind.isDrawn()).isTrue();
     assertThat(

@@ -37,7 +37,7 @@ class DrillFromRecordingTest {
   }
 
   @Test
-  void whatAnInstructorBrokeBreaksAgainAtItsTime() throws Exception {
+  void replaysInstructorFaultsWithOriginalTiming() throws Exception {
     Drill drill =
         drill(
             run(
@@ -54,7 +54,7 @@ class DrillFromRecordingTest {
   }
 
   @Test
-  void everyKindThatCanBeRepeatedIsReadBack() throws Exception {
+  void everyRepeatableFaultKindRoundTrips() throws Exception {
     Set<Link> pair = Set.of(new Link(N1, N2), new Link(N2, N1));
     LinkEffect loss = new LinkEffect(false, 0, 0, DelayShape.UNIFORM, 40, 0, 0, 0, 0);
     LinkEffect delay = new LinkEffect(false, 80, 5, DelayShape.UNIFORM, 0, 0, 0, 0, 0);
@@ -92,7 +92,7 @@ class DrillFromRecordingTest {
   }
 
   @Test
-  void wrongValuesGetKeysThatTheLoadCannotOverwrite() throws Exception {
+  void corruptValuesUseKeysOutsideWorkload() throws Exception {
     Drill drill =
         drill(
             run(
@@ -107,7 +107,7 @@ class DrillFromRecordingTest {
   }
 
   @Test
-  void whatAnOperatorOrAScriptDidIsNotTaken() {
+  void ignoresOperatorAndScriptCommands() {
     assertThat(DrillFromRecording.drill(DrillRun.model().records(), "mine", Actor.INSTRUCTOR))
         .isEmpty();
   }

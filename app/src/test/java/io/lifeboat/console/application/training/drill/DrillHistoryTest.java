@@ -28,7 +28,7 @@ class DrillHistoryTest {
   }
 
   @Test
-  void whatIsAddedIsReadBack() throws IOException {
+  void loadsAddedEntries() throws IOException {
     DrillHistory history = new DrillHistory(file());
     assertThat(history.load().done()).isEmpty();
     history.add(done(null));
@@ -40,7 +40,7 @@ class DrillHistoryTest {
   }
 
   @Test
-  void aLineWithAMistakeIsCountedAndLeftWhereItIs() throws IOException {
+  void countsAndPreservesInvalidLines() throws IOException {
     DrillHistory history = new DrillHistory(file());
     history.add(done(null));
     String sound = Files.readString(file());
@@ -54,7 +54,7 @@ class DrillHistoryTest {
   }
 
   @Test
-  void whatAnEditorSavedIsReadAndGoesOn() throws IOException {
+  void readsAndAppendsToFileSavedByEditor() throws IOException {
     DrillHistory history = new DrillHistory(file());
     history.add(done("Ada"));
     String text = "\uFEFF" + Files.readString(file()).replace("\n", "\r\n");
@@ -67,7 +67,7 @@ class DrillHistoryTest {
   }
 
   @Test
-  void aLineInAnotherEncodingHidesNoOther() throws IOException {
+  void wronglyEncodedLineDoesNotHideOthers() throws IOException {
     DrillHistory history = new DrillHistory(file());
     history.add(done("张"));
     byte[] foreign = Files.readString(file()).getBytes(Charset.forName("GB18030"));
@@ -79,7 +79,7 @@ class DrillHistoryTest {
   }
 
   @Test
-  void itIsBoundedAndNothingIsLost() throws IOException {
+  void archivesOldEntriesAtSizeLimit() throws IOException {
     DrillHistory history = new DrillHistory(file());
     history.add(done(null));
     String line = Files.readString(file()).strip();
@@ -91,7 +91,7 @@ class DrillHistoryTest {
   }
 
   @Test
-  void ownDrillsAreSavedFoundAndJudged() throws Exception {
+  void savesListsAndValidatesUserDrills() throws Exception {
     DrillFiles files = new DrillFiles(directory.resolve("own"));
     assertThat(files.all()).isEmpty();
     String text = DrillRun.text().replace("\"the-leader-dies\"", "\"mine\"");

@@ -14,7 +14,7 @@ class DrillOnRealClusterTest {
   @TempDir Path directory;
 
   @Test
-  void whoKnowsHisTradeIsScoredTheSameLiveAndFromTheRecording() throws Exception {
+  void modelTraineeScoresSameLiveAndFromRecording() throws Exception {
     PlayedDrill played =
         PlayedDrill.play(
             ShippedDrills.shipped("the-leader-dies"), 7, directory.resolve("drill.jsonl"));

@@ -46,7 +46,7 @@ class DrillParserTest {
       """;
 
   @Test
-  void aDrillIsReadWholly() throws BadScenarioException {
+  void parsesAllDrillFields() throws BadScenarioException {
     Drill drill = DrillParser.parse("mine.json", SOUND);
     assertThat(drill.id()).isEqualTo("mine");
     assertThat(drill.text()).isEqualTo(SOUND);
@@ -66,7 +66,7 @@ class DrillParserTest {
   }
 
   @Test
-  void theSeedDrawsAlwaysTheSame() throws BadScenarioException {
+  void sameSeedDrawsSameMalfunctions() throws BadScenarioException {
     Drill drill = DrillParser.parse("mine.json", SOUND);
     assertThat(drill.drawn(5)).isEqualTo(drill.drawn(5)).hasSize(2);
     Set<MalfunctionKind> drawn = new TreeSet<>();
@@ -101,7 +101,7 @@ class DrillParserTest {
           "id": "said"            | "id": "seen"        | 19:12 | task "seen" is there twice
           , "section": "Raft §5.2" | '' | 25:11 | missing field "section"
           """)
-  void aMistakeIsToldWithItsPlace(String was, String is, String place, String words) {
+  void reportsErrorWithLocation(String was, String is, String place, String words) {
     String wrong = SOUND.replaceFirst(java.util.regex.Pattern.quote(was), is);
     assertThat(wrong).isNotEqualTo(SOUND);
     assertThatThrownBy(() -> DrillParser.parse("mine.json", wrong))
@@ -111,14 +111,14 @@ class DrillParserTest {
   }
 
   @Test
-  void theFirstTaskComesAfterNoOther() {
+  void rejectsAfterOnFirstTask() {
     String wrong = SOUND.replace("\"alarms\": [\"no-leader\"], \"en\"", "\"after\": \"x\", \"en\"");
     assertThatThrownBy(() -> DrillParser.parse("mine.json", wrong))
         .hasMessageContaining("there is no task before this one");
   }
 
   @Test
-  void somethingMustBeWorthPoints() {
+  void rejectsDrillWithoutPoints() {
     String wrong =
         SOUND.replace("\"points\": 3", "\"points\": 0").replace("\"points\": 4", "\"points\": 0");
     assertThatThrownBy(() -> DrillParser.parse("mine.json", wrong))
@@ -126,14 +126,14 @@ class DrillParserTest {
   }
 
   @Test
-  void whatIsNoJsonIsRefusedWithItsPlace() {
+  void rejectsInvalidJsonWithLocation() {
     assertThatThrownBy(() -> DrillParser.parse("mine.json", "{\"id\": \n oops}"))
         .hasMessageStartingWith("mine.json:2:")
         .hasMessageContaining("not JSON");
   }
 
   @Test
-  void everyKindHasAWordOfItsOwn() {
+  void everyMalfunctionKindHasUniqueKeyword() {
     for (MalfunctionKind kind : MalfunctionKind.values()) {
       assertThat(MalfunctionKind.ofWord(kind.word())).contains(kind);
     }

@@ -34,7 +34,7 @@ class DrillReducerTest {
   @TempDir Path directory;
 
   @Test
-  void whoDoesAllInTimeGetsEveryPoint() {
+  void completingAllTasksOnTimeEarnsFullScore() {
     DrillRun run = DrillRun.model();
     assertThat(run.course().tasks()).extracting(TaskState::stage).containsOnly(Stage.MET);
     DrillScore score = run.score();
@@ -48,7 +48,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void aRecordingHasTheSameScore() throws Exception {
+  void recordingYieldsSameScore() throws Exception {
     DrillRun run = DrillRun.model();
     Path file = directory.resolve("drill.jsonl");
     try (HistoryWriter writer = HistoryWriter.open(file, 10_000_000)) {
@@ -58,7 +58,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void timeThatIsToldBetweenFactsChangesNoScore() {
+  void clockTicksBetweenFactsDoNotChangeScore() {
     DrillReducer fold = DrillReducer.blank();
     for (FactRecord record : DrillRun.model().records()) {
       // As a view does it that looks while no fact comes.
@@ -69,7 +69,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void whatIsLateIsWorthHalfAndWhatTakesTwiceItsTimeNothing() {
+  void lateTaskEarnsHalfAndZeroAtDoubleTime() {
     DrillRun run =
         DrillRun.begun()
             .leaderDies()
@@ -87,7 +87,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void aPauseOfTheMachineCostsTheTraineeNoTime() {
+  void machinePauseDoesNotCountAgainstTrainee() {
     DrillRun run = DrillRun.begun().leaderDies().cue("diagnose");
     DrillReducer.Course before = run.course();
 
@@ -103,20 +103,20 @@ class DrillReducerTest {
   }
 
   @Test
-  void aTaskThatNeverStartedDoesNotCountWhenTheTimeIsOver() {
+  void timeoutExcludesUnstartedTasksFromMaximum() {
     DrillRun run = DrillRun.begun().end(DrillEnd.TIME_OVER);
     assertThat(run.score().of()).isEqualTo(20);
   }
 
   @Test
-  void aDrillThatIsEndedEarlyIsScoredOutOfAllItsPoints() {
+  void abandonedDrillIsScoredOutOfFullPoints() {
     DrillRun run = DrillRun.begun().end(DrillEnd.GIVEN_UP);
     assertThat(run.score().of()).isEqualTo(run.course().drill().points()).isEqualTo(70);
     assertThat(run.score().points()).isEqualTo(20);
   }
 
   @Test
-  void aDiagnosisNamesTheKindAndExactlyTheNodes() {
+  void diagnosisRequiresKindAndExactNodes() {
     DrillRun run =
         DrillRun.begun()
             .leaderDies()
@@ -131,14 +131,14 @@ class DrillReducerTest {
   }
 
   @Test
-  void nobodyIsRightBeforeAnythingBroke() {
+  void diagnosisBeforeFaultDoesNotCount() {
     DrillRun run =
         DrillRun.begun().diagnosis(MalfunctionKind.LEADER_KILLED, 1).leaderDies().cue("diagnose");
     assertThat(stages(run)).containsEntry("diagnose", Stage.OPEN);
   }
 
   @Test
-  void anAlarmMustBeRaisedToBeAcknowledged() {
+  void acknowledgementCountsOnlyAfterAlarmIsRaised() {
     DrillRun run = DrillRun.begun().leaderDies().cue("acknowledge").acknowledgeAll();
     assertThat(stages(run)).containsEntry("acknowledge", Stage.OPEN);
     // The margin is gone for a second only now.
@@ -147,7 +147,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void whatMustHoldForSomeTimeIsMetWhenItBegan() {
+  void sustainedConditionIsTimedFromItsStart() {
     DrillRun run = DrillRun.begun().leaderDies().cue("restore").starts(1);
     assertThat(stages(run)).containsEntry("restore", Stage.OPEN);
     run.calm(3);
@@ -157,7 +157,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void hintsCostTheirPointsOnce() {
+  void chargesEachHintOnce() {
     DrillRun run =
         DrillRun.model().trainee(new TakeHint("diagnose", 1)); // after its end: counts no more
     assertThat(run.score().points()).isEqualTo(70);
@@ -172,7 +172,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void whatIsNotNeededCostsAndWhatOnlyLooksDoesNot() {
+  void penalizesUnneededCommandsButNotInspections() {
     DrillRun run =
         DrillRun.begun()
             .trainee(new OperatorCommand.StartNode(N1))
@@ -196,7 +196,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void whoTakesTheQuorumAwayIsToldByTheCauseOfTheFact() {
+  void attributesQuorumLossByFactCause() {
     DrillRun run = DrillRun.begun().leaderDies();
     String stop = run.give(new OperatorCommand.StopNode(N3), Actor.OPERATOR);
     run.tell(new Fact.NodeStopped(N3), stop);
@@ -207,7 +207,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void theSafetyLeverIsPaidForOnce() {
+  void chargesSafetyLeverOnce() {
     DrillRun run =
         DrillRun.begun()
             .leaderDies()
@@ -217,7 +217,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void whoRebuildsTheSoundReplicaPutsDataAtRiskAndLosesAll() {
+  void rebuildingIntactReplicaRisksDataAndScoresZero() {
     DrillRun run =
         DrillRun.begun()
             .script(new NemesisCommand.DamageFiles(N3, FileDamage.FLIP_BITS, 0, 1, false))
@@ -232,7 +232,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void aRepairedReplicaIsSoundAgain() {
+  void repairedReplicaCountsAsIntact() {
     DrillRun run =
         DrillRun.begun()
             .script(new NemesisCommand.ChangeState(N3, "k", false))
@@ -247,7 +247,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void serviceThatIsAwayTooLongIsNotKept() {
+  void longOutageFailsServiceTask() {
     DrillRun run = DrillRun.begun().cue("serve");
     long since = run.records().getLast().atMicros();
     run.tell(new Fact.ServiceUnavailable(since)).pause(3_000).calm(1);
@@ -257,14 +257,14 @@ class DrillReducerTest {
   }
 
   @Test
-  void missingFactsAreToldWithTheScore() {
+  void scoreReportsMissingFacts() {
     DrillRun run = DrillRun.begun().tell(new Fact.FactsDropped(3));
     assertThat(run.score().missing()).isEqualTo(3);
     assertThat(run.fold().missing(2).course().missing()).isEqualTo(5);
   }
 
   @Test
-  void aScoreIsNeverLessThanNothing() {
+  void scoreIsNeverNegative() {
     DrillRun run = DrillRun.begun();
     long since = run.records().getLast().atMicros();
     run.tell(new Fact.ServiceUnavailable(since)).calm(8);
@@ -292,7 +292,7 @@ class DrillReducerTest {
   }
 
   @Test
-  void recoveryBeforeDiagnosisKeepsItsOwnTime() {
+  void recoveryBeforeDiagnosisKeepsActualRecoveryTime() {
     DrillScore score =
         DrillRun.begun()
             .pause(6_000)

@@ -47,7 +47,7 @@ class DrillSessionTest {
   }
 
   @Test
-  void drillWithAStepThatIsNotOfferedIsRefusedBeforeItStarts() throws BadScenarioException {
+  void rejectsUnsupportedStepBeforeStart() throws BadScenarioException {
     String text = session.drill().text().replace("\"do\": \"kill\"", "\"do\": \"fill-disk\"");
     try (DrillSession refused =
         DrillSession.of(cluster, DrillParser.parse("d.json", text), 7, nanos::get)) {
@@ -101,7 +101,7 @@ class DrillSessionTest {
   }
 
   @Test
-  void aDrillGoesFromItsBeginToItsScore() throws Exception {
+  void runsDrillFromStartToScore() throws Exception {
     begin();
     assertThat(session.view().leftMicros()).isBetween(179_000_000L, 180_000_000L);
     breakIt();
@@ -127,7 +127,7 @@ class DrillSessionTest {
   }
 
   @Test
-  void itsTimeIsOver() {
+  void endsAtTimeLimit() {
     begin();
     breakIt();
     pass(180_000);
@@ -136,7 +136,7 @@ class DrillSessionTest {
   }
 
   @Test
-  void whoGivesUpIsScoredForWhatHeDid() {
+  void givingUpEndsAndScoresDrill() {
     begin();
     session.giveUp();
     until("the end", () -> session.view().phase() == Phase.OVER);
@@ -145,7 +145,7 @@ class DrillSessionTest {
   }
 
   @Test
-  void nothingIsToldOfWhatIsNotYetGiven() {
+  void hidesUnassignedTasksAndTheirHints() {
     begin();
     assertThat(session.view().tasks())
         .extracting(task -> task.task().id())
@@ -155,7 +155,7 @@ class DrillSessionTest {
   }
 
   @Test
-  void aClusterThatDoesNotGetReadyIsNoDrill() {
+  void failsWhenClusterNeverBecomesReady() {
     pass(91_000);
     until("it failed", () -> session.view().phase() == Phase.FAILED);
     assertThat(session.view().obstacle()).isNotNull();
@@ -163,7 +163,7 @@ class DrillSessionTest {
   }
 
   @Test
-  void closedTwiceItEnds() {
+  void closeIsIdempotent() {
     begin();
     session.close();
     session.close();

@@ -23,14 +23,14 @@ class DrillTracesTest {
         "{ 'kind' : 'command-requested','command':{'do':'act-on-alarm'}}",
         "{'kind':'\\u0063ommand-requested','command':{'do':'\\u0061ct-on-alarm'}}"
       })
-  void findsAnAcknowledgementHoweverItIsWritten(String fact) throws IOException {
+  void findsAcknowledgementRegardlessOfFormatting(String fact) throws IOException {
     DrillTraces traces = traces(fact);
     assertThat(traces.mayAcknowledgeFrom(2)).isTrue();
     assertThat(traces.mayAcknowledgeFrom(3)).isFalse();
   }
 
   @Test
-  void ignoresWordsInOtherFacts() throws IOException {
+  void ignoresKeywordsInUnrelatedFacts() throws IOException {
     DrillTraces traces = traces("{'kind':'faults-blocked','reason':'begin-drill act-on-alarm'}");
     assertThat(traces.mayHoldDrill()).isFalse();
     assertThat(traces.mayAcknowledgeFrom(2)).isFalse();

@@ -49,7 +49,7 @@ class EveryDrillPlayedTest {
   @ParameterizedTest
   @FieldSource("NAMES")
   @Timeout(600)
-  void itCanBeDone(String name) throws Exception {
+  void modelTraineePassesDrill(String name) throws Exception {
     PlayedDrill played = play(ShippedDrills.shipped(name), 7);
     assertThat(played.live().percent()).isGreaterThanOrEqualTo(LEAST_PERCENT);
   }
@@ -57,7 +57,7 @@ class EveryDrillPlayedTest {
   /** The drills mostly wait, so several are played at once. */
   @Test
   @Timeout(1_800)
-  void repairBeforeDiagnosisIsScoredTruly() throws Exception {
+  void repairBeforeDiagnosisIsScoredCorrectly() throws Exception {
     Map<String, Future<PlayedDrill>> plays = new TreeMap<>();
     try (ExecutorService pool = Executors.newFixedThreadPool(3)) {
       for (String name : NAMES) {
@@ -88,7 +88,7 @@ class EveryDrillPlayedTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 7, 13, 14, 18})
   @Timeout(600)
-  void nothingThatABlindOneDrawsIsTooHard(long seed) throws Exception {
+  void modelTraineeEarnsFullScoreOnBlindDrills(long seed) throws Exception {
     PlayedDrill played = play(BlindDrill.drill(), seed);
     assertThat(played.live().points())
         .as(String.join("\n", played.notes()))
@@ -105,7 +105,7 @@ class EveryDrillPlayedTest {
         "work-on-the-switches"
       })
   @Timeout(3_600)
-  void itCanBeDoneWithProcesses(String name) throws Exception {
+  void modelTraineePassesDrillWithNodeProcesses(String name) throws Exception {
     Drill drill =
         DrillParser.parse(
             name,

@@ -17,7 +17,7 @@ class ShippedDrillsTest {
   static final List<String> NAMES = ShippedDrills.NAMES;
 
   @Test
-  void thereAreTwelveAtLeastInThreeGrades() {
+  void shipsAtLeastTwelveDrillsInThreeGrades() {
     assertThat(NAMES).hasSizeGreaterThanOrEqualTo(12).doesNotHaveDuplicates();
     assertThat(
             NAMES.stream()
@@ -31,7 +31,7 @@ class ShippedDrillsTest {
 
   @ParameterizedTest
   @FieldSource("NAMES")
-  void itIsSoundAndBelongsToItsFile(String name) {
+  void drillIsValidAndMatchesFileName(String name) {
     Drill drill = ShippedDrills.shipped(name);
     assertThat(drill.id()).isEqualTo(name);
     assertThat(DrillCluster.config(drill, 1)).isPresent();
@@ -44,7 +44,7 @@ class ShippedDrillsTest {
 
   @ParameterizedTest
   @FieldSource("NAMES")
-  void everyWordOfItIsInBothLanguages(String name) {
+  void everyPhraseHasEnglishAndChineseText(String name) {
     for (Phrase phrase : phrases(ShippedDrills.shipped(name))) {
       assertThat(phrase.in(Language.CHINESE).codePoints())
           .as(phrase.english())
@@ -59,7 +59,7 @@ class ShippedDrillsTest {
   /** What a trainee reads before he has named it must not name it. */
   @ParameterizedTest
   @FieldSource("NAMES")
-  void neitherStoryNorCueNamesWhatBreaks(String name) {
+  void storyAndCuesDoNotRevealMalfunction(String name) {
     Drill drill = ShippedDrills.shipped(name);
     Set<String> kinds =
         drill.malfunctions().stream()
@@ -79,7 +79,7 @@ class ShippedDrillsTest {
   /** The first drill says what it is about; from then on a title is no answer. */
   @ParameterizedTest
   @FieldSource("NAMES")
-  void noTitleAfterTheFirstIsAnAnswer(String name) {
+  void titlesAfterFirstDoNotRevealMalfunction(String name) {
     Drill drill = ShippedDrills.shipped(name);
     String title = drill.id() + " " + drill.title().english().toLowerCase(Locale.ROOT);
     if (!name.equals(NAMES.getFirst())) {

@@ -54,7 +54,7 @@ class TraineeViewTest {
   }
 
   @Test
-  void aNodeThatIsHeldIsSilentAndNoMore() {
+  void frozenNodeOnlyAppearsSilent() {
     DrillRun run = DrillRun.begun();
     String freeze = run.give(new NemesisCommand.FreezeNode(N2, 0), Actor.SCRIPT);
     run.tell(
@@ -88,7 +88,7 @@ class TraineeViewTest {
   }
 
   @Test
-  void aRefusalDoesNotSayWhatHoldsOrCutsANode() {
+  void rejectionDoesNotRevealFreezeOrPartition() {
     DrillRun run = DrillRun.begun();
     String freeze = run.give(new NemesisCommand.FreezeNode(N2, 0), Actor.INSTRUCTOR);
     run.tell(new Fact.NodeFrozen(N2), freeze);
@@ -106,7 +106,7 @@ class TraineeViewTest {
   }
 
   @Test
-  void itSpeaksAgainAfterItWasEndedAndStarted() {
+  void frozenNodeReportsAgainAfterRestart() {
     DrillRun run =
         DrillRun.begun()
             .tell(new Fact.NodeFrozen(N2))
@@ -117,7 +117,7 @@ class TraineeViewTest {
   }
 
   @Test
-  void cutsAreNotSeenButWhatNodesSayOfThemIs() {
+  void hidesCutLinksButShowsTheirSymptoms() {
     Facts facts =
         Facts.healthy(3)
             .isolated(1, 3)
@@ -132,7 +132,7 @@ class TraineeViewTest {
   }
 
   @Test
-  void hisOwnFaultsAndCommandsAreHis() {
+  void showsTraineesOwnFaultsAndCommands() {
     DrillRun run = DrillRun.begun();
     String kill = run.give(new NemesisCommand.KillNode(N3, 0), Actor.OPERATOR);
     run.tell(
@@ -153,7 +153,7 @@ class TraineeViewTest {
   }
 
   @Test
-  void theBeginOfADrillIsNotSeenForItHoldsTheAnswers() {
+  void hidesBeginDrillCommandContainingAnswers() {
     List<FactRecord> his = seen(DrillRun.model().records());
     assertThat(his.toString())
         .doesNotContain("BeginDrill")
@@ -167,7 +167,7 @@ class TraineeViewTest {
   }
 
   @Test
-  void alarmsAreHisToAttendToAndNotHisInstructors() {
+  void showsTraineeAlarmActionsButHidesInstructors() {
     DrillRun run = DrillRun.begun();
     run.give(
         new LogbookCommand.ActOnAlarm("no-leader", LogbookCommand.AlarmAct.ACKNOWLEDGE, 0),
@@ -182,7 +182,7 @@ class TraineeViewTest {
 
   /** Nothing a trainee is told of a malfunction has its name in it, nor that it was made. */
   @Test
-  void occurrencesDoNotLeakWhatWasDoneByOthers() {
+  void occurrencesDoNotLeakOtherActorsCommands() {
     DrillRun run = DrillRun.begun();
     List<io.lifeboat.cluster.command.Command> breaking =
         ShippedDrills.NAMES.stream()
@@ -223,7 +223,7 @@ class TraineeViewTest {
   }
 
   @Test
-  void anOperatorsStartHasItsCause() {
+  void operatorStartKeepsItsCause() {
     DrillRun run = DrillRun.begun().leaderDies().starts(1);
     assertThat(seen(run.records()))
         .filteredOn(record -> record.fact() instanceof Fact.NodeStarted && record.cause() != null)
@@ -235,7 +235,7 @@ class TraineeViewTest {
   }
 
   @Test
-  void aTraineesClusterTellsWhatHeHasAndTakesWhatHeGives() throws Exception {
+  void traineeClusterFiltersFactsAndForwardsCommands() throws Exception {
     PlayedCluster real = new PlayedCluster(() -> 1_000);
     TraineeCluster his = new TraineeCluster(real);
     List<FactRecord> heard = new ArrayList<>();

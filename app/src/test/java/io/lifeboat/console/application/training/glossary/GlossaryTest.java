@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class GlossaryTest {
   @Test
-  void aLongerNameHidesTheShorterOnesInIt() {
+  void longestMatchHidesContainedTerms() {
     Glossary english = Glossary.of(Language.ENGLISH);
     assertThat(english.in("The commit index grows.")).containsExactly(Term.COMMIT_INDEX);
     assertThat(english.in("A stale leader cannot harm")).containsExactly(Term.STALE_LEADER);
@@ -23,7 +23,7 @@ class GlossaryTest {
   }
 
   @Test
-  void namesAreFoundBeforeMeanings() {
+  void searchRanksNamesBeforeDefinitions() {
     Glossary english = Glossary.of(Language.ENGLISH);
     assertThat(english.search("quorum").getFirst()).isEqualTo(Term.QUORUM);
     assertThat(english.search("quorum")).contains(Term.COMMIT_INDEX);
@@ -33,7 +33,7 @@ class GlossaryTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void everyNameBelongsToOneTermAndIsFound(Language language) {
+  void everyTermNameIsUniqueAndRecognized(Language language) {
     Glossary glossary = Glossary.of(language);
     Set<String> names = new HashSet<>();
     for (Term term : Term.values()) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(OpenFileRules.class)
 class ConditionTakerTest {
   @Test
-  void savesTheFilesOfARunningClusterAndStartsItAgain(@TempDir Path folder) throws Exception {
+  void savesRunningClusterFilesAndRestartsCluster(@TempDir Path folder) throws Exception {
     Path data = folder.resolve("data");
     InitialConditions checkpoints = new InitialConditions(folder.resolve("checkpoints"));
     try (EmbeddedCluster cluster =

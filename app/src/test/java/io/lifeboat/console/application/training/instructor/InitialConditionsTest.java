@@ -68,7 +68,7 @@ class InitialConditionsTest {
   }
 
   @Test
-  void whatWasTakenComesBackByteByByteAndIsRunAsItWas() throws IOException {
+  void restoresIdenticalFilesAndConfiguration() throws IOException {
     InitialCondition taken = take("2026-11-23T17:02:00.123Z");
     assertThat(conditions.list().conditions()).containsExactly(taken);
     assertThat(taken.files())
@@ -91,7 +91,7 @@ class InitialConditionsTest {
   }
 
   @Test
-  void aCopyWithOneOtherByteIsRefusedWithTheNameOfItsFile() throws IOException {
+  void rejectsCorruptCopyAndNamesFile() throws IOException {
     InitialCondition taken = take("2026-11-23T17:02:00Z");
     Path packed = folder.resolve(taken.id()).resolve("n2/n2-1.log.gz");
     try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
@@ -105,7 +105,7 @@ class InitialConditionsTest {
   }
 
   @Test
-  void aLongerATornAndAMissingFileAreRefused() throws IOException {
+  void rejectsOversizedTruncatedAndMissingFiles() throws IOException {
     InitialCondition taken = take("2026-11-23T17:02:00Z");
     Path packed = folder.resolve(taken.id()).resolve("n1/n1-1.log.gz");
     byte[] sound = Files.readAllBytes(packed);
@@ -127,7 +127,7 @@ class InitialConditionsTest {
   }
 
   @Test
-  void aDescriptionFromOutsideWritesNothingElsewhere() throws IOException {
+  void rejectsPathTraversalInDescription() throws IOException {
     InitialCondition taken = take("2026-11-23T17:02:00Z");
     Path description = folder.resolve(taken.id()).resolve("condition.json");
     Files.writeString(
@@ -137,7 +137,7 @@ class InitialConditionsTest {
   }
 
   @Test
-  void whatCannotBeReadIsToldAndLeft() throws IOException {
+  void reportsAndPreservesUnreadableConditions() throws IOException {
     InitialCondition taken = take("2026-11-23T17:02:00Z");
     take("2026-11-23T18:00:00Z");
     Path description = folder.resolve(taken.id()).resolve("condition.json");
@@ -157,7 +157,7 @@ class InitialConditionsTest {
   }
 
   @Test
-  void theyAreListedNewestFirstAndDeletedOneByOne() throws IOException {
+  void listsNewestFirstAndDeletesIndividually() throws IOException {
     InitialCondition older = take("2026-11-23T17:02:00Z");
     InitialCondition newer = take("2026-11-24T17:02:00Z");
     assertThat(conditions.list().conditions()).containsExactly(newer, older);
@@ -167,7 +167,7 @@ class InitialConditionsTest {
   }
 
   @Test
-  void thereIsAMostAndWhatWasNotFinishedIsRemoved() throws IOException {
+  void enforcesLimitAndRemovesUnfinishedCopies() throws IOException {
     Files.createDirectories(folder.resolve(".unfinished-c-1"));
     take("2026-11-23T17:00:00Z");
     assertThat(folder.resolve(".unfinished-c-1")).doesNotExist();

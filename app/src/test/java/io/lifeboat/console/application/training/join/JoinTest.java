@@ -37,7 +37,7 @@ class JoinTest {
   private final List<JoinMessage> received = new CopyOnWriteArrayList<>();
 
   @Test
-  void theTraineePlaysWithoutSeeingTheAnswers() throws Exception {
+  void traineePlaysWithoutSeeingAnswers() throws Exception {
     Drill drill = ShippedDrills.shipped("the-leader-dies");
     Path file = ExerciseSocket.in(data);
     try (EmbeddedCluster cluster = new EmbeddedCluster(drill.beginning().config(7));

@@ -30,7 +30,7 @@ class LaboratoryTest {
   }
 
   @Test
-  void parityMissesTwoBitsAndTheByteSumMissesASwap() {
+  void parityMissesDoubleFlipsAndByteSumMissesSwaps() {
     LabAnswer twoBits = run(question(BYTES, LabError.TWO_BITS, 2_000));
     LabAnswer swaps = run(question(BYTES, LabError.SWAPPED_BYTES, 2_000));
 
@@ -41,7 +41,7 @@ class LaboratoryTest {
   }
 
   @Test
-  void everyErrorCanBeTried() {
+  void supportsEveryErrorType() {
     for (LabError error : LabError.values()) {
       LabAnswer answer = run(question(BYTES.repeat(8), error, 50));
 
@@ -51,7 +51,7 @@ class LaboratoryTest {
   }
 
   @Test
-  void tooFewBytesAndTooManyTrialsAreTurnedAway() {
+  void rejectsTooFewBytesAndTooManyTrials() {
     assertThatThrownBy(() -> run(question("00", LabError.ONE_BIT, 10)))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> run(question(BYTES, LabError.ONE_BIT, Laboratory.MOST_TRIALS + 1)))
