@@ -106,6 +106,7 @@ class DetectionShotsTest extends GuiTest {
   @Test
   void capturesDamageInjection() throws Exception {
     damaged(1440, 900);
+    click("show-cluster");
     click("show-faults");
     click("family-data");
     click("target-n4");
