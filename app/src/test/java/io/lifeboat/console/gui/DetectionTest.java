@@ -61,7 +61,7 @@ class DetectionTest extends GuiTest {
     press(KeyCode.DIGIT1);
     awaitFrames();
     assertThat(textOf("detection-rebuild")).isEqualTo("Rebuild n1");
-    assertThat(onFx(() -> find("detection-rebuild").isDisabled())).as("n1 is sound").isTrue();
+    assertThat(onFx(() -> find("detection-rebuild").isDisabled())).as("n1 is intact").isTrue();
     press(KeyCode.DIGIT2);
     click("detection-rebuild");
     await("rebuilt", () -> cluster.asked().contains(new RebuildNode(N2)));

@@ -3,7 +3,7 @@ package io.lifeboat.cluster.engine;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends operations to the nodes of an engine. It is told about changes of leader. */
+/** Sends operations to the nodes of an engine. It is notified of leader changes. */
 public interface EngineClient extends LeaderListener, AutoCloseable {
   /**
    * Submits an operation. The future never completes exceptionally.

@@ -55,7 +55,7 @@ public interface EngineFiles {
   /**
    * Prepares the files for a start.
    *
-   * @param scanned whether a scan has just found them sound
+   * @param scanned whether a scan has just found them intact
    */
   void prepare(NodeId node, Path directory, ClusterConfig config, boolean scanned)
       throws IOException;

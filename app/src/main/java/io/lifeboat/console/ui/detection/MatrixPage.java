@@ -131,7 +131,7 @@ final class MatrixPage extends VBox {
     showPreview();
   }
 
-  /** Repairing the wrong node would take a sound copy away while another is damaged. */
+  /** Repairing the wrong node would remove an intact copy while another is damaged. */
   private void refuseRepairs(NodeId selected, NodeId damaged) {
     String line = i18n.text(DetectionPanelMsg.SELECT_THE_DAMAGED, selected, damaged);
     items.stream()

@@ -204,9 +204,10 @@ public final class TourView extends Pane {
       case QUESTIONS -> Text.of(TourMsg.QUESTIONS);
       case SELECT_LEADER ->
           leader == null
-              ? Text.of(TourMsg.SELECT_NOBODY)
+              ? Text.of(TourMsg.SELECT_NO_LEADER)
               : Text.of(TourMsg.SELECT_LEADER, leader.number());
-      case KILL -> leader == null ? Text.of(TourMsg.SELECT_NOBODY) : Text.of(TourMsg.KILL, leader);
+      case KILL ->
+          leader == null ? Text.of(TourMsg.SELECT_NO_LEADER) : Text.of(TourMsg.KILL, leader);
       case WATCH -> watch(killed, state);
       case WHY ->
           now.failover(state)
