@@ -3,14 +3,8 @@ package io.lifeboat.cluster.history;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,27 +15,24 @@ import org.jspecify.annotations.Nullable;
  * damage.
  */
 public final class HistoryReader implements AutoCloseable {
-  private static final String FACT = "{\"sequence\":";
-  private static final int BUFFER_BYTES = 64 * 1024;
+  private static final int CHUNK_BYTES = 64 * 1024;
 
-  private final String name;
-  private final InputStream in;
-
-  /** The bytes that were read from the file. Those from {@link #from} to {@link #to} are unused. */
-  private byte[] buffer = new byte[BUFFER_BYTES];
-
-  private int from;
-  private int to;
-  private final HistoryHeader header;
+  private final HistoryTape tape;
+  private final HistoryOrder order;
   private final List<HistoryNote> notes = new ArrayList<>();
-  private long line;
-  private long lastSequence;
-  private History.End end = History.End.OPEN;
 
-  private HistoryReader(String name, InputStream in) throws IOException {
-    this.name = name;
-    this.in = in;
-    this.header = readHeader();
+  /** Complete lines. Those before {@link #at} have been read. */
+  private byte[] chunk = new byte[0];
+
+  private int at;
+  private long chunkEnd;
+  private long line = 1;
+  private boolean torn;
+
+  private HistoryReader(HistoryTape tape) {
+    this.tape = tape;
+    this.order = new HistoryOrder(tape);
+    this.chunkEnd = tape.begin();
   }
 
   /**
@@ -50,13 +41,7 @@ public final class HistoryReader implements AutoCloseable {
    * @throws HistoryDamagedException when it is not a history of a known version
    */
   public static HistoryReader open(Path file) throws IOException {
-    InputStream in = Channels.newInputStream(HistoryText.open(file));
-    try {
-      return new HistoryReader(String.valueOf(file.getFileName()), in);
-    } catch (IOException e) {
-      in.close();
-      throw e;
-    }
+    return new HistoryReader(HistoryTape.open(file));
   }
 
   /**
@@ -70,7 +55,7 @@ public final class HistoryReader implements AutoCloseable {
       for (FactRecord fact = reader.next(); fact != null; fact = reader.next()) {
         facts.add(fact);
       }
-      return new History(reader.header, facts, reader.notes, reader.end, Optional.empty());
+      return new History(reader.header(), facts, reader.notes, reader.end(), Optional.empty());
     }
   }
 
@@ -86,39 +71,43 @@ public final class HistoryReader implements AutoCloseable {
       } catch (HistoryDamagedException e) {
         damage = Optional.of(e.damage());
       }
-      History.End end = damage.isPresent() ? History.End.DAMAGED : reader.end;
-      return new History(reader.header, facts, reader.notes, end, damage);
+      History.End end = damage.isPresent() ? History.End.DAMAGED : reader.end();
+      return new History(reader.header(), facts, reader.notes, end, damage);
     }
   }
 
   public HistoryHeader header() {
-    return header;
+    return tape.header();
   }
 
   /** The next fact, or null at the end. */
   public @Nullable FactRecord next() throws IOException {
-    for (byte[] bytes = readLine(); bytes != null; bytes = readLine()) {
-      FactRecord frequent = WrittenFacts.read(bytes, 0, bytes.length);
-      if (frequent != null && end != History.End.CLOSED) {
-        return inOrder(frequent);
-      }
-      String text = decode(bytes);
-      if (text.isBlank()) {
+    while (at < chunk.length || readChunk()) {
+      int from = at;
+      int to = HistoryTape.indexOfBreak(chunk, from);
+      at = to + 1;
+      line++;
+      if (HistoryTape.isBlank(chunk, from, to)) {
         continue;
       }
-      if (end == History.End.CLOSED) {
-        throw damaged(1, "something follows the closing line");
-      }
-      if (text.startsWith(FACT) || !HistoryText.isNote(text)) {
-        return inOrder(parse(text, FactRecord.class));
-      }
-      HistoryNote note = parse(text, HistoryNote.class);
-      notes.add(note);
-      if (note.note() == HistoryNote.Kind.CLOSED) {
-        end = History.End.CLOSED;
+      HistoryLine read = tape.parse(chunk, from, to, line);
+      order.check(read, line);
+      switch (read) {
+        case HistoryLine.OfFact(FactRecord fact) -> {
+          return fact;
+        }
+        case HistoryLine.OfNote(HistoryNote note) -> notes.add(note);
       }
     }
     return null;
+  }
+
+  private boolean readChunk() throws IOException {
+    chunk = tape.lines(chunkEnd, CHUNK_BYTES, line + 1);
+    at = 0;
+    chunkEnd += chunk.length;
+    torn = chunk.length == 0 && chunkEnd < tape.size();
+    return chunk.length > 0;
   }
 
   /** The notes read so far. */
@@ -128,101 +117,11 @@ public final class HistoryReader implements AutoCloseable {
 
   /** How the history ends. Final once {@link #next} has returned null. */
   public History.End end() {
-    return end;
+    return order.end(torn);
   }
 
   @Override
   public void close() throws IOException {
-    in.close();
-  }
-
-  private HistoryHeader readHeader() throws IOException {
-    byte[] bytes = readLine();
-    String first = bytes == null ? null : decode(bytes);
-    String text = first == null || !first.startsWith("\uFEFF") ? first : first.substring(1);
-    if (text == null) {
-      line = 1;
-      throw damaged(1, "a history starts with the line {\"lifeboatHistory\":1,…}; this is empty");
-    }
-    if (!HistoryText.isHeader(text)) {
-      throw damaged(1, "a history starts with the line {\"lifeboatHistory\":1,…}");
-    }
-    HistoryHeader read = parse(text, HistoryHeader.class);
-    if (read.lifeboatHistory() != HistoryHeader.VERSION) {
-      throw damaged(
-          1,
-          "version "
-              + read.lifeboatHistory()
-              + " of the format is not known here, only version "
-              + HistoryHeader.VERSION);
-    }
-    return read;
-  }
-
-  private FactRecord inOrder(FactRecord fact) throws HistoryDamagedException {
-    if (fact.sequence() <= lastSequence) {
-      throw damaged(1, "fact " + fact.sequence() + " follows fact " + lastSequence);
-    }
-    lastSequence = fact.sequence();
-    return fact;
-  }
-
-  private <T> T parse(String text, Class<T> type) throws HistoryDamagedException {
-    try {
-      return FactJson.read(text, type);
-    } catch (MalformedFactException e) {
-      HistoryDamagedException damaged = damaged(e.column(), String.valueOf(e.getMessage()));
-      damaged.initCause(e);
-      throw damaged;
-    }
-  }
-
-  /** The next complete line without its line break; null at the end or at an incomplete line. */
-  private byte @Nullable [] readLine() throws IOException {
-    line++;
-    int length = 0;
-    do {
-      while (from + length < to && buffer[from + length] != '\n') {
-        length++;
-      }
-      if (length > FactJson.MAX_LINE_CHARS) {
-        throw damaged(FactJson.MAX_LINE_CHARS, "the line is longer than any fact can be");
-      }
-    } while (from + length == to && fill());
-    byte[] bytes = Arrays.copyOfRange(buffer, from, from + length);
-    boolean hasBreak = from + length < to;
-    from = Math.min(to, from + length + 1);
-    if (hasBreak || HistoryText.isClosing(new String(bytes, StandardCharsets.UTF_8))) {
-      return bytes;
-    }
-    end = length > 0 && end == History.End.OPEN ? History.End.TORN : end;
-    return null;
-  }
-
-  /** Reads more bytes after the unused ones; false at the end of the file. */
-  private boolean fill() throws IOException {
-    System.arraycopy(buffer, from, buffer, 0, to - from);
-    to -= from;
-    from = 0;
-    if (to == buffer.length) {
-      buffer = Arrays.copyOf(buffer, 2 * buffer.length);
-    }
-    int got = in.read(buffer, to, buffer.length - to);
-    to += Math.max(0, got);
-    return got >= 0;
-  }
-
-  private String decode(byte[] bytes) throws HistoryDamagedException {
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException e) {
-      HistoryDamagedException damaged = damaged(1, "the line is not text in UTF-8");
-      damaged.initCause(e);
-      throw damaged;
-    }
-  }
-
-  private HistoryDamagedException damaged(int column, String message) {
-    return new HistoryDamagedException(name, new Damage(line, column, message));
+    tape.close();
   }
 }

@@ -1,12 +1,12 @@
 package io.lifeboat.cluster.history;
 
-import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -19,7 +19,6 @@ public final class HistoryTape implements Closeable {
   private static final byte[] NOTE = ascii("{\"note\":");
   private static final int MAX_HEADER_BYTES = 4_096;
   private static final int LONGEST_LINE = FactJson.MAX_LINE_CHARS;
-  private static final long ONES = 0x0101_0101_0101_0101L;
   private static final int PIECE = 1 << 20;
 
   private final String name;
@@ -35,7 +34,8 @@ public final class HistoryTape implements Closeable {
     int end = indexOfBreak(first, start);
     String line = end < 0 ? "" : new String(first, start, end - start, StandardCharsets.UTF_8);
     if (!HistoryText.isHeader(line)) {
-      throw damaged(1, 1, "a history starts with the line {\"lifeboatHistory\":1,…}");
+      String reason = "a history starts with the line {\"lifeboatHistory\":1,…}";
+      throw damaged(1, 1, first.length == start ? reason + "; this is empty" : reason);
     }
     try {
       header = FactJson.read(line, HistoryHeader.class);
@@ -183,17 +183,24 @@ public final class HistoryTape implements Closeable {
   public HistoryLine parse(byte[] bytes, int from, int to, long line)
       throws HistoryDamagedException {
     try {
-      FactRecord frequent = WrittenFacts.read(bytes, from, to - from);
-      if (frequent != null) {
-        return new HistoryLine.OfFact(frequent);
-      }
       if (isNote(bytes, from, to)) {
         String text = new String(bytes, from, to - from, StandardCharsets.UTF_8);
         return new HistoryLine.OfNote(FactJson.read(text, HistoryNote.class));
       }
       return new HistoryLine.OfFact(FactJson.fromBytes(bytes, from, to - from));
     } catch (MalformedFactException e) {
-      throw damaged(line, e);
+      throw isUtf8(bytes, from, to)
+          ? damaged(line, e)
+          : damaged(line, 1, "the line is not text in UTF-8");
+    }
+  }
+
+  private static boolean isUtf8(byte[] bytes, int from, int to) {
+    try {
+      StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, from, to - from));
+      return true;
+    } catch (CharacterCodingException e) {
+      return false;
     }
   }
 
@@ -226,15 +233,7 @@ public final class HistoryTape implements Closeable {
 
   /** The position of the next line break, or -1. */
   public static int indexOfBreak(byte[] bytes, int from) {
-    int at = from;
-    // Skips eight bytes at a time: a byte of the word is zero exactly if it was a line feed.
-    for (; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
-      long word = Literal.word(bytes, at) ^ (ONES * '\n');
-      if (((word - ONES) & ~word & (ONES << 7)) != 0) {
-        break;
-      }
-    }
-    for (int i = at; i < bytes.length; i++) {
+    for (int i = from; i < bytes.length; i++) {
       if (bytes[i] == '\n') {
         return i;
       }

@@ -12,7 +12,7 @@ import java.util.List;
 final class Checkpoints {
   static final int MOST = 512;
 
-  private static final int FIRST_DISTANCE = CoreFolder.STATE_DISTANCE;
+  private static final int FIRST_DISTANCE = 256;
   private static final int LONGEST_FIRST_DISTANCE = 2_048;
 
   private final List<ConsoleReducer> folds = new ArrayList<>();

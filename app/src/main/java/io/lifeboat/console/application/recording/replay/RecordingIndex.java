@@ -5,10 +5,9 @@ import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import io.lifeboat.cluster.history.HistoryHeader;
 import io.lifeboat.cluster.history.HistoryLine;
-import io.lifeboat.cluster.history.HistoryNote;
+import io.lifeboat.cluster.history.HistoryOrder;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.console.application.recording.replay.Checkpoints.Checkpoint;
-import io.lifeboat.console.application.state.reducer.AlarmsAndEvents;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
@@ -18,14 +17,12 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,14 +36,11 @@ import org.slf4j.LoggerFactory;
 public final class RecordingIndex implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RecordingIndex.class);
 
-  /** Small, so that the states of the pieces under way fit in the processor's cache. */
   private static final int PIECE = 64 * 1024;
 
-  /** The two threads that compute states also parse, so a reader needs a core that they leave. */
-  private static final int READERS =
-      Math.clamp(Runtime.getRuntime().availableProcessors() - 2L, 0, 3);
-
+  /** How many pieces the parser may be ahead of the fold. */
   private static final int AHEAD = 8;
+
   private static final int USUAL_LINE_BYTES = 250;
   private static final long FOLLOW_NANOS = 100_000_000;
   private static final long CLOSE_LIMIT_MS = 2_000;
@@ -71,15 +65,11 @@ public final class RecordingIndex implements AutoCloseable {
   private volatile Reached reached;
   private volatile boolean closing;
 
-  /** Used only by the look-ahead thread. */
-  private final CoreFolder core = new CoreFolder();
-
   // Used by the index thread
+  private final HistoryOrder order;
   private int count;
   private boolean shortOfSpace;
-  private long lastSequence;
   private long lastMicros;
-  private boolean closed;
 
   /**
    * The progress of the index.
@@ -130,15 +120,9 @@ public final class RecordingIndex implements AutoCloseable {
       List<Integer> starts,
       @Nullable HistoryDamagedException damage) {}
 
-  private record FoldedPiece(Piece piece, List<CoreFolder.Folded> lines) {}
-
-  /**
-   * A piece under way. It is parsed by the first thread that needs it or has nothing else to do.
-   */
-  private record Ahead(FutureTask<Piece> parsing, Future<FoldedPiece> folding) {}
-
   private RecordingIndex(HistoryTape tape, boolean follows) throws IOException {
     this.tape = tape;
+    this.order = new HistoryOrder(tape);
     this.follows = follows;
     this.checkpoints = new Checkpoints(tape.size() / USUAL_LINE_BYTES);
     Progress none =
@@ -259,17 +243,14 @@ public final class RecordingIndex implements AutoCloseable {
   // Building
 
   private void build() {
-    ExecutorService readers =
-        Executors.newFixedThreadPool(
-            Math.max(1, READERS), Thread.ofPlatform().daemon().name("replay-reader-", 0).factory());
-    ExecutorService folder =
+    ExecutorService parser =
         Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("replay-folder").factory());
+            Thread.ofPlatform().daemon().name("replay-parser").factory());
     try {
       long offset = tape.begin();
       while (!closing) {
-        offset = through(readers, folder, offset);
-        if (closed || closing || !follows) {
+        offset = through(parser, offset);
+        if (order.isClosed() || closing || !follows) {
           break;
         }
         LockSupport.parkNanos(FOLLOW_NANOS);
@@ -284,8 +265,7 @@ public final class RecordingIndex implements AutoCloseable {
       log.debug("The index was closed", e);
       Thread.currentThread().interrupt();
     } finally {
-      readers.shutdownNow();
-      folder.shutdownNow();
+      parser.shutdownNow();
     }
   }
 
@@ -299,8 +279,7 @@ public final class RecordingIndex implements AutoCloseable {
   }
 
   private void complete(long offset) throws IOException {
-    History.End end =
-        closed ? History.End.CLOSED : offset < tape.size() ? History.End.TORN : History.End.OPEN;
+    History.End end = order.end(offset < tape.size());
     Progress far = progress();
     reached =
         new Reached(
@@ -328,9 +307,9 @@ public final class RecordingIndex implements AutoCloseable {
   }
 
   /** Reads and processes all complete lines from this position. Returns the position after them. */
-  private long through(ExecutorService readers, ExecutorService folder, long from)
+  private long through(ExecutorService parser, long from)
       throws IOException, InterruptedException, ExecutionException {
-    Deque<Ahead> ahead = new ArrayDeque<>();
+    Deque<Future<Piece>> ahead = new ArrayDeque<>();
     long read = from;
     long folded = from;
     boolean more = true;
@@ -340,28 +319,20 @@ public final class RecordingIndex implements AutoCloseable {
         more = bytes.length > 0;
         if (more) {
           long offset = read;
-          FutureTask<Piece> parsing = new FutureTask<>(() -> parse(offset, bytes));
-          if (READERS > 0) {
-            readers.execute(parsing);
-          }
-          ahead.add(new Ahead(parsing, folder.submit(() -> foldAhead(parsing))));
+          ahead.add(parser.submit(() -> parse(offset, bytes)));
           read += bytes.length;
         }
       }
-      Ahead next = ahead.poll();
+      Future<Piece> next = ahead.poll();
       if (next == null) {
         return folded;
       }
-      for (Iterator<Ahead> later = ahead.descendingIterator();
-          later.hasNext() && !next.folding.isDone(); ) {
-        later.next().parsing.run();
-      }
-      FoldedPiece piece = next.folding.get();
+      Piece piece = next.get();
       fold(piece);
       if (count >= START_LINES) {
         resumed.await();
       }
-      folded = piece.piece.offset + piece.piece.bytes.length;
+      folded = piece.offset + piece.bytes.length;
     }
     return folded;
   }
@@ -386,31 +357,24 @@ public final class RecordingIndex implements AutoCloseable {
     return new Piece(offset, bytes, lines, starts, null);
   }
 
-  private FoldedPiece foldAhead(FutureTask<Piece> parsing)
-      throws InterruptedException, ExecutionException {
-    parsing.run();
-    Piece piece = parsing.get();
-    return new FoldedPiece(piece, core.fold(piece.lines));
-  }
-
-  private void fold(FoldedPiece folded) throws IOException {
-    Piece piece = folded.piece;
-    AlarmsAndEvents fold = new AlarmsAndEvents(reached.fold);
+  private void fold(Piece piece) throws IOException {
+    ConsoleReducer fold = reached.fold;
     for (int i = 0; i < piece.lines.size(); i++) {
       HistoryLine line = piece.lines.get(i);
-      check(line, count + 2L);
-      if (line instanceof HistoryLine.OfFact read) {
-        lastMicros = Math.max(lastMicros, read.fact().atMicros());
+      order.check(line, count + 2L);
+      switch (line) {
+        case HistoryLine.OfFact read -> lastMicros = Math.max(lastMicros, read.fact().atMicros());
+        case HistoryLine.OfNote read -> shortOfSpace |= read.note().note().isLackOfSpace();
       }
-      ReplayReducer.add(fold, folded.lines.get(i));
+      fold = ReplayReducer.next(fold, line);
       if (count % BLOCK == 0) {
         offsets.add(piece.offset + piece.starts.get(i));
         times.add(lastMicros);
       }
       count++;
-      landmarks.passed(line, fold.events(), lastMicros);
-      if (count % CoreFolder.STATE_DISTANCE == 0 && checkpoints.isDue(count)) {
-        checkpoints.add(fold.result());
+      landmarks.passed(line, fold.state().record().occurrences(), lastMicros);
+      if (checkpoints.isDue(count)) {
+        checkpoints.add(fold);
       }
     }
     long upTo = piece.offset + piece.bytes.length;
@@ -419,29 +383,10 @@ public final class RecordingIndex implements AutoCloseable {
         new Reached(
             new Progress(
                 count, lastMicros, upTo, size, false, History.End.OPEN, shortOfSpace, null),
-            fold.result());
+            fold);
     HistoryDamagedException damage = piece.damage;
     if (damage != null) {
       throw tape.damaged(count + 2L, damage.damage().column(), damage.damage().message());
-    }
-  }
-
-  private void check(HistoryLine line, long number) throws HistoryDamagedException {
-    if (closed) {
-      throw tape.damaged(number, 1, "something follows the closing line");
-    }
-    switch (line) {
-      case HistoryLine.OfFact read -> {
-        if (read.fact().sequence() <= lastSequence) {
-          throw tape.damaged(
-              number, 1, "fact " + read.fact().sequence() + " follows fact " + lastSequence);
-        }
-        lastSequence = read.fact().sequence();
-      }
-      case HistoryLine.OfNote read -> {
-        closed = read.note().note() == HistoryNote.Kind.CLOSED;
-        shortOfSpace |= read.note().note().isLackOfSpace();
-      }
     }
   }
 

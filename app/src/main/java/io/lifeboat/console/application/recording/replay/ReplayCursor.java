@@ -34,7 +34,7 @@ final class ReplayCursor {
 
   /** The state at this time, including all earlier facts and alarms that are due. */
   ConsoleReducer goTo(long micros) throws IOException {
-    return ReplayReducer.until(goToLine(linesUpTo(micros)), micros);
+    return goToLine(linesUpTo(micros)).until(micros);
   }
 
   /** How many lines had been written at this time. */

@@ -7,12 +7,12 @@ import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
+import io.lifeboat.cluster.history.HistoryOrder;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.history.ParsedAhead;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.recording.SideNotes;
-import io.lifeboat.console.application.recording.replay.CoreFolder;
 import io.lifeboat.console.application.recording.replay.ReplayReducer;
 import io.lifeboat.console.application.recording.report.RunReport.Deed;
 import io.lifeboat.console.application.recording.report.RunReport.RaisedAlarm;
@@ -23,7 +23,6 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
-import io.lifeboat.console.application.state.reducer.AlarmsAndEvents;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.state.timeline.ClientService;
@@ -32,17 +31,11 @@ import io.lifeboat.console.application.state.timeline.Lane;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,19 +47,9 @@ public final class RunReader {
 
   private static final Logger log = LoggerFactory.getLogger(RunReader.class);
 
-  /** How many lines are passed between threads at a time. */
-  private static final int BATCH = 1_024;
-
-  private final ExecutorService folder =
-      Executors.newSingleThreadExecutor(
-          Thread.ofPlatform().daemon().name("report-folder").factory());
-  private final CoreFolder core = new CoreFolder();
-  private final Deque<Future<List<CoreFolder.Folded>>> ahead = new ArrayDeque<>();
-  private List<HistoryLine> waiting = new ArrayList<>(BATCH);
-  private final AlarmsAndEvents fold = new AlarmsAndEvents(ConsoleReducer.blank());
+  private ConsoleReducer fold = ConsoleReducer.blank();
   private long facts;
   private long missing;
-  private long lastSequence;
   private long lastMicros;
   private History.End end = History.End.OPEN;
   private boolean shortOfSpace;
@@ -105,28 +88,26 @@ public final class RunReader {
         damage = e.damage();
         reader.end = History.End.DAMAGED;
       }
-      reader.foldRest();
       return reader.report(file, tape, notes, notesProblem, damage);
-    } finally {
-      reader.folder.shutdownNow();
     }
   }
 
   private void through(HistoryTape tape) throws IOException {
-    boolean torn = ParsedAhead.read(tape, (read, line) -> take(tape, read, line));
-    if (torn && end == History.End.OPEN) {
-      end = History.End.TORN;
-    }
+    HistoryOrder order = new HistoryOrder(tape);
+    ParsedAhead.Taker taker =
+        (read, line) -> {
+          order.check(read, line);
+          take(read);
+        };
+    end = order.end(ParsedAhead.read(tape, taker));
   }
 
-  private void take(HistoryTape tape, HistoryLine read, long line) throws IOException {
+  private void take(HistoryLine read) {
+    fold = ReplayReducer.next(fold, read);
+    collectEvents(fold.state().record().occurrences());
+    alarms(fold.state().alarms().history());
     switch (read) {
       case HistoryLine.OfFact(FactRecord record) -> {
-        if (record.sequence() <= lastSequence) {
-          throw tape.damaged(
-              line, 1, "fact " + record.sequence() + " follows fact " + lastSequence);
-        }
-        lastSequence = record.sequence();
         lastMicros = Math.max(lastMicros, record.atMicros());
         facts++;
         fact(record);
@@ -134,53 +115,13 @@ public final class RunReader {
       case HistoryLine.OfNote(HistoryNote note) -> {
         missing += note.note() == HistoryNote.Kind.FACTS_MISSING ? note.count() : 0;
         shortOfSpace |= note.note().isLackOfSpace();
-        end = note.note() == HistoryNote.Kind.CLOSED ? History.End.CLOSED : end;
       }
-    }
-    waiting.add(read);
-    if (waiting.size() == BATCH) {
-      foldAhead();
-    }
-  }
-
-  /** Sends the waiting lines to the other thread, and processes its results. */
-  private void foldAhead() throws IOException {
-    List<HistoryLine> batch = waiting;
-    waiting = new ArrayList<>(BATCH);
-    ahead.add(folder.submit(() -> core.fold(batch)));
-    if (ahead.size() > 2) {
-      takeFolded();
-    }
-  }
-
-  private void foldRest() throws IOException {
-    foldAhead();
-    while (!ahead.isEmpty()) {
-      takeFolded();
-    }
-  }
-
-  private void takeFolded() throws IOException {
-    try {
-      for (CoreFolder.Folded folded : ahead.remove().get()) {
-        ReplayReducer.add(fold, folded);
-        collectEvents(fold.events());
-        alarms(fold.alarms().history());
-        if (folded instanceof CoreFolder.Folded.Change change
-            && change.record().fact() instanceof Fact.LeaderReady) {
-          collectFailovers(change.after().state().failovers());
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("Interrupted while reading a recording", e);
-    } catch (ExecutionException e) {
-      throw new IOException("The recording cannot be folded", e);
     }
   }
 
   private void fact(FactRecord record) {
     switch (record.fact()) {
+      case Fact.LeaderReady _ -> collectFailovers(fold.state().failovers());
       case Fact.CommandRequested f ->
           deeds.put(
               f.id().toString(),
@@ -295,8 +236,7 @@ public final class RunReader {
       SideNotes notes,
       @Nullable Text notesProblem,
       @Nullable Damage damage) {
-    fold.until(lastMicros);
-    ConsoleState last = fold.result().state();
+    ConsoleState last = fold.until(lastMicros).state();
     collectFailovers(last.failovers());
     return new RunReport(
         String.valueOf(file.getFileName()),

@@ -73,11 +73,9 @@ record AlarmWatch(
   /**
    * The conditions after another fact.
    *
-   * @param after the state of the console including this fact; the same object while nothing in it
-   *     changes
+   * @param after the state of the console including this fact
    */
-  @SuppressWarnings(
-      "ReferenceEquality") // See above: a wrong result of this comparison only costs time.
+  @SuppressWarnings("ReferenceEquality") // A wrong result of this comparison only costs time.
   AlarmWatch next(FactRecord record, Situation after) {
     boolean watched = after.phase() == Phase.STARTING || after.phase() == Phase.RUNNING;
     if (!watched || (isBeside(record.fact()) && after.broken().size() == brokenBefore)) {
@@ -85,7 +83,7 @@ record AlarmWatch(
     }
     long at = record.atMicros();
     Long from = settledFrom(after, at);
-    boolean isAsBefore = after == last && settled;
+    boolean isAsBefore = settled && after.equals(last);
     NodeMap<Long> running = isAsBefore ? runningSince : running(after.replicas(), at);
     Pauses nextPauses = pauses.next(record);
     boolean up = settled || after.phase() == Phase.RUNNING;

@@ -27,7 +27,6 @@ import io.lifeboat.console.application.state.alarm.AlarmSubject;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.state.alarm.DamageKnown;
-import io.lifeboat.console.application.state.alarm.DegradationKnown;
 import io.lifeboat.console.application.state.alarm.ShelfTime;
 import io.lifeboat.console.application.state.alarm.Situation;
 import io.lifeboat.console.application.state.alarm.Situation.BrokenProperty;
@@ -46,11 +45,6 @@ final class AlarmFolding {
   private AlarmFolding() {}
 
   static Situation situation(ConsoleState state) {
-    return situation(state, damage(state), DegradationAlarms.known(state.degradation()));
-  }
-
-  /** The same, with two parts that are already known. */
-  static Situation situation(ConsoleState state, DamageKnown damage, DegradationKnown degradation) {
     ServiceView service = state.service();
     // All nodes are stopped on purpose, so no response is needed.
     boolean rests = state.run().housekeeping();
@@ -73,8 +67,8 @@ final class AlarmFolding {
         rests ? Set.of() : down(state),
         state.cutLinks(),
         broken(state.safety()),
-        damage,
-        degradation,
+        damage(state),
+        DegradationAlarms.known(state.degradation()),
         fullDisks(state),
         state.run().surroundings().certificates(),
         nodes(state, node -> node.takesPart() && state.run().surroundings().isSilent(node.node())));
@@ -107,7 +101,7 @@ final class AlarmFolding {
         .toList();
   }
 
-  static DamageKnown damage(ConsoleState state) {
+  private static DamageKnown damage(ConsoleState state) {
     DetectionView view = state.detection();
     Fact.ReplicasDiffer difference = view.difference();
     return new DamageKnown(

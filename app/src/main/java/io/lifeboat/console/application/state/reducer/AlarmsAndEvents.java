@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.state.reducer;
 
-import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -8,65 +7,43 @@ import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmDesk;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
-import io.lifeboat.console.application.state.alarm.AlarmsView;
-import io.lifeboat.console.application.state.alarm.Situation;
 import io.lifeboat.console.application.state.narration.NarrationContext;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
 import io.lifeboat.console.application.state.narration.NarrationHistory.Chapter;
 import io.lifeboat.console.application.state.narration.Narrator;
 import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Computes alarms and events from states that have none, see {@link
- * ConsoleReducer#nextWithoutAlarms}. They depend on the rest of the state but not vice versa, so a
- * long recording can be computed on two threads. A complete state is built only by {@link #result}.
- * Use it on one thread only.
- */
+/** The part of a {@link ConsoleReducer} step that updates the alarms and the event log. */
 // Unchanged parts are shared between states, and comparing their contents would take time.
 @SuppressWarnings("ReferenceEquality")
-public final class AlarmsAndEvents {
+final class AlarmsAndEvents {
   /** The latest state. Its alarms and events are replaced by the other fields. */
   private ConsoleReducer core;
-
-  /** The last fact. It is later than that state after {@link #addMeasurement}. */
-  private long sequence;
 
   private AlarmDesk desk;
   private NarrationHistory story;
   private Chronicle<ClusterEvent> events;
-  private @Nullable LastSituation situation;
 
   /** Continues from this complete state. */
-  public AlarmsAndEvents(ConsoleReducer start) {
+  AlarmsAndEvents(ConsoleReducer start) {
     core = start;
-    sequence = start.state().lastSequence();
     desk = start.memory().alarms();
     story = start.memory().story();
     events = start.state().record().occurrences();
-    situation = start.memory().situation();
-  }
-
-  public Chronicle<ClusterEvent> events() {
-    return events;
-  }
-
-  public AlarmsView alarms() {
-    return desk.view();
   }
 
   /** The complete state; the first one if nothing has changed. */
-  public ConsoleReducer result() {
+  ConsoleReducer result() {
     ConsoleState state = core.state().withAlarms(desk.view(), events);
-    ReducerMemory memory = core.memory().with(desk, story, situation);
+    ReducerMemory memory = core.memory().with(desk, story);
     return state == core.state() && memory == core.memory()
         ? core
         : new ConsoleReducer(state, memory);
   }
 
   /** Lets the time up to this moment pass, so that each alarm changes when it is due. */
-  public void until(long micros) {
+  void until(long micros) {
     long due = desk.nextDueMicros();
     while (due <= micros) {
       at(due);
@@ -91,64 +68,21 @@ public final class AlarmsAndEvents {
   }
 
   /**
-   * Adds a fact. If that fails, nothing has changed.
+   * Adds a fact.
    *
-   * @param before the state before the fact; its alarms and events are ignored
-   * @param after the state that follows from that one without alarms
+   * @param after the state after it, apart from alarms and events
    */
-  public void add(FactRecord record, ConsoleReducer before, ConsoleReducer after) {
-    ConsoleReducer oldCore = core;
-    long oldSequence = sequence;
-    AlarmDesk oldDesk = desk;
-    NarrationHistory oldStory = story;
-    Chronicle<ClusterEvent> oldEvents = events;
-    LastSituation oldSituation = situation;
-    try {
-      at(record.atMicros());
-      skip(before, after);
-      narrate(record, before.state());
-      watch(record, before.state());
-    } catch (RuntimeException e) {
-      core = oldCore;
-      sequence = oldSequence;
-      desk = oldDesk;
-      story = oldStory;
-      events = oldEvents;
-      situation = oldSituation;
-      throw e;
-    }
-  }
-
-  /**
-   * Adds a fact for which {@link ReducerStep#add} returned false. Another fact must be added before
-   * {@link #result} is complete again.
-   */
-  public void addMeasurement(FactRecord record) {
+  void add(FactRecord record, ConsoleReducer after) {
+    ConsoleState before = core.state();
     at(record.atMicros());
-    sequence = record.sequence();
-    if (record.fact() instanceof Fact.LeaderHeard heard) {
-      story = story.plusHeard(record, heard);
-    } else if (!AlarmDesk.isBeside(record.fact())) {
-      apply(desk.next(record, situation()));
-    }
-  }
-
-  /** Like {@link #add}, but the fact is not described in the event log. */
-  void addWithoutEvents(FactRecord record, ConsoleReducer before, ConsoleReducer after) {
-    at(record.atMicros());
-    skip(before, after);
-    watch(record, before.state());
-  }
-
-  /** Moves to the next state without examining a fact. Events that it already has are kept. */
-  public void skip(ConsoleReducer before, ConsoleReducer after) {
-    Chronicle<ClusterEvent> known = before.state().record().occurrences();
+    Chronicle<ClusterEvent> known = before.record().occurrences();
     Chronicle<ClusterEvent> all = after.state().record().occurrences();
     for (ClusterEvent event : all == known ? List.<ClusterEvent>of() : all.since(known)) {
       events = events.plus(event);
     }
     core = after;
-    sequence = after.state().lastSequence();
+    narrate(record, before);
+    watch(record, before);
   }
 
   private void narrate(FactRecord record, ConsoleState before) {
@@ -163,17 +97,11 @@ public final class AlarmsAndEvents {
     if (AlarmDesk.isBeside(record.fact()) && isAsSafe(core.state().safety(), before.safety())) {
       return;
     }
-    apply(desk.next(record, situation()));
+    apply(desk.next(record, AlarmFolding.situation(core.state())));
     AlarmAction action = AlarmFolding.action(record.fact(), desk.view());
     if (action != null) {
       act(action, record.atMicros());
     }
-  }
-
-  private Situation situation() {
-    LastSituation now = LastSituation.of(core.state(), situation);
-    situation = now;
-    return now.situation();
   }
 
   /** Whether no further Raft property was found to be violated. */
@@ -185,7 +113,7 @@ public final class AlarmsAndEvents {
     desk = step.desk();
     if (!step.transitions().isEmpty()) {
       for (AlarmTransition transition : step.transitions()) {
-        events = events.plus(AlarmFolding.occurrence(transition, sequence));
+        events = events.plus(AlarmFolding.occurrence(transition, core.state().lastSequence()));
       }
     }
   }

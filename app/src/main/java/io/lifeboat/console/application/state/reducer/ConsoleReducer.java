@@ -82,21 +82,19 @@ public final class ConsoleReducer {
   /** The state after another fact. */
   public ConsoleReducer next(FactRecord record) {
     AlarmsAndEvents step = new AlarmsAndEvents(this);
-    step.add(record, this, nextWithoutAlarms(record));
+    ReducerStep core = new ReducerStep(this);
+    core.add(record);
+    step.add(record, core.result());
     return step.result();
   }
 
-  /** The state after another fact, without updating the event log. */
-  public ConsoleReducer nextWithoutEvents(FactRecord record) {
+  /** The state at this time without further facts. Each alarm changes when it is due. */
+  public ConsoleReducer until(long micros) {
+    if (micros < nextDueMicros()) {
+      return this;
+    }
     AlarmsAndEvents step = new AlarmsAndEvents(this);
-    step.addWithoutEvents(record, this, nextWithoutAlarms(record));
-    return step.result();
-  }
-
-  /** The state after another fact, without updating the alarms or the event log. */
-  public ConsoleReducer nextWithoutAlarms(FactRecord record) {
-    ReducerStep step = new ReducerStep(this);
-    step.add(record);
+    step.until(micros);
     return step.result();
   }
 

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param downSinceMicros when the service became unavailable, or null
  * @param reachability which nodes respond; only for a trainee
- * @param situation the last data for alarms, or null
  */
 record ReducerMemory(
     FailoverTracker failovers,
@@ -24,8 +23,7 @@ record ReducerMemory(
     AlarmDesk alarms,
     SafetyChecker checker,
     Reachability reachability,
-    NarrationHistory story,
-    @Nullable LastSituation situation) {
+    NarrationHistory story) {
   static final ReducerMemory BLANK =
       new ReducerMemory(
           FailoverTracker.start(),
@@ -36,13 +34,12 @@ record ReducerMemory(
           AlarmDesk.BLANK,
           SafetyChecker.start(),
           Reachability.NONE,
-          NarrationHistory.BLANK,
-          null);
+          NarrationHistory.BLANK);
 
   /** Replaces the data for alarms and events. */
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
-  ReducerMemory with(AlarmDesk desk, NarrationHistory history, @Nullable LastSituation last) {
-    return desk == alarms && history == story && last == situation
+  ReducerMemory with(AlarmDesk desk, NarrationHistory history) {
+    return desk == alarms && history == story
         ? this
         : new ReducerMemory(
             failovers,
@@ -53,7 +50,6 @@ record ReducerMemory(
             desk,
             checker,
             reachability,
-            history,
-            last);
+            history);
   }
 }

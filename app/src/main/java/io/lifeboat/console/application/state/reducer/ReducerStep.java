@@ -17,7 +17,6 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.DigestMatch;
-import io.lifeboat.console.application.state.ElectionsView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.SurroundingsView;
@@ -31,30 +30,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of {@link ConsoleReducer}: processes one or more facts without alarms and events, and
- * creates the next immutable state. Each subject has its own reducer. This class decides which
- * subjects a fact concerns, and updates what depends on all of them. Use it on one thread only.
+ * One step of {@link ConsoleReducer}: processes a fact without alarms and events, and creates the
+ * next immutable state. Each subject has its own reducer. This class decides which subjects a fact
+ * concerns, and updates what depends on all of them. Use it on one thread only.
  */
 // Unchanged parts are shared between states, and comparing their contents would take time.
 @SuppressWarnings("ReferenceEquality")
-public final class ReducerStep {
+final class ReducerStep {
   private final StateBuilder draft;
 
   // What the verdicts and the failovers in the draft were last computed from
   private SafetyChecker shownChecker;
   private FailoverTracker shownTracker;
 
-  public ReducerStep(ConsoleReducer start) {
+  ReducerStep(ConsoleReducer start) {
     draft = new StateBuilder(start.state(), start.memory());
     shownChecker = draft.checker;
     shownTracker = draft.tracker;
   }
 
-  /**
-   * Whether this is one of the frequent measurements. Events and alarms need no state between two
-   * of them, unless {@link #add} says so.
-   */
-  public static boolean isMeasurement(Fact fact) {
+  /** Whether this is one of the frequent measurements, which change no structure by themselves. */
+  private static boolean isMeasurement(Fact fact) {
     return fact instanceof Fact.NodeLevels
         || fact instanceof Fact.LeaderHeard
         || fact instanceof Fact.ReplicaDigest
@@ -68,38 +64,22 @@ public final class ReducerStep {
         || fact instanceof Fact.Suspicions;
   }
 
-  /**
-   * Processes a fact. If that fails, this step must not be used any more.
-   *
-   * @return false if it was a measurement that changed nothing which events or alarms read from the
-   *     state
-   */
-  public boolean add(FactRecord record) {
+  void add(FactRecord record) {
     draft.sequence = record.sequence();
     draft.at = record.atMicros();
     draft.cause = record.cause();
-    boolean isMeasurement = isMeasurement(record.fact());
-    boolean wasTransferring = !draft.logs.transfers().isEmpty();
-    ElectionsView.SplitVote split = draft.elections.splitVote();
-    int nodes = draft.nodes.size();
-    draft.structureChanged = !isMeasurement && isStructural(record.fact());
+    draft.structureChanged = !isMeasurement(record.fact()) && isStructural(record.fact());
     fold(record);
     draft.tracker = draft.tracker.next(record);
-    boolean isViolated = check(record);
+    check(record);
     if (draft.structureChanged) {
       rejudge();
       draft.digestsChanged = true;
     }
-    return !isMeasurement
-        || draft.structureChanged
-        || isViolated
-        || wasTransferring
-        || split != draft.elections.splitVote()
-        || nodes != draft.nodes.size();
   }
 
   /** The state after all facts so far. */
-  public ConsoleReducer result() {
+  ConsoleReducer result() {
     showVerdicts();
     if (draft.digestsChanged) {
       rejudgeDigests();
@@ -260,14 +240,14 @@ public final class ReducerStep {
     }
   }
 
-  /** Checks the safety properties with this fact. Returns whether it violates another one. */
-  boolean check(FactRecord record) {
+  /** Checks the safety properties with this fact. */
+  void check(FactRecord record) {
     SafetyChecker was = draft.checker;
     draft.checker = was.next(record);
     Fact fact = record.fact();
     if ((draft.checker == was || draft.checker.violations() == was.violations())
         && !(fact instanceof Fact.ClusterStarting || fact instanceof Fact.OperationsJudged)) {
-      return false;
+      return;
     }
     SafetyView before = draft.safety;
     showVerdicts();
@@ -282,7 +262,6 @@ public final class ReducerStep {
       draft.occurred(event);
       draft.mark(TimelineMark.Kind.SAFETY_BROKEN, null);
     }
-    return !broken.isEmpty();
   }
 
   private void showVerdicts() {

@@ -73,7 +73,6 @@ final class StateBuilder {
   SafetyChecker checker;
   Reachability reachability;
   final NarrationHistory story;
-  private final @Nullable LastSituation situation;
 
   /** Whether the current fact affects leadership, links or the status of the service. */
   boolean structureChanged;
@@ -111,7 +110,6 @@ final class StateBuilder {
     checker = memory.checker();
     reachability = memory.reachability();
     story = memory.story();
-    situation = memory.situation();
   }
 
   void occurred(ClusterEvent occurrence) {
@@ -156,7 +154,6 @@ final class StateBuilder {
             alarms,
             checker,
             reachability,
-            story,
-            situation));
+            story));
   }
 }

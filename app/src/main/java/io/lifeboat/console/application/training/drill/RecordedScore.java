@@ -5,6 +5,7 @@ import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
+import io.lifeboat.cluster.history.HistoryOrder;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.history.ParsedAhead;
 import java.io.IOException;
@@ -36,16 +37,15 @@ public record RecordedScore(
    * @throws IOException when it cannot be read, or is no recording
    */
   public static RecordedScore of(Path file) throws IOException {
-    try (HistoryTape tape = HistoryTape.open(file);
-        CourseReader course = new CourseReader()) {
-      Reading reading = new Reading(tape, DrillTraces.in(tape), course);
+    try (HistoryTape tape = HistoryTape.open(file)) {
+      Reading reading = new Reading(new HistoryOrder(tape));
       HistoryDamagedException.Damage damage = null;
+      History.End end;
       try {
-        boolean torn = ParsedAhead.read(tape, reading::take);
-        reading.end = torn && reading.end == History.End.OPEN ? History.End.TORN : reading.end;
+        end = reading.order.end(ParsedAhead.read(tape, reading::take));
       } catch (HistoryDamagedException e) {
         damage = e.damage();
-        reading.end = History.End.DAMAGED;
+        end = History.End.DAMAGED;
       }
       List<HistoryNote> notes = reading.notes;
       long noted =
@@ -59,46 +59,29 @@ public record RecordedScore(
                   note ->
                       note.note() == HistoryNote.Kind.LEVELS_LEFT_OUT
                           || note.note() == HistoryNote.Kind.FULL);
-      return new RecordedScore(course.course(), reading.end, damage, noted, thinned);
+      return new RecordedScore(reading.drill.course(), end, damage, noted, thinned);
     }
   }
 
   /** The result so far. Notes count up to the end of the drill. */
   private static final class Reading {
-    private final HistoryTape tape;
+    private final HistoryOrder order;
     private final List<HistoryNote> notes = new ArrayList<>();
-    private final DrillTraces traces;
-    private final CourseReader course;
-    private History.End end = History.End.OPEN;
-    private long lastSequence;
+    private DrillReducer drill = DrillReducer.blank();
 
-    Reading(HistoryTape tape, DrillTraces traces, CourseReader course) {
-      this.tape = tape;
-      this.traces = traces;
-      this.course = course;
+    Reading(HistoryOrder order) {
+      this.order = order;
     }
 
     void take(HistoryLine read, long line) throws HistoryDamagedException {
-      if (end == History.End.CLOSED) {
-        throw tape.damaged(line, 1, "something follows the closing line");
+      order.check(read, line);
+      DrillReducer.Course course = drill.course();
+      if (course != null && course.end() != null) {
+        return;
       }
       switch (read) {
-        case HistoryLine.OfFact(FactRecord record) -> {
-          if (record.sequence() <= lastSequence) {
-            throw tape.damaged(
-                line, 1, "fact " + record.sequence() + " follows fact " + lastSequence);
-          }
-          lastSequence = record.sequence();
-          if (traces.mayHoldDrill()) {
-            course.take(record, traces.mayAcknowledgeFrom(line));
-          }
-        }
-        case HistoryLine.OfNote(HistoryNote note) -> {
-          end = note.note() == HistoryNote.Kind.CLOSED ? History.End.CLOSED : end;
-          if (!course.isOver()) {
-            notes.add(note);
-          }
-        }
+        case HistoryLine.OfFact(FactRecord record) -> drill = drill.next(record);
+        case HistoryLine.OfNote(HistoryNote note) -> notes.add(note);
       }
     }
   }

@@ -10,7 +10,6 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.console.application.recording.replay.ReplayReducer;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.ServiceStatus;
@@ -96,7 +95,7 @@ class CalmStartTest {
   private static ConsoleReducer fold(List<FactRecord> records) {
     ConsoleReducer fold = ConsoleReducer.blank();
     for (FactRecord record : records) {
-      fold = ReplayReducer.until(fold, record.atMicros() - 1).next(record);
+      fold = fold.until(record.atMicros() - 1).next(record);
     }
     return fold;
   }

@@ -1,0 +1,52 @@
+package io.lifeboat.cluster.history;
+
+import io.lifeboat.cluster.fact.FactRecord;
+
+/** Checks the order of a history's lines, and tracks how it ends. Not thread-safe. */
+public final class HistoryOrder {
+  private final HistoryTape tape;
+  private long lastSequence;
+  private boolean closed;
+
+  public HistoryOrder(HistoryTape tape) {
+    this.tape = tape;
+  }
+
+  /**
+   * Checks the next line.
+   *
+   * @param number its number in the file, counted from 1
+   * @throws HistoryDamagedException when it follows the closing line or a later fact
+   */
+  public void check(HistoryLine line, long number) throws HistoryDamagedException {
+    if (closed) {
+      throw tape.damaged(number, 1, "something follows the closing line");
+    }
+    switch (line) {
+      case HistoryLine.OfFact(FactRecord fact) -> {
+        if (fact.sequence() <= lastSequence) {
+          throw tape.damaged(
+              number, 1, "fact " + fact.sequence() + " follows fact " + lastSequence);
+        }
+        lastSequence = fact.sequence();
+      }
+      case HistoryLine.OfNote(HistoryNote note) -> closed = note.note() == HistoryNote.Kind.CLOSED;
+    }
+  }
+
+  public boolean isClosed() {
+    return closed;
+  }
+
+  /**
+   * How the history ends after the lines so far.
+   *
+   * @param torn whether an incomplete line follows
+   */
+  public History.End end(boolean torn) {
+    if (closed) {
+      return History.End.CLOSED;
+    }
+    return torn ? History.End.TORN : History.End.OPEN;
+  }
+}
