@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.command;
 
+import io.lifeboat.cluster.text.Template;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
  * <p>Placeholders in a text: <code>{0}</code> is verbatim text, <code>{0#}</code> a number, <code>
  * {0*}</code> node names, <code>{0?}</code> another explanation.
  */
-public enum Explanation {
+public enum Explanation implements Template {
   // Paxos
   PAXOS_FIXED_MEMBERS("this Paxos cluster has fixed members"),
   PAXOS_NO_JOURNAL("Paxos nodes have no Raft journal; each checks its own file at every start"),
@@ -480,6 +481,11 @@ public enum Explanation {
     public Found {
       arguments = List.copyOf(arguments);
     }
+  }
+
+  @Override
+  public String english() {
+    return text;
   }
 
   /** The English text with these arguments. */
