@@ -1,6 +1,7 @@
 package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.policy.ConsolePolicies;
 import io.lifeboat.console.application.policy.PolicyDesk;
@@ -11,8 +12,8 @@ import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
-import io.lifeboat.console.application.state.narration.Explanations;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.TraineeCluster;
@@ -251,12 +252,13 @@ public final class CompositionRoot {
     Failure failure = Failure.of(cause);
     refused = true;
     log.error("{}: the cluster did not start", failure.code(), cause);
-    String detail = cause.getMessage();
     // The console is useless without a cluster, so it leaves when the dialog is closed.
     dialogs.error(
         failure.code(),
         i18n.text(failure.headline()),
-        detail == null ? "" : i18n.text(SurroundingsMsg.PLAIN, Explanations.of(detail)),
+        cause.getMessage() == null
+            ? ""
+            : i18n.text(SurroundingsMsg.PLAIN, Phrases.toText(Phrase.of(cause))),
         quit);
   }
 

@@ -1,24 +1,15 @@
 package io.lifeboat.cluster.command;
 
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.Template;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
- * A message code with arguments. It explains the outcome of a command, the evidence for a fault, or
- * what a repair did. Facts and reports hold its English text, so that files can be read without the
- * console. {@link #find} recovers the code and its arguments, and the console translates them into
- * the user's language.
- *
- * <p>Placeholders in a text: <code>{0}</code> is verbatim text, <code>{0#}</code> a number, <code>
- * {0*}</code> node names, <code>{0?}</code> another explanation.
+ * The codes that explain the outcome of a command, the evidence for a fault, or what a repair did.
+ * Facts and reports also hold the English text, so that files can be read without the console.
+ * Released recordings hold only that text, so it must not change: see {@link LegacySentences}.
  */
 public enum Explanation implements Template {
   // Paxos
@@ -224,6 +215,12 @@ public enum Explanation implements Template {
   ANSWERED_ONCE("nobody waits for the answer to a request a second time"),
   MESSAGES_REFUSED("{0#} messages refused on {1}→{2}"),
   MESSAGES_UNANSWERED("{0#} messages unanswered on {1}→{2}"),
+  MESSAGES_DISTURBED("messages: {0*}"),
+  COUNT_LOST("{0#} lost"),
+  COUNT_DELAYED("{0#} delayed"),
+  COUNT_HELD("{0#} held"),
+  COUNT_DOUBLED("{0#} doubled"),
+  COUNT_REORDERED("{0#} reordered"),
   MESSAGE_DROPPED("message {0#} on {1}→{2} dropped"),
   MESSAGE_HELD("message {0#} on {1}→{2} held"),
   MESSAGE_RELEASED("message {0#} on {1}→{2} released"),
@@ -390,163 +387,68 @@ public enum Explanation implements Template {
       "without a quorum it cannot be replicated; the local kill switch can be turned"),
   LEVEL_WITHOUT_POLICY("no policy decides at this tolerance level; medium has one");
 
-  /**
-   * The order in which texts are matched. Texts with user values come first, because those values
-   * can look like anything, and then texts that enclose any other. The rest follow by descending
-   * number of fixed characters, because longer texts are less likely to match by accident.
-   */
-  private static final List<Explanation> IN_ORDER =
-      Arrays.stream(values())
-          .sorted(
-              Comparator.comparingInt(Explanation::rank).thenComparingInt(each -> -each.letters))
-          .toList();
+  private final String english;
 
-  private static int rank(Explanation each) {
-    int rank = List.of(MAY_BE_BEHIND, READ_VALUE, PARTLY_DONE, DID_BOTH, ADDED_LATER).indexOf(each);
-    return rank < 0 ? Integer.MAX_VALUE : rank;
+  Explanation(String english) {
+    this.english = english;
   }
 
-  private static final Pattern NAMES_APART = Pattern.compile(", | and ");
-
-  private final String text;
-
-  @SuppressWarnings("ImmutableEnumChecker") // an immutable copy
-  private final List<Slot> slots;
-
-  private final Pattern pattern;
-  private final String longestPart;
-  private final int letters;
-
-  private static final class Syntax {
-    static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)([#*?]?)}");
-  }
-
-  private enum Kind {
-    TEXT("(.+?)"),
-    NUMBER("(\\d{1,18})"),
-    NODES("(n\\d(?:(?:, | and )n\\d)*)"),
-    EXPLANATION("(.+)");
-
-    private final String group;
-
-    Kind(String group) {
-      this.group = group;
-    }
-
-    static Kind of(String sign) {
-      return switch (sign) {
-        case "#" -> NUMBER;
-        case "*" -> NODES;
-        case "?" -> EXPLANATION;
-        default -> TEXT;
-      };
-    }
-  }
-
-  /** A placeholder, in the order of the text. */
-  private record Slot(int argument, Kind kind) {}
-
-  Explanation(String text) {
-    this.text = text;
-    List<Slot> found = new ArrayList<>();
-    StringBuilder regex = new StringBuilder();
-    Matcher placeholder = Syntax.PLACEHOLDER.matcher(text);
-    int end = 0;
-    int own = 0;
-    while (placeholder.find()) {
-      Slot slot = new Slot(Integer.parseInt(placeholder.group(1)), Kind.of(placeholder.group(2)));
-      found.add(slot);
-      regex.append(Pattern.quote(text.substring(end, placeholder.start()))).append(slot.kind.group);
-      own += placeholder.start() - end;
-      end = placeholder.end();
-    }
-    regex.append(Pattern.quote(text.substring(end)));
-    this.slots = List.copyOf(found);
-    this.longestPart =
-        Syntax.PLACEHOLDER
-            .splitAsStream(text)
-            .max(Comparator.comparingInt(String::length))
-            .orElse("");
-    this.letters = own + text.length() - end;
-    this.pattern = Pattern.compile(regex.toString(), Pattern.DOTALL);
+  @Override
+  public String english() {
+    return english;
   }
 
   /**
    * An explanation that was recognised in a text.
    *
-   * @param arguments a {@code String}, a {@code Long}, a {@code List} of node names or another
-   *     {@code Found}, depending on the placeholder
+   * @deprecated outcomes and facts have their explanation as a {@link Phrase}
    */
+  @Deprecated
   public record Found(Explanation explanation, List<Object> arguments) {
     public Found {
       arguments = List.copyOf(arguments);
     }
-  }
 
-  @Override
-  public String english() {
-    return text;
+    private static Object of(Object argument) {
+      return argument instanceof Phrase(Explanation code, List<Object> arguments)
+          ? new Found(code, arguments.stream().map(Found::of).toList())
+          : argument;
+    }
   }
 
   /** The English text with these arguments. */
   public String with(Object... arguments) {
-    if (arguments.length != slots.size()) {
-      throw new IllegalArgumentException(this + " has " + slots.size() + " arguments");
-    }
-    return Syntax.PLACEHOLDER
-        .matcher(text)
-        .replaceAll(
-            slot -> Matcher.quoteReplacement(shown(arguments[Integer.parseInt(slot.group(1))])));
-  }
-
-  private static String shown(Object argument) {
-    return argument instanceof Collection<?> several
-        ? several.stream().map(String::valueOf).collect(Collectors.joining(", "))
-        : String.valueOf(argument);
+    return of(arguments).toString();
   }
 
   /** Arguments of the right types, for tests of all explanations. */
   public Object[] sampleArguments() {
-    Object[] samples = new Object[slots.size()];
-    for (Slot slot : slots) {
-      samples[slot.argument] =
-          switch (slot.kind) {
-            case TEXT -> "n" + (slot.argument + 1);
-            case NUMBER -> slot.argument + 2L;
-            case NODES -> List.of("n1", "n2");
-            case EXPLANATION -> "something";
-          };
-    }
-    return samples;
+    return Phrase.PLACEHOLDER
+        .matcher(english)
+        .results()
+        .sorted(Comparator.comparing(placeholder -> placeholder.group(1)))
+        .map(placeholder -> sample(Integer.parseInt(placeholder.group(1)), placeholder.group(2)))
+        .toArray();
   }
 
-  /** Recognises the explanation that a text came from; empty when there is none. */
+  private static Object sample(int index, String type) {
+    return switch (type) {
+      case "#" -> index + 2L;
+      case "*" -> List.of("n1", "n2");
+      case "?" -> "something";
+      default -> "n" + (index + 1);
+    };
+  }
+
+  /**
+   * Recognises the explanation that a text came from; empty when there is none.
+   *
+   * @deprecated outcomes and facts have their explanation as a {@link Phrase}
+   */
+  @Deprecated
   public static Optional<Found> find(String text) {
-    for (Explanation each : IN_ORDER) {
-      if (!text.contains(each.longestPart)) {
-        continue; // much faster than the pattern
-      }
-      Matcher matcher = each.pattern.matcher(text);
-      if (matcher.matches()) {
-        return Optional.of(each.found(matcher));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private Found found(Matcher matcher) {
-    Object[] arguments = new Object[slots.size()];
-    for (int group = 0; group < slots.size(); group++) {
-      Slot slot = slots.get(group);
-      String said = matcher.group(group + 1);
-      arguments[slot.argument] =
-          switch (slot.kind) {
-            case TEXT -> said;
-            case NUMBER -> Long.parseLong(said);
-            case NODES -> List.of(NAMES_APART.split(said));
-            case EXPLANATION -> find(said).<Object>map(found -> found).orElse(said);
-          };
-    }
-    return new Found(this, List.of(arguments));
+    return Found.of(LegacySentences.parse(text)) instanceof Found found
+        ? Optional.of(found)
+        : Optional.empty();
   }
 }

@@ -1,8 +1,7 @@
 package io.lifeboat.cluster.command;
 
 import io.lifeboat.cluster.model.NodeId;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.lifeboat.cluster.text.Phrase;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,32 +13,35 @@ import org.jspecify.annotations.Nullable;
  *     read
  */
 public record ReadAnswer(@Nullable String value, long index, @Nullable NodeId replica) {
-  private static final Pattern WORDS =
-      Pattern.compile(
-          "(?:no value|(.*) \\(index (\\d{1,18})\\))(?:, as (n[1-9]) has it; may be behind)?",
-          Pattern.DOTALL);
-
-  /** The text for an outcome. */
-  public String words() {
-    String held =
-        value == null ? Explanation.READ_NOTHING.with() : Explanation.READ_VALUE.with(value, index);
-    return replica == null ? held : Explanation.MAY_BE_BEHIND.with(held, replica);
+  /** The explanation for an outcome. */
+  public Phrase toPhrase() {
+    Phrase held =
+        value == null ? Explanation.READ_NOTHING.of() : Explanation.READ_VALUE.of(value, index);
+    return replica == null ? held : Explanation.MAY_BE_BEHIND.of(held, replica);
   }
 
-  /** Reads the text of an outcome; null when the read was not answered. */
+  /** The English text of {@link #toPhrase}. */
+  public String words() {
+    return toPhrase().toString();
+  }
+
+  /** The answer in an outcome; null when the read was not answered. */
   public static @Nullable ReadAnswer of(Outcome outcome) {
-    if (!(outcome instanceof Outcome.Ok ok)) {
+    if (!(outcome instanceof Outcome.Ok)) {
       return null;
     }
-    Matcher words = WORDS.matcher(ok.detail());
-    if (!words.matches()) {
-      return null;
+    Phrase phrase = outcome.explanation();
+    return phrase.is(Explanation.MAY_BE_BEHIND)
+            && phrase.arguments().getFirst() instanceof Phrase held
+        ? of(held, new NodeId(phrase.arguments().get(1).toString()))
+        : of(phrase, null);
+  }
+
+  private static @Nullable ReadAnswer of(Phrase held, @Nullable NodeId replica) {
+    if (held.is(Explanation.READ_VALUE)) {
+      return new ReadAnswer(
+          held.arguments().get(0).toString(), (Long) held.arguments().get(1), replica);
     }
-    String index = words.group(2);
-    String replica = words.group(3);
-    return new ReadAnswer(
-        words.group(1),
-        index == null ? 0 : Long.parseLong(index),
-        replica == null ? null : new NodeId(replica));
+    return held.is(Explanation.READ_NOTHING) ? new ReadAnswer(null, 0, replica) : null;
   }
 }

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,7 @@ public interface NodeLife {
   CompletableFuture<Boolean> applyRightly();
 
   /** Why it cannot be killed or frozen now; empty when it can. */
-  default Optional<String> whyNot(FaultKind fault) {
+  default Optional<Phrase> whyNot(FaultKind fault) {
     return Optional.empty();
   }
 

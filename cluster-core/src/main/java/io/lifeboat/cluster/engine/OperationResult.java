@@ -3,6 +3,7 @@ package io.lifeboat.cluster.engine;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.cluster.text.Phrase;
 import org.jspecify.annotations.Nullable;
 
 /** How a client's operation ended. */
@@ -36,7 +37,7 @@ public sealed interface OperationResult {
   }
 
   /** The operation may or may not have taken effect. */
-  record NotKnown(String why) implements OperationResult {}
+  record NotKnown(Phrase why) implements OperationResult {}
 
   /** Why an operation certainly had no effect. */
   enum Reason {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.LegacySentences;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.BackupInfo;
@@ -53,6 +54,7 @@ import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -131,7 +133,20 @@ public sealed interface Fact {
 
   /** The node was not started, to protect its data or because the engine refused. */
   @JsonTypeName("node-start-refused")
-  record NodeStartRefused(NodeId node, String reason) implements Fact {}
+  record NodeStartRefused(NodeId node, String reason, Phrase explanation) implements Fact {
+
+    public NodeStartRefused {
+      explanation = LegacySentences.orParse(explanation, reason);
+    }
+
+    public NodeStartRefused(NodeId node, Phrase explanation) {
+      this(node, explanation.toString(), explanation);
+    }
+
+    public NodeStartRefused(NodeId node, String reason) {
+      this(node, reason, LegacySentences.orParse(null, reason));
+    }
+  }
 
   @JsonTypeName("node-stopped")
   record NodeStopped(NodeId node) implements Fact {}
@@ -141,7 +156,20 @@ public sealed interface Fact {
 
   /** Why a process ended without a command. It follows the {@link NodeKilled} of that node. */
   @JsonTypeName("node-died")
-  record NodeDied(NodeId node, String reason) implements Fact {}
+  record NodeDied(NodeId node, String reason, Phrase explanation) implements Fact {
+
+    public NodeDied {
+      explanation = LegacySentences.orParse(explanation, reason);
+    }
+
+    public NodeDied(NodeId node, Phrase explanation) {
+      this(node, explanation.toString(), explanation);
+    }
+
+    public NodeDied(NodeId node, String reason) {
+      this(node, reason, LegacySentences.orParse(null, reason));
+    }
+  }
 
   @JsonTypeName("node-frozen")
   record NodeFrozen(NodeId node) implements Fact {}
@@ -514,7 +542,20 @@ public sealed interface Fact {
 
   /** The node was not started, because its files are damaged. The files stay unchanged. */
   @JsonTypeName("node-quarantined")
-  record NodeQuarantined(NodeId node, String reason) implements Fact {}
+  record NodeQuarantined(NodeId node, String reason, Phrase explanation) implements Fact {
+
+    public NodeQuarantined {
+      explanation = LegacySentences.orParse(explanation, reason);
+    }
+
+    public NodeQuarantined(NodeId node, Phrase explanation) {
+      this(node, explanation.toString(), explanation);
+    }
+
+    public NodeQuarantined(NodeId node, String reason) {
+      this(node, reason, LegacySentences.orParse(null, reason));
+    }
+  }
 
   /** Records of a node's journal that were requested. */
   @JsonTypeName("journal-records")
@@ -593,8 +634,36 @@ public sealed interface Fact {
    */
   @JsonTypeName("repair-changed")
   record RepairChanged(
-      NodeId node, RepairKind repair, RepairPhase phase, String detail, @Nullable Long foundMicros)
-      implements Fact {}
+      NodeId node,
+      RepairKind repair,
+      RepairPhase phase,
+      String detail,
+      @Nullable Long foundMicros,
+      Phrase explanation)
+      implements Fact {
+
+    public RepairChanged {
+      explanation = LegacySentences.orParse(explanation, detail);
+    }
+
+    public RepairChanged(
+        NodeId node,
+        RepairKind repair,
+        RepairPhase phase,
+        Phrase explanation,
+        @Nullable Long foundMicros) {
+      this(node, repair, phase, explanation.toString(), foundMicros, explanation);
+    }
+
+    public RepairChanged(
+        NodeId node,
+        RepairKind repair,
+        RepairPhase phase,
+        String detail,
+        @Nullable Long foundMicros) {
+      this(node, repair, phase, detail, foundMicros, LegacySentences.orParse(null, detail));
+    }
+  }
 
   /** A backup was written and verified. */
   @JsonTypeName("backup-written")
@@ -652,10 +721,29 @@ public sealed interface Fact {
       List<NodeId> targets,
       FaultPhase phase,
       @Nullable Long remainingMs,
-      @Nullable String evidence)
+      @Nullable String evidence,
+      Phrase explanation)
       implements Fact {
     public FaultChanged {
       targets = List.copyOf(targets);
+      explanation = LegacySentences.orParse(explanation, evidence);
+    }
+
+    public FaultChanged(
+        String id,
+        FaultKind fault,
+        List<NodeId> targets,
+        FaultPhase phase,
+        @Nullable Long remainingMs,
+        @Nullable String evidence) {
+      this(
+          id,
+          fault,
+          targets,
+          phase,
+          remainingMs,
+          evidence,
+          LegacySentences.orParse(null, evidence));
     }
   }
 

@@ -104,9 +104,9 @@ public final class BackgroundScan implements AutoCloseable {
               if (error == null) {
                 return new Outcome.Ok(
                     switch (scan.verdict()) {
-                      case SOUND -> Explanation.SOUND.with(scan.records());
-                      case TORN_TAIL -> Explanation.SOUND_BUT_TAIL.with();
-                      case NO_JOURNAL -> Explanation.NO_JOURNAL.with();
+                      case SOUND -> Explanation.SOUND.of(scan.records());
+                      case TORN_TAIL -> Explanation.SOUND_BUT_TAIL.of();
+                      case NO_JOURNAL -> Explanation.NO_JOURNAL.of();
                       case DAMAGED -> ScanFindings.reason(scan);
                     });
               }
@@ -117,12 +117,12 @@ public final class BackgroundScan implements AutoCloseable {
   private static Outcome failed(NodeId node, Throwable error) {
     Throwable cause = error instanceof CompletionException ? error.getCause() : error;
     if (cause instanceof RejectedExecutionException) {
-      return new Outcome.Fail(FailReason.ENGINE, Explanation.TOO_MANY_SCANS.with());
+      return new Outcome.Fail(FailReason.ENGINE, Explanation.TOO_MANY_SCANS.of());
     }
     if (cause instanceof CancellationException) {
-      return new Outcome.Info(Explanation.PROCESS_CHANGED.with(node));
+      return new Outcome.Info(Explanation.PROCESS_CHANGED.of(node));
     }
-    return new Outcome.Fail(FailReason.ENGINE, Outcomes.messageOf(error));
+    return new Outcome.Fail(FailReason.ENGINE, Outcomes.reasonOf(error));
   }
 
   private static @Nullable CompletableFuture<Outcome> refuse(NodeSlot slot) {
@@ -339,7 +339,7 @@ public final class BackgroundScan implements AutoCloseable {
       return Outcome.Ok.PLAIN;
     } catch (IOException | RuntimeException e) {
       LOG.debug("The records of {} cannot be read", node, e);
-      return new Outcome.Fail(FailReason.ENGINE, Outcomes.messageOf(e));
+      return new Outcome.Fail(FailReason.ENGINE, Outcomes.reasonOf(e));
     }
   }
 

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -105,14 +106,14 @@ public final class ScanFindings {
   }
 
   /** Why a node with these files is not started, in one sentence. */
-  public static String reason(ScanResult scan) {
+  public static Phrase reason(ScanResult scan) {
     if (scan.findings().isEmpty()) {
-      return Explanation.FILES_DAMAGED.with();
+      return Explanation.FILES_DAMAGED.of();
     }
-    String first = words(worstFirst(scan.findings()).getFirst());
+    Phrase first = words(worstFirst(scan.findings()).getFirst());
     return scan.totalFindings() > 1
-        ? Explanation.FILES_LEFT_WITH_FINDINGS.with(first, scan.totalFindings())
-        : Explanation.FILES_LEFT.with(first);
+        ? Explanation.FILES_LEFT_WITH_FINDINGS.of(first, scan.totalFindings())
+        : Explanation.FILES_LEFT.of(first);
   }
 
   static List<Finding> worstFirst(List<Finding> findings) {
@@ -122,20 +123,17 @@ public final class ScanFindings {
   }
 
   /** One finding, as part of a sentence. */
-  public static String words(Finding finding) {
+  public static Phrase words(Finding finding) {
     if (finding.kind() == FindingKind.CHANGED_VALUE) {
-      return Explanation.CHANGED_VALUE.with(finding.file());
+      return Explanation.CHANGED_VALUE.of(finding.file());
     }
     Long index = finding.index();
-    String where =
-        index == null ? finding.file() : Explanation.AT_INDEX.with(finding.file(), index);
-    String damage =
+    Object where = index == null ? finding.file() : Explanation.AT_INDEX.of(finding.file(), index);
+    Phrase damage =
         finding.file().equals(DataDirectory.PAXOS_LOG) && finding.kind() != FindingKind.MISSING_TAIL
-            ? Explanation.PAXOS_FILE_DAMAGED.with(where, finding.offset())
-            : explanation(finding.kind()).with(where);
-    return finding.hidden() > 0
-        ? Explanation.RECORDS_BEHIND.with(damage, finding.hidden())
-        : damage;
+            ? Explanation.PAXOS_FILE_DAMAGED.of(where, finding.offset())
+            : explanation(finding.kind()).of(where);
+    return finding.hidden() > 0 ? Explanation.RECORDS_BEHIND.of(damage, finding.hidden()) : damage;
   }
 
   private static Explanation explanation(FindingKind kind) {

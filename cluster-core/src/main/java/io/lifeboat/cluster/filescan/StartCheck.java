@@ -10,6 +10,8 @@ import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
@@ -56,10 +58,10 @@ public final class StartCheck {
   }
 
   /** Thrown when a node's files are damaged. The message can be shown to the user. */
-  public static final class DamagedFilesException extends IOException {
+  public static final class DamagedFilesException extends ExplainedIOException {
     private static final long serialVersionUID = 1L;
 
-    public DamagedFilesException(String message) {
+    public DamagedFilesException(Phrase message) {
       super(message);
     }
   }

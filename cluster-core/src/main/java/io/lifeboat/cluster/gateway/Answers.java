@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.gateway;
 
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -29,6 +30,6 @@ final class Answers {
 
   private static OperationResult notKnown(Throwable error) {
     LOG.warn("Asking for an answer failed", error);
-    return new OperationResult.NotKnown(error.toString());
+    return new OperationResult.NotKnown(Phrase.verbatim(error.toString()));
   }
 }

@@ -99,6 +99,7 @@ public final class FactJson {
         .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
         .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
         .addMixIn(NemesisCommand.PartitionNodes.class, PartitionInOrder.class)
+        .addModule(PhraseJson.module())
         .registerSubtypes(kinds(Fact.class))
         .registerSubtypes(kinds(Command.class))
         .registerSubtypes(kinds(Outcome.class))

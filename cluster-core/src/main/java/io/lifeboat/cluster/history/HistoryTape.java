@@ -32,6 +32,9 @@ public final class HistoryTape implements Closeable {
     byte[] first = read(0, MAX_HEADER_BYTES);
     int start = TextFile.markLength(first);
     int end = indexOfBreak(first, start);
+    if (end >= 0 && !isUtf8(first, start, end)) {
+      throw damaged(1, 1, "the line is not text in UTF-8");
+    }
     String line = end < 0 ? "" : new String(first, start, end - start, StandardCharsets.UTF_8);
     if (!HistoryText.isHeader(line)) {
       String reason = "a history starts with the line {\"lifeboatHistory\":1,…}";
@@ -111,11 +114,11 @@ public final class HistoryTape implements Closeable {
       if (end >= 0) {
         return end + 1 == bytes.length ? bytes : Arrays.copyOf(bytes, end + 1);
       }
+      if (bytes.length > LONGEST_LINE) {
+        throw damaged(line, LONGEST_LINE, "the line is longer than any fact can be");
+      }
       if (bytes.length < wanted) {
         return closing(bytes);
-      }
-      if (wanted > LONGEST_LINE) {
-        throw damaged(line, LONGEST_LINE, "the line is longer than any fact can be");
       }
       wanted *= 2;
     }

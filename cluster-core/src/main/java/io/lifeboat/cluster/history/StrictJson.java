@@ -2,6 +2,7 @@ package io.lifeboat.cluster.history;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.PlainLine;
 import java.lang.reflect.RecordComponent;
 import java.util.Objects;
@@ -144,7 +145,9 @@ public final class StrictJson {
     }
 
     private static boolean isNullable(RecordComponent component) {
-      return component.getAnnotatedType().isAnnotationPresent(Nullable.class);
+      // Released recordings have no explanations; their records derive them from the sentence.
+      return component.getType() == Phrase.class
+          || component.getAnnotatedType().isAnnotationPresent(Nullable.class);
     }
   }
 }

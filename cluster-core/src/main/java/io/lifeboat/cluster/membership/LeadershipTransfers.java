@@ -54,7 +54,7 @@ public final class LeadershipTransfers {
               if (error == null) {
                 result.complete(Outcome.Ok.PLAIN);
               } else if (Outcomes.isTimeout(error)) {
-                result.complete(new Outcome.Info(Explanation.NO_ANSWER_IN_MS.with(TIMEOUT_MS)));
+                result.complete(new Outcome.Info(Explanation.NO_ANSWER_IN_MS.of(TIMEOUT_MS)));
               } else {
                 result.complete(
                     failure(error, life.lastReport(), leader == null ? null : leader.lastReport()));
@@ -70,7 +70,7 @@ public final class LeadershipTransfers {
   static Outcome failure(Throwable error, NodeReport target, @Nullable NodeReport leader) {
     Throwable cause = Outcomes.unwrapped(error);
     if (cause instanceof BehindLeaderException) {
-      return new Outcome.Fail(FailReason.BEHIND, Outcomes.messageOf(error));
+      return new Outcome.Fail(FailReason.BEHIND, Outcomes.reasonOf(error));
     }
     if (!(cause instanceof RefusedByNodeException)
         && leader != null
@@ -78,12 +78,12 @@ public final class LeadershipTransfers {
         && leader.commitIndex() > target.lastLogIndex()) {
       long missing = leader.lastLogIndex() - target.lastLogIndex();
       return new Outcome.Fail(
-          FailReason.BEHIND, Explanation.LACKS_ENTRIES.with(target.node(), missing, leader.node()));
+          FailReason.BEHIND, Explanation.LACKS_ENTRIES.of(target.node(), missing, leader.node()));
     }
     return cause instanceof RefusedByNodeException || cause instanceof RefusedException
-        ? new Outcome.Fail(FailReason.ENGINE, Outcomes.messageOf(error))
+        ? new Outcome.Fail(FailReason.ENGINE, Outcomes.reasonOf(error))
         : new Outcome.Info(
-            Explanation.TRANSFER_NOT_COMPLETED.with(target.node(), Outcomes.messageOf(error)));
+            Explanation.TRANSFER_NOT_COMPLETED.of(target.node(), Outcomes.reasonOf(error)));
   }
 
   /**

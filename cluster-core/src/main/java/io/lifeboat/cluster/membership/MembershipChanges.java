@@ -18,9 +18,11 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SupersededException;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +47,7 @@ public final class MembershipChanges {
   private final NodeProcesses processes;
   private final BiConsumer<NodeId, CommandId> endpointAdded;
   private final UnsettledRemovals unsettled;
-  private @Nullable String underWay;
+  private @Nullable Phrase underWay;
 
   /**
    * @param endpointAdded called for every new node before a message is sent to it
@@ -79,11 +81,11 @@ public final class MembershipChanges {
 
   private CompletableFuture<Outcome> busy() {
     return Outcomes.done(
-        FailReason.WRONG_STATE, Explanation.CHANGE_IN_PROGRESS, String.valueOf(underWay));
+        FailReason.WRONG_STATE, Explanation.CHANGE_IN_PROGRESS, Objects.requireNonNull(underWay));
   }
 
   /** Marks the change as in progress until its outcome is known. */
-  private CompletableFuture<Outcome> during(String what, CompletableFuture<Outcome> change) {
+  private CompletableFuture<Outcome> during(Phrase what, CompletableFuture<Outcome> change) {
     underWay = what;
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     change.whenComplete(
@@ -92,7 +94,7 @@ public final class MembershipChanges {
                 () -> {
                   underWay = null;
                   result.complete(
-                      error == null ? outcome : new Outcome.Info(Outcomes.messageOf(error)));
+                      error == null ? outcome : new Outcome.Info(Outcomes.reasonOf(error)));
                 }));
     return result;
   }
@@ -104,7 +106,7 @@ public final class MembershipChanges {
       return busy();
     }
     CompletableFuture<Outcome> refused = refuseToAdd(node);
-    return refused != null ? refused : during(Explanation.ADDING.with(node), join(id, node));
+    return refused != null ? refused : during(Explanation.ADDING.of(node), join(id, node));
   }
 
   private @Nullable CompletableFuture<Outcome> refuseToAdd(NodeId node) {
@@ -138,7 +140,7 @@ public final class MembershipChanges {
       }
     } catch (IOException e) {
       return CompletableFuture.completedFuture(
-          new Outcome.Fail(FailReason.UNSAFE, Outcomes.messageOf(e)));
+          new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(e)));
     }
     NodeSlot slot = context.open(node);
     slot.added = true;
@@ -184,8 +186,8 @@ public final class MembershipChanges {
       return Outcomes.refusedToStart(error);
     }
     return Outcomes.isTimeout(error)
-        ? new Outcome.Info(Explanation.NOT_VOTING_YET.with(node, ADD_LIMIT_MS))
-        : new Outcome.Info(Explanation.ENDED_BEFORE_VOTING.with(node));
+        ? new Outcome.Info(Explanation.NOT_VOTING_YET.of(node, ADD_LIMIT_MS))
+        : new Outcome.Info(Explanation.ENDED_BEFORE_VOTING.of(node));
   }
 
   /** Whether the node's log could not be opened, so that it never asked to be added. */
@@ -212,7 +214,7 @@ public final class MembershipChanges {
     CompletableFuture<Outcome> refused = refuseToRemove(node);
     return refused != null
         ? refused
-        : during(Explanation.REMOVING.with(node), leave(id, context.slot(node), whenLate));
+        : during(Explanation.REMOVING.of(node), leave(id, context.slot(node), whenLate));
   }
 
   private @Nullable CompletableFuture<Outcome> refuseToRemove(NodeId node) {
@@ -266,7 +268,7 @@ public final class MembershipChanges {
     handedOver.whenComplete(
         (over, handOverError) ->
             context.run(() -> takeOutOnceLed(id, slot, LEADER_LIMIT_MS, result)));
-    Outcome notKnown = new Outcome.Info(Explanation.REMOVAL_NOT_SETTLED.with(slot.node));
+    Outcome notKnown = new Outcome.Info(Explanation.REMOVAL_NOT_SETTLED.of(slot.node));
     CompletableFuture<Outcome> inTime =
         result.copy().completeOnTimeout(notKnown, REMOVE_LIMIT_MS, TimeUnit.MILLISECONDS);
     var _ =
@@ -300,7 +302,7 @@ public final class MembershipChanges {
       context.later(LOOK_MS, () -> takeOutOnceLed(id, slot, leftMs - LOOK_MS, result));
     } else {
       result.complete(
-          new Outcome.Fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_REMOVE.with(slot.node)));
+          new Outcome.Fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_REMOVE.of(slot.node)));
     }
   }
 
@@ -342,7 +344,7 @@ public final class MembershipChanges {
                   if (member) {
                     result.complete(
                         new Outcome.Fail(
-                            FailReason.ENGINE, Explanation.REMOVAL_ROLLED_BACK.with(slot.node)));
+                            FailReason.ENGINE, Explanation.REMOVAL_ROLLED_BACK.of(slot.node)));
                   } else {
                     putAwayUnlessItJoins(id, slot, LEADER_LIMIT_MS, result);
                   }
@@ -371,7 +373,7 @@ public final class MembershipChanges {
     for (FaultKind kind : List.of(FaultKind.KILL, FaultKind.FREEZE)) {
       faults
           .on(slot.node, kind)
-          .forEach(fault -> faults.completed(fault.id(), Explanation.NODE_WAS_REMOVED.with(), id));
+          .forEach(fault -> faults.completed(fault.id(), Explanation.NODE_WAS_REMOVED.of(), id));
     }
     context.observed(new Fact.NodeRemoved(slot.node), id);
     note();
@@ -382,8 +384,7 @@ public final class MembershipChanges {
             result.complete(Outcome.Ok.PLAIN);
           } catch (IOException e) {
             LOG.debug("The files of {} could not be deleted", slot.node, e);
-            result.complete(
-                new Outcome.Ok(Explanation.FILES_NOT_DELETED.with(Outcomes.messageOf(e))));
+            result.complete(new Outcome.Ok(Explanation.FILES_NOT_DELETED.of(Outcomes.reasonOf(e))));
           }
         });
   }

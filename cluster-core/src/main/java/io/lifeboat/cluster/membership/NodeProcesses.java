@@ -20,6 +20,8 @@ import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SecurityPolicy;
 import io.lifeboat.cluster.node.SupersededException;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -206,13 +208,13 @@ public final class NodeProcesses implements ProcessControl {
 
   private void quarantined(Life life, StartCheck.DamagedFilesException e) {
     NodeId node = life.slot.node;
-    String reason = Outcomes.messageOf(e);
+    Phrase reason = Outcomes.reasonOf(e);
     if (life.slot.generation == life.generation) {
       life.slot.status = NodeStatus.QUARANTINED;
       context.observed(new Fact.NodeQuarantined(node, reason), life.cause);
     }
     life.result.completeExceptionally(
-        new QuarantinedException(Explanation.QUARANTINED.with(node, reason), e));
+        new QuarantinedException(Explanation.QUARANTINED.of(node, reason), e));
   }
 
   private void notStarted(Life life, Throwable e) {
@@ -220,9 +222,9 @@ public final class NodeProcesses implements ProcessControl {
       life.slot.status = NodeStatus.STOPPED;
     }
     NodeId node = life.slot.node;
-    context.observed(new Fact.NodeStartRefused(node, Outcomes.messageOf(e)), life.cause);
+    context.observed(new Fact.NodeStartRefused(node, Outcomes.reasonOf(e)), life.cause);
     life.result.completeExceptionally(
-        new IOException(Explanation.NOT_STARTED.with(node, Outcomes.messageOf(e)), e));
+        new ExplainedIOException(Explanation.NOT_STARTED.of(node, Outcomes.reasonOf(e)), e));
   }
 
   private void join(Life life, NodeLife opened) {
@@ -276,12 +278,11 @@ public final class NodeProcesses implements ProcessControl {
     }
   }
 
-  private void died(Life life, String reason) {
+  private void died(Life life, Phrase reason) {
     if (life.slot.generation == life.generation) {
       faults
           .on(life.slot.node, FaultKind.FREEZE)
-          .forEach(
-              freeze -> faults.completed(freeze.id(), Explanation.NODE_WAS_KILLED.with(), null));
+          .forEach(freeze -> faults.completed(freeze.id(), Explanation.NODE_WAS_KILLED.of(), null));
       end(life.slot, NodeStatus.KILLED);
       context.observed(new Fact.NodeKilled(life.slot.node), null);
       context.observed(new Fact.NodeDied(life.slot.node, reason), null);
@@ -307,7 +308,7 @@ public final class NodeProcesses implements ProcessControl {
                   if (slot.generation != generation) {
                     result.complete(
                         new Outcome.Fail(
-                            FailReason.WRONG_STATE, Explanation.ENDED_BEFORE_STOP.with(slot.node)));
+                            FailReason.WRONG_STATE, Explanation.ENDED_BEFORE_STOP.of(slot.node)));
                     return;
                   }
                   end(slot, NodeStatus.STOPPED);
@@ -381,10 +382,10 @@ public final class NodeProcesses implements ProcessControl {
   }
 
   /** Thrown when a node's files are damaged. It does not take part until they are repaired. */
-  static final class QuarantinedException extends IOException {
+  static final class QuarantinedException extends ExplainedIOException {
     private static final long serialVersionUID = 1L;
 
-    QuarantinedException(String message, Throwable cause) {
+    QuarantinedException(Phrase message, Throwable cause) {
       super(message, cause);
     }
   }

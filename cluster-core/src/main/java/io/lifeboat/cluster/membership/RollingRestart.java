@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -98,7 +99,7 @@ public final class RollingRestart {
                       } else {
                         result.complete(
                             outcome == null
-                                ? new Outcome.Info(Explanation.ENDED_WITHOUT_ANSWER.with(node))
+                                ? new Outcome.Info(Explanation.ENDED_WITHOUT_ANSWER.of(node))
                                 : outcome);
                       }
                     }));
@@ -115,24 +116,24 @@ public final class RollingRestart {
       NodeId node, long index, long leftMs, CompletableFuture<Outcome> result, Runnable then) {
     List<NodeSlot> others =
         context.members().stream().filter(other -> !other.equals(node)).map(context::slot).toList();
-    String obstacle =
+    Phrase obstacle =
         isSeparated()
-            ? Explanation.LINKS_CUT.with()
+            ? Explanation.LINKS_CUT.of()
             : others.stream()
                 .filter(other -> other.status != NodeStatus.RUNNING)
-                .map(other -> other.whyUnavailable().with(other.node))
+                .map(other -> other.whyUnavailable().of(other.node))
                 .findFirst()
                 .orElse(null);
     boolean caughtUp = others.stream().allMatch(other -> other.report().commitIndex() >= index);
     if (obstacle != null) {
-      result.complete(new Outcome.Info(Explanation.REST_NOT_RESTARTED.with(node, obstacle)));
+      result.complete(new Outcome.Info(Explanation.REST_NOT_RESTARTED.of(node, obstacle)));
     } else if (caughtUp && context.leader().isPresent()) {
       then.run();
     } else if (leftMs <= 0) {
       result.complete(
           new Outcome.Info(
-              Explanation.REST_NOT_RESTARTED.with(
-                  node, Explanation.OTHERS_BEHIND.with(CATCH_UP_LIMIT_MS))));
+              Explanation.REST_NOT_RESTARTED.of(
+                  node, Explanation.OTHERS_BEHIND.of(CATCH_UP_LIMIT_MS))));
     } else {
       context.later(LOOK_MS, () -> awaitOthers(node, index, leftMs - LOOK_MS, result, then));
     }
@@ -150,7 +151,7 @@ public final class RollingRestart {
     if (context.slot(node).report().commitIndex() >= index && context.leader().isPresent()) {
       then.run();
     } else if (leftMs <= 0) {
-      result.complete(new Outcome.Info(Explanation.NOT_CAUGHT_UP.with(node, CATCH_UP_LIMIT_MS)));
+      result.complete(new Outcome.Info(Explanation.NOT_CAUGHT_UP.of(node, CATCH_UP_LIMIT_MS)));
     } else {
       context.later(LOOK_MS, () -> awaitCaughtUp(node, index, leftMs - LOOK_MS, result, then));
     }

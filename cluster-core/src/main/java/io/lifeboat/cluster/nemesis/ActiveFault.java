@@ -5,7 +5,9 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +31,17 @@ public record ActiveFault(
   }
 
   /** The fact that reports its current phase. */
-  public Fact.FaultChanged asFact(long nowMicros, @Nullable String evidence) {
+  public Fact.FaultChanged asFact(long nowMicros, @Nullable Phrase evidence) {
     Long remaining =
         expiresAtMicros == null ? null : Math.max(0, (expiresAtMicros - nowMicros) / 1_000);
-    return new Fact.FaultChanged(id, kind, targets, phase, remaining, evidence);
+    String text = evidence == null ? null : evidence.toString();
+    return new Fact.FaultChanged(
+        id,
+        kind,
+        targets,
+        phase,
+        remaining,
+        text,
+        Objects.requireNonNullElse(evidence, Phrase.EMPTY));
   }
 }

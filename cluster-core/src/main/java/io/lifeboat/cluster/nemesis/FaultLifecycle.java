@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ public final class FaultLifecycle {
      * @param counted the messages on all links in the last complete period, which started after the
      *     fault
      */
-    @Nullable String evidence(ActiveFault fault, List<LinkCount> counted);
+    @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted);
   }
 
   /** Whether faults are locked. Callable from any thread. */
@@ -76,7 +77,7 @@ public final class FaultLifecycle {
   }
 
   /** Marks a fault as verified by a fact. */
-  void verified(String id, String evidence) {
+  void verified(String id, Phrase evidence) {
     ledger
         .find(id)
         .filter(fault -> fault.phase() == FaultPhase.RUNNING)
@@ -93,11 +94,11 @@ public final class FaultLifecycle {
   }
 
   /** Marks a fault as completed, because it ended on its own or through another event. */
-  public void completed(String id, @Nullable String evidence, @Nullable CommandId cause) {
+  public void completed(String id, @Nullable Phrase evidence, @Nullable CommandId cause) {
     phase(id, FaultPhase.COMPLETED, evidence, cause);
   }
 
-  void failed(String id, String reason, @Nullable CommandId cause) {
+  void failed(String id, Phrase reason, @Nullable CommandId cause) {
     phase(id, FaultPhase.FAILED, reason, cause);
   }
 
@@ -115,13 +116,13 @@ public final class FaultLifecycle {
                   if (error == null) {
                     completed(id, null, cause);
                   } else {
-                    failed(id, Outcomes.messageOf(error), cause);
+                    failed(id, Outcomes.reasonOf(error), cause);
                   }
                 }));
   }
 
   private void phase(
-      String id, FaultPhase phase, @Nullable String evidence, @Nullable CommandId cause) {
+      String id, FaultPhase phase, @Nullable Phrase evidence, @Nullable CommandId cause) {
     if (ledger.find(id).isPresent()) {
       context.observed(ledger.move(id, phase).asFact(context.facts.nowMicros(), evidence), cause);
       if (!phase.isActive()) {
@@ -178,7 +179,7 @@ public final class FaultLifecycle {
   }
 
   /** Reverts a fault that could only be injected in part. It ends as failed. */
-  void undoFailed(String id, String reason, CommandId cause) {
+  void undoFailed(String id, Phrase reason, CommandId cause) {
     Injection injection = injections.get(id);
     Optional<ActiveFault> fault = ledger.find(id);
     if (injection == null || fault.isEmpty() || fault.get().phase() == FaultPhase.REVERTING) {
@@ -224,7 +225,7 @@ public final class FaultLifecycle {
       Injection injection = injections.get(fault.id());
       boolean whole = fault.sinceMicros() <= sinceMicros;
       if (fault.phase() == FaultPhase.RUNNING && whole && injection != null) {
-        String evidence = injection.evidence(fault, counted);
+        Phrase evidence = injection.evidence(fault, counted);
         if (evidence != null) {
           phase(fault.id(), FaultPhase.VERIFIED, evidence, fault.cause());
         }

@@ -12,6 +12,8 @@ import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,23 +81,23 @@ public final class FileFaults {
   private Outcome report(
       CommandId id, ActiveFault fault, @Nullable Damage damage, @Nullable Throwable error) {
     if (error != null || damage == null) {
-      String why = error == null ? Explanation.NOTHING_CHANGED.with() : Outcomes.messageOf(error);
+      Phrase why = error == null ? Explanation.NOTHING_CHANGED.of() : Outcomes.reasonOf(error);
       faults.failed(fault.id(), why, id);
       return new Outcome.Fail(FailReason.ENGINE, why);
     }
-    String evidence = evidence(damage);
+    Phrase evidence = evidence(damage);
     faults.verified(fault.id(), evidence);
     faults.completed(fault.id(), null, id);
     return new Outcome.Ok(evidence);
   }
 
-  private static String evidence(Damage damage) {
+  private static Phrase evidence(Damage damage) {
     Object file = damage.file().getFileName();
     long bits = (long) damage.length() * Byte.SIZE;
     Long index = damage.index();
     return index == null
-        ? Explanation.BITS_CHANGED.with(file, damage.offset(), damage.changedBits(), bits)
-        : Explanation.RECORD_BITS_CHANGED.with(
+        ? Explanation.BITS_CHANGED.of(file, damage.offset(), damage.changedBits(), bits)
+        : Explanation.RECORD_BITS_CHANGED.of(
             file, index, damage.offset(), damage.changedBits(), bits);
   }
 
@@ -104,8 +106,8 @@ public final class FileFaults {
     try {
       Damage damage = context.engine.files().damage(directory, command, committed, seed);
       if (damage.changedBits() == 0 || !damage.isThere()) {
-        throw new IOException(
-            Explanation.READS_AS_BEFORE.with(damage.file().getFileName(), damage.offset()));
+        throw new ExplainedIOException(
+            Explanation.READS_AS_BEFORE.of(damage.file().getFileName(), damage.offset()));
       }
       return damage;
     } catch (IOException e) {
@@ -121,7 +123,7 @@ public final class FileFaults {
     }
 
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       return null;
     }
   }

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SecurityPolicy;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,21 +48,21 @@ public record IdentityFaults(
                 command,
                 book -> book.setClockAhead(node, seconds),
                 book -> book.setClockAhead(node, 0),
-                Explanation.CLOCK_AHEAD.with(node, seconds));
+                Explanation.CLOCK_AHEAD.of(node, seconds));
         case EXPIRE_CERTIFICATE ->
             lasting(
                 id,
                 command,
                 book -> book.expireIn(node, seconds),
                 book -> book.restore(node),
-                Explanation.CERTIFICATE_EXPIRES.with(node, seconds));
+                Explanation.CERTIFICATE_EXPIRES.of(node, seconds));
         case REPLACE_KEY ->
             lasting(
                 id,
                 command,
                 book -> book.replaceKey(node),
                 book -> book.restore(node),
-                Explanation.KEY_REPLACED.with(node));
+                Explanation.KEY_REPLACED.of(node));
         case STRANGER -> knock(id, node);
         case LOSE_HOST, EXHAUST_MEMORY, FILL_DISK ->
             throw new IllegalArgumentException(hazard + " concerns a machine");
@@ -72,7 +73,7 @@ public record IdentityFaults(
   }
 
   private static CompletableFuture<Outcome> failed(IOException e) {
-    return CompletableFuture.completedFuture(new Outcome.Info(Outcomes.messageOf(e)));
+    return CompletableFuture.completedFuture(new Outcome.Info(Outcomes.reasonOf(e)));
   }
 
   private CompletableFuture<Outcome> lasting(
@@ -80,7 +81,7 @@ public record IdentityFaults(
       NemesisCommand.CauseHazard command,
       SecurityPolicy.Change change,
       SecurityPolicy.Change undo,
-      String evidence)
+      Phrase evidence)
       throws IOException {
     security.change(change);
     ActiveFault fault =
@@ -108,11 +109,11 @@ public record IdentityFaults(
     return answer.handleAsync(
         (letIn, error) -> {
           if (error != null) {
-            faults.failed(fault.id(), Explanation.DOES_NOT_ANSWER.with(node), id);
-            return new Outcome.Info(Explanation.DOES_NOT_ANSWER.with(node));
+            faults.failed(fault.id(), Explanation.DOES_NOT_ANSWER.of(node), id);
+            return new Outcome.Info(Explanation.DOES_NOT_ANSWER.of(node));
           }
-          String result =
-              (letIn ? Explanation.STRANGER_LET_IN : Explanation.STRANGER_REFUSED).with(node);
+          Phrase result =
+              (letIn ? Explanation.STRANGER_LET_IN : Explanation.STRANGER_REFUSED).of(node);
           faults.verified(fault.id(), result);
           faults.completed(fault.id(), null, id);
           return new Outcome.Ok(result);
@@ -125,7 +126,7 @@ public record IdentityFaults(
       return Outcomes.done(FailReason.WRONG_STATE, Explanation.NEEDS_SECURITY);
     }
     try {
-      String done = Explanation.CERTIFICATES_RENEWED.with(security.renew());
+      Phrase done = Explanation.CERTIFICATES_RENEWED.of(security.renew());
       Stream.of(FaultKind.CERTIFICATE, FaultKind.KEY)
           .forEach(
               kind -> faults.of(kind).forEach(fault -> faults.completed(fault.id(), done, id)));
@@ -148,7 +149,7 @@ public record IdentityFaults(
     }
 
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<MessageCounters.LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<MessageCounters.LinkCount> counted) {
       return null; // it is verified at once
     }
   }

@@ -15,6 +15,7 @@ import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,10 +70,10 @@ public final class LeadershipFaults {
                 context.run(
                     () -> {
                       if (error == null) {
-                        faults.verified(fault.id(), evidence.with(slot.node));
+                        faults.verified(fault.id(), evidence.of(slot.node));
                         faults.completed(fault.id(), null, id);
                       } else {
-                        faults.failed(fault.id(), Outcomes.messageOf(error), id);
+                        faults.failed(fault.id(), Outcomes.reasonOf(error), id);
                       }
                       result.complete(Outcomes.ofError(error));
                     }));
@@ -87,7 +88,7 @@ public final class LeadershipFaults {
     }
 
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       return null; // the node's response verifies it
     }
   }
@@ -123,9 +124,7 @@ public final class LeadershipFaults {
                         candidates.forEach(LeadershipFaults::stand);
                       } else {
                         faults.undoFailed(
-                            fault.id(),
-                            Explanation.LEADER_STAYED.with(Outcomes.messageOf(error)),
-                            id);
+                            fault.id(), Explanation.LEADER_STAYED.of(Outcomes.reasonOf(error)), id);
                       }
                       result.complete(Outcomes.ofError(error));
                     }));
@@ -163,7 +162,7 @@ public final class LeadershipFaults {
   }
 
   /** The evidence: votes between the groups were lost while two candidates had the same term. */
-  private @Nullable String twoStand(LinkFaultRule.Deeds deeds) {
+  private @Nullable Phrase twoStand(LinkFaultRule.Deeds deeds) {
     Map<Long, List<NodeId>> byTerm =
         context.running().stream()
             .filter(slot -> slot.report().role() == Role.CANDIDATE)
@@ -176,7 +175,7 @@ public final class LeadershipFaults {
         .findFirst()
         .map(
             term ->
-                Explanation.CANDIDATES_TOGETHER.with(term.getValue(), term.getKey(), deeds.lost()))
+                Explanation.CANDIDATES_TOGETHER.of(term.getValue(), term.getKey(), deeds.lost()))
         .orElse(null);
   }
 
@@ -202,7 +201,7 @@ public final class LeadershipFaults {
       return;
     }
     if (times >= 2) {
-      faults.verified(fault.id(), Explanation.LEADERS_STEPPED_DOWN.with(times));
+      faults.verified(fault.id(), Explanation.LEADERS_STEPPED_DOWN.of(times));
     }
     Optional<NodeLife> leader = context.leader().map(slot -> slot.life);
     if (leader.isEmpty()) {

@@ -22,6 +22,7 @@ import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.network.MessageInterceptor;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -240,9 +241,9 @@ public final class LinkFaults {
    * messages alone does not prove.
    */
   interface Effects {
-    Effects ON_LINKS = deeds -> deeds.any() ? deeds.words() : null;
+    Effects ON_LINKS = deeds -> deeds.any() ? deeds.toPhrase() : null;
 
-    @Nullable String evidence(LinkFaultRule.Deeds deeds);
+    @Nullable Phrase evidence(LinkFaultRule.Deeds deeds);
   }
 
   private final class Disturbing implements FaultLifecycle.Injection {
@@ -259,7 +260,7 @@ public final class LinkFaults {
     }
 
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       return context
           .network
           .matrix()
@@ -346,7 +347,7 @@ public final class LinkFaults {
         });
   }
 
-  private static String words(InFlightMessage message, MessageAction action) {
+  private static Phrase words(InFlightMessage message, MessageAction action) {
     Explanation evidence =
         switch (action) {
           case DROP -> Explanation.MESSAGE_DROPPED;
@@ -354,7 +355,7 @@ public final class LinkFaults {
           case RELEASE -> Explanation.MESSAGE_RELEASED;
           case DUPLICATE -> Explanation.MESSAGE_DOUBLED;
         };
-    return evidence.with(message.id(), message.from(), message.to());
+    return evidence.of(message.id(), message.from(), message.to());
   }
 
   private final class Trapping implements FaultLifecycle.Injection {
@@ -365,7 +366,7 @@ public final class LinkFaults {
     }
 
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       return null; // the fault reports itself when it has caught its message
     }
   }
@@ -409,7 +410,7 @@ public final class LinkFaults {
         faults.open(FaultKind.MESSAGE, List.of(message.from(), message.to()), id, 0, new Holding());
     Optional<InFlightMessage> held = context.network.hold(message.id());
     if (held.isEmpty()) {
-      faults.failed(fault.id(), Explanation.MESSAGE_ARRIVED.with(), id);
+      faults.failed(fault.id(), Explanation.MESSAGE_ARRIVED.of(), id);
       return notInFlight(message.id());
     }
     heldByHand.put(fault.id(), message.id());
@@ -452,7 +453,7 @@ public final class LinkFaults {
     }
 
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       return null; // verified at once
     }
   }

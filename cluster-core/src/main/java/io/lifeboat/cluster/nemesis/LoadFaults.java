@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WorkloadGenerator.Strain;
 import java.util.LinkedHashMap;
@@ -92,9 +93,9 @@ public final class LoadFaults {
     }
 
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       long since = counter.applyAsLong(workload.borne()) - before;
-      return since > 0 ? evidence.with(since) : null;
+      return since > 0 ? evidence.of(since) : null;
     }
   }
 }

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.ProcessLife;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -52,22 +53,22 @@ public record MachineFaults(
       life.exit()
           .thenAcceptAsync(
               reason -> {
-                if (reason.equals(Explanation.EXIT_OUT_OF_MEMORY.with())) {
+                if (reason.is(Explanation.EXIT_OUT_OF_MEMORY)) {
                   faults.verified(fault.id(), reason);
                 }
               },
               context::run);
       return CompletableFuture.completedFuture(
-          new Outcome.Ok(Explanation.MEMORY_LEAKING.with(slot.node)));
+          new Outcome.Ok(Explanation.MEMORY_LEAKING.of(slot.node)));
     }
     return life.limitFiles()
         .handleAsync(
             (limited, error) -> {
               if (error == null) {
-                faults.verified(fault.id(), Explanation.DISK_LIMITED.with(slot.node));
+                faults.verified(fault.id(), Explanation.DISK_LIMITED.of(slot.node));
                 reportDisk(slot.node, life, id);
               } else {
-                faults.failed(fault.id(), Outcomes.messageOf(error), id);
+                faults.failed(fault.id(), Outcomes.reasonOf(error), id);
               }
               return Outcomes.ofError(error);
             },
@@ -95,7 +96,7 @@ public record MachineFaults(
     }
 
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<MessageCounters.LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<MessageCounters.LinkCount> counted) {
       return null; // the process verifies it
     }
   }

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,7 @@ public final class ProcessFaults {
     if (slot.life == null && slot.status != NodeStatus.STARTING) {
       return Outcomes.unavailable(slot);
     }
-    Optional<String> whyNot =
+    Optional<Phrase> whyNot =
         Optional.ofNullable(slot.life).flatMap(life -> life.whyNot(FaultKind.KILL));
     if (whyNot.isPresent()) {
       return refused(whyNot.get());
@@ -44,14 +45,14 @@ public final class ProcessFaults {
         faults.open(FaultKind.KILL, List.of(slot.node), id, durationMs, new Kill(slot));
     faults
         .on(slot.node, FaultKind.FREEZE)
-        .forEach(freeze -> faults.completed(freeze.id(), Explanation.NODE_WAS_KILLED.with(), id));
+        .forEach(freeze -> faults.completed(freeze.id(), Explanation.NODE_WAS_KILLED.of(), id));
     processes.end(slot, NodeStatus.KILLED);
     context.observed(new Fact.NodeKilled(slot.node), id);
     faults.runs(fault);
     return Outcomes.ok();
   }
 
-  private static CompletableFuture<Outcome> refused(String why) {
+  private static CompletableFuture<Outcome> refused(Phrase why) {
     return CompletableFuture.completedFuture(new Outcome.Fail(FailReason.WRONG_STATE, why));
   }
 
@@ -68,16 +69,16 @@ public final class ProcessFaults {
     }
 
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       return lost(counted, slot.node, LinkCount::refused, Explanation.MESSAGES_REFUSED);
     }
   }
 
-  private static @Nullable String lost(
+  private static @Nullable Phrase lost(
       List<LinkCount> counted, NodeId node, ToLongFunction<LinkCount> howMany, Explanation what) {
     for (LinkCount link : counted) {
       if (link.to().equals(node) && howMany.applyAsLong(link) > 0) {
-        return what.with(howMany.applyAsLong(link), link.from(), link.to());
+        return what.of(howMany.applyAsLong(link), link.from(), link.to());
       }
     }
     return null;
@@ -90,7 +91,7 @@ public final class ProcessFaults {
         || slot.busyWith == Explanation.STOPPING) {
       return Outcomes.unavailable(slot);
     }
-    Optional<String> whyNot = life.whyNot(FaultKind.FREEZE);
+    Optional<Phrase> whyNot = life.whyNot(FaultKind.FREEZE);
     if (whyNot.isPresent()) {
       return refused(whyNot.get());
     }
@@ -123,7 +124,7 @@ public final class ProcessFaults {
     }
 
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       return lost(counted, slot.node, LinkCount::unanswered, Explanation.MESSAGES_UNANSWERED);
     }
   }

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -72,16 +73,16 @@ public final class StateFaults {
       StateTamper.@Nullable Change change,
       @Nullable Throwable error) {
     if (error != null) {
-      faults.failed(fault.id(), Outcomes.messageOf(error), id);
+      faults.failed(fault.id(), Outcomes.reasonOf(error), id);
       return Outcomes.ofError(error);
     }
     if (change == null) {
-      String why = Explanation.NO_SUCH_KEY.with(slot.node);
+      Phrase why = Explanation.NO_SUCH_KEY.of(slot.node);
       faults.failed(fault.id(), why, id);
       return new Outcome.Fail(FailReason.BAD_ARGUMENT, why);
     }
-    String evidence =
-        Explanation.VALUE_CHANGED.with(
+    Phrase evidence =
+        Explanation.VALUE_CHANGED.of(
             slot.node, shown(change.after()), change.key(), shown(change.before()));
     faults.verified(fault.id(), evidence);
     faults.completed(fault.id(), null, id);
@@ -117,7 +118,7 @@ public final class StateFaults {
     copies.stateDamaged(slot.node);
     faults.verified(
         fault.id(),
-        Explanation.APPLIED_WRONGLY.with(
+        Explanation.APPLIED_WRONGLY.of(
             slot.node,
             change.index(),
             shown(change.after()),
@@ -159,13 +160,13 @@ public final class StateFaults {
      * The replica reports the effect itself. This only checks whether the effect is still possible.
      */
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       if (!life.equals(slot.life)) {
         takenBack();
         context.run(
             () ->
                 faults.failed(
-                    fault.id(), Explanation.ENDED_BEFORE_WRITE.with(slot.node), fault.cause()));
+                    fault.id(), Explanation.ENDED_BEFORE_WRITE.of(slot.node), fault.cause()));
       }
       return null;
     }

@@ -1,10 +1,14 @@
 package io.lifeboat.cluster.network;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.text.Phrase;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -121,26 +125,21 @@ public final class LinkFaultRule {
       return lost + late + held + doubled + reordered > 0;
     }
 
-    /** The effects in English, without zeros: "12 messages delayed, 3 lost". */
-    public String words() {
-      StringBuilder words = new StringBuilder();
-      add(words, lost, "lost");
-      add(words, late, "delayed");
-      add(words, held, "held");
-      add(words, doubled, "doubled");
-      add(words, reordered, "reordered");
-      return words.toString();
+    /** The effects, without zeros. */
+    public Phrase toPhrase() {
+      List<Phrase> counts = new ArrayList<>();
+      add(counts, lost, Explanation.COUNT_LOST);
+      add(counts, late, Explanation.COUNT_DELAYED);
+      add(counts, held, Explanation.COUNT_HELD);
+      add(counts, doubled, Explanation.COUNT_DOUBLED);
+      add(counts, reordered, Explanation.COUNT_REORDERED);
+      return Explanation.MESSAGES_DISTURBED.of(counts);
     }
 
-    private static void add(StringBuilder words, long count, String what) {
-      if (count == 0) {
-        return;
+    private static void add(List<Phrase> counts, long count, Explanation effect) {
+      if (count > 0) {
+        counts.add(effect.of(count));
       }
-      words.append(words.isEmpty() ? "" : ", ").append(count);
-      if (words.indexOf("message") < 0) {
-        words.append(count == 1 ? " message" : " messages");
-      }
-      words.append(' ').append(what);
     }
   }
 }

@@ -69,12 +69,10 @@ public final class CommandEffects {
     return changes.entrySet().stream()
         .map(
             each ->
-                each.getValue().isEmpty()
-                    ? each.getKey().with()
-                    : each.getKey().with(each.getValue()))
-        .reduce((first, then) -> Explanation.DID_BOTH.with(first, then))
+                each.getValue().isEmpty() ? each.getKey().of() : each.getKey().of(each.getValue()))
+        .reduce((first, then) -> Explanation.DID_BOTH.of(first, then))
         .<Outcome>map(
-            done -> new Outcome.Info(Explanation.PARTLY_DONE.with(done, outcome.detail())))
+            done -> new Outcome.Info(Explanation.PARTLY_DONE.of(done, outcome.explanation())))
         .orElse(outcome);
   }
 }

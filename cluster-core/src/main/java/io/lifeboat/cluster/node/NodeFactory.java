@@ -3,6 +3,7 @@ package io.lifeboat.cluster.node;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.engine.NodeLife;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -15,7 +16,7 @@ public interface NodeFactory {
    *
    * @param whenDead called with the reason when the process ends without a command; on any thread
    */
-  NodeLife open(NodeSlot slot, @Nullable CommandId cause, Consumer<String> whenDead)
+  NodeLife open(NodeSlot slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
       throws IOException;
 
   /** Ends a process that stops gracefully. The future completes when its files are released. */

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
@@ -24,7 +25,7 @@ public final class Outcomes {
 
   public static CompletableFuture<Outcome> done(
       FailReason reason, Explanation explanation, Object... arguments) {
-    return CompletableFuture.completedFuture(new Outcome.Fail(reason, explanation.with(arguments)));
+    return CompletableFuture.completedFuture(new Outcome.Fail(reason, explanation.of(arguments)));
   }
 
   /** Refuses a command that needs a running node, with the state that the node is in. */
@@ -35,7 +36,7 @@ public final class Outcomes {
   /** Completes a future with the outcome of a command. */
   public static void pass(
       Outcome outcome, @Nullable Throwable error, CompletableFuture<Outcome> to) {
-    to.complete(error == null ? outcome : new Outcome.Info(messageOf(error)));
+    to.complete(error == null ? outcome : new Outcome.Info(reasonOf(error)));
   }
 
   /** Converts the result of a client operation. */
@@ -49,10 +50,10 @@ public final class Outcomes {
     };
   }
 
-  private static String words(@Nullable Versioned entry, @Nullable NodeId replica) {
+  private static Phrase words(@Nullable Versioned entry, @Nullable NodeId replica) {
     return entry == null
-        ? new ReadAnswer(null, 0, replica).words()
-        : new ReadAnswer(entry.value(), entry.version(), replica).words();
+        ? new ReadAnswer(null, 0, replica).toPhrase()
+        : new ReadAnswer(entry.value(), entry.version(), replica).toPhrase();
   }
 
   private static FailReason reason(OperationResult.Reason reason) {
@@ -67,47 +68,44 @@ public final class Outcomes {
     };
   }
 
-  private static String words(OperationResult.Reason reason, @Nullable TreatmentCause cause) {
-    String because = words(cause);
+  private static Phrase words(OperationResult.Reason reason, @Nullable TreatmentCause cause) {
+    Phrase because = words(cause);
     return switch (reason) {
-      case NO_LEADER -> Explanation.NO_LEADER_REACHED.with();
+      case NO_LEADER -> Explanation.NO_LEADER_REACHED.of();
       case READ_ONLY ->
           because == null
-              ? Explanation.WRITES_REFUSED.with()
-              : Explanation.WRITES_REFUSED_BECAUSE.with(because);
+              ? Explanation.WRITES_REFUSED.of()
+              : Explanation.WRITES_REFUSED_BECAUSE.of(because);
       case SHED ->
           because == null
-              ? Explanation.REQUESTS_REFUSED.with()
-              : Explanation.REQUESTS_REFUSED_BECAUSE.with(because);
-      case QUEUED_TOO_LONG -> Explanation.QUEUED_TOO_LONG.with();
-      case BREAKER_OPEN -> Explanation.BREAKER_OPEN.with();
-      case NO_SOUND_REPLICA -> Explanation.NO_SOUND_REPLICA.with();
-      case OVERLOADED -> Explanation.TOO_MANY_OPERATIONS.with();
-      case UNREACHABLE -> Explanation.CONNECTION_REFUSED.with();
-      case DAMAGED -> Explanation.MEMORY_DAMAGED.with();
-      case CLOSED -> Explanation.CLUSTER_CLOSING.with();
+              ? Explanation.REQUESTS_REFUSED.of()
+              : Explanation.REQUESTS_REFUSED_BECAUSE.of(because);
+      case QUEUED_TOO_LONG -> Explanation.QUEUED_TOO_LONG.of();
+      case BREAKER_OPEN -> Explanation.BREAKER_OPEN.of();
+      case NO_SOUND_REPLICA -> Explanation.NO_SOUND_REPLICA.of();
+      case OVERLOADED -> Explanation.TOO_MANY_OPERATIONS.of();
+      case UNREACHABLE -> Explanation.CONNECTION_REFUSED.of();
+      case DAMAGED -> Explanation.MEMORY_DAMAGED.of();
+      case CLOSED -> Explanation.CLUSTER_CLOSING.of();
     };
   }
 
-  private static @Nullable String words(@Nullable TreatmentCause cause) {
+  private static @Nullable Phrase words(@Nullable TreatmentCause cause) {
     return switch (cause) {
-      case POLICY -> Explanation.BECAUSE_OF_POLICY.with();
-      case LEVEL -> Explanation.BECAUSE_OF_LEVEL.with();
-      case SWITCH -> Explanation.BECAUSE_OF_SWITCH.with();
-      case NO_QUORUM -> Explanation.BECAUSE_OF_QUORUM.with();
+      case POLICY -> Explanation.BECAUSE_OF_POLICY.of();
+      case LEVEL -> Explanation.BECAUSE_OF_LEVEL.of();
+      case SWITCH -> Explanation.BECAUSE_OF_SWITCH.of();
+      case NO_QUORUM -> Explanation.BECAUSE_OF_QUORUM.of();
       case ADMIN -> null;
       case null -> null;
     };
   }
 
   /** The message of an error, without the wrapper exceptions of futures. */
-  public static String messageOf(Throwable error) {
-    Throwable cause =
-        error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
-    if (cause.getMessage() != null) {
-      return cause.getMessage();
-    }
-    return isTimeout(cause) ? Explanation.TIME_RAN_OUT.with() : cause.toString();
+  public static Phrase reasonOf(Throwable error) {
+    return isTimeout(error) && unwrapped(error).getMessage() == null
+        ? Explanation.TIME_RAN_OUT.of()
+        : Phrase.of(error);
   }
 
   /** Converts the response of a node. Without a response the result is not known. */
@@ -116,8 +114,8 @@ public final class Outcomes {
       return Outcome.Ok.PLAIN;
     }
     return isRefused(error)
-        ? new Outcome.Fail(FailReason.WRONG_STATE, messageOf(unwrapped(error)))
-        : new Outcome.Info(Explanation.NO_ANSWER_FROM_NODE.with(messageOf(unwrapped(error))));
+        ? new Outcome.Fail(FailReason.WRONG_STATE, reasonOf(unwrapped(error)))
+        : new Outcome.Info(Explanation.NO_ANSWER_FROM_NODE.of(reasonOf(unwrapped(error))));
   }
 
   /** Whether the node refused the request, so that it certainly had no effect. */
@@ -139,8 +137,8 @@ public final class Outcomes {
   public static Outcome refusedToStart(Throwable error) {
     Throwable cause = error instanceof CompletionException ? error.getCause() : error;
     if (cause instanceof SupersededException) {
-      return new Outcome.Fail(FailReason.WRONG_STATE, messageOf(cause));
+      return new Outcome.Fail(FailReason.WRONG_STATE, reasonOf(cause));
     }
-    return new Outcome.Fail(FailReason.UNSAFE, messageOf(error));
+    return new Outcome.Fail(FailReason.UNSAFE, reasonOf(error));
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.node;
 
 import io.lifeboat.cluster.engine.NodeLife;
 import io.lifeboat.cluster.security.Credentials;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -20,5 +21,5 @@ public interface ProcessLife extends NodeLife {
   CompletableFuture<Void> limitFiles();
 
   /** Completes with the reason when the process has ended. */
-  CompletableFuture<String> exit();
+  CompletableFuture<Phrase> exit();
 }

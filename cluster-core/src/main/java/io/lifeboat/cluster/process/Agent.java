@@ -97,7 +97,7 @@ public final class Agent {
                 send(new AgentMessage.Ended(process, reason));
               });
     } catch (IOException e) {
-      send(new AgentMessage.Ended(process, Outcomes.messageOf(e)));
+      send(new AgentMessage.Ended(process, Outcomes.reasonOf(e)));
     }
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.process;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 
 /**
  * The messages between the console and the agent on another machine. Processes are numbered by the
@@ -19,7 +20,7 @@ sealed interface AgentMessage {
 
   record Signal(long process, Machine.Signal signal) implements AgentMessage {}
 
-  record Ended(long process, String reason) implements AgentMessage {}
+  record Ended(long process, Phrase reason) implements AgentMessage {}
 
   record Delete(NodeId node) implements AgentMessage {}
 

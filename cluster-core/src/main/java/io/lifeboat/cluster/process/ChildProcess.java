@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -31,20 +32,20 @@ public final class ChildProcess {
     private static final int SIGNALS = 128;
 
     /** Describes why a node's process ended. */
-    String ofNode() {
+    Phrase ofNode() {
       if (code == OUT_OF_MEMORY) {
-        return Explanation.EXIT_OUT_OF_MEMORY.with();
+        return Explanation.EXIT_OUT_OF_MEMORY.of();
       }
       return code > SIGNALS
-          ? Explanation.EXIT_BY_SIGNAL.with(code - SIGNALS)
-          : Explanation.EXIT_WITH_CODE.with(code, lastError);
+          ? Explanation.EXIT_BY_SIGNAL.of(code - SIGNALS)
+          : Explanation.EXIT_WITH_CODE.of(code, lastError);
     }
 
     /** Describes why ssh failed to start Lifeboat on a host. */
-    public String ofSsh(String host) {
+    public Phrase ofSsh(String host) {
       return code == NOT_FOUND
-          ? Explanation.HOST_WITHOUT_LIFEBOAT.with(host)
-          : Explanation.HOST_NOT_REACHED.with(host, lastError);
+          ? Explanation.HOST_WITHOUT_LIFEBOAT.of(host)
+          : Explanation.HOST_NOT_REACHED.of(host, lastError);
     }
   }
 

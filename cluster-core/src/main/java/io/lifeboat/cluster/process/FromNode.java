@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.network.MessageCounters;
 import io.lifeboat.cluster.network.Passage;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 sealed interface FromNode {
   record Opened(int port) implements FromNode {}
 
-  record NotOpened(String reason, boolean damaged) implements FromNode {}
+  record NotOpened(Phrase reason, boolean damaged) implements FromNode {}
 
   /** A fact. Its sequence counts the facts of this process, so that a gap is noticed. */
   record Observed(FactRecord fact) implements FromNode {}
@@ -49,11 +50,11 @@ sealed interface FromNode {
   record AppliedWrongly(StateTamper.Change change) implements FromNode {}
 
   /** The process is about to exit on its own. */
-  record Broken(String reason) implements FromNode {}
+  record Broken(Phrase reason) implements FromNode {}
 
   record Answer(long id, String json) implements FromNode {}
 
-  record Failed(long id, RequestFailure failure, String message) implements FromNode {}
+  record Failed(long id, RequestFailure failure, Phrase message) implements FromNode {}
 
   /** An entry with its key, which may be too long for a JSON field name. */
   record Stored(String key, KeptEntry kept) {}

@@ -135,7 +135,7 @@ final class HostedNode implements LeaderListener {
                           error == null
                               ? new FromNode.Answer(id, LineJson.write(result))
                               : new FromNode.Failed(
-                                  id, RequestFailure.of(error), Outcomes.messageOf(error))));
+                                  id, RequestFailure.of(error), Outcomes.reasonOf(error))));
     }
   }
 

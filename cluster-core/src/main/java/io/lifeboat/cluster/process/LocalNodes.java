@@ -16,6 +16,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -46,7 +47,7 @@ public record LocalNodes(
   }
 
   @Override
-  public NodeLife open(NodeSlot slot, @Nullable CommandId cause, Consumer<String> whenDead)
+  public NodeLife open(NodeSlot slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
       throws IOException {
     check.beforeStart(slot, cause);
     return context.engine.open(
@@ -60,7 +61,7 @@ public record LocalNodes(
             context.facts,
             leaders,
             isOn,
-            error -> whenDead.accept(Outcomes.messageOf(error))));
+            error -> whenDead.accept(Outcomes.reasonOf(error))));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -15,7 +16,7 @@ interface Machine {
 
   /** A started process. The result of {@code exit} says why it has ended. */
   record Started(
-      Consumer<String> input, Consumer<Signal> signals, CompletableFuture<String> exit) {}
+      Consumer<String> input, Consumer<Signal> signals, CompletableFuture<Phrase> exit) {}
 
   Started start(NodeId node, Consumer<String> output) throws IOException;
 

@@ -12,6 +12,8 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.network.Passage;
 import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +36,7 @@ final class NodeLine {
       new RemoteReplica(this::send, () -> ask(new NodeRequest.Ping(), Void.class));
   final AtomicLong received = new AtomicLong();
   final Machine.Started process;
-  final CompletableFuture<String> exit;
+  final CompletableFuture<Phrase> exit;
   private final ClusterContext context;
   private final LeaderListener leaders;
   private final Consumer<Fact.ConnectionRefused> refusals;
@@ -43,7 +45,7 @@ final class NodeLine {
   private volatile NodeReport report;
   private volatile FromNode.@Nullable Status status;
   private volatile Consumer<StateTamper.Change> whenWrong = change -> {};
-  private volatile @Nullable String broken;
+  private volatile @Nullable Phrase broken;
   private boolean cutOff;
   private long sequence;
 
@@ -62,13 +64,13 @@ final class NodeLine {
     exit = process.exit().thenApply(reason -> Objects.requireNonNullElse(broken, reason));
     exit.thenAccept(
         reason -> {
-          opened.completeExceptionally(new IOException(reason));
+          opened.completeExceptionally(new ExplainedIOException(reason));
           asked
               .values()
               .forEach(
                   answer ->
                       answer.completeExceptionally(
-                          new IOException(Explanation.PROCESS_ENDED.with())));
+                          new ExplainedIOException(Explanation.PROCESS_ENDED.of())));
         });
   }
 
@@ -112,10 +114,12 @@ final class NodeLine {
     received.incrementAndGet();
     switch (message) {
       case FromNode.Opened(int port) -> opened.complete(port);
-      case FromNode.NotOpened(String reason, boolean damaged) ->
+      case FromNode.NotOpened(Phrase reason, boolean damaged) ->
           opened.completeExceptionally(
-              damaged ? new StartCheck.DamagedFilesException(reason) : new IOException(reason));
-      case FromNode.Broken(String reason) -> broken = reason;
+              damaged
+                  ? new StartCheck.DamagedFilesException(reason)
+                  : new ExplainedIOException(reason));
+      case FromNode.Broken(Phrase reason) -> broken = reason;
       case FromNode.Observed(FactRecord fact) -> observed(fact);
       case FromNode.Status next -> {
         status = next;

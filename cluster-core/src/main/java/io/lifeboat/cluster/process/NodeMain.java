@@ -40,7 +40,7 @@ public final class NodeMain {
       LOG.debug("The node was not started", e);
       console.send(
           new FromNode.NotOpened(
-              Outcomes.messageOf(e), e instanceof StartCheck.DamagedFilesException));
+              Outcomes.reasonOf(e), e instanceof StartCheck.DamagedFilesException));
       console.exit(1);
     }
   }

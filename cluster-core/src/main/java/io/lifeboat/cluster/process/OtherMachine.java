@@ -5,6 +5,8 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -30,7 +32,7 @@ final class OtherMachine implements Machine {
   private volatile String root = "";
   private volatile long heardNanos;
 
-  private record Running(Consumer<String> output, CompletableFuture<String> exit) {}
+  private record Running(Consumer<String> output, CompletableFuture<Phrase> exit) {}
 
   /** Starts to connect; {@link #await} waits for the result. */
   OtherMachine(Host host) throws IOException {
@@ -38,21 +40,20 @@ final class OtherMachine implements Machine {
     try {
       agent.complete(new ChildProcess("host-" + host.name(), host.agent(), this::receive));
     } catch (IOException e) {
-      throw new IOException(
-          Explanation.HOST_NOT_REACHED.with(host.name(), Outcomes.messageOf(e)), e);
+      throw new ExplainedIOException(
+          Explanation.HOST_NOT_REACHED.of(host.name(), Outcomes.reasonOf(e)), e);
     }
     agent
         .join()
         .exit()
         .thenAccept(
             exit -> {
-              ready.completeExceptionally(new IOException(exit.ofSsh(host.name())));
+              ready.completeExceptionally(new ExplainedIOException(exit.ofSsh(host.name())));
               processes
                   .values()
                   .forEach(
                       each ->
-                          each.exit()
-                              .complete(Explanation.HOST_CONNECTION_ENDED.with(host.name())));
+                          each.exit().complete(Explanation.HOST_CONNECTION_ENDED.of(host.name())));
             });
   }
 
@@ -61,11 +62,11 @@ final class OtherMachine implements Machine {
       ready.orTimeout(HELLO_SECONDS, TimeUnit.SECONDS).join();
     } catch (CompletionException e) {
       close();
-      throw new IOException(
+      throw new ExplainedIOException(
           Outcomes.isTimeout(e)
-              ? Explanation.HOST_NOT_REACHED.with(
-                  host.name(), Explanation.NO_ANSWER_IN_SECONDS.with(HELLO_SECONDS))
-              : Outcomes.messageOf(e),
+              ? Explanation.HOST_NOT_REACHED.of(
+                  host.name(), Explanation.NO_ANSWER_IN_SECONDS.of(HELLO_SECONDS))
+              : Outcomes.reasonOf(e),
           e);
     }
   }
@@ -83,7 +84,7 @@ final class OtherMachine implements Machine {
     switch (LineJson.read(line, AgentMessage.class)) {
       case AgentMessage.Hello hello when hello.version() != LineJson.VERSION ->
           ready.completeExceptionally(
-              new IOException(Explanation.HOST_OTHER_VERSION.with(host.name())));
+              new ExplainedIOException(Explanation.HOST_OTHER_VERSION.of(host.name())));
       case AgentMessage.Hello hello -> {
         root = hello.root();
         askTime();
@@ -99,7 +100,7 @@ final class OtherMachine implements Machine {
       case AgentMessage.Line(long process, String text) ->
           Optional.ofNullable(processes.get(process))
               .ifPresent(running -> running.output().accept(text));
-      case AgentMessage.Ended(long process, String reason) ->
+      case AgentMessage.Ended(long process, Phrase reason) ->
           Optional.ofNullable(processes.remove(process))
               .ifPresent(running -> running.exit().complete(reason));
       case AgentMessage.Start _, AgentMessage.Signal _, AgentMessage.Delete _ ->

@@ -72,7 +72,7 @@ final class OwnProcess {
 
   /** Makes the kernel refuse every write to a file. A real quota would need root. */
   static CompletableFuture<Void> limitFiles() {
-    RefusedByNodeException refused = new RefusedByNodeException(Explanation.NO_PRLIMIT.with());
+    RefusedByNodeException refused = new RefusedByNodeException(Explanation.NO_PRLIMIT.of());
     try {
       return new ProcessBuilder("prlimit", "--fsize=0", "--pid=" + ProcessHandle.current().pid())
           .start()

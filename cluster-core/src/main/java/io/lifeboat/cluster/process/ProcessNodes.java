@@ -16,6 +16,8 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.NodeSlot.Wipe;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +79,7 @@ public final class ProcessNodes implements NodeFactory {
   }
 
   @Override
-  public NodeLife open(NodeSlot slot, @Nullable CommandId cause, Consumer<String> whenDead)
+  public NodeLife open(NodeSlot slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
       throws IOException {
     Optional<Host> host = context.config.hosting().of(slot.node);
     if (host.isEmpty()) {
@@ -109,7 +111,7 @@ public final class ProcessNodes implements NodeFactory {
   private NodeLife open(
       NodeSlot slot,
       @Nullable CommandId cause,
-      Consumer<String> whenDead,
+      Consumer<Phrase> whenDead,
       Machine machine,
       Binding binding)
       throws IOException {
@@ -118,7 +120,7 @@ public final class ProcessNodes implements NodeFactory {
     slot.filesLost =
         slot.tookPart && wipe == null && !machine.equals(filesAt.getOrDefault(slot.node, machine));
     if (slot.filesLost) {
-      throw new StartCheck.DamagedFilesException(Explanation.HOST_KEPT_NOTHING.with());
+      throw new StartCheck.DamagedFilesException(Explanation.HOST_KEPT_NOTHING.of());
     }
     filesAt.put(slot.node, machine);
     NodeLine line = new NodeLine(slot.node, machine, context, leaders, refusals);
@@ -145,7 +147,7 @@ public final class ProcessNodes implements NodeFactory {
       life.discard();
       throw e.getCause() instanceof IOException refusal
           ? refusal
-          : new IOException(Explanation.NO_ANSWER_IN_SECONDS.with(OPEN_SECONDS), e);
+          : new ExplainedIOException(Explanation.NO_ANSWER_IN_SECONDS.of(OPEN_SECONDS), e);
     }
     lines.put(line, machine);
     line.exit.thenAccept(
@@ -158,7 +160,7 @@ public final class ProcessNodes implements NodeFactory {
 
   private synchronized Machine machine(Optional<Host> host) throws IOException {
     if (closed) {
-      throw new IOException(Explanation.CLUSTER_CLOSING.with());
+      throw new ExplainedIOException(Explanation.CLUSTER_CLOSING.of());
     }
     if (host.isEmpty()) {
       if (here == null) {

@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.node.ProcessLife;
 import io.lifeboat.cluster.security.Credentials;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -94,10 +95,10 @@ abstract sealed class RemoteLife implements ProcessLife {
   }
 
   @Override
-  public Optional<String> whyNot(FaultKind fault) {
+  public Optional<Phrase> whyNot(FaultKind fault) {
     return machine.answers()
         ? Optional.empty()
-        : Optional.of(Explanation.HOST_SILENT.with(lastReport().node()));
+        : Optional.of(Explanation.HOST_SILENT.of(lastReport().node()));
   }
 
   @Override
@@ -141,7 +142,7 @@ abstract sealed class RemoteLife implements ProcessLife {
   }
 
   @Override
-  public CompletableFuture<String> exit() {
+  public CompletableFuture<Phrase> exit() {
     return line.exit;
   }
 

@@ -4,7 +4,8 @@ import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.engine.NoMemberException;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.node.Outcomes;
-import java.io.IOException;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.TimeoutException;
 
 /** The kinds of errors that keep their meaning between processes. */
@@ -25,13 +26,13 @@ enum RequestFailure {
     };
   }
 
-  Exception with(String message) {
+  Exception with(Phrase message) {
     return switch (this) {
       case REFUSED -> new RefusedByNodeException(message);
       case BEHIND -> new BehindLeaderException(message);
       case NO_MEMBER -> new NoMemberException(message);
-      case TIMEOUT -> new TimeoutException(message);
-      case OTHER -> new IOException(message);
+      case TIMEOUT -> new TimeoutException(message.toString());
+      case OTHER -> new ExplainedIOException(message);
     };
   }
 }

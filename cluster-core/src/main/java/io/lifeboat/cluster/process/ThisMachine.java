@@ -3,6 +3,7 @@ package io.lifeboat.cluster.process;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +28,7 @@ final class ThisMachine implements Machine {
   @Override
   public synchronized Started start(NodeId node, Consumer<String> output) throws IOException {
     if (closed) {
-      throw new IOException(Explanation.CLUSTER_CLOSING.with());
+      throw new ExplainedIOException(Explanation.CLUSTER_CLOSING.of());
     }
     ChildProcess child =
         new ChildProcess(node.value(), JavaCommand.of(NodeMain.class, node.value()), output);

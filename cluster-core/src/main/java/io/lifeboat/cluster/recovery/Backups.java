@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -90,7 +91,7 @@ public final class Backups {
             result.complete(outcome);
           });
     } catch (RejectedExecutionException e) {
-      result.complete(new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.with()));
+      result.complete(new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.of()));
     }
     return result;
   }
@@ -99,16 +100,16 @@ public final class Backups {
     try {
       return work.done();
     } catch (BackupDamagedException e) {
-      return new Outcome.Fail(FailReason.UNSAFE, Outcomes.messageOf(e));
+      return new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(e));
     } catch (IOException e) {
-      return new Outcome.Fail(FailReason.ENGINE, e.toString());
+      return new Outcome.Fail(FailReason.ENGINE, Phrase.verbatim(e.toString()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Outcome.Info(Explanation.CLUSTER_CLOSING.with());
+      return new Outcome.Info(Explanation.CLUSTER_CLOSING.of());
     } catch (TimeoutException e) {
-      return new Outcome.Info(Explanation.NO_ANSWER_FROM_REPLICAS.with());
+      return new Outcome.Info(Explanation.NO_ANSWER_FROM_REPLICAS.of());
     } catch (ExecutionException | RuntimeException e) {
-      return new Outcome.Info(Explanation.INTERRUPTED.with(e));
+      return new Outcome.Info(Explanation.INTERRUPTED.of(e));
     }
   }
 
@@ -173,15 +174,15 @@ public final class Backups {
     if (marked.replicas().isEmpty()) {
       return Outcomes.of(marked.answer()) instanceof Outcome.Fail fail
           ? fail
-          : new Outcome.Info(Explanation.NO_REPLICA_AT_MARK.with());
+          : new Outcome.Info(Explanation.NO_REPLICA_AT_MARK.of());
     }
     NodeId from = trusted(marked);
     if (from == null) {
-      return new Outcome.Fail(FailReason.UNSAFE, Explanation.NO_MAJORITY_TO_BACK_UP.with());
+      return new Outcome.Fail(FailReason.UNSAFE, Explanation.NO_MAJORITY_TO_BACK_UP.of());
     }
     ReplicaTree replica = marked.replica(from);
     if (replica.state().size() == 0) {
-      return new Outcome.Fail(FailReason.NOTHING_TO_DO, Explanation.NOTHING_TO_BACK_UP.with());
+      return new Outcome.Fail(FailReason.NOTHING_TO_DO, Explanation.NOTHING_TO_BACK_UP.of());
     }
     BackupInfo info = written(replica, cause);
     announce(new Fact.BackupWritten(info, context.facts.nowMicros() - began), cause);
@@ -192,7 +193,7 @@ public final class Backups {
         context.config.dataDirectory() == null
             ? Explanation.BACKED_UP_TEMPORARILY
             : Explanation.BACKED_UP;
-    return new Outcome.Ok(written.with(info.name(), info.keys(), info.index(), from));
+    return new Outcome.Ok(written.of(info.name(), info.keys(), info.index(), from));
   }
 
   private @Nullable NodeId trusted(DigestBarrier.Marked marked) {
@@ -208,7 +209,7 @@ public final class Backups {
           .write(replica.index(), replica.root(), replica.state().entries(), now, cause == null);
       return BackupFolder.verify(folder.resolve(name));
     } catch (IOException e) {
-      observed(new Fact.BackupChecked(name, Outcomes.messageOf(e)), cause);
+      observed(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()), cause);
       discard(name);
       throw e;
     }
@@ -283,7 +284,7 @@ public final class Backups {
                     () -> {
                       BackupInfo info = verified(backup, id);
                       return new Outcome.Ok(
-                          Explanation.BACKUP_SOUND.with(info.name(), info.keys(), info.index()));
+                          Explanation.BACKUP_SOUND.of(info.name(), info.keys(), info.index()));
                     }))
         .orElseGet(() -> noSuch(name));
   }
@@ -311,7 +312,7 @@ public final class Backups {
       observed(new Fact.BackupChecked(name, null), cause);
       return info;
     } catch (BackupDamagedException e) {
-      observed(new Fact.BackupChecked(name, Outcomes.messageOf(e)), cause);
+      observed(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()), cause);
       throw e;
     }
   }

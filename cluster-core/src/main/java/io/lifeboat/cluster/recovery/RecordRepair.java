@@ -2,6 +2,7 @@ package io.lifeboat.cluster.recovery;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.text.Phrase;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -52,10 +53,10 @@ public final class RecordRepair {
   /** The decision. */
   public sealed interface Decision {
     /** Write these bytes over the record. */
-    record Write(ByteBuffer bytes, String proof) implements Decision {}
+    record Write(ByteBuffer bytes, Phrase proof) implements Decision {}
 
     /** Do nothing, for a reason in English. */
-    record Refused(String why) implements Decision {}
+    record Refused(Phrase why) implements Decision {}
   }
 
   /**
@@ -70,37 +71,37 @@ public final class RecordRepair {
     long index = damaged.index();
     if (agreed == null) {
       return new Decision.Refused(
-          Explanation.NO_MAJORITY_HAS_RECORD.with(index, copies.size(), members));
+          Explanation.NO_MAJORITY_HAS_RECORD.of(index, copies.size(), members));
     }
     ByteBuffer place = damaged.place().slice();
     if (place.remaining() != HEAD + agreed.remaining()) {
       return new Decision.Refused(
-          Explanation.RECORD_HAS_OTHER_LENGTH.with(
+          Explanation.RECORD_HAS_OTHER_LENGTH.of(
               index, place.remaining(), HEAD + agreed.remaining()));
     }
     boolean sameContent = place.slice(HEAD, agreed.remaining()).equals(agreed);
     boolean sameChecksum = place.getInt(Integer.BYTES) == checksum(agreed);
     if (!sameContent && !sameChecksum) {
-      return new Decision.Refused(Explanation.RECORD_IS_ANOTHER.with(index));
+      return new Decision.Refused(Explanation.RECORD_IS_ANOTHER.of(index));
     }
-    String proof = proof(damaged, sameContent);
+    Phrase proof = proof(damaged, sameContent);
     if (proof == null) {
-      return new Decision.Refused(Explanation.RECORD_NOT_PROVEN.with(index));
+      return new Decision.Refused(Explanation.RECORD_NOT_PROVEN.of(index));
     }
     ByteBuffer bytes = ByteBuffer.allocate(HEAD + agreed.remaining());
     bytes.putInt(agreed.remaining()).putInt(checksum(agreed)).put(agreed.duplicate()).flip();
     return new Decision.Write(bytes.asReadOnlyBuffer(), proof);
   }
 
-  private static @Nullable String proof(Damaged damaged, boolean sameContent) {
+  private static @Nullable Phrase proof(Damaged damaged, boolean sameContent) {
     Long later = damaged.laterSameTerm();
     if (later != null) {
-      return Explanation.LATER_RECORD_MATCHES.with(later);
+      return Explanation.LATER_RECORD_MATCHES.of(later);
     }
     if (damaged.knownCommitted() >= damaged.index()) {
-      return Explanation.KNEW_COMMITTED.with();
+      return Explanation.KNEW_COMMITTED.of();
     }
-    return sameContent ? Explanation.SAME_CONTENT.with() : null;
+    return sameContent ? Explanation.SAME_CONTENT.of() : null;
   }
 
   /** The bytes that a majority of the members agrees on; null when there is none. */

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.journal.SealsDamagedException;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.ScanResult;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ public final class RecordRepairs {
    * @param refused why no record was written; null when they were
    * @param detail how the content was proven, in English
    */
-  public record Result(int repaired, @Nullable String refused, String detail) {}
+  public record Result(int repaired, @Nullable Phrase refused, Phrase detail) {}
 
   private record Patch(Path file, long offset, ByteBuffer bytes) {}
 
@@ -78,7 +79,7 @@ public final class RecordRepairs {
   private Result run() throws IOException {
     Optional<Finding> other = beyondRecords(scan);
     if (other.isPresent()) {
-      return refused(Explanation.MORE_THAN_RECORDS_DAMAGED.with(ScanFindings.words(other.get())));
+      return refused(Explanation.MORE_THAN_RECORDS_DAMAGED.of(ScanFindings.words(other.get())));
     }
     for (Finding finding : scan.findings()) {
       Long index = finding.index();
@@ -89,12 +90,12 @@ public final class RecordRepairs {
     if (damaged.isEmpty() || scan.totalFindings() > scan.findings().size()) {
       return refused(
           damaged.isEmpty()
-              ? Explanation.NO_RECORD_DAMAGED.with()
-              : Explanation.TOO_MUCH_DAMAGED.with());
+              ? Explanation.NO_RECORD_DAMAGED.of()
+              : Explanation.TOO_MUCH_DAMAGED.of());
     }
     long known = knownCommitted();
     List<Patch> patches = new ArrayList<>();
-    String proof = "";
+    Phrase proof = Phrase.EMPTY;
     for (Map.Entry<Long, Finding> entry : damaged.entrySet()) {
       Finding finding = entry.getValue();
       Path file = directory.resolve(finding.file());
@@ -102,7 +103,7 @@ public final class RecordRepairs {
       RecordRepair.Damaged record =
           new RecordRepair.Damaged(entry.getKey(), place, known, laterSameTerm(finding));
       switch (RecordRepair.decide(record, copies(entry.getKey()), members)) {
-        case RecordRepair.Decision.Refused(String why) -> {
+        case RecordRepair.Decision.Refused(Phrase why) -> {
           return refused(why);
         }
         case RecordRepair.Decision.Write write -> {
@@ -117,8 +118,8 @@ public final class RecordRepairs {
     return new Result(patches.size(), null, proof);
   }
 
-  private static Result refused(String why) {
-    return new Result(0, why, "");
+  private static Result refused(Phrase why) {
+    return new Result(0, why, Phrase.EMPTY);
   }
 
   private long knownCommitted() throws IOException {

@@ -64,7 +64,7 @@ final class Rejoining {
       add.get().thenAccept(outcome -> ended(outcome, triesLeft - 1));
     } else {
       result.complete(
-          new Outcome.Fail(FailReason.WRONG_STATE, Explanation.ALREADY_MEMBER.with(node)));
+          new Outcome.Fail(FailReason.WRONG_STATE, Explanation.ALREADY_MEMBER.of(node)));
     }
   }
 
@@ -72,7 +72,7 @@ final class Rejoining {
     switch (outcome) {
       case Outcome.Ok _ -> {
         joined.complete(null);
-        result.complete(new Outcome.Ok(Explanation.JOINED_AGAIN.with()));
+        result.complete(new Outcome.Ok(Explanation.JOINED_AGAIN.of()));
       }
       case Outcome.Info unknown -> result.complete(unknown); // the node itself asks to be added
       case Outcome.Fail fail -> {
@@ -80,7 +80,8 @@ final class Rejoining {
             fail.reason() == FailReason.NO_LEADER || fail.reason() == FailReason.WRONG_STATE;
         if (triesLeft <= 0 || !passing) {
           result.complete(
-              new Outcome.Fail(fail.reason(), Explanation.ADDED_LATER.with(fail.detail(), node)));
+              new Outcome.Fail(
+                  fail.reason(), Explanation.ADDED_LATER.of(fail.explanation(), node)));
         }
         later.run(passing ? PAUSE_MS : LONG_PAUSE_MS, () -> attempt(Math.max(1, triesLeft)));
       }

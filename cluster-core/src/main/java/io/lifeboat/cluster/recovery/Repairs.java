@@ -23,6 +23,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -85,7 +86,7 @@ public final class Repairs {
       NodeSlot slot,
       RepairKind kind,
       RepairPhase phase,
-      String detail,
+      Phrase detail,
       CommandId id,
       @Nullable Long found) {
     context.observed(new Fact.RepairChanged(slot.node, kind, phase, detail, found), id);
@@ -110,7 +111,7 @@ public final class Repairs {
             context.run(
                 () -> {
                   Outcome end =
-                      error == null ? outcome : new Outcome.Info(Outcomes.messageOf(error));
+                      error == null ? outcome : new Outcome.Info(Outcomes.reasonOf(error));
                   underWay = null;
                   boolean done = end instanceof Outcome.Ok;
                   if (done) {
@@ -120,7 +121,7 @@ public final class Repairs {
                       slot,
                       kind,
                       done ? RepairPhase.COMPLETED : RepairPhase.FAILED,
-                      end.detail(),
+                      end.explanation(),
                       id,
                       found);
                   result.complete(end);
@@ -139,8 +140,11 @@ public final class Repairs {
     }
     Long found = foundMicros(slot.node);
     underWay = slot.node;
-    String why =
-        scans.damage(slot.node).map(damage -> ScanFindings.reason(damage.scan())).orElse("");
+    Phrase why =
+        scans
+            .damage(slot.node)
+            .map(damage -> ScanFindings.reason(damage.scan()))
+            .orElse(Phrase.EMPTY);
     tell(slot, RepairKind.REBUILD, RepairPhase.STARTED, why, id, found);
     CompletableFuture<Outcome> rebuilt =
         context.engine.has(Engine.Capability.STATE_COPY)
@@ -180,7 +184,7 @@ public final class Repairs {
               .whenComplete(
                   (outcome, error) -> {
                     if (outcome instanceof Outcome.Fail) {
-                      String joined = Explanation.JOINED_AGAIN.with();
+                      Phrase joined = Explanation.JOINED_AGAIN.of();
                       rejoining
                           .joined()
                           .thenRun(
@@ -212,7 +216,7 @@ public final class Repairs {
     }
     Long found = foundMicros(slot.node);
     underWay = slot.node;
-    tell(slot, RepairKind.RECORDS, RepairPhase.STARTED, "", id, found);
+    tell(slot, RepairKind.RECORDS, RepairPhase.STARTED, Phrase.EMPTY, id, found);
     return during(id, slot, RepairKind.RECORDS, writeRecords(id, slot), found);
   }
 
@@ -233,15 +237,15 @@ public final class Repairs {
                 scan.verdict() == ScanVerdict.DAMAGED
                     ? scrubbing.on(() -> written(slot, scan, peers, members))
                     : CompletableFuture.completedFuture(
-                        new RecordRepairs.Result(0, null, Explanation.NO_DAMAGE.with())))
+                        new RecordRepairs.Result(0, null, Explanation.NO_DAMAGE.of())))
         .thenCompose(
             written -> {
-              String refused = written.refused();
+              Phrase refused = written.refused();
               if (refused != null) {
                 return CompletableFuture.completedFuture(
                     (Outcome)
                         new Outcome.Fail(
-                            FailReason.UNSAFE, Explanation.REBUILD_INSTEAD.with(refused)));
+                            FailReason.UNSAFE, Explanation.REBUILD_INSTEAD.of(refused)));
               }
               context.effects.note(id, Explanation.DID_WRITE_RECORDS, slot.node);
               return onConductor(() -> scrubbing.scan(slot, ScanOccasion.ON_DEMAND, id))
@@ -275,7 +279,7 @@ public final class Repairs {
       CommandId id, NodeSlot slot, ScanResult scan, RecordRepairs.Result written) {
     if (scan.verdict() == ScanVerdict.DAMAGED) {
       return new Outcome.Fail(
-          FailReason.ENGINE, Explanation.STILL_DAMAGED.with(ScanFindings.reason(scan)));
+          FailReason.ENGINE, Explanation.STILL_DAMAGED.of(ScanFindings.reason(scan)));
     }
     if (slot.status == NodeStatus.QUARANTINED) {
       slot.status = NodeStatus.STOPPED;
@@ -283,8 +287,8 @@ public final class Repairs {
     }
     return new Outcome.Ok(
         written.repaired() == 0
-            ? Explanation.NO_LONGER_DAMAGED.with()
-            : Explanation.RECORDS_REPAIRED.with(written.repaired(), written.detail()));
+            ? Explanation.NO_LONGER_DAMAGED.of()
+            : Explanation.RECORDS_REPAIRED.of(written.repaired(), written.detail()));
   }
 
   // Automatic repairs
@@ -433,11 +437,11 @@ public final class Repairs {
    * Quarantines a node that ran with damaged files, and repairs it. It stays stopped until then.
    */
   private CompletableFuture<Outcome> takenOut(CommandId id, NodeSlot slot) {
-    String reason =
+    Phrase reason =
         scans
             .damage(slot.node)
             .map(damage -> ScanFindings.reason(damage.scan()))
-            .orElseGet(Explanation.FILES_DAMAGED::with);
+            .orElseGet(Explanation.FILES_DAMAGED::of);
     slot.status = NodeStatus.QUARANTINED;
     context.observed(new Fact.NodeQuarantined(slot.node, reason), id);
     return recordsOrRebuild(id, slot);

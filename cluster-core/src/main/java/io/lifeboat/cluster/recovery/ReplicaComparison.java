@@ -15,6 +15,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -136,7 +137,7 @@ public final class ReplicaComparison {
                         result.complete(
                             error == null
                                 ? tell(judged, cause)
-                                : new Outcome.Info(Outcomes.messageOf(error)))));
+                                : new Outcome.Info(Outcomes.reasonOf(error)))));
     return result;
   }
 
@@ -198,7 +199,7 @@ public final class ReplicaComparison {
             all.nodes().size() < context.members().size()
                 ? Explanation.SAME_STATE_OTHERS_UNKNOWN
                 : Explanation.SAME_STATE;
-        yield new Outcome.Ok(withDamage(same.with(index, sorted(all.nodes())), marked));
+        yield new Outcome.Ok(withDamage(same.of(index, sorted(all.nodes())), marked));
       }
       case DIFFER -> {
         tellDifference(judged, cause);
@@ -206,8 +207,8 @@ public final class ReplicaComparison {
         yield new Outcome.Ok(
             withDamage(
                 suspects.isEmpty()
-                    ? Explanation.REPLICAS_DIFFER.with(index)
-                    : Explanation.DIFFERS_FROM_MAJORITY.with(index, sorted(suspects)),
+                    ? Explanation.REPLICAS_DIFFER.of(index)
+                    : Explanation.DIFFERS_FROM_MAJORITY.of(index, sorted(suspects)),
                 marked));
       }
     };
@@ -253,25 +254,25 @@ public final class ReplicaComparison {
       return Outcomes.of(marked.answer());
     }
     if (marked.replicas().isEmpty()) {
-      return new Outcome.Info(Explanation.NO_REPLICA_AT_MARK.with());
+      return new Outcome.Info(Explanation.NO_REPLICA_AT_MARK.of());
     }
     return marked.absent().isEmpty()
-        ? new Outcome.Fail(FailReason.NOTHING_TO_DO, Explanation.ONE_REPLICA_RUNNING.with())
-        : new Outcome.Info(Explanation.ONLY_SOME_AT_MARK.with(sorted(marked.replicas().keySet())));
+        ? new Outcome.Fail(FailReason.NOTHING_TO_DO, Explanation.ONE_REPLICA_RUNNING.of())
+        : new Outcome.Info(Explanation.ONLY_SOME_AT_MARK.of(sorted(marked.replicas().keySet())));
   }
 
   /**
    * If a replica's own digest was wrong, its memory was changed by something other than log
    * entries.
    */
-  private static String withDamage(String compared, DigestBarrier.Marked marked) {
+  private static Phrase withDamage(Phrase compared, DigestBarrier.Marked marked) {
     List<NodeId> nodes =
         marked.replicas().entrySet().stream()
             .filter(each -> each.getValue().digestError() != 0)
             .map(Map.Entry::getKey)
             .sorted()
             .toList();
-    return nodes.isEmpty() ? compared : Explanation.MEMORY_CHANGED.with(compared, nodes);
+    return nodes.isEmpty() ? compared : Explanation.MEMORY_CHANGED.of(compared, nodes);
   }
 
   private static List<NodeId> sorted(Collection<NodeId> nodes) {

@@ -12,6 +12,8 @@ import io.lifeboat.cluster.keyvalue.RestoreAnswer;
 import io.lifeboat.cluster.keyvalue.RestoreAnswer.Status;
 import io.lifeboat.cluster.keyvalue.RestoreStep;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,11 +85,11 @@ final class Restoration {
       long id, BackupFolder backup, List<KeyValueEntry> entries, Consumer<Fact> restored) {}
 
   /** Thrown when the restore ends before its state could replace the current one. */
-  private static final class RefusedException extends IOException {
+  private static final class RefusedException extends ExplainedIOException {
     private static final long serialVersionUID = 1L;
     private final FailReason reason;
 
-    RefusedException(FailReason reason, String why) {
+    RefusedException(FailReason reason, Phrase why) {
       super(why);
       this.reason = reason;
     }
@@ -112,8 +114,7 @@ final class Restoration {
       }
       RestoreAnswer begun = ask(new RestoreStep.Begin());
       if (safety == null && begun.keys() > 0) {
-        throw new RefusedException(
-            FailReason.WRONG_STATE, Explanation.NOT_EMPTY.with(begun.keys()));
+        throw new RefusedException(FailReason.WRONG_STATE, Explanation.NOT_EMPTY.of(begun.keys()));
       }
       Attempt attempt = new Attempt(begun.index(), backup, entries, restored);
       stage(attempt);
@@ -121,7 +122,7 @@ final class Restoration {
           ? commit(attempt, attempt.id, () -> {}).orElseThrow(Restoration::stateChanged)
           : replace(attempt, safety);
     } catch (RefusedException e) {
-      return new Outcome.Fail(e.reason, Outcomes.messageOf(e));
+      return new Outcome.Fail(e.reason, Outcomes.reasonOf(e));
     }
   }
 
@@ -144,14 +145,12 @@ final class Restoration {
     try {
       int underWay = clients.hold();
       if (underWay > 0) {
-        throw new RefusedException(
-            FailReason.WRONG_STATE, Explanation.LOAD_UNDER_WAY.with(underWay));
+        throw new RefusedException(FailReason.WRONG_STATE, Explanation.LOAD_UNDER_WAY.of(underWay));
       }
       for (int i = 0; i < COMMITS; i++) {
         OptionalLong saved = safety.write();
         if (saved.isEmpty()) {
-          throw new RefusedException(
-              FailReason.WRONG_STATE, Explanation.STATE_NOT_BACKED_UP.with());
+          throw new RefusedException(FailReason.WRONG_STATE, Explanation.STATE_NOT_BACKED_UP.of());
         }
         Optional<Outcome> outcome = commit(attempt, saved.getAsLong(), safety::keep);
         if (outcome.isPresent()) {
@@ -183,7 +182,7 @@ final class Restoration {
       history.accept(unknown);
       unlessRefused.run();
       unsettled = attempt;
-      return Optional.of(new Outcome.Info(Explanation.RESTORE_NOT_KNOWN.with(unknown.why())));
+      return Optional.of(new Outcome.Info(Explanation.RESTORE_NOT_KNOWN.of(unknown.why())));
     }
     if (result instanceof OperationResult.Ok ok && answerOf(ok).status() == Status.RESTORED) {
       history.accept(new OperationResult.Ok(null, ok.leader(), ok.term()));
@@ -192,7 +191,7 @@ final class Restoration {
       settle(attempt, answer);
       return Optional.of(
           new Outcome.Ok(
-              Explanation.RESTORED.with(
+              Explanation.RESTORED.of(
                   attempt.entries.size(), answer.index(), attempt.backup.root())));
     }
     // The history leaves out every write that was refused, whatever the reason.
@@ -262,7 +261,7 @@ final class Restoration {
     Outcome outcome = Outcomes.of(result);
     throw new RefusedException(
         outcome instanceof Outcome.Fail fail ? fail.reason() : FailReason.ENGINE,
-        Explanation.AFTER_TRIES.with(outcome.detail(), TRIES));
+        Explanation.AFTER_TRIES.of(outcome.explanation(), TRIES));
   }
 
   private static RestoreAnswer answerOf(OperationResult.Ok ok) {
@@ -270,10 +269,10 @@ final class Restoration {
   }
 
   private static RefusedException stateChanged() {
-    return new RefusedException(FailReason.WRONG_STATE, Explanation.WRITTEN_DURING_RESTORE.with());
+    return new RefusedException(FailReason.WRONG_STATE, Explanation.WRITTEN_DURING_RESTORE.of());
   }
 
   private static RefusedException dropped() {
-    return new RefusedException(FailReason.ENGINE, Explanation.RESTORE_DROPPED.with());
+    return new RefusedException(FailReason.ENGINE, Explanation.RESTORE_DROPPED.of());
   }
 }

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeSlot;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,7 @@ record StateCopyRebuild(
         .thenRun(() -> context.effects.note(id, Explanation.DID_REPLACE_FILE, slot.node))
         .thenComposeAsync(copied -> processes.restart(id, slot, 0), context::run)
         .thenComposeAsync(
-            started -> awaitVote(slot, started, Explanation.STATE_COPIED.with(donor.get())),
+            started -> awaitVote(slot, started, Explanation.STATE_COPIED.of(donor.get())),
             context::run);
   }
 
@@ -110,8 +111,7 @@ record StateCopyRebuild(
     long voters = others(slot).filter(StateCopyRebuild::votes).count();
     if (voters < needed) {
       return Optional.of(
-          new Outcome.Fail(
-              FailReason.UNSAFE, Explanation.PAXOS_TOO_FEW_VOTERS.with(needed, voters)));
+          new Outcome.Fail(FailReason.UNSAFE, Explanation.PAXOS_TOO_FEW_VOTERS.of(needed, voters)));
     }
     List<NodeId> silent =
         others(slot)
@@ -123,7 +123,7 @@ record StateCopyRebuild(
         ? Optional.empty()
         : Optional.of(
             new Outcome.Fail(
-                FailReason.UNSAFE, Explanation.PAXOS_MEMBERS_SILENT.with(slot.node, silent)));
+                FailReason.UNSAFE, Explanation.PAXOS_MEMBERS_SILENT.of(slot.node, silent)));
   }
 
   private static boolean hasNoProcess(NodeSlot slot) {
@@ -147,12 +147,12 @@ record StateCopyRebuild(
               }
             })
         .thenComposeAsync(
-            started -> awaitVote(slot, started, Explanation.PAXOS_REJOINED.with()), context::run);
+            started -> awaitVote(slot, started, Explanation.PAXOS_REJOINED.of()), context::run);
   }
 
   // Until it votes
 
-  private CompletableFuture<Outcome> awaitVote(NodeSlot slot, Outcome started, String detail) {
+  private CompletableFuture<Outcome> awaitVote(NodeSlot slot, Outcome started, Phrase detail) {
     if (!(started instanceof Outcome.Ok)) {
       return CompletableFuture.completedFuture(started);
     }
@@ -164,11 +164,11 @@ record StateCopyRebuild(
 
   /** The node goes on by itself when the command has stopped waiting, also after a restart. */
   private void look(
-      NodeSlot slot, int looksLeft, String detail, CompletableFuture<Outcome> result) {
+      NodeSlot slot, int looksLeft, Phrase detail, CompletableFuture<Outcome> result) {
     if (votes(slot)) {
       result.complete(new Outcome.Ok(detail));
     } else if (looksLeft == 0 || slot.life == null) {
-      result.complete(new Outcome.Info(Explanation.PAXOS_NOT_VOTING_YET.with(slot.node)));
+      result.complete(new Outcome.Info(Explanation.PAXOS_NOT_VOTING_YET.of(slot.node)));
     } else {
       context.later(LOOK_MS, () -> look(slot, looksLeft - 1, detail, result));
     }

@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.security.AuditFile;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -78,7 +79,7 @@ final class CommandAudit {
           } catch (IOException e) {
             result.complete(
                 new Outcome.Fail(
-                    FailReason.UNSAFE, Explanation.AUDIT_FAILED.with(Outcomes.messageOf(e))));
+                    FailReason.UNSAFE, Explanation.AUDIT_FAILED.of(Outcomes.reasonOf(e))));
             return;
           }
           execution
@@ -162,7 +163,8 @@ final class CommandAudit {
           new AuditFile(
               Optional.ofNullable(access.auditFolder())
                   .or(() -> dataRoot.get().map(root -> root.resolve("audit")))
-                  .orElseThrow(() -> new IOException(Explanation.CLUSTER_NOT_RUNNING.with())));
+                  .orElseThrow(
+                      () -> new ExplainedIOException(Explanation.CLUSTER_NOT_RUNNING.of())));
     }
     file.append(event, fields);
   }

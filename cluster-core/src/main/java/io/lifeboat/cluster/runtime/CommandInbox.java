@@ -66,7 +66,7 @@ final class CommandInbox {
           });
     } catch (RejectedExecutionException e) {
       free.release();
-      open.end(id, new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.with()));
+      open.end(id, new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.of()));
     }
     return result;
   }
@@ -81,11 +81,11 @@ final class CommandInbox {
       return handlers.handle(id, command);
     } catch (NoSuchNodeException e) {
       return CompletableFuture.completedFuture(
-          new Outcome.Fail(FailReason.NO_SUCH_NODE, Outcomes.messageOf(e)));
+          new Outcome.Fail(FailReason.NO_SUCH_NODE, Outcomes.reasonOf(e)));
     } catch (RuntimeException | LinkageError | AssertionError e) {
       LOG.error("The command {} {} failed", id, command, e);
       return CompletableFuture.completedFuture(
-          new Outcome.Info(Explanation.COMMAND_INTERRUPTED.with(e)));
+          new Outcome.Info(Explanation.COMMAND_INTERRUPTED.of(e)));
     }
   }
 

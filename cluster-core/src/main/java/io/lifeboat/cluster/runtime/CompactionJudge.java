@@ -32,12 +32,12 @@ final class CompactionJudge {
   /** Only damaged memory is certain to end a compaction before its first change. */
   static Outcome unanswered(Throwable error, long timeoutMs) {
     if (Outcomes.unwrapped(error) instanceof ChangedInMemoryException) {
-      return new Outcome.Fail(FailReason.ENGINE, Outcomes.messageOf(error));
+      return new Outcome.Fail(FailReason.ENGINE, Outcomes.reasonOf(error));
     }
     return new Outcome.Info(
         Outcomes.isTimeout(error)
-            ? Explanation.NO_ANSWER_IN_SECONDS.with(timeoutMs / 1_000)
-            : Explanation.INTERRUPTED.with(Outcomes.messageOf(error)));
+            ? Explanation.NO_ANSWER_IN_SECONDS.of(timeoutMs / 1_000)
+            : Explanation.INTERRUPTED.of(Outcomes.reasonOf(error)));
   }
 
   /**
@@ -47,7 +47,7 @@ final class CompactionJudge {
   Outcome judge(CommandId id, NodeId node, Compaction compaction) {
     if (!compaction.tried()) {
       return new Outcome.Fail(
-          FailReason.NOTHING_TO_DO, Explanation.LOG_IN_ONE_SEGMENT.with(node, config.segmentKb()));
+          FailReason.NOTHING_TO_DO, Explanation.LOG_IN_ONE_SEGMENT.of(node, config.segmentKb()));
     }
     if (config.hosting().placement() == Placement.HOSTS) {
       return compacted(id, node, compaction.firstIndex(), compaction.snapshotIndex());
@@ -55,16 +55,16 @@ final class CompactionJudge {
     try {
       LogPrefix onDisk = LogPrefix.read(data.of(node));
       if (onDisk.isMissing()) {
-        return new Outcome.Info(Explanation.LOG_WITHOUT_SNAPSHOT.with(onDisk.firstIndex(), node));
+        return new Outcome.Info(Explanation.LOG_WITHOUT_SNAPSHOT.of(onDisk.firstIndex(), node));
       }
       return compacted(id, node, onDisk.firstIndex(), onDisk.snapshotIndex());
     } catch (IOException e) {
-      return new Outcome.Info(Explanation.COMPACTED_NOT_READ.with(Outcomes.messageOf(e)));
+      return new Outcome.Info(Explanation.COMPACTED_NOT_READ.of(Outcomes.reasonOf(e)));
     }
   }
 
   private Outcome compacted(CommandId id, NodeId node, long firstIndex, long snapshotIndex) {
     facts.offer(FactRecord.CONDUCTOR, id, new Fact.LogCompacted(node, firstIndex, snapshotIndex));
-    return new Outcome.Ok(Explanation.LOG_COMPACTED.with(firstIndex, snapshotIndex));
+    return new Outcome.Ok(Explanation.LOG_COMPACTED.of(firstIndex, snapshotIndex));
   }
 }

@@ -66,7 +66,7 @@ final class LogCommands {
                     () -> {
                       if (slot.generation != generation) {
                         result.complete(
-                            new Outcome.Info(Explanation.ENDED_WHILE_COMPACTING.with(slot.node)));
+                            new Outcome.Info(Explanation.ENDED_WHILE_COMPACTING.of(slot.node)));
                         return;
                       }
                       slot.busyWith = null;

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.CommandEffects;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,14 +61,14 @@ final class OpenCommands {
                 id,
                 error == null
                     ? outcome
-                    : new Outcome.Info(Explanation.COMMAND_INTERRUPTED.with(error))));
+                    : new Outcome.Info(Explanation.COMMAND_INTERRUPTED.of(error))));
     Open waiting = open.get(id);
     if (waiting == null) {
       return;
     }
     waiting.waitsFor = CommandLimits.answeredBy(command).orElse(null);
     long limitMs = CommandLimits.limitMs(command, members);
-    giveUp(id, waiting, limitMs, Explanation.NO_ANSWER_IN_SECONDS.with(limitMs / 1_000));
+    giveUp(id, waiting, limitMs, Explanation.NO_ANSWER_IN_SECONDS.of(limitMs / 1_000));
   }
 
   /**
@@ -78,17 +79,17 @@ final class OpenCommands {
     open.forEach(
         (id, waiting) -> {
           if (node.equals(waiting.waitsFor)) {
-            giveUp(id, waiting, 0, Explanation.ENDED_WITHOUT_ANSWER.with(node));
+            giveUp(id, waiting, 0, Explanation.ENDED_WITHOUT_ANSWER.of(node));
           }
         });
   }
 
-  private void giveUp(CommandId id, Open waiting, long afterMs, String why) {
+  private void giveUp(CommandId id, Open waiting, long afterMs, Phrase why) {
     try {
       Future<?> planned = timer.after(afterMs, () -> end(id, new Outcome.Info(why)));
       waiting.result.whenComplete((outcome, error) -> planned.cancel(false));
     } catch (RejectedExecutionException closing) {
-      end(id, new Outcome.Info(Explanation.CLUSTER_CLOSED.with()));
+      end(id, new Outcome.Info(Explanation.CLUSTER_CLOSED.of()));
     }
   }
 
@@ -102,6 +103,6 @@ final class OpenCommands {
 
   /** Ends all commands as not known, because the cluster is closed. */
   void close() {
-    open.keySet().forEach(id -> end(id, new Outcome.Info(Explanation.CLUSTER_CLOSED.with())));
+    open.keySet().forEach(id -> end(id, new Outcome.Info(Explanation.CLUSTER_CLOSED.of())));
   }
 }

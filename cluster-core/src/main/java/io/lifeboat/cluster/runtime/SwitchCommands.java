@@ -55,7 +55,7 @@ final class SwitchCommands {
           security.enable(level.isSecure());
         } catch (IOException e) {
           yield CompletableFuture.completedFuture(
-              new Outcome.Fail(FailReason.UNSAFE, Outcomes.messageOf(e)));
+              new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(e)));
         }
         try {
           context.data.noteTolerance(level);

@@ -15,6 +15,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -365,7 +366,7 @@ final class ScenarioRun {
       run.answered(
           recovery.verdict() == Verdict.HOLDS
               ? Outcome.Ok.PLAIN
-              : new Outcome.Fail(FailReason.WRONG_STATE, words));
+              : new Outcome.Fail(FailReason.WRONG_STATE, Phrase.verbatim(words)));
     }
     if (!recovery.explained() && run.step().expect() != Step.Expectation.FAIL) {
       recoveries.add(recovery);

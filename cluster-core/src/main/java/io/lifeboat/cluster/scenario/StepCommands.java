@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -142,8 +143,7 @@ final class StepCommands {
         .outcome()
         .whenComplete(
             (outcome, error) -> {
-              then.accept(
-                  error == null ? outcome : new Outcome.Info(String.valueOf(error.getMessage())));
+              then.accept(error == null ? outcome : new Outcome.Info(Phrase.of(error)));
               unanswered.decrementAndGet();
               state.signal();
             });

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +56,7 @@ final class StepRun {
   /** The step had nothing to do, such as starting the killed nodes when there are none. */
   synchronized void idle(String why) {
     asked = 1;
-    outcomes.add(new Outcome.Fail(FailReason.NOTHING_TO_DO, why));
+    outcomes.add(new Outcome.Fail(FailReason.NOTHING_TO_DO, Phrase.verbatim(why)));
   }
 
   /** The step found no node. That is a failure if it should succeed, and no result otherwise. */
@@ -71,7 +72,7 @@ final class StepRun {
   synchronized void leftOut(String why) {
     asked = 1;
     leftOut = true;
-    outcomes.add(new Outcome.Info(why));
+    outcomes.add(new Outcome.Info(Phrase.verbatim(why)));
   }
 
   /** Whether a command of the step has no outcome yet. */
@@ -91,9 +92,9 @@ final class StepRun {
   synchronized StepReport report() {
     List<Outcome> all = new ArrayList<>(outcomes);
     if (asked == 0) {
-      all.add(new Outcome.Info(Explanation.RUN_ENDED_BEFORE.with()));
+      all.add(new Outcome.Info(Explanation.RUN_ENDED_BEFORE.of()));
     } else if (all.size() < asked) {
-      all.add(new Outcome.Info(Explanation.NO_ANSWER_BY_END.with()));
+      all.add(new Outcome.Info(Explanation.NO_ANSWER_BY_END.of()));
     }
     boolean anyFail = all.stream().anyMatch(Outcome.Fail.class::isInstance);
     boolean anyInfo = all.stream().anyMatch(Outcome.Info.class::isInstance);

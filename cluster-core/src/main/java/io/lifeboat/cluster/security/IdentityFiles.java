@@ -2,6 +2,7 @@ package io.lifeboat.cluster.security;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.cluster.text.TextTooLongException;
@@ -53,7 +54,7 @@ public record IdentityFiles(Path folder) {
       var _ = identity.privateKey();
       return identity;
     } catch (IllegalArgumentException | NotTextException | TextTooLongException e) {
-      throw new IOException(Explanation.KEY_FILE_DAMAGED.with(file), e);
+      throw new ExplainedIOException(Explanation.KEY_FILE_DAMAGED.of(file), e);
     }
   }
 

@@ -66,6 +66,8 @@ public record Phrase(Template template, List<Object> arguments) {
       values[index] =
           switch (arguments[index]) {
             case Number number when type.equals("#") -> number.longValue();
+            case Object other when type.equals("#") ->
+                throw new IllegalArgumentException(template + " needs a number, not " + other);
             case Collection<?> items when type.equals("*") ->
                 items.stream().map(Phrase::toArgument).toList();
             case Object single when type.equals("*") -> List.of(toArgument(single));

@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import io.lifeboat.cluster.architecture.canary.checker.Ping;
 import io.lifeboat.cluster.architecture.canary.detection.OpensAWindow;
+import io.lifeboat.cluster.architecture.canary.detection.PassesASentence;
 import io.lifeboat.cluster.architecture.canary.detection.ReachesIntoTheEngine;
 import io.lifeboat.cluster.architecture.canary.engine.paxos.ImportsAnotherEngine;
 import io.lifeboat.cluster.architecture.canary.fact.FactThatKnowsARoom;
@@ -59,6 +60,10 @@ final class ClusterArchitectureTest {
                 "port and values know no room",
                 ClusterRules::valuesKnowNoRoom,
                 Set.of(FactThatKnowsARoom.class)),
+            new Guarded(
+                "sentences are not parsed",
+                ClusterRules::sentencesAreNotParsed,
+                Set.of(PassesASentence.class)),
             new Guarded(
                 "no cycles of packages", ClusterRules::noCycles, Set.of(Ping.class, Pong.class)))
         .flatMap(

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.gateway;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.model.NodeId;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class AskedSessions implements Gateway.Sessions {
   static final NodeId N1 = NodeId.of(1);
   static final OperationResult OK = new OperationResult.Ok(null, N1, 1);
-  static final OperationResult NOT_KNOWN = new OperationResult.NotKnown("no answer in time");
+  static final OperationResult NOT_KNOWN = new OperationResult.NotKnown(Explanation.NO_ANSWER.of());
   static final OperationResult NO_LEADER = fail(OperationResult.Reason.NO_LEADER);
 
   final List<Operation> sent = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.degradation.Decisions;
 import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.engine.Operation;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.Test;
 
 class GatewayTest {
   private static final NodeId N1 = NodeId.of(1);
-  private static final OperationResult NOT_KNOWN = new OperationResult.NotKnown("no answer");
+  private static final OperationResult NOT_KNOWN =
+      new OperationResult.NotKnown(Explanation.NO_ANSWER.of());
 
   private final Deque<CompletableFuture<OperationResult>> underWay = new ArrayDeque<>();
   private final Sink facts = new Sink();

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.history;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -14,6 +15,7 @@ import io.lifeboat.cluster.model.RequestMix;
 import io.lifeboat.cluster.model.SlotRow;
 import io.lifeboat.cluster.model.SlotState;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -109,6 +111,11 @@ final class RandomFacts {
     }
     if (wanted == String.class) {
       return text();
+    }
+    if (wanted == Phrase.class) {
+      return random.nextBoolean()
+          ? Phrase.verbatim(text())
+          : Explanation.NOT_STARTED.of(text(), text());
     }
     if (wanted.isEnum()) {
       return wanted.getEnumConstants()[random.nextInt(wanted.getEnumConstants().length)];

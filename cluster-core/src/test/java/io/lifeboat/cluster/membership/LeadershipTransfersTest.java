@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,7 +43,8 @@ class LeadershipTransfersTest {
         LeadershipTransfers.takeOver(
             () ->
                 CompletableFuture.failedFuture(
-                    new BehindLeaderException("attempt " + asked.incrementAndGet())),
+                    new BehindLeaderException(
+                        Phrase.verbatim("attempt " + asked.incrementAndGet()))),
             () -> asked.get() < 2,
             System.nanoTime() + TimeUnit.HOURS.toNanos(1));
     assertThat(result).isCompletedExceptionally();

@@ -15,6 +15,7 @@ import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +75,7 @@ class FaultLifecycleTest {
     }
 
     @Override
-    public @Nullable String evidence(ActiveFault fault, List<LinkCount> counted) {
+    public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       return null;
     }
   }
@@ -88,7 +89,7 @@ class FaultLifecycleTest {
     Undone injection = new Undone();
     ActiveFault fault = faults.open(FaultKind.SPLIT_VOTE, List.of(), C1, 0, injection);
     faults.runs(fault);
-    faults.undoFailed(fault.id(), "the leader did not step down", C1);
+    faults.undoFailed(fault.id(), Phrase.verbatim("the leader did not step down"), C1);
     assertThat(phases())
         .containsExactly(FaultPhase.INJECTING, FaultPhase.RUNNING, FaultPhase.REVERTING);
 
@@ -103,7 +104,7 @@ class FaultLifecycleTest {
                 FaultPhase.FAILED,
                 null,
                 "the leader did not step down"));
-    faults.undoFailed(fault.id(), "again", C1);
+    faults.undoFailed(fault.id(), Phrase.verbatim("again"), C1);
     assertThat(phases()).hasSize(4);
   }
 }

@@ -50,7 +50,7 @@ class LinkMatrixTest {
     matrix.at(N1, N2).countCut();
 
     assertThat(matrix.rule("f1").orElseThrow().deeds().lost()).isEqualTo(1);
-    assertThat(matrix.rule("f2").orElseThrow().deeds().words()).isEqualTo("1 message lost");
+    assertThat(matrix.rule("f2").orElseThrow().deeds().toPhrase()).hasToString("messages: 1 lost");
     assertThat(matrix.rule("f3").orElseThrow().deeds().any()).isFalse();
   }
 

@@ -51,7 +51,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class RestorationTest {
   private static final NodeId N1 = NodeId.of(1);
-  private static final OperationResult SILENCE = new OperationResult.NotKnown("no answer in time");
+  private static final OperationResult SILENCE =
+      new OperationResult.NotKnown(Explanation.NO_ANSWER.of());
   private static final OperationResult NO_LEADER =
       new OperationResult.Fail(OperationResult.Reason.NO_LEADER);
   private static final String LONG = "x".repeat(RestoreChunks.BYTES);

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class OperationRecorderTest {
   private static final NodeId N1 = NodeId.of(1);
-  private static final OperationResult SILENCE = new OperationResult.NotKnown("no answer in time");
+  private static final OperationResult SILENCE =
+      new OperationResult.NotKnown(Explanation.NO_ANSWER.of());
 
   private long now;
   private final OperationRecorder recorder = new OperationRecorder(() -> ++now, "run/", true);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.checker.ReadAudit;
 import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.keyvalue.Versioned;
@@ -34,7 +35,7 @@ class WriteLedgerTest {
   @Test
   void indeterminateWriteMayOrMayNotApply() {
     acknowledge("a", 2);
-    ledger.note("a", "v", new OperationResult.NotKnown("no answer in time"));
+    ledger.note("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     assertThat(audit("a", 2).lost() + audit("a", 2).doubled()).isZero();
     assertThat(audit("a", 3).lost() + audit("a", 3).doubled()).isZero();
     assertThat(audit("a", 4).doubled()).isEqualTo(1);
@@ -74,7 +75,7 @@ class WriteLedgerTest {
 
   @Test
   void countsRollbackOfObservedRevisionAsLost() {
-    ledger.note("a", "v", new OperationResult.NotKnown("no answer in time"));
+    ledger.note("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     acknowledgeAtRevision("a", 2);
     assertThat(audit("a", 1).lost()).isEqualTo(1);
   }
@@ -82,7 +83,7 @@ class WriteLedgerTest {
   @Test
   void indeterminateWriteDoesNotMaskLostWrite() {
     acknowledge("a", 3);
-    ledger.note("a", "v", new OperationResult.NotKnown("no answer in time"));
+    ledger.note("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     Versioned another = new Versioned("other", 99, 3);
     WriteAudit audit = ledger.audit(Map.of("a", new ReadBack.Found(another)));
     assertThat(audit.lost()).as("the write of revision 3 is another one now").isEqualTo(1);
@@ -92,7 +93,7 @@ class WriteLedgerTest {
   void revisionAcknowledgedTwiceCountsFirstWriteAsLost() {
     acknowledge("a", 3);
     acknowledgeAtRevision("a", 3);
-    ledger.note("a", "v", new OperationResult.NotKnown("no answer in time"));
+    ledger.note("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     assertThat(audit("a", 4).lost()).isEqualTo(1);
   }
 
@@ -124,7 +125,7 @@ class WriteLedgerTest {
   @Test
   void countsValueUnexplainedByIndeterminateWritesAsLost() {
     acknowledge("a", 1);
-    ledger.note("a", "perhaps", new OperationResult.NotKnown("no answer in time"));
+    ledger.note("a", "perhaps", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     assertThat(lost(new Versioned("perhaps", 2, 2))).isZero();
     assertThat(lost(new Versioned("never", 2, 2))).isEqualTo(1);
   }
@@ -177,7 +178,7 @@ class WriteLedgerTest {
     acknowledge("a", 1);
     ledger.noteRead(floor, new OperationResult.Ok(null, NodeId.of(1), 1));
     ledger.noteRead(floor, new OperationResult.Stale(null, NodeId.of(1)));
-    ledger.noteRead(1, new OperationResult.NotKnown("no answer in time"));
+    ledger.noteRead(1, new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     ledger.noteRead(1, new OperationResult.Fail(OperationResult.Reason.NO_LEADER));
     assertThat(ledger.reads()).isEqualTo(new ReadAudit(1, 0, 1, 0));
   }

@@ -14,8 +14,8 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.CommandMsg;
-import io.lifeboat.console.application.text.ExplanationKey;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +52,7 @@ final class CommandCheck {
         NotOffered.by(state.run().algorithm(), state.run().surroundings().placement(), command);
     if (missing.isPresent()) {
       return refused(
-          FailReason.WRONG_STATE, FactsMsg.CANNOT_NOT_OFFERED, new ExplanationKey(missing.get()));
+          FailReason.WRONG_STATE, FactsMsg.CANNOT_NOT_OFFERED, new Phrases.Key(missing.get()));
     }
     return switch (command) {
       case OperatorCommand c -> operator(c, state);
@@ -184,7 +184,7 @@ final class CommandCheck {
         : refused(
             FailReason.WRONG_STATE,
             FactsMsg.CANNOT_NOT_OFFERED,
-            new ExplanationKey(Explanation.NEEDS_SECURITY));
+            new Phrases.Key(Explanation.NEEDS_SECURITY));
   }
 
   static Availability changes(boolean differs) {

@@ -9,12 +9,13 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.text.ExplanationKey;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class CommandService {
                         Availability.refused(
                             FailReason.NOT_ALLOWED,
                             FactsMsg.CANNOT_NOT_OFFERED,
-                            new ExplanationKey(why)))
+                            new Phrases.Key(why)))
                 .orElse(Availability.ALLOWED));
   }
 
@@ -141,7 +142,8 @@ public final class CommandService {
     String why = english.format(refusal.text());
     log.info("{} is turned away: {} ({}: {})", id, command, refusal.reason(), why);
     return new Submission(
-        id, CompletableFuture.completedStage(new Outcome.Fail(refusal.reason(), why)));
+        id,
+        CompletableFuture.completedStage(new Outcome.Fail(refusal.reason(), Phrase.verbatim(why))));
   }
 
   public AccessRole role() {

@@ -15,8 +15,8 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.DetectionMsg;
-import io.lifeboat.console.application.text.ExplanationKey;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Phrases;
 
 /** Checks for damage, scans, repairs and restores. */
 final class RecoveryChecks {
@@ -49,7 +49,7 @@ final class RecoveryChecks {
   private static Availability rebuildWithPaxos(NodeView node, ConsoleState state) {
     if (node.status() == NodeStatus.STARTING || node.status() == NodeStatus.FROZEN) {
       return refused(
-          FailReason.WRONG_STATE, new ExplanationKey(Explanation.PAXOS_NOT_READY), node.node());
+          FailReason.WRONG_STATE, new Phrases.Key(Explanation.PAXOS_NOT_READY), node.node());
     }
     if (votes(node)) {
       return ALLOWED;
@@ -59,10 +59,7 @@ final class RecoveryChecks {
     return voters >= needed
         ? ALLOWED
         : refused(
-            FailReason.UNSAFE,
-            new ExplanationKey(Explanation.PAXOS_TOO_FEW_VOTERS),
-            needed,
-            voters);
+            FailReason.UNSAFE, new Phrases.Key(Explanation.PAXOS_TOO_FEW_VOTERS), needed, voters);
   }
 
   private static boolean votes(NodeView node) {

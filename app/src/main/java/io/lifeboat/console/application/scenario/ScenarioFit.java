@@ -5,8 +5,8 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.Step;
-import io.lifeboat.console.application.text.ExplanationKey;
 import io.lifeboat.console.application.text.PaxosMsg;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +27,7 @@ public final class ScenarioFit {
       Optional<Explanation> missing = step.notOfferedBy(algorithm, placement);
       if (missing.isPresent()) {
         return Optional.of(
-            Text.of(
-                PaxosMsg.STEP_NOT_OFFERED, i + 1, step.word(), new ExplanationKey(missing.get())));
+            Text.of(PaxosMsg.STEP_NOT_OFFERED, i + 1, step.word(), new Phrases.Key(missing.get())));
       }
     }
     return Optional.empty();

@@ -4,9 +4,9 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.narration.Explanations;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.IconButtons;
@@ -94,9 +94,11 @@ public final class FooterView extends HBox {
           Text.of(
               UiMsg.COMMAND_FAILED,
               name,
-              fail.detail().isBlank() ? Wording.of(fail.reason()) : Explanations.of(fail.detail()));
+              fail.detail().isBlank()
+                  ? Wording.of(fail.reason())
+                  : Phrases.toText(fail.explanation()));
       case Outcome.Info info when Outcome.isPartlyDone(info) ->
-          Text.of(UiMsg.COMMAND_PARTLY_DONE, name, Explanations.of(info.detail()));
+          Text.of(UiMsg.COMMAND_PARTLY_DONE, name, Phrases.toText(info.explanation()));
       case Outcome.Info info -> Text.of(UiMsg.COMMAND_NOT_KNOWN, name);
     };
   }

@@ -6,7 +6,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeLog;
-import io.lifeboat.console.application.state.narration.Explanations;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.LogMsg;
 import java.util.Optional;
@@ -52,9 +52,10 @@ final class LogInquiry {
     return switch (outcome) {
       case null -> Text.of(LogMsg.ENTRY_ASKED, node);
       case Outcome.Ok _ -> Text.of(LogMsg.ENTRY_NOT_IN_ANSWER, node);
-      case Outcome.Fail fail -> Text.of(LogMsg.ENTRY_REFUSED, node, Explanations.of(fail.detail()));
+      case Outcome.Fail fail ->
+          Text.of(LogMsg.ENTRY_REFUSED, node, Phrases.toText(fail.explanation()));
       case Outcome.Info info ->
-          Text.of(LogMsg.ENTRY_NO_ANSWER, node, Explanations.of(info.detail()));
+          Text.of(LogMsg.ENTRY_NO_ANSWER, node, Phrases.toText(info.explanation()));
     };
   }
 

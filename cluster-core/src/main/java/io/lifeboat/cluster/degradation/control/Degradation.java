@@ -293,11 +293,11 @@ public final class Degradation implements AutoCloseable {
 
   private static @Nullable Outcome refusal(String by, String reason, @Nullable Long durationMs) {
     if (by.isBlank() || by.length() > MOST_WORDS || reason.length() > MOST_WORDS) {
-      return new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.NAME_NEEDED.with(MOST_WORDS));
+      return new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.NAME_NEEDED.of(MOST_WORDS));
     }
     return durationMs == null || (durationMs >= 1 && durationMs <= LONGEST_MS)
         ? null
-        : new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.DURATION_RANGE.with());
+        : new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.DURATION_RANGE.of());
   }
 
   private static @Nullable Long until(long now, @Nullable Long durationMs) {
@@ -365,7 +365,7 @@ public final class Degradation implements AutoCloseable {
               } else if (!context.run(() -> replicate(id, command, policy, outcome))) {
                 policy.close();
                 outcome.complete(
-                    new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.with()));
+                    new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.of()));
               }
             });
     return outcome;

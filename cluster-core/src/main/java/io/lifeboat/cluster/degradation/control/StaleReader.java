@@ -6,6 +6,7 @@ import io.lifeboat.cluster.engine.OperationResult.Reason;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.Replica;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -78,7 +79,7 @@ public final class StaleReader implements Gateway.StaleReads {
 
   private static OperationResult failed(NodeId node, Throwable error) {
     LOG.warn("Asking {} for a stale read failed", node, error);
-    return new OperationResult.NotKnown(error.toString());
+    return new OperationResult.NotKnown(Phrase.verbatim(error.toString()));
   }
 
   /** Replicas with the same index take turns. */

@@ -419,7 +419,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
             () -> {
               if (ended) {
                 answer.completeExceptionally(
-                    new RefusedByNodeException(Explanation.PROCESS_ENDED.with()));
+                    new RefusedByNodeException(Explanation.PROCESS_ENDED.of()));
                 return;
               }
               try {
@@ -574,9 +574,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
   public CompletableFuture<Void> discard() {
     cutOff();
     unfreeze();
-    watch
-        .voter()
-        .completeExceptionally(new RefusedByNodeException(Explanation.PROCESS_ENDED.with()));
+    watch.voter().completeExceptionally(new RefusedByNodeException(Explanation.PROCESS_ENDED.of()));
     // The log is closed on the Raft thread, by its last task, so that no task finds it closed.
     CompletableFuture<Void> closed =
         CompletableFuture.runAsync(this::closeEngine, context.getThreadContext());

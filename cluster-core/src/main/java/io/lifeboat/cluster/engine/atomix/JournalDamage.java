@@ -6,6 +6,7 @@ import io.lifeboat.cluster.journal.Damage;
 import io.lifeboat.cluster.journal.FileCorruptor;
 import io.lifeboat.cluster.journal.RecordPlaces;
 import io.lifeboat.cluster.model.FileDamage;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,7 +74,7 @@ final class JournalDamage {
         places.stream().filter(place -> place.bytes() == bytes).toList();
     List<RecordPlaces.Place> from = alike.isEmpty() ? places : alike;
     if (from.isEmpty()) {
-      throw new IOException(Explanation.ONLY_ONE_RECORD.with());
+      throw new ExplainedIOException(Explanation.ONLY_ONE_RECORD.of());
     }
     return from.get(new Random(seed).nextInt(from.size())).index();
   }
@@ -85,7 +86,7 @@ final class JournalDamage {
             .filter(place -> committed == 0 || place.index() <= committed)
             .toList();
     if (places.isEmpty()) {
-      throw new IOException(Explanation.NO_COMMITTED_RECORD.with());
+      throw new ExplainedIOException(Explanation.NO_COMMITTED_RECORD.of());
     }
     return places;
   }

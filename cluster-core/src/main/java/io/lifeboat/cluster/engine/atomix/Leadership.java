@@ -24,7 +24,7 @@ final class Leadership {
    */
   void stepDown() {
     if (context.getRole() != RaftServer.Role.LEADER) {
-      throw new RefusedByNodeException(Explanation.NOT_LEADER.with(self));
+      throw new RefusedByNodeException(Explanation.NOT_LEADER.of(self));
     }
     MemberId member = context.getCluster().getMember().memberId();
     long term = context.getTerm();
@@ -52,10 +52,10 @@ final class Leadership {
   void startElection() {
     switch (context.getRole()) {
       case FOLLOWER -> context.transition(RaftServer.Role.CANDIDATE);
-      case LEADER -> throw new RefusedByNodeException(Explanation.IS_LEADER.with(self));
-      case CANDIDATE -> throw new RefusedByNodeException(Explanation.IS_CANDIDATE.with(self));
+      case LEADER -> throw new RefusedByNodeException(Explanation.IS_LEADER.of(self));
+      case CANDIDATE -> throw new RefusedByNodeException(Explanation.IS_CANDIDATE.of(self));
       case PROMOTABLE, PASSIVE, INACTIVE ->
-          throw new RefusedByNodeException(Explanation.CANNOT_VOTE.with(self));
+          throw new RefusedByNodeException(Explanation.CANNOT_VOTE.of(self));
     }
   }
 }

@@ -79,7 +79,7 @@ final class LeadershipConfirmation {
     questions.forEach(
         question ->
             question.completeExceptionally(
-                new RefusedByNodeException(Explanation.LEADERSHIP_NOT_CONFIRMED.with(self))));
+                new RefusedByNodeException(Explanation.LEADERSHIP_NOT_CONFIRMED.of(self))));
   }
 
   /**

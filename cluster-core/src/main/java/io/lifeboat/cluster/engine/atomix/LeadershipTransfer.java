@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -73,11 +74,11 @@ final class LeadershipTransfer {
     log.onRaftThread(
         () -> {
           if (underWay) {
-            refuse(result, Explanation.TRANSFER_IN_PROGRESS.with(self));
+            refuse(result, Explanation.TRANSFER_IN_PROGRESS.of(self));
           } else if (!log.leads()) {
-            refuse(result, Explanation.NOT_LEADER.with(self));
+            refuse(result, Explanation.NOT_LEADER.of(self));
           } else if (!log.votes(heir)) {
-            refuse(result, Explanation.CANNOT_VOTE.with(heir));
+            refuse(result, Explanation.CANNOT_VOTE.of(heir));
           } else {
             underWay = true;
             var _ =
@@ -94,7 +95,7 @@ final class LeadershipTransfer {
     return result;
   }
 
-  private static void refuse(CompletableFuture<?> result, String why) {
+  private static void refuse(CompletableFuture<?> result, Phrase why) {
     result.completeExceptionally(new RefusedByNodeException(why));
   }
 
@@ -120,7 +121,7 @@ final class LeadershipTransfer {
       long last = log.lastIndex();
       long has = log.matchIndex(heir);
       if (!log.leads()) {
-        refuse(result, Explanation.NO_LONGER_LEADER.with(self));
+        refuse(result, Explanation.NO_LONGER_LEADER.of(self));
       } else if (has >= last && log.commitIndex() >= last) {
         handOver();
       } else if (log.nanoTime() - deadline >= 0) {
@@ -138,9 +139,9 @@ final class LeadershipTransfer {
     private void giveUp(long missing) {
       if (missing > 0) {
         result.completeExceptionally(
-            new BehindLeaderException(Explanation.LACKS_ENTRIES.with(heir, missing, self)));
+            new BehindLeaderException(Explanation.LACKS_ENTRIES.of(heir, missing, self)));
       } else {
-        refuse(result, Explanation.LOG_NOT_COMMITTED.with(self));
+        refuse(result, Explanation.LOG_NOT_COMMITTED.of(self));
       }
     }
 

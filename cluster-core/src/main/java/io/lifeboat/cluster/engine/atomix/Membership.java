@@ -40,7 +40,7 @@ final class Membership {
    */
   CompletableFuture<Void> remove(NodeId node) {
     if (context.getRole() != RaftServer.Role.LEADER) {
-      throw new RefusedByNodeException(Explanation.NOT_LEADER.with(self));
+      throw new RefusedByNodeException(Explanation.NOT_LEADER.of(self));
     }
     RaftMember member =
         new DefaultRaftMember(ClusterNetwork.memberId(node), RaftMember.Type.ACTIVE, Instant.now());
@@ -48,7 +48,7 @@ final class Membership {
     if (!members.remove(member)) {
       throw isSettled()
           ? new NoMemberException(node)
-          : new RefusedByNodeException(Explanation.CONFIGURATION_NOT_COMMITTED.with(node));
+          : new RefusedByNodeException(Explanation.CONFIGURATION_NOT_COMMITTED.of(node));
     }
     checkMajority(members, node);
     LeaveRequest request = LeaveRequest.builder().withMember(member).build();
@@ -61,7 +61,7 @@ final class Membership {
   /** Whether a node is a member. Only a leader without an open change can tell. */
   boolean has(NodeId node) {
     if (context.getRole() != RaftServer.Role.LEADER || !isSettled()) {
-      throw new RefusedByNodeException(Explanation.CHANGE_NOT_COMMITTED.with());
+      throw new RefusedByNodeException(Explanation.CHANGE_NOT_COMMITTED.of());
     }
     return context.getCluster().getMembers().stream()
         .anyMatch(member -> member.memberId().id().equals(node.value()));
@@ -81,7 +81,7 @@ final class Membership {
     long voters =
         remaining.stream().filter(other -> other.getType() == RaftMember.Type.ACTIVE).count();
     if (voters == 0) {
-      throw new RefusedByNodeException(Explanation.LAST_VOTER.with(without));
+      throw new RefusedByNodeException(Explanation.LAST_VOTER.of(without));
     }
     long since = System.currentTimeMillis() - context.getElectionTimeout().toMillis();
     long answering =
@@ -91,7 +91,7 @@ final class Membership {
                 .count()
             + (without.equals(self) ? 0 : 1);
     if (answering <= voters / 2) {
-      throw new RefusedByNodeException(Explanation.TOO_FEW_WOULD_ANSWER.with(answering, voters));
+      throw new RefusedByNodeException(Explanation.TOO_FEW_WOULD_ANSWER.of(answering, voters));
     }
   }
 
@@ -101,7 +101,7 @@ final class Membership {
     }
     if (response.error() == null) {
       throw new CompletionException(
-          new RefusedByNodeException(Explanation.CHANGE_NOT_COMMITTED.with()));
+          new RefusedByNodeException(Explanation.CHANGE_NOT_COMMITTED.of()));
     }
     throw new CompletionException(response.error().createException());
   }

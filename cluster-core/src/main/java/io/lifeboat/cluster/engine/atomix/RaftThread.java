@@ -3,7 +3,7 @@ package io.lifeboat.cluster.engine.atomix;
 import io.atomix.utils.concurrent.ThreadContext;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
-import java.io.IOException;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +67,7 @@ final class RaftThread {
     closed = true;
     asked.forEach(
         (request, open) ->
-            open.completeExceptionally(new IOException(Explanation.PROCESS_ENDED.with())));
+            open.completeExceptionally(new ExplainedIOException(Explanation.PROCESS_ENDED.of())));
   }
 
   /** Runs a task without a time limit, for a sender that has its own. */
@@ -77,7 +77,7 @@ final class RaftThread {
         () -> {
           if (ended.getAsBoolean()) {
             answer.completeExceptionally(
-                new RefusedByNodeException(Explanation.PROCESS_ENDED.with()));
+                new RefusedByNodeException(Explanation.PROCESS_ENDED.of()));
             return;
           }
           try {

@@ -6,6 +6,8 @@ import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.atomix.protocols.raft.protocol.TransferResponse;
 import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
+import io.lifeboat.cluster.history.PhraseJson;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -25,7 +27,7 @@ final class TransferAnswers {
         .withStatus(RaftResponse.Status.ERROR)
         .withError(
             cause instanceof BehindLeaderException ? BEHIND : RaftError.Type.ILLEGAL_MEMBER_STATE,
-            cause.getMessage())
+            PhraseJson.write(Phrase.of(cause)))
         .build();
   }
 
@@ -35,9 +37,9 @@ final class TransferAnswers {
     return CompletableFuture.failedFuture(
         switch (cause) {
           case PrimitiveException.CommandFailure behind ->
-              new BehindLeaderException(String.valueOf(behind.getMessage()));
+              new BehindLeaderException(PhraseJson.read(String.valueOf(behind.getMessage())));
           case PrimitiveException.Unavailable refused ->
-              new RefusedByNodeException(String.valueOf(refused.getMessage()));
+              new RefusedByNodeException(PhraseJson.read(String.valueOf(refused.getMessage())));
           default -> cause;
         });
   }

@@ -1,14 +1,14 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.lifeboat.cluster.command.Explanation;
-import java.io.IOException;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import java.nio.file.Path;
 
 /** Thrown when a stored vote can no longer be read, so that the chosen candidate is not known. */
-final class VoteFileDamagedException extends IOException {
+final class VoteFileDamagedException extends ExplainedIOException {
   private static final long serialVersionUID = 1;
 
   VoteFileDamagedException(Path file) {
-    super(Explanation.VOTE_FILE_DAMAGED.with(file.getFileName()));
+    super(Explanation.VOTE_FILE_DAMAGED.of(file.getFileName()));
   }
 }

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.journal.Damage;
 import io.lifeboat.cluster.journal.FileCorruptor;
 import io.lifeboat.cluster.journal.ScanProgress;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ public final class PaxosCorruptor {
       throws IOException {
     Path path = directory.resolve(PaxosDisk.FILE);
     if (!Files.exists(path) || Files.size(path) == 0) {
-      throw new IOException(Explanation.NO_FILES_TO_DAMAGE.with(command.node()));
+      throw new ExplainedIOException(Explanation.NO_FILES_TO_DAMAGE.of(command.node()));
     }
     return new PaxosCorruptor(path, seed).inflict(command, decided);
   }
@@ -91,7 +92,7 @@ public final class PaxosCorruptor {
     List<Long> slots =
         List.copyOf((decided == 0 ? decrees : decrees.headMap(decided, true)).keySet());
     if (slots.isEmpty()) {
-      throw new IOException(Explanation.NO_COMMITTED_RECORD.with());
+      throw new ExplainedIOException(Explanation.NO_COMMITTED_RECORD.of());
     }
     return slots.get(random.nextInt(slots.size()));
   }
@@ -99,7 +100,7 @@ public final class PaxosCorruptor {
   private PaxosFile.Place recordOf(long slot) throws IOException {
     PaxosFile.Place place = decrees.get(slot);
     if (place == null) {
-      throw new IOException(Explanation.PAXOS_NO_RECORD.with(slot));
+      throw new ExplainedIOException(Explanation.PAXOS_NO_RECORD.of(slot));
     }
     return place;
   }
@@ -109,7 +110,7 @@ public final class PaxosCorruptor {
     return file.records().reversed().stream()
         .filter(place -> kind.isInstance(place.content()))
         .findFirst()
-        .orElseThrow(() -> new IOException(missing.with()));
+        .orElseThrow(() -> new ExplainedIOException(missing.of()));
   }
 
   private Damage flip(Damage.Kind kind, @Nullable Long slot, PaxosFile.Place place, int bits)
@@ -133,7 +134,7 @@ public final class PaxosCorruptor {
         others.stream().filter(place -> place.bytes() == target.bytes()).toList();
     List<PaxosFile.Place> sources = alike.isEmpty() ? others : alike;
     if (sources.isEmpty()) {
-      throw new IOException(Explanation.ONLY_ONE_RECORD.with());
+      throw new ExplainedIOException(Explanation.ONLY_ONE_RECORD.of());
     }
     PaxosFile.Place source = sources.get(random.nextInt(sources.size()));
     int length = Math.min(source.bytes(), file.size() - target.offset());

@@ -8,6 +8,8 @@ import io.lifeboat.cluster.journal.ScanOptions;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -61,7 +63,7 @@ public final class PaxosDisk implements AutoCloseable {
     PaxosFile read = scan.file();
     Optional<Finding> damage = scan.damage();
     if (damage.isPresent()) {
-      throw new IOException(refusalReason(directory, node, damage.get(), read != null));
+      throw new ExplainedIOException(refusalReason(directory, node, damage.get(), read != null));
     }
     if (read == null || read.isFirstFormat()) {
       rewrite(directory, node, read == null ? List.of() : read.readable());
@@ -70,14 +72,14 @@ public final class PaxosDisk implements AutoCloseable {
     return new PaxosDisk(directory, node, flush, read);
   }
 
-  private static String refusalReason(Path directory, NodeId node, Finding damage, boolean exists) {
+  private static Phrase refusalReason(Path directory, NodeId node, Finding damage, boolean exists) {
     Path file = directory.resolve(damage.file());
     if (!exists) {
-      return Explanation.PAXOS_FILE_MISSING.with(directory.resolve(FILE));
+      return Explanation.PAXOS_FILE_MISSING.of(directory.resolve(FILE));
     }
     return damage.kind() == FindingKind.BAD_SEGMENT_HEADER
-        ? Explanation.PAXOS_FILE_FOREIGN.with(file, node)
-        : Explanation.PAXOS_FILE_DAMAGED.with(file, damage.offset());
+        ? Explanation.PAXOS_FILE_FOREIGN.of(file, node)
+        : Explanation.PAXOS_FILE_DAMAGED.of(file, damage.offset());
   }
 
   /**

@@ -483,7 +483,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
 
   private void requireVoter() {
     if (node.role() == Role.PROMOTABLE) {
-      throw new RefusedByNodeException(Explanation.PAXOS_REJOINING.with(self));
+      throw new RefusedByNodeException(Explanation.PAXOS_REJOINING.of(self));
     }
   }
 
@@ -494,7 +494,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
       if (node.role() == Role.LEADER) {
         asked.complete(null);
       } else {
-        asked.completeExceptionally(new RefusedByNodeException(Explanation.BALLOT_LOST.with(self)));
+        asked.completeExceptionally(new RefusedByNodeException(Explanation.BALLOT_LOST.of(self)));
       }
     }
   }
@@ -504,7 +504,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
     return request(
         answer -> {
           if (node.role() != Role.LEADER) {
-            throw new RefusedByNodeException(Explanation.NOT_LEADER.with(self));
+            throw new RefusedByNodeException(Explanation.NOT_LEADER.of(self));
           }
           node.resign();
           answer.complete(null);
@@ -516,7 +516,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
     return request(
         answer -> {
           if (node.role() == Role.LEADER) {
-            throw new RefusedByNodeException(Explanation.IS_LEADER.with(self));
+            throw new RefusedByNodeException(Explanation.IS_LEADER.of(self));
           }
           requireVoter();
           node.standOnRequest();

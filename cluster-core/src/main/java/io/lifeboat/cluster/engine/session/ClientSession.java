@@ -22,6 +22,7 @@ import io.lifeboat.cluster.keyvalue.KeyValueType;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -322,7 +323,7 @@ final class ClientSession {
             || problem == RaftError.Type.APPLICATION_ERROR)) {
       // The command was applied earlier and the leader no longer has its result, or the engine
       // refused it.
-      current.end(new OperationResult.NotKnown("the leader answered " + problem));
+      current.end(new OperationResult.NotKnown(Phrase.verbatim("the leader answered " + problem)));
       giveUp();
     } else {
       retrySoon(mine);
@@ -334,7 +335,7 @@ final class ClientSession {
     session = 0;
     unknownSession = 0;
     if (mayHaveHappened) {
-      current.end(new OperationResult.NotKnown(Explanation.SESSION_ENDED.with()));
+      current.end(new OperationResult.NotKnown(Explanation.SESSION_ENDED.of()));
       finish();
     } else {
       send();

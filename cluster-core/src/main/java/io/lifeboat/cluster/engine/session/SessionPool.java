@@ -201,7 +201,7 @@ public final class SessionPool implements EngineClient {
               }
               return isRefusal(error)
                   ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)
-                  : new OperationResult.NotKnown(Explanation.NO_ANSWER.with());
+                  : new OperationResult.NotKnown(Explanation.NO_ANSWER.of());
             });
   }
 
@@ -352,7 +352,7 @@ public final class SessionPool implements EngineClient {
     void expire() {
       end(
           mayHaveArrived()
-              ? new OperationResult.NotKnown(Explanation.NO_ANSWER.with())
+              ? new OperationResult.NotKnown(Explanation.NO_ANSWER.of())
               : new OperationResult.Fail(OperationResult.Reason.NO_LEADER));
     }
   }

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.degradation.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.degradation.ActivePolicy;
 import io.lifeboat.cluster.degradation.ChosenLevel;
 import io.lifeboat.cluster.degradation.Setting;
@@ -30,7 +31,8 @@ class ReplicatedSettingsTest {
   private static final NodeId N1 = NodeId.of(1);
   private static final DegradeSwitch SCANS = DegradeSwitch.PAUSE_SCANS;
   private static final String KEY = "lifeboat/switch/pause-scans";
-  private static final OperationResult NOT_KNOWN = new OperationResult.NotKnown("no answer");
+  private static final OperationResult NOT_KNOWN =
+      new OperationResult.NotKnown(Explanation.NO_ANSWER.of());
 
   private final List<Replica> replicas = new ArrayList<>();
   private final TestReplica replica = add(1);

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.degradation.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
@@ -71,7 +72,7 @@ class StaleReaderTest {
     replica(NodeId.of(4), 30);
     replica(NodeId.of(5), 25);
     answers(N2, new OperationResult.Fail(Reason.UNREACHABLE));
-    answers(NodeId.of(4), new OperationResult.NotKnown("no answer in time"));
+    answers(NodeId.of(4), new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     answers.put(NodeId.of(5), CompletableFuture.failedFuture(new IllegalStateException("broken")));
     answers.remove(N3);
     assertThat(reader.read(READ)).isCompletedWithValue(held(N1));

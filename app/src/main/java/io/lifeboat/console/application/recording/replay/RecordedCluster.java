@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.NodeReport;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +56,7 @@ public final class RecordedCluster implements Cluster {
     return new Submission(
         new CommandId("r" + asked.incrementAndGet()),
         CompletableFuture.completedStage(
-            new Outcome.Fail(FailReason.RECORDING, "this is a recording")));
+            new Outcome.Fail(FailReason.RECORDING, Phrase.verbatim("this is a recording"))));
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Weight;
 import io.lifeboat.console.application.text.DetectionMsg;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.util.Comparator;
 import java.util.List;
@@ -60,7 +61,7 @@ final class DetectionEvents {
             Category.DETECTION,
             Weight.ABNORMAL,
             Text.of(DetectionMsg.QUARANTINED, f.node()),
-            Text.of(DetectionMsg.QUARANTINED_WHY, Explanations.of(f.reason())),
+            Text.of(DetectionMsg.QUARANTINED_WHY, Phrases.toText(f.explanation())),
             Set.of(f.node()))
         .because(
             context.grounds().asked().last(Fact.DamageFound.class, d -> d.node().equals(f.node())));
@@ -118,7 +119,7 @@ final class DetectionEvents {
             f.repair() == RepairKind.REBUILD
                 ? DetectionMsg.REPAIR_REBUILD_WHY
                 : DetectionMsg.REPAIR_RECORDS_WHY,
-            Explanations.of(f.detail()));
+            Phrases.toText(f.explanation()));
     return EventText.of(
             Category.DETECTION, weight(f.phase()), repaired(context, f), why, Set.of(f.node()))
         .because(
@@ -143,7 +144,7 @@ final class DetectionEvents {
   private static Text repaired(NarrationContext context, Fact.RepairChanged f) {
     return switch (f.phase()) {
       case STARTED -> Text.of(DetectionMsg.REPAIR_STARTED, f.node(), RecoveryWords.of(f.repair()));
-      case FAILED -> Text.of(DetectionMsg.REPAIR_FAILED, f.node(), Explanations.of(f.detail()));
+      case FAILED -> Text.of(DetectionMsg.REPAIR_FAILED, f.node(), Phrases.toText(f.explanation()));
       case COMPLETED ->
           f.foundMicros() == null
               ? Text.of(DetectionMsg.REPAIR_COMPLETED, f.node(), RecoveryWords.of(f.repair()))

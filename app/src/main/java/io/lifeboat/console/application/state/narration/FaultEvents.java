@@ -8,11 +8,13 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Weight;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +52,7 @@ final class FaultEvents {
               command(
                   Weight.NORMAL,
                   done(asked, ok),
-                  Text.of(FactsMsg.COMMAND_OK_WHY, detail(ok.detail())));
+                  Text.of(FactsMsg.COMMAND_OK_WHY, detail(ok.explanation())));
           case Outcome.Fail fail ->
               command(
                   Weight.NOTICE,
@@ -58,17 +60,17 @@ final class FaultEvents {
                   Text.of(
                       FactsMsg.COMMAND_FAILED_WHY,
                       Wording.of(fail.reason()),
-                      detail(fail.detail())));
+                      detail(fail.explanation())));
           case Outcome.Info info when Outcome.isPartlyDone(info) ->
               command(
                   Weight.ABNORMAL,
                   Text.of(FactsMsg.COMMAND_PARTLY_DONE, what),
-                  Text.of(FactsMsg.DETAIL, Explanations.of(info.detail())));
+                  Text.of(FactsMsg.DETAIL, Phrases.toText(info.explanation())));
           case Outcome.Info info ->
               command(
                   Weight.ABNORMAL,
                   Text.of(FactsMsg.COMMAND_NOT_KNOWN, what),
-                  Text.of(FactsMsg.COMMAND_NOT_KNOWN_WHY, detail(info.detail())));
+                  Text.of(FactsMsg.COMMAND_NOT_KNOWN_WHY, detail(info.explanation())));
         };
     return event.because(context.grounds().asked(id).consequencesOf(id));
   }
@@ -101,15 +103,15 @@ final class FaultEvents {
     return EventText.of(Category.COMMAND, weight, title, why, Set.of());
   }
 
-  /** Details from the engine or the fault; may be null. */
-  private static Object detail(@Nullable String said) {
-    return said == null || said.isBlank() ? "" : Text.of(FactsMsg.DETAIL, Explanations.of(said));
+  /** Details from the engine or the fault. */
+  private static Object detail(Phrase phrase) {
+    return phrase.equals(Phrase.EMPTY) ? "" : Text.of(FactsMsg.DETAIL, Phrases.toText(phrase));
   }
 
   // Faults
 
   static EventText fault(NarrationContext context, Fact.FaultChanged f) {
-    Object evidence = detail(f.evidence());
+    Object evidence = detail(f.explanation());
     return switch (f.phase()) {
       case INJECTING ->
           fault(

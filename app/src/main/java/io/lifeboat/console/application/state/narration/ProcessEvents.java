@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Weight;
 import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.util.Set;
 
@@ -81,7 +82,7 @@ final class ProcessEvents {
             f.node(),
             Weight.ABNORMAL,
             Text.of(FactsMsg.NODE_START_REFUSED, f.node()),
-            Text.of(FactsMsg.NODE_START_REFUSED_WHY, f.node(), Explanations.of(f.reason())))
+            Text.of(FactsMsg.NODE_START_REFUSED_WHY, f.node(), Phrases.toText(f.explanation())))
         .because(context.grounds().asked().last(told -> starts(told, f.node())));
   }
 
@@ -147,7 +148,7 @@ final class ProcessEvents {
     return EventText.process(
         f.node(),
         Weight.ABNORMAL,
-        Text.of(FactsMsg.NODE_DIED, f.node(), Explanations.of(f.reason())),
+        Text.of(FactsMsg.NODE_DIED, f.node(), Phrases.toText(f.explanation())),
         Text.of(FactsMsg.NODE_DIED_WHY));
   }
 }

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.training.drill.StepExecutor;
@@ -151,7 +152,7 @@ final class DemoActions {
         case FROZEN -> feed(doer, new Fact.NodeFrozen(node.node()));
         case KILLED -> feed(doer, new Fact.NodeKilled(node.node()));
         case STOPPED -> feed(doer, new Fact.NodeStopped(node.node()));
-        case QUARANTINED -> feed(doer, new Fact.NodeQuarantined(node.node(), ""));
+        case QUARANTINED -> feed(doer, new Fact.NodeQuarantined(node.node(), Phrase.EMPTY));
         case NEW, STARTING, REMOVED -> {}
       }
     }

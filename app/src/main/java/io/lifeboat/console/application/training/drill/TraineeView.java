@@ -11,6 +11,7 @@ import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -219,22 +220,25 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
   private Outcome seen(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Ok ok -> ok;
-      case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), seen(fail.detail()));
-      case Outcome.Info info -> new Outcome.Info(seen(info.detail()));
+      case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), seen(fail.explanation()));
+      case Outcome.Info info -> new Outcome.Info(seen(info.explanation()));
     };
   }
 
-  private String seen(String detail) {
-    String seen =
-        detail.replace(Explanation.ALL_MUST_BE_LINKED.with(), Explanation.ALL_MUST_ANSWER.with());
-    for (NodeId node : frozen) {
-      String silent = Explanation.DOES_NOT_ANSWER.with(node);
-      // Recordings of earlier versions call a frozen node not running.
-      seen =
-          seen.replace(Explanation.IS_FROZEN.with(node), silent)
-              .replace(Explanation.NOT_RUNNING.with(node), silent);
+  private Phrase seen(Phrase phrase) {
+    if (phrase.is(Explanation.ALL_MUST_BE_LINKED)) {
+      return Explanation.ALL_MUST_ANSWER.of();
     }
-    return seen;
+    // Recordings of earlier versions call a frozen node not running.
+    if ((phrase.is(Explanation.IS_FROZEN) || phrase.is(Explanation.NOT_RUNNING))
+        && frozen.stream().anyMatch(node -> phrase.arguments().contains(node.toString()))) {
+      return new Phrase(Explanation.DOES_NOT_ANSWER, phrase.arguments());
+    }
+    return new Phrase(
+        phrase.template(),
+        phrase.arguments().stream()
+            .map(each -> each instanceof Phrase inner ? seen(inner) : each)
+            .toList());
   }
 
   private @Nullable Fact by(NodeId node, Fact fact) {

@@ -15,8 +15,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
-import io.lifeboat.console.application.state.narration.Explanations;
 import io.lifeboat.console.application.text.InstructorMsg;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -162,7 +162,7 @@ final class ConditionTaker {
     for (Outcome each : outcomes) {
       if (each instanceof Outcome.Fail) {
         throw new CannotException(
-            Text.of(InstructorMsg.TAKE_REFUSED, Explanations.of(each.detail())));
+            Text.of(InstructorMsg.TAKE_REFUSED, Phrases.toText(each.explanation())));
       }
       if (up && each instanceof Outcome.Info) {
         throw new CannotException(Text.of(InstructorMsg.TAKE_LATE));
@@ -228,7 +228,7 @@ final class ConditionTaker {
               .toCompletableFuture()
               .copy()
               .completeOnTimeout(
-                  new Outcome.Info(Explanation.NO_ANSWER.with()), LIMIT_MS, TimeUnit.MILLISECONDS));
+                  new Outcome.Info(Explanation.NO_ANSWER.of()), LIMIT_MS, TimeUnit.MILLISECONDS));
     }
     return asked.stream().map(CompletableFuture::join).toList();
   }

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.model.ClusterReport;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.training.drill.TraineeCluster;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -57,7 +58,8 @@ public final class LedExercise {
   private Submission refused(String why) {
     return new Submission(
         new CommandId("held" + refusals.incrementAndGet()),
-        CompletableFuture.completedStage(new Outcome.Fail(FailReason.WRONG_STATE, why)));
+        CompletableFuture.completedStage(
+            new Outcome.Fail(FailReason.WRONG_STATE, Phrase.verbatim(why))));
   }
 
   /** Whether the trainee is paused. */

@@ -173,7 +173,7 @@ public final class ExerciseSocket implements AutoCloseable {
             && !(command instanceof LogbookCommand.WriteNote
                 || command instanceof LogbookCommand.ActOnAlarm)
         ? CompletableFuture.completedFuture(
-            new Outcome.Fail(FailReason.NOT_ALLOWED, Explanation.NEEDS_INSTRUCTOR.with()))
+            new Outcome.Fail(FailReason.NOT_ALLOWED, Explanation.NEEDS_INSTRUCTOR.of()))
         : cluster.submit(command, Actor.OPERATOR).outcome();
   }
 

@@ -15,6 +15,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.process.ChildProcess;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.DrillPlay;
 import io.lifeboat.console.application.training.drill.DrillView;
@@ -87,9 +88,9 @@ public final class JoinedExercise implements Cluster, DrillPlay {
           .thenAccept(
               exit -> {
                 welcomed.completeExceptionally(
-                    new IOException(
+                    new ExplainedIOException(
                         exit.code() == NO_EXERCISE
-                            ? Explanation.HOST_WITHOUT_EXERCISE.with(target.host())
+                            ? Explanation.HOST_WITHOUT_EXERCISE.of(target.host())
                             : exit.ofSsh(target.host())));
                 asked.values().forEach(open -> open.complete(notKnown()));
                 if (!closed && !welcomed.isCompletedExceptionally()) {
@@ -98,21 +99,21 @@ public final class JoinedExercise implements Cluster, DrillPlay {
               });
     } catch (IOException e) {
       welcomed.completeExceptionally(
-          new IOException(
-              Explanation.HOST_NOT_REACHED.with(target.host(), String.valueOf(e.getMessage())), e));
+          new ExplainedIOException(
+              Explanation.HOST_NOT_REACHED.of(target.host(), String.valueOf(e.getMessage())), e));
     }
     return welcomed;
   }
 
   private Outcome notKnown() {
-    return new Outcome.Info(Explanation.HOST_CONNECTION_ENDED.with(target.host()));
+    return new Outcome.Info(Explanation.HOST_CONNECTION_ENDED.of(target.host()));
   }
 
   private void receive(String line) {
     switch (JoinJson.read(line, JoinMessage.Down.class)) {
       case JoinMessage.Welcome(int version) when version != JoinMessage.VERSION ->
           welcomed.completeExceptionally(
-              new IOException(Explanation.HOST_OTHER_VERSION.with(target.host())));
+              new ExplainedIOException(Explanation.HOST_OTHER_VERSION.of(target.host())));
       case JoinMessage.Welcome _ -> welcomed.complete(null);
       case JoinMessage.Seen(FactRecord fact) ->
           listeners.forEach(listener -> listener.onFact(fact));

@@ -3,9 +3,12 @@ package io.lifeboat.console.application.state.narration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.LegacySentences;
 import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +17,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ExplanationsTest {
   private static String in(Language language, String words) {
-    return Messages.strict(language).format((Text) Explanations.of(words));
+    return Messages.strict(language)
+        .format((Text) Phrases.toText(LegacySentences.orParse(null, words)));
   }
 
   @ParameterizedTest
@@ -46,7 +50,8 @@ class ExplanationsTest {
 
   @Test
   void leavesErrorsAndUserTextUntranslated() {
-    assertThat(Explanations.of("No space left on device")).isEqualTo("No space left on device");
+    assertThat(Phrases.toText(Phrase.verbatim("No space left on device")))
+        .isEqualTo("No space left on device");
     String read = new ReadAnswer("n1 is not running", 4, null).words();
     assertThat(in(Language.CHINESE, read)).isEqualTo("n1 is not running（索引 4）");
   }

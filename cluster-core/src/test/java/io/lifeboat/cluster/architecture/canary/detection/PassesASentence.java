@@ -1,0 +1,10 @@
+package io.lifeboat.cluster.architecture.canary.detection;
+
+import io.lifeboat.cluster.command.Outcome;
+
+/** A canary: it makes an outcome from an English sentence. */
+public final class PassesASentence {
+  public Outcome outcome() {
+    return new Outcome.Info("no answer in time");
+  }
+}
