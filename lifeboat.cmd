@@ -46,7 +46,7 @@ exit /b %ERRORLEVEL%
 
 :all
 if defined FIRST set REST= "-Dtests.all=true"%REST:~6%
-call mvnw.cmd -B verify -Poverlap -T2 %REST%
+call mvnw.cmd -B verify %REST%
 exit /b %ERRORLEVEL%
 
 :classes

@@ -17,7 +17,6 @@
   </licenses>
 
   <modules>
-    <module>format-check</module>
     <module>assets</module>
     <module>cluster-core</module>
     <module>app</module>
@@ -106,7 +105,9 @@
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.36.1</google-java-format.version>
-    <formatter.root>${project.basedir}</formatter.root>
+    <formatter.phase>verify</formatter.phase>
+    <formatter.action>--dry-run</formatter.action>
+    <formatter.result>--set-exit-if-changed</formatter.result>
     <formatter.jar>${project.build.directory}/google-java-format.jar</formatter.jar>
     <formatter.sources>${project.build.directory}/sources-to-format.txt</formatter.sources>
     <!-- What Error Prone is told in every module. Its warnings fail the build, since warnings do (-Werror). -->
@@ -358,7 +359,7 @@
           <version>3.2.0</version>
           <configuration>
             <target>
-              <property name="root" location="${formatter.root}"/>
+              <property name="root" location="${project.basedir}"/>
               <pathconvert property="sources" pathsep="${line.separator}">
                 <fileset dir="${root}" includes="*/src/*/java/**/*.java"/>
                 <map from="${root}${file.separator}" to=""/>
@@ -574,22 +575,14 @@
               </execution>
             </executions>
           </plugin>
-        </plugins>
-      </build>
-    </profile>
-
-    <!-- ./lifeboat format, or ./mvnw -N -Pformat process-sources: rewrites what the gate would refuse. -->
-    <profile>
-      <id>format</id>
-      <build>
-        <plugins>
+          <!-- The formatter reads Java 25, so it runs on the toolchain's JDK. The parent checks all modules. -->
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
             <inherited>false</inherited>
             <executions>
               <execution>
                 <id>formatter</id>
-                <phase>generate-sources</phase>
+                <phase>${formatter.phase}</phase>
                 <goals>
                   <goal>copy</goal>
                 </goals>
@@ -602,7 +595,7 @@
             <executions>
               <execution>
                 <id>sources-to-format</id>
-                <phase>generate-sources</phase>
+                <phase>${formatter.phase}</phase>
                 <goals>
                   <goal>run</goal>
                 </goals>
@@ -615,8 +608,8 @@
             <inherited>false</inherited>
             <executions>
               <execution>
-                <id>format</id>
-                <phase>process-sources</phase>
+                <id>format (fix with: ./lifeboat format)</id>
+                <phase>${formatter.phase}</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
@@ -627,7 +620,8 @@
                     <argument>-XX:TieredStopAtLevel=1</argument>
                     <argument>-jar</argument>
                     <argument>${formatter.jar}</argument>
-                    <argument>--replace</argument>
+                    <argument>${formatter.action}</argument>
+                    <argument>${formatter.result}</argument>
                     <argument>@${formatter.sources}</argument>
                   </arguments>
                 </configuration>
@@ -636,6 +630,16 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+
+    <!-- ./lifeboat format, or ./mvnw -N -Pformat process-sources: rewrites what the gate would refuse. -->
+    <profile>
+      <id>format</id>
+      <properties>
+        <formatter.phase>process-sources</formatter.phase>
+        <formatter.action>--replace</formatter.action>
+        <formatter.result>--replace</formatter.result>
+      </properties>
     </profile>
 
     <!-- ./mvnw -Pportable -DskipTests package: the archive for all systems, in packaging/target/dist. -->
@@ -650,14 +654,6 @@
       <id>package</id>
       <modules>
         <module>packaging</module>
-      </modules>
-    </profile>
-
-    <!-- ./lifeboat test, with -T2: the compiler uses one core, so the tests of cluster-core run on the other while app is compiled. -->
-    <profile>
-      <id>overlap</id>
-      <modules>
-        <module>core-tests</module>
       </modules>
     </profile>
 

@@ -135,14 +135,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- The module core-tests runs the tests then. -->
-    <profile>
-      <id>overlap</id>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
-    </profile>
-  </profiles>
 </project>
