@@ -206,14 +206,15 @@ class LifeboatCommandTest {
         "run steady --repeat 0|--repeat must be from 1 to 1000, not 0",
         "run steady --repeat 1001|--repeat must be from 1 to 1000, not 1001",
         "run steady --repeat often|--repeat must be a whole number, not “often”",
-        "run steady --report no/such/out.json|the directory of no/such/out.json does not exist",
+        "run steady --report no/such/out.json|the parent directory of no/such/out.json does not"
+            + " exist",
         "run steady --history .|. is a directory, but a file is expected",
         "run steady --report .|. is a directory, but a file is expected",
         "run .|. cannot be read (Is a directory)",
-        "--seed 3 run steady|--seed has no effect before “run”; write it after it. See lifeboat run"
-            + " --help.",
-        "drill --seed 3 check x.json|--seed has no effect before “check”; write it after it. See"
-            + " lifeboat drill check --help.",
+        "--seed 3 run steady|--seed has no effect before “run”; put it after the command. See"
+            + " lifeboat run --help.",
+        "drill --seed 3 check x.json|--seed has no effect before “check”; put it after the command."
+            + " See lifeboat drill check --help.",
         "scenarios all|unknown argument: all. See lifeboat scenarios --help.",
       })
   void reportsUsageErrorInOneLine(String arguments, String line) {
@@ -239,7 +240,7 @@ class LifeboatCommandTest {
     assertThat(execute("--lang", "en", "run", "nowhere.json")).isEqualTo(2);
     assertThat(err.toString())
         .startsWith(
-            "lifeboat: there is no file and no shipped scenario nowhere.json; shipped scenarios:"
+            "lifeboat: there is no file or shipped scenario named nowhere.json; shipped scenarios:"
                 + " steady.json, leader-loss.json, ")
         .contains(" and ")
         .hasLineCount(1);
@@ -280,7 +281,7 @@ class LifeboatCommandTest {
     assertThat(execute("--lang", "en", "run", "--check", "leader-loss")).isZero();
     assertThat(out.toString())
         .startsWith("leader-loss: scenario “leader-loss”, ")
-        .endsWith(": no mistake found.\n");
+        .endsWith(": no errors found.\n");
 
     Files.writeString(
         scenario,
@@ -330,7 +331,9 @@ class LifeboatCommandTest {
     assertThat(out.toString())
         .contains("--report", "--seed", "--repeat", "--history")
         .contains(
-            "  0   Every check holds.", "  1   A check is broken.", "  2   There is a mistake")
+            "  0   Every check holds.",
+            "  1   A check is broken.",
+            "  2   An argument or a file is invalid")
         .contains("  3   No check is broken, but at least one verdict is not known.");
   }
 
@@ -358,7 +361,7 @@ class LifeboatCommandTest {
             mine: A test.
             3 nodes, election timeout 500 ms, heartbeat 100 ms, seed 7
 
-               startup  A cluster of 3 nodes starts.
+               startup  A cluster of 3 nodes is starting.
             """)
         .contains("n2 is elected leader of term 1.")
         .contains("Operations: 7 acknowledged, 0 refused, 0 failed, 0 not known; 0 acknowledged")
@@ -408,7 +411,7 @@ class LifeboatCommandTest {
     execute("--lang", "en", "run", scenario.toString(), "--report", "-");
 
     assertThat(JsonMapper.shared().readTree(out.toString()).get("nodes").intValue()).isEqualTo(3);
-    assertThat(err.toString()).contains("A cluster of 3 nodes starts.", "Verdict: holds.");
+    assertThat(err.toString()).contains("A cluster of 3 nodes is starting.", "Verdict: holds.");
   }
 
   @Test
@@ -427,7 +430,8 @@ class LifeboatCommandTest {
     assertThat(execute("run", own, "--lang", "en", "--report", letter.toString()))
         .isEqualTo(ExitCode.USAGE);
 
-    assertThat(err.toString()).contains("letter exists and holds something else");
+    assertThat(err.toString())
+        .contains("letter already exists and contains a different kind of data");
     assertThat(out.toString()).isEmpty();
     assertThat(scenario).hasContent(before);
     assertThat(letter).hasContent("Dear Sir or Madam");
@@ -503,7 +507,7 @@ class LifeboatCommandTest {
             .execute(List.of("scenarios", "--lang", "en"));
 
     assertThat(code).isEqualTo(ExitCode.USAGE);
-    assertThat(err.toString()).contains("standard output did not take everything");
+    assertThat(err.toString()).contains("could not write everything to standard output");
   }
 
   @Test

@@ -61,9 +61,9 @@ class ReleasedFilesTest {
   @Test
   void nodeFilesAndBackupsAreIntact() {
     assertThat(execute("--lang", "en", "scrub", file("data"))).isZero();
-    assertThat(out.toString()).contains("3 nodes are sound of 3.");
+    assertThat(out.toString()).contains("3 nodes are intact (3 checked).");
     assertThat(execute("--lang", "en", "backup", "verify", file("data"))).isZero();
-    assertThat(out.toString()).contains("sound; 100 keys at index 1157");
+    assertThat(out.toString()).contains("intact; 100 keys at index 1157");
   }
 
   @Test

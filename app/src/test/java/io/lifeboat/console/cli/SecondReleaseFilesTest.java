@@ -43,7 +43,7 @@ class SecondReleaseFilesTest {
 
   @Test
   void raftDirectoryIsIntactAndKeepsItsKeys() {
-    assertThat(output("scrub", file("data-raft-high"))).contains("3 nodes are sound of 3.");
+    assertThat(output("scrub", file("data-raft-high"))).contains("3 nodes are intact (3 checked).");
     assertThat(sample(THREE_NODES.withTolerance(ToleranceLevel.HIGH), "data-raft-high"))
         .contains("raft-high-34639ca");
   }
@@ -57,13 +57,13 @@ class SecondReleaseFilesTest {
   @Test
   void paxosDirectoryIsScannedWithoutMarks() {
     assertThat(output("scrub", file("data-paxos")))
-        .contains("n1: sound", "no acknowledgement mark", "3 nodes are sound of 3");
+        .contains("n1: intact", "no acknowledgement mark", "3 nodes are intact (3 checked)");
   }
 
   @Test
   void backupIsRestored() {
     assertThat(output("backup", "verify", file("data-raft-high")))
-        .contains("sound; 101 keys at index 646");
+        .contains("intact; 101 keys at index 646");
 
     String backup = file("data-raft-high/backups/20261226-110823-i646");
     output("restore", backup, "--data", file("new"), "--nodes", "3");

@@ -126,7 +126,7 @@ class DegradationTest extends GuiTest {
     ForceSwitch here =
         new ForceSwitch(DegradeSwitch.SHED_BATCH, SwitchPosition.FORCED_ON, ME, "", null, true);
     await("asked", () -> cluster.asked().contains(here));
-    await("said", () -> textOf("force-shed-batch").contains("only on this gateway"));
+    await("said", () -> textOf("force-shed-batch").contains("on this gateway only"));
   }
 
   @Test

@@ -46,14 +46,14 @@ class DetectionTest extends GuiTest {
 
   @Test
   void scrubFindsDamageAndMatrixShowsIt() throws Exception {
-    await("nothing yet", () -> textOf("detection-summary").startsWith("Nothing was checked yet"));
+    await("nothing yet", () -> textOf("detection-summary").startsWith("Nothing has been checked"));
     cluster.submit(new DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, false));
     click("part-n2-journal");
     click("detection-scrub");
 
     await("asked", () -> cluster.asked().contains(new ScrubNode(N2)));
     await("found", () -> textOf("detection-summary").startsWith("n2 is damaged; 4 of 5"));
-    assertThat(textOf("verdict-n2")).isEqualTo("One damaged place, first in its journal");
+    assertThat(textOf("verdict-n2")).isEqualTo("Damaged in one place, first in its journal");
     assertThat(textOf("verdict-n1")).isEqualTo("Not checked yet");
 
     click("detection-scrub-all");
@@ -99,7 +99,7 @@ class DetectionTest extends GuiTest {
     click("detection-compare");
 
     await("asked", () -> cluster.asked().contains(new CompareReplicas()));
-    await("judged", () -> textOf("replicas-verdict").contains("n2 differs from that"));
+    await("judged", () -> textOf("replicas-verdict").contains("n2 differs from the majority"));
     assertThat(((VBox) find("digest-groups")).getChildren()).hasSize(2);
     // The keys are a separate, later fact.
     await("its keys", () -> isThere("keys-of-n2"));
@@ -149,7 +149,7 @@ class DetectionTest extends GuiTest {
   @Test
   void switchDescribesCurrentSetting() throws Exception {
     reveal("switch-auto-repair");
-    assertThat(textOf("words-auto-repair")).isEqualTo("An operator has to start repairs.");
+    assertThat(textOf("words-auto-repair")).isEqualTo("Repairs must be started by an operator.");
     click("switch-auto-repair");
     SetSwitch on = new SetSwitch(SwitchName.AUTO_REPAIR, true);
     await("asked", () -> cluster.asked().contains(on));

@@ -154,7 +154,7 @@ class DrillByClicksTest extends GuiTest {
     until("the debrief, by itself", () -> isThere("debrief-total"));
     shot("drill-by-clicks");
     assertThat(textOf("debrief-end"))
-        .isEqualTo("The drill ended because every task that was given is over.");
+        .isEqualTo("The drill ended because all assigned tasks have finished.");
     Matcher total = TOTAL.matcher(textOf("debrief-total"));
     assertThat(total.matches()).as(textOf("debrief-total")).isTrue();
 

@@ -137,7 +137,7 @@ class DrillViewsTest extends GuiTest {
     assertThat(find("drill-say").isDisabled()).isTrue();
     click("drill-node-n1");
     click("drill-say");
-    until("the diagnosis", () -> words(find("drill-diagnoses")).contains("✓ Right"));
+    until("the diagnosis", () -> words(find("drill-diagnoses")).contains("✓ Correct"));
     until("the last task", () -> isThere("drill-task-restore"));
     shot("drill-panel");
     cluster.submit(new StartNode(NodeId.of(1)));
@@ -147,7 +147,7 @@ class DrillViewsTest extends GuiTest {
     shot("drill-debrief");
     assertThat(textOf("debrief-total")).isEqualTo("67 of 70 points (95 %)");
     assertThat(textOf("debrief-end"))
-        .isEqualTo("The drill ended because every task that was given is over.");
+        .isEqualTo("The drill ended because all assigned tasks have finished.");
     assertThat(words(find("debrief-lessons")))
         .contains("Cost 3 points", "Well done", "The rule behind it");
     assertThat(find("debrief-picture").getAccessibleText())
@@ -215,7 +215,7 @@ class DrillViewsTest extends GuiTest {
     click("drill-page-editor");
     until("a drill to start from", () -> !find("drill-open").isDisabled());
     click("drill-open");
-    until("no mistake", () -> textOf("drill-verdict").equals("No mistakes."));
+    until("no mistake", () -> textOf("drill-verdict").equals("No errors."));
     String text = onFx(() -> pane.editor().text());
     onFx(
         () -> {

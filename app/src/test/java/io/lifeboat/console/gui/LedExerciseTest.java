@@ -158,7 +158,7 @@ class LedExerciseTest extends GuiTest {
     until("the truth", () -> describe(follower).contains("Frozen"));
     look(trainee());
     assertThat(describe(follower)).doesNotContain("Frozen");
-    until("the silence counts", () -> describe(follower).endsWith("does not answer"));
+    until("the silence counts", () -> describe(follower).endsWith("not responding"));
     until("no margin", () -> textOf("status-quorum").equals("0 more may fail"));
     assertThat(isThere("fault-strip")).as("a trainee breaks nothing").isFalse();
     assertThat(isThere("heal-all")).isFalse();
@@ -184,7 +184,7 @@ class LedExerciseTest extends GuiTest {
     until("all run again", this::allRun);
     until("one can be taken", () -> !find("instructor-take").isDisabled());
     press("instructor-take");
-    until("it is saved", () -> textOf("instructor-note").contains("is saved"));
+    until("it is saved", () -> textOf("instructor-note").contains("Saved “"));
     until("all run after it", this::allRun);
     ListView<?> list = (ListView<?>) find("instructor-conditions");
     until("it is listed", () -> list.getItems().size() == 1);
@@ -197,7 +197,7 @@ class LedExerciseTest extends GuiTest {
     // A drill of what was done.
     press("instructor-make");
     until("the draft", () -> isThere("drill-editor"));
-    assertThat(textOf("drill-verdict")).isEqualTo("No mistakes.");
+    assertThat(textOf("drill-verdict")).isEqualTo("No errors.");
     assertThat(onFx(() -> ((CodeArea) find("drill-text")).getText()))
         .contains("node-frozen")
         .doesNotContain("node-stopped");

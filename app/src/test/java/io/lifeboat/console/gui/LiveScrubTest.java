@@ -36,7 +36,8 @@ class LiveScrubTest extends GuiTest {
 
     press(KeyCode.SPACE);
     await("the bar", () -> isThere("replay-bar"));
-    await("all of the run", () -> textOf("replay-status").startsWith("The run continues"));
+    await(
+        "all of the run", () -> textOf("replay-status").startsWith("The run is still in progress"));
     press(KeyCode.HOME);
     await("the beginning", () -> textOf("replay-position").startsWith("+00:00.000"));
     press(KeyCode.SHIFT, KeyCode.RIGHT);

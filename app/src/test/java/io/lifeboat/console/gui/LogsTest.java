@@ -119,11 +119,11 @@ class LogsTest extends GuiTest {
   void findsAndDescribesNextDifference() throws Exception {
     openOnLogs(1440, 900);
     assertThat(textOf("log-compared"))
-        .startsWith("One part differs from the log of n2, leader of term 2");
+        .startsWith("One range differs from the log of n2, leader of term 2");
     click("log-difference");
 
     await("the first entry that differs", () -> chosen().equals("n1, index 5000051, term 1"));
-    assertThat(textOf("log-entry-others")).contains("n2: ≠ term 2, another entry");
+    assertThat(textOf("log-entry-others")).contains("n2: ≠ term 2, a different entry");
     assertThat(follows()).isFalse();
     shot("logs-difference-en-light-1440x900");
   }
@@ -213,8 +213,8 @@ class LogsTest extends GuiTest {
 
     await(
         "the votes",
-        () -> isThere("log-round-0") && textOf("log-round-0").startsWith("n2 asks for votes"));
-    assertThat(textOf("log-round-0")).isEqualTo("n2 asks for votes, term 2: 3 yes, 2 needed");
+        () -> isThere("log-round-0") && textOf("log-round-0").startsWith("n2 requests votes"));
+    assertThat(textOf("log-round-0")).isEqualTo("n2 requests votes, term 2: 3 granted, 2 needed");
     assertThat(textOf("log-answers-0")).isEqualTo("✓ n1 n2 n3   →  elected");
     assertThat(isThere("log-split-vote")).isFalse();
   }
@@ -227,7 +227,7 @@ class LogsTest extends GuiTest {
     ask(N2, N3);
     ask(N3, N2);
     await("the split vote", () -> isThere("log-split-vote"));
-    assertThat(textOf("log-split-vote")).startsWith("Split vote in term 3: no candidate");
+    assertThat(textOf("log-split-vote")).startsWith("Split vote in term 3: none of the candidates");
     assertThat(find("log-split-vote").getStyleClass()).contains("disagreement");
 
     cluster.tell(new Fact.RoleChanged(N2, Role.CANDIDATE, 4));
@@ -256,7 +256,7 @@ class LogsTest extends GuiTest {
     click("show-logs");
 
     await("nothing to compare", () -> textOf("log-compared").startsWith("No logs to compare"));
-    assertThat(textOf("log-no-votes-0")).isEqualTo("No node has asked for votes yet.");
+    assertThat(textOf("log-no-votes-0")).isEqualTo("No node has requested votes yet.");
     assertThat(textOf("log-entry-facts")).startsWith("Select a cell");
     assertThat(find("log-difference").isDisabled()).isTrue();
     assertThat(textOf("log-node-0-1")).as("the term of n1").isEqualTo("?");

@@ -51,15 +51,17 @@ class NemesisViewTest extends GuiTest {
 
     click("links-of-n2");
     await("the action by name", () -> textOf("inject").equals("Delay links of n2"));
-    await("its preview", () -> textOf("fault-preview").contains("200 ms ± 50 ms late"));
+    await("its preview", () -> textOf("fault-preview").contains("200 ms ± 50 ms delay"));
     number("number-delay", "450");
-    await("the preview follows", () -> textOf("fault-preview").contains("450 ms ± 50 ms late"));
+    await("the preview follows", () -> textOf("fault-preview").contains("450 ms ± 50 ms delay"));
     reveal("kind-append");
     click("kind-append");
     click("kind-heartbeat");
     choose("partition-duration", "after 10 s");
     shot("delay-en-light-1440x900");
-    await("automatic revert", () -> textOf("fault-preview").contains("reverts by itself in 10 s"));
+    await(
+        "automatic revert",
+        () -> textOf("fault-preview").contains("reverts automatically in 10 s"));
     click("inject");
 
     Set<Link> links =

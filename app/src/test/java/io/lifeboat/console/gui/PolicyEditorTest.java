@@ -46,7 +46,7 @@ class PolicyEditorTest extends GuiTest {
     assertThat(text()).startsWith("k = nothere\n-- Conservative");
     await("its line is marked", () -> isThere("fault-in-1"));
     assertThat(((ListView<?>) find("policy-faults")).getItems()).isNotEmpty();
-    assertThat(textOf("policy-name")).isEqualTo("conservative.lua, changed");
+    assertThat(textOf("policy-name")).isEqualTo("conservative.lua, modified");
     assertThat(find("policy-activate").isDisabled()).as("a text with a fault").isTrue();
     press(KeyCode.CONTROL, KeyCode.END);
     click("policy-fault-1");

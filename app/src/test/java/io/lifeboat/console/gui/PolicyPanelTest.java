@@ -149,7 +149,7 @@ class PolicyPanelTest extends GuiTest {
           ((ListView<?>) find("versions")).getSelectionModel().select(1);
           return null;
         });
-    await("the same", () -> textOf("version-summary").startsWith("The same"));
+    await("the same", () -> textOf("version-summary").startsWith("This version is identical"));
     click("version-roll-back");
     await("known", () -> textOf("activation-summary").startsWith("It differs"));
     click("activation-confirm");
@@ -167,7 +167,7 @@ class PolicyPanelTest extends GuiTest {
     await("now", () -> textOf("dry-run-health").contains("queueDepth 480"));
     click("try-recorded");
     await("all", () -> isThere("recorded-count"));
-    assertThat(textOf("recorded-count")).isEqualTo("2 of 100 measurements differ.");
+    assertThat(textOf("recorded-count")).isEqualTo("The results differ for 2 of 100 measurements.");
     assertThat(textOf("recorded-at")).isEqualTo("Measurement 40 of 100, at 39.0 s");
     assertThat(textOf("mine-local-read-critical")).startsWith("≠");
     shot("policy-recorded-en-light");
@@ -189,8 +189,8 @@ class PolicyPanelTest extends GuiTest {
     await("judged", () -> textOf("policy-state").startsWith("✕"));
     assertThat(find("policy-activate").isDisabled()).isTrue();
     assertThat(((javafx.scene.control.Button) find("policy-activate")).getAccessibleHelp())
-        .isEqualTo("The text has faults, so it cannot be activated.");
-    assertThat(textOf("dry-run-summary")).contains("Correct the faults");
+        .isEqualTo("The text has errors, so it cannot be activated.");
+    assertThat(textOf("dry-run-summary")).contains("Correct the errors");
     shot("policy-fault-marked-en-light");
     chinese(Theme.DARK);
     shot("policy-fault-marked-zh-dark");

@@ -177,7 +177,7 @@ class PresentationTest extends GuiTest {
     press(KeyCode.PAGE_DOWN);
     await("and on again", () -> textOf("caption-line").contains("4 of 12"));
     press(KeyCode.SPACE);
-    await("held", () -> textOf("caption-line").contains("held"));
+    await("held", () -> textOf("caption-line").contains("paused"));
     size(1000, 700);
     language(Language.CHINESE);
     awaitFrames();

@@ -67,7 +67,7 @@ class TimelineTest extends GuiTest {
   @Test
   void hoverShowsFactsAtThatMoment() {
     point(0.5, 1.5 / 6);
-    await("who led", () -> facts().contains("n1 leads term 1."));
+    await("who led", () -> facts().contains("n1 is the leader for term 1."));
     point(0.97, 2.5 / 6);
     await("the killed node", () -> facts().contains("n1: Killed."));
     assertThat(facts()).startsWith("0:01:");

@@ -69,7 +69,10 @@ class TourTest extends GuiTest {
     assertThat(step()).as("the election is explained until the user continues").startsWith("5 of");
     click("tour-next");
     await("why it went well", () -> step().startsWith("6 of"));
-    assertThat(textOf("tour-words")).startsWith("n2 leads,").contains(" ms. ").contains("3 of 5");
+    assertThat(textOf("tour-words"))
+        .startsWith("n2 is the leader,")
+        .contains(" ms. ")
+        .contains("3 of 5");
     calloutIsWhole("why");
     shot("tour-6-en");
     language(Language.CHINESE);

@@ -50,10 +50,7 @@ public final class NotOffered {
 
   /** Why the algorithm does not offer the command, wherever the nodes run. */
   public static Optional<Explanation> by(Algorithm algorithm, Command command) {
-    return switch (algorithm) {
-      case RAFT -> Optional.empty();
-      case PAXOS -> Optional.ofNullable(byPaxos(command));
-    };
+    return CommandSupport.of(algorithm).refusalReason(command);
   }
 
   /** The switches that a tolerance level turns on with this algorithm. */
@@ -61,25 +58,5 @@ public final class NotOffered {
     return level.switches().stream()
         .filter(name -> by(algorithm, new SwitchCommand.SetSwitch(name, true)).isEmpty())
         .collect(Collectors.toSet());
-  }
-
-  private static @Nullable Explanation byPaxos(Command command) {
-    return switch (command) {
-      case OperatorCommand.AddNode _, OperatorCommand.RemoveNode _, OperatorCommand.ReplaceNode _ ->
-          Explanation.PAXOS_FIXED_MEMBERS;
-      case OperatorCommand.InspectLog _ -> Explanation.PAXOS_NO_JOURNAL;
-      case OperatorCommand.InspectRecords _, OperatorCommand.RepairRecords _ ->
-          Explanation.PAXOS_OWN_RECORDS;
-      case OperatorCommand.CompactLog _ -> Explanation.PAXOS_NO_COMPACTION;
-      case NemesisCommand.SplitVote _ -> Explanation.PAXOS_NO_TERMS;
-      case SwitchCommand.SetSwitch set ->
-          switch (set.name()) {
-            case VOTE_GUARD -> Explanation.PAXOS_NO_TERMS;
-            case CONFIGURATION_GUARD, CANDIDATE_GUARD -> Explanation.PAXOS_FIXED_MEMBERS;
-            case RECORD_GUARD -> Explanation.PAXOS_NO_JOURNAL;
-            case SCAN_BEFORE_START, SCRUBBING, AUTO_REPAIR, SCHEDULED_BACKUP -> null;
-          };
-      default -> null;
-    };
   }
 }

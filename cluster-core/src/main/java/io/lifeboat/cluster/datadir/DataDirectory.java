@@ -20,7 +20,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -154,13 +153,6 @@ public final class DataDirectory implements AutoCloseable {
         FileLock shared = channel.tryLock(0, Long.MAX_VALUE, true)) {
       return shared == null;
     }
-  }
-
-  /** The algorithm whose nodes wrote the files with these paths. */
-  public static Algorithm algorithmOf(Collection<String> files) {
-    return files.stream().anyMatch(file -> file.endsWith(PAXOS_LOG))
-        ? Algorithm.PAXOS
-        : Algorithm.RAFT;
   }
 
   /** Whether the directory is removed when the program ends. */

@@ -1,19 +1,20 @@
 package io.lifeboat.cluster.engine;
 
+import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.MessageSorter;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ServiceLoader;
+import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * A consensus engine. Each one is a package below this one, which nothing else imports, and a line
  * in {@code META-INF/services}.
  */
-public interface Engine {
+public interface Engine extends CommandSupport {
   /** An optional ability of an engine's nodes. */
   enum Capability {
     /** They are {@link MembershipLife}s. A node is rebuilt by removing it and adding it again. */
@@ -26,15 +27,17 @@ public interface Engine {
 
   /** Returns the engine that runs this algorithm. */
   static Engine of(Algorithm algorithm) {
-    for (Engine engine : ServiceLoader.load(Engine.class, Engine.class.getClassLoader())) {
-      if (engine.algorithm() == algorithm) {
-        return engine;
-      }
-    }
-    throw new IllegalStateException("No engine is registered for " + algorithm);
+    return (Engine) CommandSupport.of(algorithm);
   }
 
-  Algorithm algorithm();
+  /** The engine whose nodes wrote the files with these paths; the first one if none claims them. */
+  static Engine thatWrote(Collection<String> files) {
+    return ENGINES.stream()
+        .map(Engine.class::cast)
+        .filter(engine -> files.stream().anyMatch(engine.files()::isOwnFile))
+        .findFirst()
+        .orElse((Engine) ENGINES.getFirst());
+  }
 
   boolean has(Capability capability);
 

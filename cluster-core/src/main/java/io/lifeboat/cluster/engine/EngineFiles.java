@@ -32,6 +32,11 @@ public interface EngineFiles {
       Sealing.Permit permit,
       LongConsumer pause) {}
 
+  /** Whether only this engine writes a file with such a path. */
+  default boolean isOwnFile(String path) {
+    return false;
+  }
+
   /** Whether the directory has a log from an earlier run. */
   boolean hasLog(Path directory) throws IOException;
 

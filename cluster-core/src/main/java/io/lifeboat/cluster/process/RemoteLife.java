@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A node in another process. Kill is SIGKILL, and freeze is SIGSTOP. */
-abstract sealed class RemoteLife implements ProcessLife {
+sealed class RemoteLife implements ProcessLife {
   private static final long STOP_SECONDS = 20;
   final NodeLine line;
   private final Machine machine;
@@ -39,9 +39,12 @@ abstract sealed class RemoteLife implements ProcessLife {
   }
 
   static RemoteLife of(Engine engine, NodeLine line, Machine machine) {
-    return engine.has(Engine.Capability.JOURNAL)
-        ? new WithJournal(line, machine)
-        : new WithStateCopy(line, machine);
+    if (engine.has(Engine.Capability.JOURNAL)) {
+      return new WithJournal(line, machine);
+    }
+    return engine.has(Engine.Capability.STATE_COPY)
+        ? new WithStateCopy(line, machine)
+        : new RemoteLife(line, machine);
   }
 
   @Override

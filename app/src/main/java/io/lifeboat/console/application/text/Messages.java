@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.text;
 
+
 import io.lifeboat.cluster.model.Algorithm;
 import java.text.MessageFormat;
 import java.time.Duration;
@@ -103,10 +104,8 @@ public final class Messages {
   }
 
   private String pattern(MessageKey key) {
-    String raft = bundle(key.bundle()).getString(key.key());
-    return algorithm == Algorithm.RAFT
-        ? raft
-        : PaxosWording.of(key, raft, bundle(PaxosWording.BUNDLE));
+    return new Vocabulary(algorithm, bundle(Vocabulary.bundleOf(algorithm)))
+        .pattern(key, bundle(key.bundle()).getString(key.key()));
   }
 
   private ResourceBundle bundle(String name) {

@@ -126,7 +126,7 @@ final class ScrubCommand {
         files.forEach(file -> names.add(file.toString()));
       }
     }
-    return DataDirectory.algorithmOf(names);
+    return Engine.thatWrote(names).algorithm();
   }
 
   private ScanProgress progress(String node) {

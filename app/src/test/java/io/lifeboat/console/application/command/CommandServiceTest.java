@@ -214,12 +214,12 @@ class CommandServiceTest {
             changing,
             new AddNode(N5),
             FailReason.WRONG_STATE,
-            "Only one change of members is possible at a time. In progress: add n4 as a member."),
+            "Only one membership change is possible at a time. In progress: add n4 as a member."),
         Arguments.of(
             changing,
             new RemoveNode(N2),
             FailReason.WRONG_STATE,
-            "Only one change of members is possible at a time. In progress: add n4 as a member."),
+            "Only one membership change is possible at a time. In progress: add n4 as a member."),
         Arguments.of(Facts.healthy(3).killed(1), new AddNode(N4), FailReason.NO_LEADER, NO_LEADER),
         Arguments.of(healthy, new RemoveNode(N2), null, "allowed"),
         Arguments.of(healthy, new RemoveNode(N9), FailReason.NO_SUCH_NODE, "There is no n9."),
@@ -235,9 +235,9 @@ class CommandServiceTest {
         Arguments.of(
             healthy, new ReplaceNode(N2, N3), FailReason.NOTHING_TO_DO, "n3 is already a member."),
         Arguments.of(healthy, new ReplaceNode(N5, N4), FailReason.NO_SUCH_NODE, "There is no n5."),
-        Arguments.of(learner, new ForceElection(N4), FailReason.WRONG_STATE, "n4 has no vote yet."),
+        Arguments.of(learner, new ForceElection(N4), FailReason.WRONG_STATE, "n4 cannot vote yet."),
         Arguments.of(
-            learner, new TransferLeadership(N4), FailReason.WRONG_STATE, "n4 has no vote yet."),
+            learner, new TransferLeadership(N4), FailReason.WRONG_STATE, "n4 cannot vote yet."),
         Arguments.of(removed, new AddNode(N4), null, "allowed"),
         Arguments.of(
             removed,
@@ -275,7 +275,7 @@ class CommandServiceTest {
                     null))
             .add(new Fact.ToleranceChanged(ToleranceLevel.MEDIUM));
     String same = "This setting is already active.";
-    String cannot = "Without a quorum it cannot be replicated; use the local switch.";
+    String cannot = "The change cannot be replicated without a quorum. Use the local switch.";
     return Stream.of(
         Arguments.of(healthy, force(SwitchPosition.FORCED_ON, "", null, false), null, "allowed"),
         Arguments.of(
@@ -302,12 +302,12 @@ class CommandServiceTest {
             healthy,
             force(SwitchPosition.FORCED_ON, "", 999L, false),
             FailReason.BAD_ARGUMENT,
-            "It can end after 1 s to 24 h, or never."),
+            "The duration must be between 1 s and 24 h, or unlimited."),
         Arguments.of(
             healthy,
             force(SwitchPosition.FORCED_ON, "", 86_400_001L, false),
             FailReason.BAD_ARGUMENT,
-            "It can end after 1 s to 24 h, or never."),
+            "The duration must be between 1 s and 24 h, or unlimited."),
         Arguments.of(
             bare, force(SwitchPosition.FORCED_ON, "", null, false), FailReason.WRONG_STATE, cannot),
         Arguments.of(bare, force(SwitchPosition.FORCED_ON, "", null, true), null, "allowed"),
@@ -403,7 +403,7 @@ class CommandServiceTest {
             healthy,
             new HoldMessages(toClient, Set.of(MessageKind.VOTE), 0),
             FailReason.NOTHING_TO_DO,
-            "Between the client and the nodes there are only client requests."),
+            "Only client requests pass between the client and the nodes."),
         Arguments.of(
             healthy,
             new CatchMessage(N1, N2, MessageKind.VOTE, MessageAction.RELEASE, 0),
@@ -435,22 +435,22 @@ class CommandServiceTest {
             healthy,
             new LoadBurst(5_001, 0),
             FailReason.BAD_ARGUMENT,
-            "The rate per second must be from 1 to 5,000."),
+            "The rate per second must be between 1 and 5,000."),
         Arguments.of(
             healthy,
             new HotKey(0, 0),
             FailReason.BAD_ARGUMENT,
-            "The share in percent must be from 1 to 100."),
+            "The percentage must be between 1 and 100."),
         Arguments.of(
             healthy,
             new SlowClient(60_001, 0, 0),
             FailReason.BAD_ARGUMENT,
-            "The delay in ms must be from 0 to 60,000."),
+            "The delay in ms must be between 0 and 60,000."),
         Arguments.of(
             healthy,
             new FlapLeader(0, 0),
             FailReason.BAD_ARGUMENT,
-            "The period in ms must be from 1 to 600,000."),
+            "The period in ms must be between 1 and 600,000."),
         Arguments.of(
             healthy,
             new InspectLog(N1, 0, 10),
@@ -460,19 +460,20 @@ class CommandServiceTest {
             healthy,
             new InspectLog(N1, 1, 201),
             FailReason.BAD_ARGUMENT,
-            "The number of entries must be from 1 to 200."),
+            "The number of entries must be between 1 and 200."),
         Arguments.of(Facts.healthy(3).killed(2), new InspectLog(N2, 1, 10), null, "allowed"),
         Arguments.of(healthy, new RollingRestart(0), null, "allowed"),
         Arguments.of(
             Facts.healthy(2),
             new RollingRestart(0),
             FailReason.UNSAFE,
-            "No further node may fail now, so a rolling restart is not possible."),
+            "The cluster cannot tolerate another node failure, so a rolling restart is not"
+                + " possible."),
         Arguments.of(
             Facts.healthy(5).killed(2),
             new RollingRestart(0),
             FailReason.WRONG_STATE,
-            "n2 must run before a rolling restart."),
+            "n2 must be running before a rolling restart."),
         Arguments.of(
             Facts.healthy(5).cut(N2, N3), new RollingRestart(0), FailReason.WRONG_STATE, LINKS_CUT),
         Arguments.of(
@@ -503,7 +504,7 @@ class CommandServiceTest {
             healthy,
             new RestartNode(N1, -1),
             FailReason.BAD_ARGUMENT,
-            "The pause in ms must be from 0 to 600,000."));
+            "The pause in ms must be between 0 and 600,000."));
   }
 
   private static Fact.LinkDisturbed disturbed(

@@ -75,7 +75,7 @@ class TraineesPictureTest {
     assertThat(preview(new OperatorCommand.StopNode(NodeId.of(3)), picture))
         .contains("quorum is lost");
     assertThat(preview(new OperatorCommand.StopNode(NodeId.of(5)), picture))
-        .contains("the quorum holds, but no further node may fail");
+        .contains("the quorum holds but cannot tolerate another failure");
   }
 
   @Test
@@ -106,7 +106,7 @@ class TraineesPictureTest {
     ConsoleState picture = picture(facts);
     assertThat(picture.service().marginKnown()).isFalse();
     assertThat(preview(new NemesisCommand.KillNode(NodeId.of(3), 0), picture))
-        .contains("Whether a majority is left is not known");
+        .contains("It is not known whether a majority remains");
   }
 
   @Test

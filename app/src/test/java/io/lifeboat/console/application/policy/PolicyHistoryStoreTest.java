@@ -110,7 +110,7 @@ class PolicyHistoryStoreTest {
     Files.writeString(file, whole.replace("\"lua\"", "\"perl\""));
     assertThat(problem()).contains("“language”");
     Files.writeString(file, whole.replace("2026-11-23T", "23 November "));
-    assertThat(problem()).contains("An activated version");
+    assertThat(problem()).contains("Expected an activated version");
     Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe});
     assertThat(problem()).contains("UTF-8");
   }

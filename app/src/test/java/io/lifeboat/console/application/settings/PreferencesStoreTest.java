@@ -65,17 +65,17 @@ class PreferencesStoreTest {
       delimiter = '|',
       textBlock =
           """
-          {"theme": "pink"}       | line 1, column 11: One of light, dark and system is expected for “theme”.
-          {"textScale": 9}        | line 1, column 15: A number from 0.75 to 2.5 is expected for “textScale”.
-          {"textScale": "big"}    | line 1, column 15: A number from 0.75 to 2.5 is expected for “textScale”.
-          {"reduceMotion": 1}     | line 1, column 18: True or false is expected for “reduceMotion”.
-          {"color": "red"}        | line 1, column 2: There is no setting “color”; expected are language, theme, textScale, reduceMotion, window, dividers, decks and tourSeen.
+          {"theme": "pink"}       | line 1, column 11: “theme” must be one of light, dark and system.
+          {"textScale": 9}        | line 1, column 15: “textScale” must be a number from 0.75 to 2.5.
+          {"textScale": "big"}    | line 1, column 15: “textScale” must be a number from 0.75 to 2.5.
+          {"reduceMotion": 1}     | line 1, column 18: “reduceMotion” must be true or false.
+          {"color": "red"}        | line 1, column 2: There is no setting “color”. Valid settings: language, theme, textScale, reduceMotion, window, dividers, decks and tourSeen.
           {"window": {"x": 1}}    | line 1, column 12: “y” is missing.
-          {"dividers": {"a": 1}}  | line 1, column 20: A list of numbers is expected for “a”.
-          {"dividers": {"a":[2]}} | line 1, column 20: A number from 0 to 1 is expected for “a”.
-          {"decks": {"a": 1}}     | line 1, column 17: A name in quotation marks is expected for “a”.
-          []                      | line 1, column 1: An object in braces is expected.
-          {} {}                   | line 1, column 4: The end of the file is expected.
+          {"dividers": {"a": 1}}  | line 1, column 20: “a” must be a list of numbers.
+          {"dividers": {"a":[2]}} | line 1, column 20: “a” must be a number from 0 to 1.
+          {"decks": {"a": 1}}     | line 1, column 17: “a” must be a name in quotation marks.
+          []                      | line 1, column 1: Expected an object in braces.
+          {} {}                   | line 1, column 4: Expected the end of the file.
           """)
   void rejectsInvalidSettingAndReportsPosition(String json, String expected) throws IOException {
     write(json);

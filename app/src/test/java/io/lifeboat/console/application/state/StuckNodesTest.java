@@ -44,11 +44,11 @@ class StuckNodesTest {
     pollInVain(facts);
     pollInVain(facts);
     assertThat(told(facts))
-        .filteredOn(line -> line.contains("does not stand for election"))
+        .filteredOn(line -> line.contains("does not start an election"))
         .containsExactly(
-            "n3 gets no majority of pre-votes, so it does not stand for election: refused by n2,"
-                + " no answer from n1. According to the last reports, the log of n2 ends at index"
-                + " 500 and is more up to date than that of n3, which ends at 20.");
+            "n3 fails to win a majority of pre-votes, so it does not start an election: rejected by"
+                + " n2, no response from n1. According to the latest reports, n2’s log ends at"
+                + " index 500 and is more up to date than n3’s, which ends at 20.");
   }
 
   @Test
@@ -59,7 +59,7 @@ class StuckNodesTest {
         .asks(3, 2, MessageKind.POLL, 1)
         .answers(3, 2, MessageKind.POLL, 1, false)
         .asks(3, 1, MessageKind.POLL, 1);
-    assertThat(told(facts)).anyMatch(line -> line.contains("refused by n2, no answer from n1"));
+    assertThat(told(facts)).anyMatch(line -> line.contains("rejected by n2, no response from n1"));
   }
 
   private static Facts snapshot(Facts facts, int seconds) {
@@ -99,7 +99,7 @@ class StuckNodesTest {
         .first()
         .asString()
         .contains(
-            "for 10 s (11 parts so far)", "The link to it is disturbed", "50,000 bytes", "f2");
+            "for 10 s (11 chunks so far)", "The link to it is disrupted", "50,000 bytes", "f2");
     assertThat(snapshots(facts).getLast())
         .isEqualTo("The run ends while n3 is still receiving a snapshot from n1, after 45 s.");
   }
@@ -109,7 +109,7 @@ class StuckNodesTest {
     Facts facts = snapshot(Facts.healthy(3), 12).levels(3, 1, 1, 900);
     snapshot(facts, 1).add(new Fact.ClusterStopped());
     assertThat(snapshots(facts))
-        .contains("n3 has the whole snapshot of n1, after 12 s.")
+        .contains("n3 has received the complete snapshot from n1 after 12 s.")
         .noneMatch(line -> line.startsWith("The run ends"));
   }
 
@@ -140,6 +140,6 @@ class StuckNodesTest {
     assertThat(told(facts))
         .contains(
             "The result is “v” (index 17): read key “k”.",
-            "There is no value: read key “k” from n3’s replica.");
+            "No value was found: read key “k” from n3’s replica.");
   }
 }

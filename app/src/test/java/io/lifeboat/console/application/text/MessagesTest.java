@@ -50,7 +50,7 @@ class MessagesTest {
   void groupsDigitsInCountsButNotTerms() {
     Messages english = Messages.strict(Language.ENGLISH);
     assertThat(english.get(FactsMsg.FACTS_DROPPED, 12_345L))
-        .isEqualTo("12,345 facts are missing from here on.");
+        .isEqualTo("12,345 observations were dropped at this point.");
     assertThat(english.get(FactsMsg.TERM_ADVANCED, N2, 12_345L))
         .isEqualTo("n2 moves to term 12345.");
   }

@@ -79,9 +79,9 @@ class BenchCommandsTest {
             "Cluster | 18.5 % | 0.0 % | 0.0 % | 0.0 % | 8.0 % | 0.0 % | 2.0 | 340",
             "minimised | 9.0 % | 0.0 % | 0.0 % | 0.0 % | 0.0 % | 0.0 % | 0.0 | not known",
             "",
-            "First frame after 1.9 s; processor time of the 30 s after it: 12.3 s.",
-            "Without any fault: 1 elections after the first one, 3 alarms.",
-            "Load of the machine at the end: 0.4.");
+            "First frame after 1.9 s; processor time in the next 30 s: 12.3 s.",
+            "With no faults injected: 1 elections after the first one, 3 alarms.",
+            "System load at the end: 0.4.");
   }
 
   @Test

@@ -113,7 +113,7 @@ class DrillCommandTest {
     assertThat(out.toString())
         .isEqualTo(
             file
-                + ": drill “the-leader-dies”, basic, 5 tasks, 70 points: no mistake found."
+                + ": drill “the-leader-dies”, basic, 5 tasks, 70 points: no errors found."
                 + System.lineSeparator());
   }
 
@@ -150,7 +150,7 @@ class DrillCommandTest {
   void rejectsMissingOrUnknownDrillName() {
     assertThat(execute("drill", "--lang", "en")).isEqualTo(2);
     assertThat(execute("drill", "the-ledger-dies", "--lang", "en")).isEqualTo(2);
-    assertThat(err.toString()).contains("There is no file and no drill the-ledger-dies.");
+    assertThat(err.toString()).contains("There is no file or drill named the-ledger-dies.");
     assertThat(opened).isEmpty();
   }
 
@@ -160,7 +160,7 @@ class DrillCommandTest {
     assertThat(execute("score", file.toString(), "--lang", "en")).isZero();
     assertThat(out.toString())
         .contains("Respond to your first alarm (the-leader-dies, seed 7)")
-        .contains("The drill ended because every task that was given is over.")
+        .contains("The drill ended because all assigned tasks have finished.")
         .contains("Clients without service: 0.0 s");
     assertThat(out.toString().lines())
         .anyMatch(
@@ -204,7 +204,7 @@ class DrillCommandTest {
     lines.set(lines.size() - 3, "oops");
     Files.write(file, lines);
     assertThat(execute("score", file.toString(), "--lang", "en")).isEqualTo(3);
-    assertThat(out.toString()).contains("is damaged in line " + (lines.size() - 2));
+    assertThat(out.toString()).contains("is damaged at line " + (lines.size() - 2));
   }
 
   @Test

@@ -53,7 +53,7 @@ class HuntCommandTest {
 
     Path file = directory.resolve("stack-trace-7-2.json");
     assertThat(out.toString())
-        .contains("from seed 7. Switched off: vote-guard.", "reproduced 5 of 5.")
+        .contains("starting at seed 7. Switched off: vote-guard.", "reproduced 5 of 5 times.")
         .contains("lifeboat run " + ShellWord.of(file.toString()) + " --seed 7", "Findings: 1");
     Scenario scenario = ScenarioParser.load(file);
     assertThat(scenario.steps()).extracting(Step::word).containsExactly("switch");

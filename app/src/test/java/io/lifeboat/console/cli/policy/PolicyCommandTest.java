@@ -59,7 +59,7 @@ class PolicyCommandTest {
             "  WRITE              FULL        FULL        SHED",
             "Without a quorum:",
             "  WRITE              READ_ONLY   READ_ONLY   READ_ONLY")
-        .anyMatch(line -> line.startsWith(file + ": no faults (149 bytes, SHA-256 "))
+        .anyMatch(line -> line.startsWith(file + ": no errors (149 bytes, SHA-256 "))
         .anyMatch(line -> line.matches("One decision takes [0-9.,]+ µs .*"));
     assertThat(err.toString()).isEmpty();
   }
@@ -70,7 +70,7 @@ class PolicyCommandTest {
     assertThat(execute("policy", "check", file, "--lang", "en")).isEqualTo(1);
     assertThat(out.toString().lines())
         .startsWith(file + ":2: failed: there is no 'nosuch' in a policy", "    return nosuch()")
-        .anyMatch(line -> line.startsWith(file + ": 1 fault ("));
+        .anyMatch(line -> line.startsWith(file + ": 1 error ("));
     out.getBuffer().setLength(0);
     assertThat(execute("policy", "check", file, "--lang", "zh")).isEqualTo(1);
     assertThat(out.toString()).contains(file + ":2：运行失败：", "1 处错误");
@@ -113,7 +113,7 @@ class PolicyCommandTest {
     assertMistake(file("night.txt", "x"), "must end in .lua or .py");
     assertMistake(file("large.lua", "-- " + "x".repeat(20_000)), "is too large");
     Path bytes = Files.write(directory.resolve("bytes.lua"), new byte[] {(byte) 0xC3, 0x28});
-    assertMistake(bytes.toString(), "is not UTF-8");
+    assertMistake(bytes.toString(), "invalid UTF-8");
     assertMistake("nosuch", "must end in .lua or .py");
   }
 
@@ -134,7 +134,7 @@ class PolicyCommandTest {
     assertThat(out.toString()).startsWith("# Cost first:").contains("def decide(r, h):");
     out.getBuffer().setLength(0);
     assertThat(execute("policy", "check", "cost-first.lua", "--lang", "en")).isZero();
-    assertThat(out.toString()).contains("cost-first.lua: no faults");
+    assertThat(out.toString()).contains("cost-first.lua: no errors");
     assertThat(execute("policy", "show", "nosuch", "--lang", "en")).isEqualTo(2);
     assertThat(err.toString())
         .contains("no shipped policy nosuch", "conservative.lua, conservative.py");

@@ -64,7 +64,7 @@ class RecordingCommandsTest {
     Files.write(file, lines);
     assertThat(execute("report", file.toString(), "--lang", "en", "--out", csv))
         .isEqualTo(ExitCode.NOT_KNOWN);
-    assertThat(err.toString()).contains("a.lifeboat is damaged in line 5");
+    assertThat(err.toString()).contains("a.lifeboat is damaged at line 5");
     assertThat(Path.of(csv)).content().startsWith("\uFEFF\"at_ms\"");
   }
 

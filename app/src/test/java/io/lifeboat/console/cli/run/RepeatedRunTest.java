@@ -84,8 +84,8 @@ class RepeatedRunTest {
               first client success, ms  3      12   13   13
               unavailable, ms           3       0    0    0
               operations not known      3       0    0    0
-            The first four rows cover the failovers in which the moment was observed, counted from the \
-            loss of the leader. The last two rows cover runs. p90 uses the nearest rank.
+            The first four rows are measured from the loss of the leader and include only failovers \
+            in which that step was observed. The last two rows are per run. p90 is by nearest rank.
 
             Verdict: holds. Runs that hold: 3, broken: 0, not known: 0.
             """);
@@ -183,8 +183,8 @@ class RepeatedRunTest {
     assertThat(read(report).get("runs")).hasSize(2);
     assertThat(out.toString())
         .contains("first client success, ms  2")
-        .contains("Interrupted. Verdict of the runs so far: holds. Of 5 runs, those that hold: 2,")
-        .doesNotContain("invalid answer");
+        .contains("Interrupted. Verdict so far: holds. Runs that hold: 2,", "(out of 5).")
+        .doesNotContain("invalid result");
   }
 
   @Test

@@ -93,7 +93,7 @@ class BackupCommandsTest {
     assertThat(execute("backup", "list", data.toString(), "--lang", "en")).isZero();
     assertThat(out.toString()).contains(name + ": 2 keys at index ").contains("not read");
     assertThat(execute("backup", "verify", backup.toString(), "--lang", "en")).isZero();
-    assertThat(out.toString()).contains(name + ": sound; 2 keys");
+    assertThat(out.toString()).contains(name + ": intact; 2 keys");
     assertThat(execute("backup", "verify", data.toString(), "--lang", "zh")).isZero();
     assertThat(out.toString()).contains(name + "：完好；2 个键");
 
@@ -110,7 +110,7 @@ class BackupCommandsTest {
         .as("%s", err)
         .isZero();
     assertThat(out.toString())
-        .contains(name + " is restored: 2 keys")
+        .contains(name + " was restored: 2 keys")
         .containsPattern("--data ['\"]" + Pattern.quote(fresh.toString()) + "['\"]");
     try (EmbeddedCluster cluster = new EmbeddedCluster(config(fresh))) {
       start(cluster);

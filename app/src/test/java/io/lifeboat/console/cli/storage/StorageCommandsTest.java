@@ -77,8 +77,8 @@ class StorageCommandsTest {
     node("n2", 90);
     assertThat(execute("scrub", directory.toString(), "--lang", "en")).isZero();
     assertThat(out.toString())
-        .contains("n1: sound", "100 records", "n2: sound", "indices 1 to 90 in 1 segment;")
-        .contains("2 nodes are sound of 2.");
+        .contains("n1: intact", "100 records", "n2: intact", "indices 1 to 90 in 1 segment;")
+        .contains("2 nodes are intact (2 checked).");
     assertThat(err.toString()).isEmpty();
   }
 
@@ -89,10 +89,10 @@ class StorageCommandsTest {
     FileCorruptor.flip(n2, FileCorruptor.Choice.record(40), 1, 3);
     assertThat(execute("scrub", directory.toString(), "--lang", "en")).isEqualTo(1);
     assertThat(out.toString())
-        .contains("n1: sound", "n2: damaged", "readable up to 39")
+        .contains("n1: intact", "n2: damaged", "readable up to 39")
         .contains("entry 40: the record is damaged (n2-1.log, byte ")
-        .contains("the engine would lose 60 sound records behind it")
-        .contains("1 node is sound of 2.");
+        .contains("the engine would lose 60 intact records after it")
+        .contains("1 node is intact (2 checked).");
   }
 
   @Test
@@ -105,7 +105,7 @@ class StorageCommandsTest {
   @Test
   void rejectsFolderWithoutJournal() throws IOException {
     assertThat(execute("scrub", directory.toString(), "--lang", "en")).isEqualTo(2);
-    assertThat(err.toString()).contains("contains no journal of a node");
+    assertThat(err.toString()).contains("contains no node journal");
     assertThat(execute("scrub", directory.resolve("no").toString(), "--lang", "en")).isEqualTo(2);
     assertThat(err.toString()).contains("is not a directory");
   }
@@ -138,7 +138,7 @@ class StorageCommandsTest {
     try (DataDirectory held = DataDirectory.open(directory, 1)) {
       assertThat(held.root()).isEqualTo(directory.toRealPath());
       assertThat(execute("scrub", n1.toString(), "--lang", "en")).isZero();
-      assertThat(out.toString()).contains("A running instance uses", "n1: sound");
+      assertThat(out.toString()).contains("is in use by a running instance", "n1: intact");
     }
     out.getBuffer().setLength(0);
     assertThat(execute("scrub", directory.toString(), "--lang", "en")).isZero();

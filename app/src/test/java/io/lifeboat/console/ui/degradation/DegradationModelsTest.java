@@ -90,7 +90,7 @@ class DegradationModelsTest {
         .containsExactly(
             "Grace chose Reduced",
             "until it is changed",
-            "only on this gateway, not replicated yet");
+            "on this gateway only, not yet replicated");
   }
 
   @Test
@@ -99,10 +99,10 @@ class DegradationModelsTest {
     assertThat(of(facts).notes()).isEmpty();
     assertThat(of(facts).nothingDecides()).isNull();
     facts.add(new Fact.ToleranceChanged(ToleranceLevel.HIGH));
-    assertThat(said(of(facts).notes())).containsExactly("3 nodes run; High asks for 5.");
+    assertThat(said(of(facts).notes())).containsExactly("3 nodes are running; High requires 5.");
 
     facts.add(new Fact.ToleranceChanged(ToleranceLevel.LOW)).killed(2);
-    assertThat(said(of(facts).notes())).containsExactly("2 nodes run; Low asks for 3.");
+    assertThat(said(of(facts).notes())).containsExactly("2 nodes are running; Low requires 3.");
     assertThat(said(Objects.requireNonNull(of(facts).nothingDecides())))
         .startsWith("Low: degradation is disabled");
   }

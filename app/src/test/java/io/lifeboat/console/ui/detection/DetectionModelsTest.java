@@ -92,9 +92,9 @@ class DetectionModelsTest {
     assertThat(cell(N1, FilePart.JOURNAL).detail()).isEqualTo(30);
     assertThat(say(Objects.requireNonNull(cell(N1, FilePart.JOURNAL).age()))).isEqualTo("7 s");
     assertThat(say(Objects.requireNonNull(cell(N1, FilePart.VOTE).age()))).isEqualTo("7 s ago");
-    assertThat(say(row(N1).verdict())).isEqualTo("Files sound; state not compared yet");
+    assertThat(say(row(N1).verdict())).isEqualTo("Files intact; state not compared yet");
     assertThat(say(DetectionModel.of(facts.state()).summary()))
-        .isEqualTo("No known damage; 3 of 3 nodes have parts that were not checked yet.");
+        .isEqualTo("No known damage; 3 of 3 nodes have not been fully checked yet.");
   }
 
   @Test
@@ -104,8 +104,9 @@ class DetectionModelsTest {
     }
     facts.add(new Fact.ReplicasAgree(40, "aa", List.of(N1, N2, N3)));
 
-    assertThat(say(DetectionModel.of(facts.state()).summary())).startsWith("Everything that was");
-    assertThat(say(row(N3).verdict())).isEqualTo("Everything sound");
+    assertThat(say(DetectionModel.of(facts.state()).summary()))
+        .startsWith("Everything checked so far");
+    assertThat(say(row(N3).verdict())).isEqualTo("All intact");
     assertThat(DetectionModel.of(facts.state()).trouble()).isFalse();
   }
 
@@ -119,7 +120,7 @@ class DetectionModelsTest {
 
     assertThat(say(DetectionModel.of(facts.state()).summary()))
         .isEqualTo("n2 is damaged; 2 of 3 copies have no known damage.");
-    assertThat(say(row(N2).verdict())).isEqualTo("One damaged place, first in its journal");
+    assertThat(say(row(N2).verdict())).isEqualTo("Damaged in one place, first in its journal");
     assertThat(row(N1).damaged()).isFalse();
   }
 
@@ -182,7 +183,7 @@ class DetectionModelsTest {
 
     ReplicasModel model = ReplicasModel.of(facts.state());
 
-    assertThat(say(model.verdict())).contains("without a majority");
+    assertThat(say(model.verdict())).contains("there is no majority");
     assertThat(model.groups())
         .extracting(ReplicasModel.Group::soundness)
         .containsOnly(Soundness.NOT_KNOWN);

@@ -63,12 +63,12 @@ class FailoverTextsTest {
   void hoverTextExplainsReadings() {
     assertThat(texts.explained(over()))
         .contains(
-            "Detected: Not known: no fact shows this moment.",
+            "Detected: Not known: this moment was not recorded.",
             "Elected: 652 ms",
             "Client: Not known: no client wrote while this node was leader.",
             "12 acknowledged, 1 refused, 2 failed, 3 not known");
     assertThat(texts.explained(Milestone.ELECTED, running().reading(Milestone.ELECTED)))
-        .isEqualTo("Elected: Not yet. So far 812 ms.");
+        .isEqualTo("Elected: Not yet. 812 ms so far.");
     assertThat(texts.gapExplained(running())).startsWith("Not known:");
   }
 

@@ -49,17 +49,18 @@ class MomentFinderTest {
   void describesNodeStateAtMoment() {
     ConsoleState state = failover();
     assertThat(said(state, N1, 1_000_000).getFirst())
-        .startsWith("n1 leads term 1 and is ready. It lasted 2");
-    assertThat(said(state, N1, 2_300_000).getFirst()).startsWith("n1: Killed. So far 1.6");
+        .startsWith("n1 is the leader for term 1 and is ready. It lasted 2");
+    assertThat(said(state, N1, 2_300_000).getFirst()).startsWith("n1: Killed. Time so far: 1.6");
     assertThat(said(state, N2, 3_000_000).getFirst())
-        .startsWith("n2 leads term 2 and is ready. So far");
+        .startsWith("n2 is the leader for term 2 and is ready. Time so far");
   }
 
   @Test
   void treatsLeaderlessPeriodAsOneSpan() {
     ConsoleState state = failover();
     assertThat(said(state, LEADER, 1_000_000))
-        .containsExactly("n1 leads term 1. It lasted 2.00 s.", "Click for the explanation.");
+        .containsExactly(
+            "n1 is the leader for term 1. It lasted 2.00 s.", "Click for an explanation.");
     assertThat(said(state, LEADER, 2_300_000).getFirst()).startsWith("There is no leader.");
   }
 
@@ -68,13 +69,14 @@ class MomentFinderTest {
     ConsoleState state = failover();
     assertThat(said(state, FAULTS, 1_000_000)).containsExactly("No fault is active.");
     assertThat(said(state, FAULTS, 2_300_000).getFirst())
-        .startsWith("Fault f1, kill of n1: Verified. So far");
+        .startsWith("Fault f1, kill of n1: Verified. Time so far");
   }
 
   @Test
   void describesMissingDataAsUnknown() {
     ConsoleState state = failover();
-    assertThat(said(state, CLIENTS, 1_000_000)).containsExactly("Client service is not known.");
+    assertThat(said(state, CLIENTS, 1_000_000))
+        .containsExactly("It is not known whether clients are being served.");
     assertThat(said(state, N1, state.nowMicros() + 1))
         .containsExactly("This moment is in the future.");
   }

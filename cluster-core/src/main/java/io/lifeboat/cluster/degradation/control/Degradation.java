@@ -30,6 +30,7 @@ import io.lifeboat.cluster.model.Strategy;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
@@ -361,7 +362,8 @@ public final class Degradation implements AutoCloseable {
                 PolicyFault fault = faultOf(command.policy(), error);
                 outcome.complete(
                     new Outcome.Fail(
-                        FailReason.BAD_ARGUMENT, fault.place() + ": " + fault.message()));
+                        FailReason.BAD_ARGUMENT,
+                        Phrase.verbatim(fault.place() + ": " + fault.message())));
               } else if (!context.run(() -> replicate(id, command, policy, outcome))) {
                 policy.close();
                 outcome.complete(

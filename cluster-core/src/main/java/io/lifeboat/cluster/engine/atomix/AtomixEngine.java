@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.protocols.raft.partition.impl.RaftClientCommunicator;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.EngineFiles;
@@ -16,6 +18,7 @@ import io.lifeboat.cluster.network.MessageSorter;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +35,11 @@ public final class AtomixEngine implements Engine {
   @Override
   public boolean has(Capability capability) {
     return capability == Capability.MEMBERSHIP || capability == Capability.JOURNAL;
+  }
+
+  @Override
+  public Optional<Explanation> refusalReason(Command command) {
+    return Optional.empty();
   }
 
   @Override

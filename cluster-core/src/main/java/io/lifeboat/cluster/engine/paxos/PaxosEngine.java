@@ -1,5 +1,10 @@
 package io.lifeboat.cluster.engine.paxos;
 
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.EngineFiles;
@@ -13,6 +18,7 @@ import io.lifeboat.cluster.network.MessageSorter;
 import io.lifeboat.cluster.network.PeerMessaging;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Multi-Paxos with fixed members. */
 public final class PaxosEngine implements Engine {
@@ -24,6 +30,30 @@ public final class PaxosEngine implements Engine {
   @Override
   public boolean has(Capability capability) {
     return capability == Capability.STATE_COPY;
+  }
+
+  @Override
+  public Optional<Explanation> refusalReason(Command command) {
+    return Optional.ofNullable(
+        switch (command) {
+          case OperatorCommand.AddNode _,
+              OperatorCommand.RemoveNode _,
+              OperatorCommand.ReplaceNode _ ->
+              Explanation.PAXOS_FIXED_MEMBERS;
+          case OperatorCommand.InspectLog _ -> Explanation.PAXOS_NO_JOURNAL;
+          case OperatorCommand.InspectRecords _, OperatorCommand.RepairRecords _ ->
+              Explanation.PAXOS_OWN_RECORDS;
+          case OperatorCommand.CompactLog _ -> Explanation.PAXOS_NO_COMPACTION;
+          case NemesisCommand.SplitVote _ -> Explanation.PAXOS_NO_TERMS;
+          case SwitchCommand.SetSwitch set ->
+              switch (set.name()) {
+                case VOTE_GUARD -> Explanation.PAXOS_NO_TERMS;
+                case CONFIGURATION_GUARD, CANDIDATE_GUARD -> Explanation.PAXOS_FIXED_MEMBERS;
+                case RECORD_GUARD -> Explanation.PAXOS_NO_JOURNAL;
+                case SCAN_BEFORE_START, SCRUBBING, AUTO_REPAIR, SCHEDULED_BACKUP -> null;
+              };
+          default -> null;
+        });
   }
 
   @Override

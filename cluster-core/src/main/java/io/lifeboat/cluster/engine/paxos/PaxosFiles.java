@@ -14,6 +14,11 @@ import java.util.List;
 /** The files of a Paxos node. */
 final class PaxosFiles implements EngineFiles {
   @Override
+  public boolean isOwnFile(String path) {
+    return path.endsWith(PaxosDisk.FILE);
+  }
+
+  @Override
   public boolean hasLog(Path directory) {
     return PaxosHost.hasLog(directory);
   }

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.training.instructor;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -75,7 +75,7 @@ public record InitialCondition(
         .withSegmentKb(
             segmentKb == FORMER_SEGMENT_KB ? ClusterConfig.DEFAULT_SEGMENT_KB : segmentKb)
         .withTolerance(tolerance)
-        .withAlgorithm(DataDirectory.algorithmOf(files.keySet()))
+        .withAlgorithm(Engine.thatWrote(files.keySet()).algorithm())
         .withWorkload(workload);
   }
 

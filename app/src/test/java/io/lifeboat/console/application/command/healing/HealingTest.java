@@ -144,7 +144,7 @@ class HealingTest {
         .isEqualTo("Not healed: no leader is ready.");
     assertThat(english(Healing.plan(leaderless.state()))).contains("no leader is ready");
     assertThat(english(healing.report(leaderless.ready(2, 2).state())))
-        .isEqualTo("Back to normal. The cluster recovered by itself.");
+        .isEqualTo("Back to normal. The cluster recovered on its own.");
   }
 
   @Test
@@ -155,7 +155,7 @@ class HealingTest {
     assertThat(healing.next(silent.state(), 1)).containsExactly(new HealAll(""));
     healing.next(silent.add(new Fact.NodeAnswering(N2, true)).state(), 2);
 
-    assertThat(english(healing.report(silent.state()))).isEqualTo("Back to normal: n2 continued.");
+    assertThat(english(healing.report(silent.state()))).isEqualTo("Back to normal: n2 resumed.");
   }
 
   @Test

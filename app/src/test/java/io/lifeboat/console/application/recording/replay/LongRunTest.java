@@ -73,7 +73,7 @@ class LongRunTest {
         .isEqualTo(latest);
     assertThat(report.occurrences().getFirst().sequence()).isEqualTo(1);
     assertThat(HtmlReport.of(report, Messages.strict(Language.ENGLISH)))
-        .contains("9,000 faults", "events in the middle of the run are left out");
+        .contains("9,000 faults", "events in the middle of the run are omitted");
 
     try (RecordingIndex index = RecordingIndex.open(file, false)) {
       await().atMost(Duration.ofMinutes(2)).until(() -> index.progress().complete());

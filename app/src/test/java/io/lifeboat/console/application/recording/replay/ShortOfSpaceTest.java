@@ -77,8 +77,8 @@ class ShortOfSpaceTest {
         .isEqualTo(RecordingMsg.STATE_SHORT_OF_SPACE);
     assertThat(HtmlReport.of(RunReader.read(file), Messages.strict(Language.ENGLISH)))
         .contains(
-            "incomplete for lack of space",
-            "leaves out client operations",
+            "incomplete (ran out of space)",
+            "client operations are omitted",
             "one fault was injected");
   }
 

@@ -517,7 +517,7 @@ class AlarmConditionsTest {
             "The operator shelves an alarm: All links of n4 are cut.",
             "The operator unshelves an alarm: All links of n4 are cut.",
             "The operator shelves an alarm: All links of n4 are cut.",
-            "An alarm returns after its shelving time: All links of n4 are cut.");
+            "An alarm returns after its shelving period: All links of n4 are cut.");
     assertThat(told).allSatisfy(o -> assertThat(o.nodes()).containsExactly(N4));
   }
 

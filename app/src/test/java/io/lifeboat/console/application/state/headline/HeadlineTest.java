@@ -55,8 +55,8 @@ class HeadlineTest {
 
   @Test
   void namesLeaderOfHealthyCluster() {
-    assertThat(said(Facts.starting(3))).isEqualTo("The nodes elect their first leader.");
-    assertThat(said(Facts.healthy(5))).isEqualTo("n1 leads. 5 of 5 nodes run.");
+    assertThat(said(Facts.starting(3))).isEqualTo("The first election is in progress.");
+    assertThat(said(Facts.healthy(5))).isEqualTo("n1 leads. 5 of 5 nodes up.");
   }
 
   @Test
@@ -64,8 +64,8 @@ class HeadlineTest {
     Fact written =
         new Fact.BackupWritten(new BackupInfo("b1", 600, 214, 18_912, "2026-07-01T10:00:00Z"), 31);
 
-    assertThat(said(Facts.healthy(5).add(written))).isEqualTo("n1 leads. 5 of 5 nodes run.");
-    assertThat(said(Facts.healthy(5).add(written, "c1"))).startsWith("A backup is written");
+    assertThat(said(Facts.healthy(5).add(written))).isEqualTo("n1 leads. 5 of 5 nodes up.");
+    assertThat(said(Facts.healthy(5).add(written, "c1"))).startsWith("A backup has been written");
   }
 
   @Test
@@ -86,7 +86,7 @@ class HeadlineTest {
             .fault("f1", FaultKind.KILL, 1, FaultPhase.COMPLETED, null)
             .add(new Fact.NodeStarting(NodeId.of(1)))
             .add(new Fact.NodeStarted(NodeId.of(1), 2, 10));
-    assertThat(said(back)).startsWith("n1 runs again. The cluster keeps working; ");
+    assertThat(said(back)).startsWith("n1 is back up. The cluster keeps working; ");
   }
 
   @Test
@@ -114,7 +114,7 @@ class HeadlineTest {
   void reportsNodesNeededForQuorum() {
     Facts facts = Facts.healthy(5).pause(5_000).killed(1).killed(2).killed(3);
     assertThat(said(facts))
-        .contains("No leader can be elected: 2 of 5 nodes reach each other, 3 are needed.");
+        .contains("No leader can be elected: 2 of 5 nodes can communicate; 3 are needed.");
   }
 
   @Test
@@ -125,7 +125,7 @@ class HeadlineTest {
             .fault("f1", FaultKind.FILES, 2, FaultPhase.INJECTING, null)
             .fault("f1", FaultKind.FILES, 2, FaultPhase.VERIFIED, null, "1 bit", "c1")
             .fault("f1", FaultKind.FILES, 2, FaultPhase.COMPLETED, null);
-    assertThat(said(damaged)).isEqualTo("A part of the files of n2 was damaged. Not detected yet.");
+    assertThat(said(damaged)).isEqualTo("Part of n2’s files was damaged. Not detected yet.");
     assertThat(headline(damaged).offer()).isEqualTo(new ScrubNode(N2));
     assertThat(damaged.fold().state().ledger().damage()).hasSize(1);
 
@@ -169,7 +169,7 @@ class HeadlineTest {
             .pause(3_000)
             .ready(2, 2);
 
-    assertThat(said(facts)).startsWith("n1 lost the leadership during a fault: load burst.");
+    assertThat(said(facts)).startsWith("n1 lost leadership during a fault: load burst.");
   }
 
   @Test
@@ -182,7 +182,7 @@ class HeadlineTest {
             .pause(600)
             .ready(2, 2);
 
-    assertThat(said(facts)).startsWith("n1 lost its connections because certificates are refused.");
+    assertThat(said(facts)).startsWith("n1 lost its connections due to refused certificates.");
     assertThat(headline(facts).offer()).isEqualTo(new RenewCertificates());
   }
 
@@ -197,7 +197,8 @@ class HeadlineTest {
     Facts facts = Facts.healthy(3).pause(5_000).add(new Fact.NodeAnswering(N2, false));
 
     assertThat(said(facts))
-        .isEqualTo("n2 does not answer. The cluster keeps working, but no further node may fail.");
+        .isEqualTo(
+            "n2 is not responding. The cluster keeps working, but no further node may fail.");
     assertThat(QuorumForecast.of(new KillNode(NodeId.of(3), 0), facts.state()).quorumHolds())
         .isFalse();
     assertThat(facts.add(new Fact.NodeAnswering(N2, true)).state().service().margin()).isOne();

@@ -36,6 +36,6 @@ class MembershipEventsTest {
     List<ClusterEvent> events = facts.state().occurrences();
     assertThat(events).hasSize(before);
     assertThat(Messages.strict(Language.ENGLISH).format(events.getLast().title()))
-        .isEqualTo("n1 and n3 adopt a change of members: n3 joins as a learner (index 50).");
+        .isEqualTo("n1 and n3 adopt a membership change: n3 joins as a learner (index 50).");
   }
 }

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -30,17 +31,21 @@ import io.lifeboat.cluster.model.SlotRow;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.Golden;
+import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.state.DamageRun;
 import io.lifeboat.console.application.state.DegradationRun;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.Language;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -273,6 +278,24 @@ class NarrativeTest {
         "narratives",
         "everything-else." + language.tag() + ".txt",
         Narratives.of(everythingElse(), 14, language));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
+  void narratesPaxosRunInPaxosVocabulary(Language language, @TempDir Path folder)
+      throws IOException {
+    Path recording =
+        Released.unpack("34639ca", folder)
+            .resolve("data-paxos/history/run-20261226-111145-425.jsonl");
+    ConsoleReducer reducer = ConsoleReducer.blank();
+    for (FactRecord fact : HistoryReader.read(recording).facts()) {
+      reducer = reducer.next(fact);
+    }
+
+    List<String> narrative = Narratives.of(reducer.state(), 1, language);
+
+    assertThat(String.join("\n", narrative)).doesNotContainPattern("Raft|\\b[Tt]erms?\\b|任期");
+    Golden.compare("narratives", "paxos." + language.tag() + ".txt", narrative);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Evidence;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
@@ -19,9 +20,13 @@ final class Narratives {
    * @param fromSequence what was before is left out
    */
   static List<String> of(Facts facts, int fromSequence, Language language) {
-    Messages messages = Messages.strict(language);
+    return of(facts.state(), fromSequence, language);
+  }
+
+  static List<String> of(ConsoleState state, int fromSequence, Language language) {
+    Messages messages = Messages.strict(language).about(state.run().algorithm());
     List<String> lines = new ArrayList<>();
-    for (ClusterEvent o : facts.state().occurrences()) {
+    for (ClusterEvent o : state.occurrences()) {
       boolean ofAnotherBundle = o.category() == ClusterEvent.Category.ALARM;
       if (o.sequence() < fromSequence || ofAnotherBundle) {
         continue;

@@ -119,7 +119,7 @@ class DetectionReducerTest {
 
     assertThat(all.state().occurrences())
         .extracting(each -> Messages.strict(Language.ENGLISH).format(each.title()))
-        .anyMatch(title -> title.startsWith("In the memory of n3 the value of k7 "));
+        .anyMatch(title -> title.startsWith("In n3’s memory, the value of k7 "));
   }
 
   private static Fact.DamageFound changedValue() {

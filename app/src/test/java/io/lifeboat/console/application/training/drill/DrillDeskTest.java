@@ -112,7 +112,7 @@ class DrillDeskTest {
     desk.save(DrillRun.text().replace("\"basic\"", "\"easy\""));
     work();
     assertThat(Messages.strict(Language.ENGLISH).format(desk.note()))
-        .isEqualTo("Not saved: there is a mistake in line 3, column 12.");
+        .isEqualTo("Not saved: there is an error at line 3, column 12.");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.text;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.Algorithm;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class PaxosWordingTest {
+class VocabularyTest {
   private static ResourceBundle bundle(String name, Language language) {
     return ResourceBundle.getBundle(
         "io.lifeboat.assets.messages." + name,
@@ -20,15 +21,18 @@ class PaxosWordingTest {
   @ParameterizedTest
   @EnumSource
   void overridesMatchExistingKeysWithoutExtraArguments(Language language) {
-    ResourceBundle paxos = bundle(PaxosWording.BUNDLE, language);
+    ResourceBundle paxos = bundle(Vocabulary.bundleOf(Algorithm.PAXOS), language);
     for (String name : paxos.keySet()) {
       int dot = name.indexOf('.');
+      if (dot < 0) {
+        continue; // a word
+      }
       assertThat(arguments(paxos.getString(name)))
           .as(name)
           .isLessThanOrEqualTo(
               arguments(
                   bundle(name.substring(0, dot), language).getString(name.substring(dot + 1))));
-      assertThat(bundle(PaxosWording.BUNDLE, Language.CHINESE).getString(name))
+      assertThat(bundle(Vocabulary.bundleOf(Algorithm.PAXOS), Language.CHINESE).getString(name))
           .containsPattern("\\p{IsHan}");
     }
   }

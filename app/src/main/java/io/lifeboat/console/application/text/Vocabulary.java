@@ -1,0 +1,37 @@
+package io.lifeboat.console.application.text;
+
+import io.lifeboat.cluster.model.Algorithm;
+import java.util.ResourceBundle;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The words of one algorithm, from the bundle {@code vocabulary-ALGORITHM}. In a message, {@code
+ * [[term]]} stands for such a word, and {@code [[raft:TEXT]]} for text that only Raft shows. Where
+ * the meaning differs, the vocabulary has the whole message under {@code bundle.key}.
+ */
+record Vocabulary(Algorithm algorithm, ResourceBundle words) {
+  private static final Pattern REFERENCE = Pattern.compile("\\[\\[(\\w+)(?::(.*?))?]]");
+
+  static String bundleOf(Algorithm algorithm) {
+    return "vocabulary-" + algorithm.word();
+  }
+
+  /** The pattern of a message for this algorithm, given the pattern that all algorithms share. */
+  String pattern(MessageKey key, String shared) {
+    String own = key.bundle() + "." + key.key();
+    return words.containsKey(own)
+        ? words.getString(own)
+        : REFERENCE.matcher(shared).replaceAll(each -> Matcher.quoteReplacement(resolve(each)));
+  }
+
+  private String resolve(MatchResult reference) {
+    String name = reference.group(1);
+    String text = reference.group(2);
+    if (text == null) {
+      return words.getString(name);
+    }
+    return name.equals(algorithm.word()) ? text : "";
+  }
+}
