@@ -36,12 +36,12 @@ class PolicyFilesTest {
     Path bytes = Files.write(folder.resolve("bytes.lua"), new byte[] {(byte) 0xff});
     assertThat(refusal(() -> PolicyFiles.read(folder.resolve("text.txt"))))
         .contains("must end in .lua or .py");
-    assertThat(refusal(() -> PolicyFiles.read(large))).contains("at most 16,384 bytes");
+    assertThat(refusal(() -> PolicyFiles.read(large))).contains("must not exceed 16,384 bytes");
     assertThat(refusal(() -> PolicyFiles.read(bytes))).contains("not UTF-8");
     assertThat(refusal(() -> PolicyFiles.read(folder.resolve("none.lua"))))
         .contains("cannot be read");
     Draft long16 = Draft.empty(ScriptLanguage.LUA).withText("-".repeat(16 * 1024 + 1));
-    assertThat(refusal(() -> PolicyFiles.write(long16, large))).contains("at most 16,384 bytes");
+    assertThat(refusal(() -> PolicyFiles.write(long16, large))).contains("must not exceed 16,384 bytes");
   }
 
   @Test
