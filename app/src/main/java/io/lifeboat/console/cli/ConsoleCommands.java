@@ -7,42 +7,40 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.text.Words;
-import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.text.RecordingMsg;
-import io.lifeboat.console.application.text.SurroundingsMsg;
-import io.lifeboat.console.cli.common.AlgorithmOption;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
-import io.lifeboat.console.cli.common.ConsoleTheme;
+import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
 import io.lifeboat.console.cli.common.DataOption;
-import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.Logging;
+import io.lifeboat.console.cli.common.OptionValues;
+import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.UserMistakeException;
-import io.lifeboat.console.cli.drill.DrillCommands;
-import io.lifeboat.console.cli.installation.Versions;
+import io.lifeboat.console.cli.drill.DrillFinder;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
 import io.lifeboat.console.cli.recording.RecordingFile;
-import java.util.Map;
-import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The commands that open the console: the default command and {@code open}. */
-final class ConsoleCommands {
-  private static final String NODES = "--nodes";
-  private static final String ROLE = "--role";
-  private static final String ELECTION_TIMEOUT = "--election-timeout";
-  private static final String HEARTBEAT = "--heartbeat";
-  private static final String FLUSH = "--flush-on-commit";
-  private static final String SEGMENT = "--segment-kb";
-  private static final String NAME = "--name";
-  private static final String NO_RECORDING = "--no-recording";
-
+@Command(
+    name = "lifeboat",
+    description = "${cli.lifeboat-about}",
+    exitCodeList = {
+      "0:${cli.exit-ended}",
+      "2:${cli.exit-usage}",
+      "3:${cli.exit-not-started}",
+      "4:${cli.exit-unexpected}"
+    },
+    footer = "${cli.lifeboat-footer}")
+final class ConsoleCommands extends BaseCommand {
   private static final int MIN_ELECTION_TIMEOUT_MS = 100;
   private static final int MAX_ELECTION_TIMEOUT_MS = 60_000;
   private static final int MIN_HEARTBEAT_MS = 10;
@@ -51,162 +49,149 @@ final class ConsoleCommands {
   private static final int MIN_SEGMENT_KB = 64;
   private static final int MAX_SEGMENT_KB = 65_536;
 
-  private final Grammar grammar;
-  private final Messages messages;
-  private final ToIntFunction<ConsoleOptions> opener;
+  @Option(names = "--nodes", paramLabel = "N", description = "${cli.option-nodes}")
+  @Range(min = 1, max = MAX_NODES)
+  private @Nullable Integer nodes;
 
-  ConsoleCommands(Grammar grammar, Messages messages, ToIntFunction<ConsoleOptions> opener) {
-    this.grammar = grammar;
-    this.messages = messages;
-    this.opener = opener;
+  @Option(names = "--algorithm", paramLabel = "NAME", description = "${cli.option-algorithm}")
+  private @Nullable Algorithm algorithm;
+
+  @Mixin private final HostingOptions hosting = new HostingOptions();
+
+  @Option(names = "--role", paramLabel = "ROLE", description = "${surroundings.option-role}")
+  private AccessRole role = AccessRole.INSTRUCTOR;
+
+  @Option(names = "--data", paramLabel = "DIR", description = "${cli.option-data}")
+  private @Nullable String data;
+
+  @Option(
+      names = "--election-timeout",
+      paramLabel = "MS",
+      description = "${cli.option-election-timeout}")
+  @Range(min = MIN_ELECTION_TIMEOUT_MS, max = MAX_ELECTION_TIMEOUT_MS)
+  private int electionTimeoutMs = ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS;
+
+  @Option(names = "--heartbeat", paramLabel = "MS", description = "${cli.option-heartbeat}")
+  private @Nullable Long heartbeatMs;
+
+  @Option(names = "--seed", paramLabel = "N", description = "${cli.option-seed}")
+  private long seed = anySeed();
+
+  @Option(names = "--flush-on-commit", arity = "0", description = "${cli.option-flush-on-commit}")
+  private boolean flushOnCommit;
+
+  @Option(names = "--segment-kb", paramLabel = "KIB", description = "${cli.option-segment-kb}")
+  @Range(min = MIN_SEGMENT_KB, max = MAX_SEGMENT_KB)
+  private int segmentKb = ClusterConfig.DEFAULT_SEGMENT_KB;
+
+  @Option(names = "--tolerance", paramLabel = "LEVEL", description = "${cli.option-tolerance}")
+  private @Nullable ToleranceLevel tolerance;
+
+  @Option(names = "--policy", paramLabel = "POLICY", description = "${cli.option-policy}")
+  private @Nullable String policy;
+
+  @Option(names = "--theme", paramLabel = "THEME", description = "${cli.option-theme}")
+  private @Nullable ThemeChoice theme;
+
+  @Option(names = "--name", paramLabel = "NAME", description = "${recordings.option-name}")
+  private @Nullable String operator;
+
+  @Option(names = "--no-recording", arity = "0", description = "${recordings.option-no-recording}")
+  private boolean noRecording;
+
+  @Option(names = "--verbose", arity = "0", description = "${cli.option-verbose}")
+  private boolean verbose;
+
+  @Option(
+      names = {"-V", "--version"},
+      arity = "0",
+      versionHelp = true,
+      description = "${cli.option-version}",
+      order = 3)
+  boolean version;
+
+  ConsoleCommands(CommandContext context) {
+    super(context);
   }
 
-  CommandSpec root() {
-    CommandSpec command =
-        grammar.command(
-            "lifeboat", CliMsg.LIFEBOAT_ABOUT, parsed -> opener.applyAsInt(options(parsed)));
-    grammar.value(
-        command, NODES, "N", CliMsg.OPTION_NODES, String.valueOf(ClusterConfig.DEFAULT_SIZE));
-    AlgorithmOption.addTo(command, grammar);
-    HostingOptions.addTo(command, grammar);
-    grammar.value(command, ROLE, "ROLE", SurroundingsMsg.OPTION_ROLE);
-    grammar.value(command, DataOption.OPTION, "DIR", CliMsg.OPTION_DATA);
-    grammar.value(
-        command,
-        ELECTION_TIMEOUT,
-        "MS",
-        CliMsg.OPTION_ELECTION_TIMEOUT,
-        String.valueOf(ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS));
-    grammar.value(command, HEARTBEAT, "MS", CliMsg.OPTION_HEARTBEAT);
-    grammar.value(command, Grammar.SEED, "N", CliMsg.OPTION_SEED);
-    grammar.flag(command, FLUSH, CliMsg.OPTION_FLUSH_ON_COMMIT);
-    grammar.value(
-        command,
-        SEGMENT,
-        "KIB",
-        CliMsg.OPTION_SEGMENT_KB,
-        String.valueOf(ClusterConfig.DEFAULT_SEGMENT_KB));
-    grammar.value(command, ToleranceOptions.OPTION, "LEVEL", CliMsg.OPTION_TOLERANCE);
-    grammar.value(command, ToleranceOptions.POLICY, "POLICY", CliMsg.OPTION_POLICY);
-    grammar.value(command, ConsoleTheme.OPTION, "THEME", CliMsg.OPTION_THEME);
-    grammar.value(command, NAME, "NAME", RecordingMsg.OPTION_NAME);
-    grammar.flag(command, NO_RECORDING, RecordingMsg.OPTION_NO_RECORDING);
-    grammar.flag(command, Grammar.VERBOSE, CliMsg.OPTION_VERBOSE);
-    grammar.common(command);
-    command.addOption(
-        OptionSpec.builder("-V", "--version")
-            .arity("0")
-            .type(boolean.class)
-            .versionHelp(true)
-            .description(messages.get(CliMsg.OPTION_VERSION))
-            .build());
-    command.versionProvider(Versions::lines);
-    grammar.exitCodes(
-        command,
-        Map.entry(ExitCode.HOLDS, CliMsg.EXIT_ENDED),
-        Map.entry(ExitCode.USAGE, CliMsg.EXIT_USAGE),
-        Map.entry(ExitCode.NOT_KNOWN, CliMsg.EXIT_NOT_STARTED),
-        Map.entry(ExitCode.UNEXPECTED, CliMsg.EXIT_UNEXPECTED));
-    grammar.footer(command, CliMsg.LIFEBOAT_FOOTER);
-    return command;
+  @Override
+  protected List<Text> helpArguments() {
+    return List.of(
+        Text.of(CliMsg.OPTION_NODES, ClusterConfig.DEFAULT_SIZE),
+        Text.of(CliMsg.OPTION_ELECTION_TIMEOUT, ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS),
+        Text.of(CliMsg.OPTION_SEGMENT_KB, ClusterConfig.DEFAULT_SEGMENT_KB));
+  }
+
+  @Override
+  protected int run() throws UserMistakeException, BadScenarioException {
+    Logging.verbosity(verbose);
+    return open(
+        new ConsoleOptions(
+            cluster(),
+            language,
+            theme,
+            operator,
+            !noRecording,
+            null,
+            null,
+            false,
+            null,
+            null,
+            null));
+  }
+
+  private ClusterConfig cluster() throws UserMistakeException, BadScenarioException {
+    int heartbeat =
+        heartbeatMs == null
+            ? electionTimeoutMs / TIMEOUT_BY_HEARTBEAT
+            : OptionValues.inRange(
+                "--heartbeat", heartbeatMs, MIN_HEARTBEAT_MS, electionTimeoutMs / 2);
+    Hosting hosts = hosting.orElse(Hosting.THREADS);
+    DataOption stored = DataOption.of(data, hosts);
+    int usualSize = tolerance == null ? ClusterConfig.DEFAULT_SIZE : tolerance.nodes();
+    return ClusterConfig.defaults(seed)
+        .withSize(stored.nodes(nodes == null ? usualSize : nodes, nodes != null))
+        .withTimeouts(electionTimeoutMs, heartbeat)
+        .withDataDirectory(stored.directory())
+        .withFlushOnCommit(flushOnCommit)
+        .withSegmentKb(segmentKb)
+        .withTolerance(tolerance == null ? stored.toleranceOr(ToleranceLevel.MEDIUM) : tolerance)
+        .withHosting(hosts)
+        .withAccess(Access.FULL.withRole(role))
+        .withAlgorithm(
+            stored.algorithm(algorithm == null ? Algorithm.RAFT : algorithm, algorithm != null))
+        .withPolicy(ToleranceOptions.policy(policy));
   }
 
   /** Opens the given file, or the usual console if there is none. */
-  CommandSpec open(DrillCommands drills) {
-    CommandSpec command =
-        grammar.command(
-            "open",
-            RecordingMsg.OPEN_ABOUT,
-            parsed -> {
-              ConsoleOptions options = options(parsed);
-              String file = parsed.matchedPositionalValue(0, (String) null);
-              return file != null && drills.isDrill(file)
-                  ? drills.openFile(file, parsed)
-                  : opener.applyAsInt(
-                      file == null ? options : options.opening(RecordingFile.toOpen(file)));
-            });
-    grammar.optionalParameter(command, "FILE", RecordingMsg.PARAMETER_OPEN);
-    grammar.value(command, ConsoleTheme.OPTION, "THEME", CliMsg.OPTION_THEME);
-    grammar.flag(command, Grammar.VERBOSE, CliMsg.OPTION_VERBOSE);
-    grammar.common(command);
-    grammar.exitCodes(
-        command,
-        Map.entry(ExitCode.HOLDS, CliMsg.EXIT_ENDED),
-        Map.entry(ExitCode.USAGE, CliMsg.EXIT_USAGE),
-        Map.entry(ExitCode.UNEXPECTED, CliMsg.EXIT_UNEXPECTED));
-    grammar.footer(command, RecordingMsg.OPEN_FOOTER);
-    return command;
-  }
+  @Command(
+      description = "${recordings.open-about}",
+      exitCodeList = {"0:${cli.exit-ended}", "2:${cli.exit-usage}", "4:${cli.exit-unexpected}"},
+      footer = "${recordings.open-footer}")
+  static final class Open extends BaseCommand {
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "${recordings.parameter-open}")
+    private @Nullable String file;
 
-  private static ConsoleOptions options(ParseResult parsed)
-      throws UserMistakeException, BadScenarioException {
-    Logging.verbosity(parsed);
-    int electionTimeoutMs =
-        Grammar.number(
-            parsed,
-            ELECTION_TIMEOUT,
-            MIN_ELECTION_TIMEOUT_MS,
-            MAX_ELECTION_TIMEOUT_MS,
-            ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS);
-    int heartbeatMs =
-        Grammar.number(
-            parsed,
-            HEARTBEAT,
-            MIN_HEARTBEAT_MS,
-            electionTimeoutMs / 2,
-            electionTimeoutMs / TIMEOUT_BY_HEARTBEAT);
-    ToleranceLevel asked = ToleranceOptions.asked(parsed);
-    Hosting hosting = HostingOptions.of(parsed, Hosting.THREADS);
-    DataOption data = DataOption.of(parsed, hosting);
-    ToleranceLevel tolerance = asked == null ? data.toleranceOr(ToleranceLevel.MEDIUM) : asked;
-    int nodes =
-        Grammar.number(
-            parsed,
-            NODES,
-            1,
-            MAX_NODES,
-            asked == null ? ClusterConfig.DEFAULT_SIZE : asked.nodes());
-    Algorithm algorithm = AlgorithmOption.of(parsed, Algorithm.RAFT);
-    ClusterConfig config =
-        ClusterConfig.defaults(Grammar.number(parsed, Grammar.SEED, Grammar.anySeed()))
-            .withSize(data.nodes(nodes, Grammar.isSet(parsed, NODES)))
-            .withTimeouts(electionTimeoutMs, heartbeatMs)
-            .withDataDirectory(data.directory())
-            .withFlushOnCommit(Grammar.isSet(parsed, FLUSH))
-            .withSegmentKb(
-                Grammar.number(
-                    parsed,
-                    SEGMENT,
-                    MIN_SEGMENT_KB,
-                    MAX_SEGMENT_KB,
-                    ClusterConfig.DEFAULT_SEGMENT_KB))
-            .withTolerance(tolerance)
-            .withHosting(hosting)
-            .withAccess(Access.FULL.withRole(role(parsed)))
-            .withAlgorithm(data.algorithm(algorithm, Grammar.isSet(parsed, AlgorithmOption.OPTION)))
-            .withPolicy(ToleranceOptions.policy(parsed));
-    return new ConsoleOptions(
-        config,
-        Grammar.language(parsed),
-        ConsoleTheme.asked(parsed),
-        Grammar.text(parsed, NAME),
-        !Grammar.isSet(parsed, NO_RECORDING),
-        null,
-        null,
-        false,
-        null,
-        null,
-        null);
-  }
+    @Option(names = "--theme", paramLabel = "THEME", description = "${cli.option-theme}")
+    private @Nullable ThemeChoice theme;
 
-  private static AccessRole role(ParseResult parsed) throws UserMistakeException {
-    String word = parsed.matchedOptionValue(ROLE, AccessRole.INSTRUCTOR.name());
-    return Stream.of(AccessRole.values())
-        .filter(role -> Words.plain(role.name()).equals(Words.plain(word)))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new UserMistakeException(
-                    CliMsg.MISTAKE_WORD, ROLE, "viewer, operator", "instructor", word));
+    @Option(names = "--verbose", arity = "0", description = "${cli.option-verbose}")
+    private boolean verbose;
+
+    Open(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run() throws UserMistakeException, BadScenarioException {
+      Logging.verbosity(verbose);
+      if (file != null && DrillFinder.isDrill(file)) {
+        return open(
+            DrillFinder.beginning(DrillFinder.load(file), anySeed(), false, language, theme));
+      }
+      ConsoleOptions options =
+          new ConsoleOptions(new ConsoleCommands(context).cluster(), language, theme);
+      return open(file == null ? options : options.opening(RecordingFile.toOpen(file)));
+    }
   }
 }

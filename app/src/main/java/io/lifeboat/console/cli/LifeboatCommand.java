@@ -5,32 +5,19 @@ import io.lifeboat.cluster.checker.AuditedCluster;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.RunLimits;
-import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.FileMistakes;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.cli.audit.AuditCommands;
-import io.lifeboat.console.cli.bench.BenchCommands;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.Mistakes;
+import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
-import io.lifeboat.console.cli.drill.DrillCommands;
-import io.lifeboat.console.cli.hunt.HuntCommand;
-import io.lifeboat.console.cli.installation.InstallationCommands;
-import io.lifeboat.console.cli.lab.LabCommands;
-import io.lifeboat.console.cli.policy.PolicyCommands;
-import io.lifeboat.console.cli.recording.CheckHistoryCommand;
-import io.lifeboat.console.cli.recording.RecordingCommands;
-import io.lifeboat.console.cli.recording.ReportCommand;
-import io.lifeboat.console.cli.remote.RemoteCommands;
-import io.lifeboat.console.cli.run.RunCommands;
-import io.lifeboat.console.cli.storage.RenewCommand;
-import io.lifeboat.console.cli.storage.StorageCommands;
+import io.lifeboat.console.cli.installation.Versions;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +26,6 @@ import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The command line. Without a subcommand it opens the console. A user error produces one line and
@@ -51,7 +37,6 @@ public final class LifeboatCommand {
   private final ToIntFunction<ConsoleOptions> opener;
   private final Function<ClusterConfig, ? extends AuditedCluster> clusters;
   private final RunLimits limits;
-  private final ScenarioRunner runner;
   private final Terminal terminal;
 
   public LifeboatCommand(
@@ -62,7 +47,6 @@ public final class LifeboatCommand {
     this.opener = opener;
     this.clusters = clusters;
     this.limits = limits;
-    this.runner = new ScenarioRunner(clusters, limits);
     this.terminal = terminal;
   }
 
@@ -78,49 +62,16 @@ public final class LifeboatCommand {
   }
 
   public int execute(List<String> arguments) {
-    Messages messages = Messages.of(Grammar.language(arguments));
-    Grammar grammar = new Grammar(messages);
-    ConsoleCommands console = new ConsoleCommands(grammar, messages, opener);
-    CommandSpec root = console.root();
-    CommandLine line = new CommandLine(root);
-    RunCommands runs = new RunCommands(grammar, terminal, messages, runner);
-    root.addSubcommand("run", runs.run());
-    root.addSubcommand("compare", runs.compare());
-    root.addSubcommand("scenarios", runs.scenarios());
-    root.addSubcommand(
-        "hunt", new HuntCommand(grammar, terminal, messages, clusters, limits).command());
-    StorageCommands files = new StorageCommands(grammar, terminal, messages);
-    root.addSubcommand("scrub", files.scrub());
-    root.addSubcommand("backup", files.backup());
-    root.addSubcommand("restore", files.restore(clusters));
-    root.addSubcommand("lab", new LabCommands(grammar, terminal, messages).lab());
-    RecordingCommands recordings = new RecordingCommands(grammar, terminal, messages);
-    root.addSubcommand("recordings", recordings.list());
-    root.addSubcommand(
-        "check-history", new CheckHistoryCommand(grammar, terminal, messages).command());
-    root.addSubcommand("report", new ReportCommand(grammar, terminal, messages).command());
-    root.addSubcommand("policy", new PolicyCommands(grammar, terminal, messages).policy());
-    InstallationCommands installation = new InstallationCommands(grammar, terminal, messages);
-    root.addSubcommand("doctor", installation.doctor());
-    root.addSubcommand("smoke", installation.smoke(opener));
-    root.addSubcommand("manual", installation.manual());
-    root.addSubcommand("bench", new BenchCommands(grammar, terminal, messages, opener).bench());
-    DrillCommands drills = new DrillCommands(grammar, terminal, messages, opener);
-    root.addSubcommand("open", console.open(drills));
-    root.addSubcommand("drills", drills.drills());
-    root.addSubcommand("drill", drills.drill());
-    root.addSubcommand("instruct", drills.instruct());
-    root.addSubcommand("score", drills.score());
-    RemoteCommands remote = new RemoteCommands(grammar, opener);
-    root.addSubcommand("join", remote.join());
-    root.addSubcommand("relay", remote.relay());
-    root.addSubcommand("agent", remote.agent());
-    root.addSubcommand(
-        "renew-certificates", new RenewCommand(grammar, terminal, messages).command());
-    root.addSubcommand("audit", new AuditCommands(grammar, terminal, messages).audit());
+    Messages messages = Messages.of(OptionValues.language(arguments));
+    CommandContext context = new CommandContext(terminal, messages, opener, clusters, limits);
+    CommandLine line = new ConsoleCommands(context).commandLine();
+    line.getCommandSpec().versionProvider(Versions::lines);
+    List<String> complete = opening(arguments);
+    Subcommands.addTo(line, context, complete);
     line.setOut(terminal.out());
     line.setErr(terminal.err());
-    line.setParameterExceptionHandler((e, args) -> Mistakes.print(terminal, messages, e));
+    line.setParameterExceptionHandler(
+        (e, args) -> Mistakes.print(terminal, messages, e, Subcommands.names()));
     line.setExecutionExceptionHandler((e, command, parsed) -> failed(messages, e));
     line.setExecutionStrategy(
         parsed -> {
@@ -131,15 +82,14 @@ public final class LifeboatCommand {
           Mistakes.refuseMisplaced(parsed, messages);
           return new CommandLine.RunLast().execute(parsed);
         });
-    return terminal.delivered(
-        line.execute(opening(arguments, root).toArray(String[]::new)), messages);
+    return terminal.delivered(line.execute(complete.toArray(String[]::new)), messages);
   }
 
   /** A file that is dropped on the program, or opened with it, arrives without a command. */
-  private static List<String> opening(List<String> arguments, CommandSpec root) {
+  private static List<String> opening(List<String> arguments) {
     if (arguments.isEmpty()
         || arguments.getFirst().startsWith("-")
-        || root.subcommands().containsKey(arguments.getFirst())
+        || Subcommands.names().contains(arguments.getFirst())
         || !GivenPath.isFile(arguments.getFirst())) {
       return arguments;
     }

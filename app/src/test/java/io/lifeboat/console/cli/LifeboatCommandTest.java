@@ -199,6 +199,7 @@ class LifeboatCommandTest {
         "--theme blue|--theme must be light or dark, not “blue”",
         "--frob|unknown argument: --frob. See lifeboat --help.",
         "Run steady|unknown argument: Run steady (did you mean run?). See lifeboat --help.",
+        "--verbose --verbose|--verbose was given twice. See lifeboat --help.",
         "--nodes|missing: --nodes N. See lifeboat --help.",
         "run|missing: SCENARIO. See lifeboat run --help.",
         "run a b|unknown argument: b. See lifeboat run --help.",
@@ -323,6 +324,33 @@ class LifeboatCommandTest {
             "scenarios");
     assertThat(out.toString()).doesNotContain("⟦", "%n", "%%");
     assertThat(opened).isEmpty();
+  }
+
+  /** The compiler does not check the keys in annotations. The manual shows all their texts. */
+  @ParameterizedTest
+  @ValueSource(strings = {"en", "zh"})
+  void everyHelpTextExistsAndHasItsArguments(String language) {
+    assertThat(execute("manual", "--lang", language)).isZero();
+    assertThat(out.toString())
+        .contains("lifeboat audit verify")
+        .doesNotContain("⟦")
+        .doesNotContainPattern("\\{\\d|(?m)^null$");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--help", "-h", "-Vh"})
+  void helpListsEverySubcommand(String option) {
+    assertThat(execute(option)).isZero();
+    assertThat(Subcommands.names())
+        .filteredOn(name -> !name.equals("manual"))
+        .allSatisfy(name -> assertThat(out.toString()).contains("\n  " + name + " "));
+  }
+
+  @Test
+  void printsHelpBesideInvalidValues() {
+    assertThat(execute("run", "--repeat", "often", "--algorithm", "zab", "--help")).isZero();
+    assertThat(out.toString()).contains("--repeat");
+    assertThat(err.toString()).isEmpty();
   }
 
   @Test

@@ -4,28 +4,32 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.console.application.diagnostics.bench.AgeStep;
 import io.lifeboat.console.application.diagnostics.bench.Ageing;
-import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.cli.common.AlgorithmOption;
-import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.Columns;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.JsonOutput;
-import io.lifeboat.console.cli.common.Terminal;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.Range;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Defines {@code bench age}, which shows whether a console gets slower or larger with age. */
-final class AgeCommand {
-  private static final String WRITES = "--writes";
-  private static final String RATE = "--rate";
+@Command(
+    name = "age",
+    description = "${bench.age-about}",
+    exitCodeList = {
+      "0:${bench.exit-measured}",
+      "2:${cli.exit-usage}",
+      "3:${bench.exit-incomplete}",
+      "4:${cli.exit-unexpected}"
+    },
+    footer = "${bench.age-footer}")
+final class AgeCommand extends BaseCommand {
   private static final int DEFAULT_WRITES = 1_000_000;
   private static final int LEAST_WRITES = 1_000;
   private static final int MOST_WRITES = 9_000_000;
@@ -35,59 +39,35 @@ final class AgeCommand {
   private static final int SECONDS_TO_MEASURE = 15;
   private static final double BYTES_PER_MIB = 1 << 20;
 
-  private final Grammar grammar;
-  private final Terminal terminal;
-  private final Messages messages;
-  private final ToIntFunction<ConsoleOptions> opener;
+  @Option(names = "--writes", paramLabel = "COUNT", description = "${bench.option-writes}")
+  @Range(min = LEAST_WRITES, max = MOST_WRITES)
+  private int writes = DEFAULT_WRITES;
 
-  AgeCommand(
-      Grammar grammar, Terminal terminal, Messages messages, ToIntFunction<ConsoleOptions> opener) {
-    this.grammar = grammar;
-    this.terminal = terminal;
-    this.messages = messages;
-    this.opener = opener;
+  @Option(names = "--rate", paramLabel = "COUNT", description = "${bench.option-rate}")
+  @Range(min = LEAST_RATE, max = MOST_RATE)
+  private int rate = DEFAULT_RATE;
+
+  @Option(names = "--algorithm", paramLabel = "NAME", description = "${cli.option-algorithm}")
+  private Algorithm algorithm = Algorithm.RAFT;
+
+  @Option(names = "--json", arity = "0", description = "${cli.option-json}")
+  private boolean json;
+
+  AgeCommand(CommandContext context) {
+    super(context);
   }
 
-  CommandSpec spec() {
-    CommandSpec command = grammar.command("age", BenchMsg.AGE_ABOUT, this::measure);
-    grammar.value(
-        command,
-        WRITES,
-        "COUNT",
-        BenchMsg.OPTION_WRITES,
-        String.valueOf(LEAST_WRITES),
-        String.valueOf(MOST_WRITES),
-        String.valueOf(DEFAULT_WRITES));
-    grammar.value(
-        command,
-        RATE,
-        "COUNT",
-        BenchMsg.OPTION_RATE,
-        String.valueOf(LEAST_RATE),
-        String.valueOf(MOST_RATE),
-        String.valueOf(DEFAULT_RATE));
-    AlgorithmOption.addTo(command, grammar);
-    grammar.flag(command, Grammar.JSON, CliMsg.OPTION_JSON);
-    grammar.common(command);
-    grammar.exitCodes(
-        command,
-        Map.entry(ExitCode.HOLDS, BenchMsg.EXIT_MEASURED),
-        Map.entry(ExitCode.USAGE, CliMsg.EXIT_USAGE),
-        Map.entry(ExitCode.NOT_KNOWN, BenchMsg.EXIT_INCOMPLETE),
-        Map.entry(ExitCode.UNEXPECTED, CliMsg.EXIT_UNEXPECTED));
-    grammar.footer(command, BenchMsg.AGE_FOOTER);
-    return command;
+  @Override
+  protected List<Text> helpArguments() {
+    return List.of(
+        Text.of(BenchMsg.OPTION_WRITES, LEAST_WRITES, MOST_WRITES, DEFAULT_WRITES),
+        Text.of(BenchMsg.OPTION_RATE, LEAST_RATE, MOST_RATE, DEFAULT_RATE));
   }
 
-  private int measure(ParseResult parsed) throws UserMistakeException {
-    Ageing.Plan plan =
-        new Ageing.Plan(
-            Grammar.number(parsed, WRITES, LEAST_WRITES, MOST_WRITES, DEFAULT_WRITES),
-            Grammar.number(parsed, RATE, LEAST_RATE, MOST_RATE, DEFAULT_RATE));
-    ClusterConfig config =
-        ClusterConfig.defaults(Grammar.anySeed())
-            .withAlgorithm(AlgorithmOption.of(parsed, Algorithm.RAFT));
-    boolean json = Grammar.isSet(parsed, Grammar.JSON);
+  @Override
+  protected int run() {
+    Ageing.Plan plan = new Ageing.Plan(writes, rate);
+    ClusterConfig config = ClusterConfig.defaults(anySeed()).withAlgorithm(algorithm);
     long seconds = plan.writes() / plan.rate() + (Ageing.STEPS + 1L) * SECONDS_TO_MEASURE;
     terminal
         .err()
@@ -105,9 +85,7 @@ final class AgeCommand {
               }
               steps.add(step);
             });
-    int code =
-        opener.applyAsInt(
-            new ConsoleOptions(config, Grammar.language(parsed), null).withBench(bench));
+    int code = open(new ConsoleOptions(config, language, null).withBench(bench));
     if (json) {
       terminal.out().println(JsonOutput.of(steps));
     }

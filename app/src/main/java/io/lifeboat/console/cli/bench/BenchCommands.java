@@ -2,23 +2,21 @@ package io.lifeboat.console.cli.bench;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
-import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.cli.common.BaseCommand;
+import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.CommandGroup;
 import io.lifeboat.console.cli.common.ConsoleOptions;
-import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.JsonOutput;
-import io.lifeboat.console.cli.common.Terminal;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.Range;
 import java.time.Duration;
-import java.util.Map;
-import java.util.function.ToIntFunction;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Defines {@code bench}, which measures the console's resource use. */
-public final class BenchCommands {
-  private static final String SECONDS = "--seconds";
+@Command(description = "${bench.about}")
+public final class BenchCommands extends CommandGroup {
   private static final int DEFAULT_SECONDS = 5;
   private static final int MOST_SECONDS = 600;
 
@@ -28,75 +26,60 @@ public final class BenchCommands {
   /** The cluster's panel counts for three, then come nine others and the minimised window. */
   private static final int MEASURED = 13;
 
-  private final Grammar grammar;
-  private final Terminal terminal;
-  private final Messages messages;
-  private final ToIntFunction<ConsoleOptions> opener;
-
-  /**
-   * Creates the command.
-   *
-   * @param opener opens the console and returns its exit code when it has ended
-   */
-  public BenchCommands(
-      Grammar grammar, Terminal terminal, Messages messages, ToIntFunction<ConsoleOptions> opener) {
-    this.grammar = grammar;
-    this.terminal = terminal;
-    this.messages = messages;
-    this.opener = opener;
+  public BenchCommands(CommandContext context) {
+    super(context);
   }
 
-  /** Lists the subcommands if none is given. */
-  public CommandSpec bench() {
-    CommandSpec command = grammar.command("bench", BenchMsg.ABOUT, terminal::usage);
-    grammar.common(command);
-    command.addSubcommand("console", console());
-    command.addSubcommand("age", new AgeCommand(grammar, terminal, messages, opener).spec());
-    return command;
+  @Override
+  protected List<BaseCommand> subcommands() {
+    return List.of(new Idle(context), new AgeCommand(context));
   }
 
-  private CommandSpec console() {
-    CommandSpec command = grammar.command("console", BenchMsg.CONSOLE_ABOUT, this::measure);
-    grammar.value(
-        command,
-        SECONDS,
-        "SECONDS",
-        BenchMsg.OPTION_SECONDS,
-        String.valueOf(MOST_SECONDS),
-        String.valueOf(DEFAULT_SECONDS));
-    grammar.flag(command, Grammar.JSON, CliMsg.OPTION_JSON);
-    grammar.common(command);
-    grammar.exitCodes(
-        command,
-        Map.entry(ExitCode.HOLDS, BenchMsg.EXIT_MEASURED),
-        Map.entry(ExitCode.USAGE, CliMsg.EXIT_USAGE),
-        Map.entry(ExitCode.NOT_KNOWN, CliMsg.EXIT_NOT_STARTED),
-        Map.entry(ExitCode.UNEXPECTED, CliMsg.EXIT_UNEXPECTED));
-    grammar.footer(command, BenchMsg.CONSOLE_FOOTER);
-    return command;
-  }
+  @Command(
+      name = "console",
+      description = "${bench.console-about}",
+      exitCodeList = {
+        "0:${bench.exit-measured}",
+        "2:${cli.exit-usage}",
+        "3:${cli.exit-not-started}",
+        "4:${cli.exit-unexpected}"
+      },
+      footer = "${bench.console-footer}")
+  private static final class Idle extends BaseCommand {
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "${bench.option-seconds}")
+    @Range(min = 1, max = MOST_SECONDS)
+    private int seconds = DEFAULT_SECONDS;
 
-  private int measure(ParseResult parsed) throws UserMistakeException {
-    int seconds = Grammar.number(parsed, SECONDS, 1, MOST_SECONDS, DEFAULT_SECONDS);
-    boolean json = Grammar.isSet(parsed, Grammar.JSON);
-    if (!json) {
-      int about = FIXED_SECONDS + seconds * MEASURED;
-      terminal.err().println(messages.get(BenchMsg.RUNNING, String.valueOf(about)));
+    @Option(names = "--json", arity = "0", description = "${cli.option-json}")
+    private boolean json;
+
+    Idle(CommandContext context) {
+      super(context);
     }
-    ConsoleOptions options =
-        new ConsoleOptions(
-                ClusterConfig.defaults(Grammar.anySeed()), Grammar.language(parsed), null)
-            .withBench(
-                new ConsoleOptions.Bench.Idle(
-                    Duration.ofSeconds(seconds), cost -> print(cost, json)));
-    return opener.applyAsInt(options);
-  }
 
-  private void print(ConsoleCost cost, boolean json) {
-    if (json) {
-      terminal.out().println(JsonOutput.of(cost));
-    } else {
-      new CostTable(messages).lines(cost).forEach(terminal.out()::println);
+    @Override
+    protected List<Text> helpArguments() {
+      return List.of(Text.of(BenchMsg.OPTION_SECONDS, MOST_SECONDS, DEFAULT_SECONDS));
+    }
+
+    @Override
+    protected int run() {
+      if (!json) {
+        int about = FIXED_SECONDS + seconds * MEASURED;
+        terminal.err().println(messages.get(BenchMsg.RUNNING, String.valueOf(about)));
+      }
+      ConsoleOptions options =
+          new ConsoleOptions(ClusterConfig.defaults(anySeed()), language, null)
+              .withBench(new ConsoleOptions.Bench.Idle(Duration.ofSeconds(seconds), this::print));
+      return open(options);
+    }
+
+    private void print(ConsoleCost cost) {
+      if (json) {
+        terminal.out().println(JsonOutput.of(cost));
+      } else {
+        new CostTable(messages).lines(cost).forEach(terminal.out()::println);
+      }
     }
   }
 }

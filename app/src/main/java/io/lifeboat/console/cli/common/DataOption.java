@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The option {@code --data}, and what the directory says about its cluster. That takes the place of
@@ -20,10 +19,8 @@ import picocli.CommandLine.ParseResult;
  * @param stored null if no cluster has used the directory
  */
 public record DataOption(@Nullable Path directory, @Nullable StoredCluster stored) {
-  public static final String OPTION = "--data";
 
-  public static DataOption of(ParseResult parsed, Hosting hosting) throws UserMistakeException {
-    String asked = Grammar.text(parsed, OPTION);
+  public static DataOption of(@Nullable String asked, Hosting hosting) throws UserMistakeException {
     if (asked == null) {
       return new DataOption(null, null);
     }

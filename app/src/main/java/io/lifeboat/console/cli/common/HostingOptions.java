@@ -3,33 +3,22 @@ package io.lifeboat.console.cli.common;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.HostsFile;
-import io.lifeboat.console.application.text.SurroundingsMsg;
 import java.io.IOException;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /** Reads {@code --processes} and {@code --hosts}. */
 public final class HostingOptions {
-  private static final String PROCESSES = "--processes";
-  private static final String HOSTS = "--hosts";
+  @Option(names = "--processes", arity = "0", description = "${surroundings.option-processes}")
+  private boolean processes;
 
-  private HostingOptions() {}
+  @Option(names = "--hosts", paramLabel = "FILE", description = "${surroundings.option-hosts}")
+  private @Nullable String asked;
 
-  public static void addProcessesTo(CommandSpec command, Grammar grammar) {
-    grammar.flag(command, PROCESSES, SurroundingsMsg.OPTION_PROCESSES);
-  }
-
-  public static void addTo(CommandSpec command, Grammar grammar) {
-    addProcessesTo(command, grammar);
-    grammar.value(command, HOSTS, "FILE", SurroundingsMsg.OPTION_HOSTS);
-  }
-
-  public static Hosting of(ParseResult parsed, Hosting byDefault)
-      throws UserMistakeException, BadScenarioException {
-    String asked = Grammar.text(parsed, HOSTS);
+  public Hosting orElse(Hosting byDefault) throws UserMistakeException, BadScenarioException {
     if (asked == null) {
-      return Grammar.isSet(parsed, PROCESSES) ? Hosting.PROCESSES : byDefault;
+      return processes ? Hosting.PROCESSES : byDefault;
     }
     try {
       return HostsFile.load(GivenPath.find(asked, List.of(".json")).orElse(GivenPath.of(asked)));

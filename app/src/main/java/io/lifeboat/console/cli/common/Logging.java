@@ -3,16 +3,14 @@ package io.lifeboat.console.cli.common;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine.ParseResult;
 
 /** Sets the log levels. The defaults are in {@code LogProvider}. */
 public final class Logging {
   private Logging() {}
 
   /** With {@code --verbose}, raises the log level of the engine, the network and Lifeboat. */
-  public static void verbosity(ParseResult parsed) {
-    if (Grammar.isSet(parsed, Grammar.VERBOSE)
-        && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+  public static void verbosity(boolean verbose) {
+    if (verbose && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.getLogger("io.atomix").setLevel(Level.INFO);
       context.getLogger("io.netty").setLevel(Level.INFO);
       context.getLogger("io.lifeboat").setLevel(Level.DEBUG);

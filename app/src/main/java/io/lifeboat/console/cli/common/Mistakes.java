@@ -28,12 +28,17 @@ public final class Mistakes {
     terminal.err().println(PROGRAM + ": " + PlainLine.of(line));
   }
 
-  /** Prints an argument error from picocli. */
-  public static int print(Terminal terminal, Messages messages, ParameterException e) {
+  /**
+   * Prints an argument error from picocli.
+   *
+   * @param commands all subcommands of the program, of which picocli may know only some
+   */
+  public static int print(
+      Terminal terminal, Messages messages, ParameterException e, Set<String> commands) {
     CommandLine command = e.getCommandLine();
     String what =
         switch (e) {
-          case UnmatchedArgumentException unknown -> unknown(unknown, messages);
+          case UnmatchedArgumentException unknown -> unknown(unknown, commands, messages);
           case MissingParameterException missing when !missing.getMissing().isEmpty() ->
               messages.get(CliMsg.MISTAKE_MISSING, name(missing.getMissing().getFirst()));
           case OverwrittenOptionException twice ->
@@ -52,7 +57,7 @@ public final class Mistakes {
   public static void refuseMisplaced(ParseResult parsed, Messages messages) {
     for (ParseResult outer = parsed; outer.hasSubcommand(); outer = outer.subcommand()) {
       for (OptionSpec option : outer.matchedOptions()) {
-        if (!option.longestName().equals(Grammar.LANG)) {
+        if (!option.longestName().equals(OptionValues.LANG)) {
           CommandSpec inner = outer.subcommand().commandSpec();
           throw new ParameterException(
               inner.commandLine(),
@@ -62,12 +67,13 @@ public final class Mistakes {
     }
   }
 
-  private static String unknown(UnmatchedArgumentException e, Messages messages) {
+  private static String unknown(
+      UnmatchedArgumentException e, Set<String> commands, Messages messages) {
     CommandSpec command = e.getCommandLine().getCommandSpec();
     String all = PlainLine.start(String.join(" ", e.getUnmatched()));
     String first = e.getUnmatched().stream().findFirst().orElse("");
-    Set<String> known =
-        first.startsWith("-") ? command.optionsMap().keySet() : command.subcommands().keySet();
+    Set<String> below = command.parent() == null ? commands : command.subcommands().keySet();
+    Set<String> known = first.startsWith("-") ? command.optionsMap().keySet() : below;
     return Words.nearest(first, known)
         .filter(near -> !near.equals(first))
         .map(near -> messages.get(CliMsg.MISTAKE_UNKNOWN_NEAR, all, near))
@@ -81,7 +87,7 @@ public final class Mistakes {
 
   private static String name(ArgSpec argument) {
     return argument instanceof OptionSpec option
-        ? option.longestName() + " " + option.paramLabel()
+        ? option.longestName() + (option.arity().max() == 0 ? "" : " " + option.paramLabel())
         : argument.paramLabel();
   }
 

@@ -12,7 +12,6 @@ import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParseResult;
 
 /** The output streams of the command line. */
 public record Terminal(PrintWriter out, PrintWriter err) {
@@ -22,12 +21,6 @@ public record Terminal(PrintWriter out, PrintWriter err) {
     return new Terminal(
         writer(FileDescriptor.out, "stdout.encoding"),
         writer(FileDescriptor.err, "stderr.encoding"));
-  }
-
-  /** Lists the subcommands of a command that has no action itself. */
-  public int usage(ParseResult parsed) {
-    parsed.commandSpec().commandLine().usage(out);
-    return ExitCode.USAGE;
   }
 
   /**

@@ -5,20 +5,19 @@ import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.FileMistakes;
-import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillReducer;
 import io.lifeboat.console.application.training.drill.DrillScore;
 import io.lifeboat.console.application.training.drill.DrillWords;
 import io.lifeboat.console.application.training.drill.RecordedScore;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.Columns;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.Mistakes;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,18 +25,31 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Scores the drill in a recording. The result is the score that the trainee was shown. */
-final class ScoreCommand {
+@Command(
+    description = "${cli.score-about}",
+    exitCodeList = {
+      "0:${cli.exit-scored}",
+      "2:${cli.exit-usage}",
+      "3:${cli.exit-not-scored}",
+      "4:${cli.exit-unexpected}"
+    },
+    footer = "${cli.score-footer}")
+public final class ScoreCommand extends BaseCommand {
   private static final double MICROS_PER_SECOND = 1e6;
 
-  private final Terminal terminal;
-  private final Messages messages;
+  @Parameters(paramLabel = "FILE", description = "${cli.parameter-recording}")
+  private String file = "";
 
-  ScoreCommand(Terminal terminal, Messages messages) {
-    this.terminal = terminal;
-    this.messages = messages;
+  @Option(names = "--report", paramLabel = "FILE", description = "${cli.option-score-report}")
+  private @Nullable String reportName;
+
+  public ScoreCommand(CommandContext context) {
+    super(context);
   }
 
   /** The JSON report. Times are in seconds, or null for events that did not happen. */
@@ -62,12 +74,10 @@ final class ScoreCommand {
   /** One line of the score, with its reason. */
   record Line(String kind, String subject, int points, int of, String why) {}
 
-  int run(ParseResult parsed) throws UserMistakeException {
-    String file = parsed.matchedPositionalValue(0, "");
+  @Override
+  protected int run() throws UserMistakeException {
     Path path = GivenPath.find(file, List.of(Recordings.SUFFIX)).orElse(GivenPath.of(file));
-    ReportFile report =
-        ReportFile.of(
-            Grammar.text(parsed, Grammar.REPORT), OutputKind.JSON_REPORT, List.of(path), terminal);
+    ReportFile report = ReportFile.of(reportName, OutputKind.JSON_REPORT, List.of(path), terminal);
     RecordedScore recorded = read(file, path);
     PrintWriter console = report.console();
     HistoryDamagedException.Damage damage = recorded.damage();

@@ -1,35 +1,34 @@
 package io.lifeboat.console.cli.installation;
 
-import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.Columns;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.JsonOutput;
-import io.lifeboat.console.cli.common.Terminal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Prints the information needed for a bug report. */
-final class DoctorCommand {
+@Command(description = "${cli.doctor-about}", footer = "${cli.doctor-footer}")
+public final class DoctorCommand extends BaseCommand {
   private static final long MIB = 1 << 20;
 
-  private final MachineReport examination;
-  private final Terminal terminal;
-  private final Messages messages;
+  @Option(names = "--json", arity = "0", description = "${cli.option-json}")
+  private boolean json;
 
-  DoctorCommand(MachineReport examination, Terminal terminal, Messages messages) {
-    this.examination = examination;
-    this.terminal = terminal;
-    this.messages = messages;
+  public DoctorCommand(CommandContext context) {
+    super(context);
   }
 
-  int run(ParseResult parsed) {
-    Map<MachineFact, Object> found = examination.run();
-    if (Grammar.isSet(parsed, Grammar.JSON)) {
+  @Override
+  protected int run() {
+    Map<MachineFact, Object> found = MachineReport.ofThisMachine().run();
+    if (json) {
       Map<String, Object> named = new LinkedHashMap<>();
       found.forEach((what, value) -> named.put(what.name().toLowerCase(Locale.ROOT), plain(value)));
       terminal.out().println(JsonOutput.of(named));

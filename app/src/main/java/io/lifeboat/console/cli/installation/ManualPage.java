@@ -3,6 +3,7 @@ package io.lifeboat.console.cli.installation;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -70,7 +71,9 @@ final class ManualPage {
     for (PositionalParamSpec parameter : command.positionalParameters()) {
       item("\\fI" + escaped(parameter.paramLabel()) + "\\fR", parameter.description());
     }
-    for (OptionSpec option : command.options()) {
+    List<OptionSpec> options = new ArrayList<>(command.options());
+    options.sort(Comparator.comparingInt(OptionSpec::order));
+    for (OptionSpec option : options) {
       if (!option.hidden()) {
         String label = option.arity().max() == 0 ? "" : " \\fI" + escaped(option.paramLabel());
         item(

@@ -2,39 +2,51 @@ package io.lifeboat.console.cli.installation;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
-import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
-import io.lifeboat.console.cli.common.Grammar;
-import io.lifeboat.console.cli.common.Terminal;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.Range;
 import java.time.Duration;
-import java.util.function.ToIntFunction;
-import picocli.CommandLine.ParseResult;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Runs the console's smoke test and reports each step. */
-final class SmokeCommand {
-  static final String LIMIT = "--limit";
-  static final int DEFAULT_LIMIT_S = 120;
-  static final int MAX_LIMIT_S = 3_600;
+@Command(
+    description = "${cli.smoke-about}",
+    exitCodeList = {
+      "0:${cli.exit-smoke-passed}",
+      "2:${cli.exit-usage}",
+      "3:${cli.exit-smoke-failed}",
+      "4:${cli.exit-unexpected}"
+    },
+    footer = "${cli.smoke-footer}")
+public final class SmokeCommand extends BaseCommand {
+  private static final int DEFAULT_LIMIT_S = 120;
+  private static final int MAX_LIMIT_S = 3_600;
 
-  private final ToIntFunction<ConsoleOptions> opener;
-  private final Terminal terminal;
-  private final Messages messages;
+  @Option(names = "--limit", paramLabel = "SECONDS", description = "${cli.option-smoke-limit}")
+  @Range(min = 1, max = MAX_LIMIT_S)
+  private int limitS = DEFAULT_LIMIT_S;
 
-  SmokeCommand(ToIntFunction<ConsoleOptions> opener, Terminal terminal, Messages messages) {
-    this.opener = opener;
-    this.terminal = terminal;
-    this.messages = messages;
+  public SmokeCommand(CommandContext context) {
+    super(context);
   }
 
-  int run(ParseResult parsed) throws UserMistakeException {
-    int limitS = Grammar.number(parsed, LIMIT, 1, MAX_LIMIT_S, DEFAULT_LIMIT_S);
-    ClusterConfig config = ClusterConfig.defaults(Grammar.anySeed());
+  @Override
+  protected List<Text> helpArguments() {
+    return List.of(Text.of(CliMsg.OPTION_SMOKE_LIMIT, MAX_LIMIT_S, DEFAULT_LIMIT_S));
+  }
+
+  @Override
+  protected int run() {
+    ClusterConfig config = ClusterConfig.defaults(anySeed());
     ConsoleOptions options =
-        new ConsoleOptions(config, Grammar.language(parsed), null)
+        new ConsoleOptions(config, language, null)
             .withSmoke(new ConsoleOptions.Smoke(this::tell, Duration.ofSeconds(limitS)));
-    return opener.applyAsInt(options);
+    return open(options);
   }
 
   private void tell(SmokeProgress told) {

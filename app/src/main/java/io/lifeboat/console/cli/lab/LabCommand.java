@@ -4,55 +4,95 @@ import io.lifeboat.cluster.checksum.ChecksumLab;
 import io.lifeboat.cluster.checksum.ErrorKind;
 import io.lifeboat.cluster.checksum.LabReport;
 import io.lifeboat.cluster.journal.RecordPlaces;
-import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.cluster.text.Words;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.Terminal;
+import io.lifeboat.console.cli.common.OptionValues;
+import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** The checksum laboratory on the command line. */
-final class LabCommand {
-  static final String ERROR = "--error";
-  static final String BURST = "--burst";
-  static final String BYTES = "--bytes";
-  static final String TEXT = "--text";
-  static final String RECORD = "--record";
-  static final String TRIALS = "--trials";
-  static final int DEFAULT_BURST = 32;
-  static final int DEFAULT_BYTES = 256;
-  static final int MAX_BYTES = 1 << 20;
-  static final int DEFAULT_TRIALS = 100_000;
-  static final int MAX_TRIALS = 100_000_000;
+@Command(
+    name = "checksums",
+    description = "${cli.lab-checksums-about}",
+    exitCodeList = {"0:${cli.exit-measured}", "2:${cli.exit-usage}", "4:${cli.exit-unexpected}"},
+    footer = "${cli.lab-checksums-footer}")
+final class LabCommand extends BaseCommand {
+  private static final String BYTES = "--bytes";
+  private static final String TEXT = "--text";
+  private static final String RECORD = "--record";
+  private static final ErrorKind DEFAULT_KIND = ErrorKind.TWO_BITS;
+  private static final int DEFAULT_BURST = 32;
+  private static final int DEFAULT_BYTES = 256;
+  private static final int MAX_BYTES = 1 << 20;
+  private static final int DEFAULT_TRIALS = 100_000;
+  private static final int MAX_TRIALS = 100_000_000;
 
   /** Other records of the same journal, used for misdirected writes. */
   private static final int OTHERS = 1_000;
 
-  private final Terminal terminal;
-  private final Messages messages;
+  @Option(names = "--error", paramLabel = "KIND", description = "${cli.option-lab-error}")
+  private ErrorKind kind = DEFAULT_KIND;
 
-  LabCommand(Terminal terminal, Messages messages) {
-    this.terminal = terminal;
-    this.messages = messages;
+  @Option(names = "--burst", paramLabel = "N", description = "${cli.option-lab-burst}")
+  @Range(min = 1, max = ChecksumLab.MAX_BURST_BITS)
+  private int burst = DEFAULT_BURST;
+
+  @Option(names = BYTES, paramLabel = "N", description = "${cli.option-lab-bytes}")
+  @Range(min = 2, max = MAX_BYTES)
+  private @Nullable Integer bytes;
+
+  @Option(names = TEXT, paramLabel = "TEXT", description = "${cli.option-lab-text}")
+  private @Nullable String text;
+
+  @Option(names = RECORD, paramLabel = "DIR:INDEX", description = "${cli.option-lab-record}")
+  private @Nullable String record;
+
+  @Option(names = "--trials", paramLabel = "N", description = "${cli.option-lab-trials}")
+  @Range(min = 1, max = MAX_TRIALS)
+  private int trials = DEFAULT_TRIALS;
+
+  @Option(names = "--seed", paramLabel = "N", description = "${cli.option-run-seed}")
+  private long seed = anySeed();
+
+  @Option(names = "--json", arity = "0", description = "${cli.option-json}")
+  private boolean json;
+
+  LabCommand(CommandContext context) {
+    super(context);
   }
 
-  int run(ParseResult parsed, long seed) throws UserMistakeException {
-    ErrorKind kind = kind(Grammar.text(parsed, ERROR));
-    int burst = Grammar.number(parsed, BURST, 1, ChecksumLab.MAX_BURST_BITS, DEFAULT_BURST);
-    int trials = Grammar.number(parsed, TRIALS, 1, MAX_TRIALS, DEFAULT_TRIALS);
-    LabReport report = lab(parsed, seed).run(kind, burst, trials, seed);
-    if (Grammar.isSet(parsed, Grammar.JSON)) {
+  @Override
+  protected List<Text> helpArguments() {
+    return List.of(
+        Text.of(
+            CliMsg.OPTION_LAB_ERROR,
+            String.join(", ", OptionValues.words(ErrorKind.class)),
+            Words.plain(DEFAULT_KIND.name())),
+        Text.of(CliMsg.OPTION_LAB_BURST, ChecksumLab.MAX_BURST_BITS, DEFAULT_BURST),
+        Text.of(CliMsg.OPTION_LAB_BYTES, MAX_BYTES, DEFAULT_BYTES),
+        Text.of(CliMsg.OPTION_LAB_TRIALS, MAX_TRIALS, DEFAULT_TRIALS));
+  }
+
+  @Override
+  protected int run() throws UserMistakeException {
+    LabReport report = lab().run(kind, burst, trials, seed);
+    if (json) {
       terminal.out().println(JsonOutput.of(report));
     } else {
       new LabTable(terminal.out(), messages).print(report);
@@ -60,33 +100,8 @@ final class LabCommand {
     return ExitCode.HOLDS;
   }
 
-  static String words() {
-    return String.join(", ", Stream.of(ErrorKind.values()).map(LabCommand::word).toList());
-  }
-
-  static String word(ErrorKind kind) {
-    return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  private static ErrorKind kind(@Nullable String asked) throws UserMistakeException {
-    if (asked == null) {
-      return ErrorKind.TWO_BITS;
-    }
-    String sought = asked.toLowerCase(Locale.ROOT).replace('_', '-');
-    for (ErrorKind kind : ErrorKind.values()) {
-      if (word(kind).equals(sought)) {
-        return kind;
-      }
-    }
-    throw new UserMistakeException(CliMsg.MISTAKE_ONE_OF, ERROR, words(), asked);
-  }
-
-  private static ChecksumLab lab(ParseResult parsed, long seed) throws UserMistakeException {
-    String text = Grammar.text(parsed, TEXT);
-    String record = Grammar.text(parsed, RECORD);
-    long given =
-        Stream.of(BYTES, TEXT, RECORD).filter(option -> Grammar.isSet(parsed, option)).count();
-    if (given > 1) {
+  private ChecksumLab lab() throws UserMistakeException {
+    if (Stream.of(bytes, text, record).filter(Objects::nonNull).count() > 1) {
       throw new UserMistakeException(
           CliMsg.MISTAKE_ONE_INPUT, String.join(", ", BYTES, TEXT, RECORD));
     }
@@ -96,8 +111,7 @@ final class LabCommand {
     if (text != null) {
       return of(text.getBytes(StandardCharsets.UTF_8), List.of());
     }
-    return ChecksumLab.ofRandomBytes(
-        Grammar.number(parsed, BYTES, 2, MAX_BYTES, DEFAULT_BYTES), seed);
+    return ChecksumLab.ofRandomBytes(bytes == null ? DEFAULT_BYTES : bytes, seed);
   }
 
   private static ChecksumLab of(byte[] input, List<byte[]> others) throws UserMistakeException {

@@ -13,14 +13,13 @@ import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.TextTooLongException;
 import io.lifeboat.console.application.policy.PolicyFiles;
 import io.lifeboat.console.application.policy.ShippedPolicies;
-import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,10 +32,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Checks a policy, shows what it would do, and measures the cost of a decision. */
-public final class PolicyCheckCommand {
+@Command(
+    name = "check",
+    description = "${cli.policy-check-about}",
+    exitCodeList = {
+      "0:${cli.exit-policy-sound}",
+      "1:${cli.exit-policy-faulty}",
+      "2:${cli.exit-usage}",
+      "3:${cli.exit-policy-not-known}",
+      "4:${cli.exit-unexpected}"
+    },
+    footer = "${cli.policy-check-footer}")
+public final class PolicyCheckCommand extends BaseCommand {
   private static final int DECISIONS = 9_000;
   private static final long MAX_MEASURE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -51,12 +63,14 @@ public final class PolicyCheckCommand {
   private static final List<SampleHealth> SHOWN =
       List.of(SampleHealth.HEALTHY, SampleHealth.WITHOUT_QUORUM);
 
-  private final Terminal terminal;
-  private final Messages messages;
+  @Parameters(paramLabel = "FILE", description = "${cli.parameter-policy}")
+  private String asked = "";
 
-  PolicyCheckCommand(Terminal terminal, Messages messages) {
-    this.terminal = terminal;
-    this.messages = messages;
+  @Option(names = "--json", arity = "0", description = "${cli.option-json}")
+  private boolean json;
+
+  PolicyCheckCommand(CommandContext context) {
+    super(context);
   }
 
   /**
@@ -81,10 +95,9 @@ public final class PolicyCheckCommand {
   /** The time per decision, measured sequentially after a warm-up. */
   record Cost(int decisions, double medianMicros, double p99Micros) {}
 
-  int run(ParseResult parsed) throws UserMistakeException {
-    String asked = parsed.matchedPositionalValue(0, "");
+  @Override
+  protected int run() throws UserMistakeException {
     PolicySource source = source(asked);
-    boolean json = Grammar.isSet(parsed, Grammar.JSON);
     if (source.language() == PolicyLanguage.PYTHON) {
       terminal.err().println(messages.get(CliMsg.POLICY_STARTING_PYTHON));
     }

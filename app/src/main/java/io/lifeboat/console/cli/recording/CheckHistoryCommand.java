@@ -15,41 +15,57 @@ import io.lifeboat.console.application.recording.linearizability.JudgedHistory;
 import io.lifeboat.console.application.recording.linearizability.LinearizabilityMsg;
 import io.lifeboat.console.application.recording.linearizability.LinearizabilityPage;
 import io.lifeboat.console.application.recording.report.ReportFormat;
-import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.Mistakes;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Checks histories of client operations from Lifeboat or other tools. */
-public final class CheckHistoryCommand {
+@Command(
+    description = "${linearizability.about}",
+    exitCodeList = {
+      "0:${linearizability.exit-holds}",
+      "1:${linearizability.exit-broken}",
+      "2:${linearizability.exit-mistake}",
+      "3:${linearizability.exit-not-known}"
+    },
+    footer = "${linearizability.footer}")
+public final class CheckHistoryCommand extends BaseCommand {
+  @Parameters(paramLabel = "FILE", arity = "1..*", description = "${linearizability.parameter}")
+  private List<String> names = new ArrayList<>();
 
-  private static final String INITIAL = "--initial";
-  private static final String STRICT_CAS = "--strict-cas";
+  @Option(
+      names = "--initial",
+      paramLabel = "VALUE",
+      description = "${linearizability.option-initial}")
+  private @Nullable String initial;
 
-  private final Grammar grammar;
-  private final Terminal terminal;
-  private final Messages messages;
+  @Option(names = "--strict-cas", arity = "0", description = "${linearizability.option-strict-cas}")
+  private boolean strictCas;
 
-  public CheckHistoryCommand(Grammar grammar, Terminal terminal, Messages messages) {
-    this.grammar = grammar;
-    this.terminal = terminal;
-    this.messages = messages;
+  @Option(names = "--json", arity = "0", description = "${linearizability.option-json}")
+  private boolean json;
+
+  @Option(names = "--report", paramLabel = "FILE", description = "${linearizability.option-report}")
+  private @Nullable String report;
+
+  public CheckHistoryCommand(CommandContext context) {
+    super(context);
   }
 
   /** The JSON report. */
@@ -74,41 +90,20 @@ public final class CheckHistoryCommand {
   /** The position of a parse error. */
   record Mistake(long line, int column, String message) {}
 
-  public CommandSpec command() {
-    CommandSpec command = grammar.command("check-history", LinearizabilityMsg.ABOUT, this::run);
-    grammar.parameters(command, "FILE", LinearizabilityMsg.PARAMETER);
-    grammar.value(command, INITIAL, "VALUE", LinearizabilityMsg.OPTION_INITIAL);
-    grammar.flag(command, STRICT_CAS, LinearizabilityMsg.OPTION_STRICT_CAS);
-    grammar.flag(command, Grammar.JSON, LinearizabilityMsg.OPTION_JSON);
-    grammar.value(command, Grammar.REPORT, "FILE", LinearizabilityMsg.OPTION_REPORT);
-    grammar.common(command);
-    grammar.exitCodes(
-        command,
-        Map.entry(ExitCode.HOLDS, LinearizabilityMsg.EXIT_HOLDS),
-        Map.entry(ExitCode.BROKEN, LinearizabilityMsg.EXIT_BROKEN),
-        Map.entry(ExitCode.USAGE, LinearizabilityMsg.EXIT_MISTAKE),
-        Map.entry(ExitCode.NOT_KNOWN, LinearizabilityMsg.EXIT_NOT_KNOWN));
-    grammar.footer(command, LinearizabilityMsg.FOOTER);
-    return command;
-  }
-
-  private int run(ParseResult parsed) throws UserMistakeException {
-    Grammar.language(parsed);
-    boolean json = Grammar.isSet(parsed, Grammar.JSON);
-    String report = Grammar.text(parsed, Grammar.REPORT);
+  @Override
+  protected int run() throws UserMistakeException {
     if (json && "-".equals(report)) {
       throw new UserMistakeException(LinearizabilityMsg.MISTAKE_BOTH);
     }
     List<Path> inputs = new ArrayList<>();
-    for (String name : Grammar.texts(parsed)) {
+    for (String name : names) {
       inputs.add(GivenPath.of(name));
     }
     ReportFile page = ReportFile.of(report, ReportFormat.HTML.kind(), inputs, terminal);
-    HistoryOptions options =
-        new HistoryOptions(Grammar.text(parsed, INITIAL), Grammar.isSet(parsed, STRICT_CAS));
+    HistoryOptions options = new HistoryOptions(initial, strictCas);
     List<File> files = new ArrayList<>();
     List<JudgedHistory> judged = new ArrayList<>();
-    for (String name : Grammar.texts(parsed)) {
+    for (String name : names) {
       try {
         JudgedHistory one = JudgedHistory.of(name, HistoryFile.read(GivenPath.of(name), options));
         judged.add(one);

@@ -4,14 +4,13 @@ import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.Places;
-import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.RecordingMsg;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.Columns;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -22,39 +21,26 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** The commands for recordings. */
-public final class RecordingCommands {
-  private static final String FOLDER = "--folder";
+@Command(description = "${recordings.recordings-about}", footer = "${recordings.recordings-footer}")
+public final class RecordingCommands extends BaseCommand {
   private static final DateTimeFormatter STARTED =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
   private static final long MICROS_PER_SECOND = 1_000_000;
   private static final double BYTES_PER_MEGABYTE = 1_048_576;
 
-  private final Grammar grammar;
-  private final Terminal terminal;
-  private final Messages messages;
+  @Option(names = "--folder", paramLabel = "DIR", description = "${recordings.option-folder}")
+  private @Nullable String asked;
 
-  public RecordingCommands(Grammar grammar, Terminal terminal, Messages messages) {
-    this.grammar = grammar;
-    this.terminal = terminal;
-    this.messages = messages;
+  public RecordingCommands(CommandContext context) {
+    super(context);
   }
 
-  public CommandSpec list() {
-    CommandSpec command =
-        grammar.command("recordings", RecordingMsg.RECORDINGS_ABOUT, parsed -> list(parsed));
-    grammar.value(command, FOLDER, "DIR", RecordingMsg.OPTION_FOLDER);
-    grammar.common(command);
-    grammar.footer(command, RecordingMsg.RECORDINGS_FOOTER);
-    return command;
-  }
-
-  private int list(ParseResult parsed) throws UserMistakeException {
-    Grammar.language(parsed);
-    String asked = Grammar.text(parsed, FOLDER);
+  @Override
+  protected int run() throws UserMistakeException {
     Path folder = asked == null ? Places.ofThisUser().recordings() : GivenPath.of(asked);
     try {
       print(new Recordings(folder));

@@ -13,14 +13,14 @@ import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.cluster.scenario.Variant;
 import io.lifeboat.cluster.text.Words;
 import io.lifeboat.console.application.files.OutputKind;
-import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.cli.common.AlgorithmOption;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.Grammar;
+import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.Interruption;
+import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
 import java.io.PrintWriter;
@@ -29,39 +29,67 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Runs a scenario against different clusters in turn, and compares the results. */
-final class CompareCommand {
-  static final String LEVELS = "--levels";
-  static final String STRATEGIES = "--strategies";
-  static final String ALGORITHMS = "--algorithms";
+@Command(
+    description = "${cli.compare-about}",
+    exitCodeList = {
+      "0:${cli.exit-ended}",
+      "2:${cli.exit-usage}",
+      "3:${cli.exit-not-known}",
+      "4:${cli.exit-unexpected}"
+    },
+    footer = "${cli.compare-footer}")
+public final class CompareCommand extends BaseCommand {
+  private static final String LEVELS = "--levels";
+  private static final String STRATEGIES = "--strategies";
+  private static final String ALGORITHMS = "--algorithms";
 
   private final Comparison comparison;
-  private final Terminal terminal;
-  private final Messages messages;
   private final List<ComparedRun> runs = new ArrayList<>();
 
-  CompareCommand(ScenarioRunner runner, Terminal terminal, Messages messages) {
-    this.comparison = new Comparison(runner);
-    this.terminal = terminal;
-    this.messages = messages;
+  @Parameters(paramLabel = "SCENARIO", description = "${cli.parameter-scenario}")
+  private String asked = "";
+
+  @Option(names = LEVELS, paramLabel = "LEVELS", description = "${cli.option-levels}")
+  private @Nullable String levels;
+
+  @Option(names = STRATEGIES, paramLabel = "LIST", description = "${cli.option-strategies}")
+  private @Nullable String strategies;
+
+  @Option(names = ALGORITHMS, paramLabel = "LIST", description = "${cli.option-algorithms}")
+  private @Nullable String algorithms;
+
+  @Mixin private final HostingOptions hosting = new HostingOptions();
+
+  @Option(names = "--policy", paramLabel = "POLICY", description = "${cli.option-policy}")
+  private @Nullable String policy;
+
+  @Option(names = "--report", paramLabel = "FILE", description = "${cli.option-report}")
+  private @Nullable String reportName;
+
+  @Option(names = "--seed", paramLabel = "N", description = "${cli.option-run-seed}")
+  private long seed = anySeed();
+
+  public CompareCommand(CommandContext context) {
+    super(context);
+    this.comparison = new Comparison(new ScenarioRunner(context.clusters(), context.limits()));
   }
 
-  int run(ParseResult parsed, long seed) throws UserMistakeException, BadScenarioException {
-    String asked = parsed.matchedPositionalValue(0, "");
-    Scenario scenario = ScenarioFinder.find(asked, parsed);
-    List<Variant> variants = variants(parsed, scenario);
+  @Override
+  protected int run() throws UserMistakeException, BadScenarioException {
+    Scenario scenario = ScenarioFinder.find(asked, hosting, null, null, null);
+    List<Variant> variants = variants(scenario);
     ClusterConfig config =
-        Grammar.text(parsed, ToleranceOptions.POLICY) == null
+        policy == null
             ? ToleranceOptions.compared(scenario, seed)
-            : scenario.config(seed).withPolicy(ToleranceOptions.policy(parsed));
+            : scenario.config(seed).withPolicy(ToleranceOptions.policy(policy));
     ReportFile file =
-        ReportFile.of(
-            Grammar.text(parsed, Grammar.REPORT),
-            OutputKind.JSON_REPORT,
-            ScenarioFinder.files(asked),
-            terminal);
+        ReportFile.of(reportName, OutputKind.JSON_REPORT, ScenarioFinder.files(asked), terminal);
     PrintWriter console = file.console();
     console.println(
         messages.get(
@@ -101,13 +129,12 @@ final class CompareCommand {
   }
 
   /** The requested levels, strategies and algorithms; all levels by default. */
-  private static List<Variant> variants(ParseResult parsed, Scenario scenario)
-      throws UserMistakeException {
+  private List<Variant> variants(Scenario scenario) throws UserMistakeException {
     List<Variant> variants = new ArrayList<>();
-    for (String word : words(Grammar.text(parsed, LEVELS))) {
-      variants.add(Variant.of(ToleranceOptions.level(LEVELS, word)));
+    for (String word : words(levels)) {
+      variants.add(Variant.of(OptionValues.constant(LEVELS, ToleranceLevel.class, word)));
     }
-    for (String name : words(Grammar.text(parsed, STRATEGIES))) {
+    for (String name : words(strategies)) {
       try {
         variants.add(Variant.ofStrategies(strategies(name)));
       } catch (IllegalArgumentException e) {
@@ -121,8 +148,8 @@ final class CompareCommand {
         throw mistake;
       }
     }
-    for (String word : words(Grammar.text(parsed, ALGORITHMS))) {
-      Algorithm algorithm = AlgorithmOption.named(ALGORITHMS, word);
+    for (String word : words(algorithms)) {
+      Algorithm algorithm = OptionValues.constant(ALGORITHMS, Algorithm.class, word);
       ScenarioFinder.runnable(scenario.withAlgorithm(algorithm));
       variants.add(Variant.of(algorithm, scenario.tolerance()));
     }

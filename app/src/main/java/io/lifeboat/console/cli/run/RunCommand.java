@@ -1,20 +1,24 @@
 package io.lifeboat.console.cli.run;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.console.application.files.OutputKind;
-import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
-import io.lifeboat.console.cli.common.DataOption;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Grammar;
+import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.Interruption;
+import io.lifeboat.console.cli.common.Logging;
+import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
 import io.lifeboat.console.cli.run.RecordedRun.Telling;
@@ -23,44 +27,91 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * Runs a scenario and reports events as they happen, then the figures and the verdict. It can also
  * run the scenario several times and compare the runs.
  */
-final class RunCommand {
-  static final String CHECK = "--check";
-  static final String HISTORY = "--history";
-  static final String REPEAT = "--repeat";
-  static final int MAX_REPEAT = 1_000;
+@Command(
+    description = "${cli.run-about}",
+    exitCodeList = {
+      "0:${cli.exit-holds}",
+      "1:${cli.exit-broken}",
+      "2:${cli.exit-usage}",
+      "3:${cli.exit-not-known}",
+      "4:${cli.exit-unexpected}"
+    },
+    footer = "${cli.run-footer}")
+public final class RunCommand extends BaseCommand {
+  private static final int MAX_REPEAT = 1_000;
 
   private final ScenarioRunner runner;
-  private final Terminal terminal;
-  private final Messages messages;
 
-  RunCommand(ScenarioRunner runner, Terminal terminal, Messages messages) {
-    this.runner = runner;
-    this.terminal = terminal;
-    this.messages = messages;
+  @Parameters(paramLabel = "SCENARIO", description = "${cli.parameter-scenario}")
+  private String asked = "";
+
+  @Option(names = "--check", arity = "0", description = "${cli.option-check}")
+  private boolean check;
+
+  @Option(names = "--algorithm", paramLabel = "NAME", description = "${cli.option-algorithm}")
+  private @Nullable Algorithm algorithm;
+
+  @Mixin private final HostingOptions hosting = new HostingOptions();
+
+  @Option(names = "--tolerance", paramLabel = "LEVEL", description = "${cli.option-run-tolerance}")
+  private @Nullable ToleranceLevel tolerance;
+
+  @Option(names = "--data", paramLabel = "DIR", description = "${cli.option-data}")
+  private @Nullable String data;
+
+  @Option(names = "--report", paramLabel = "FILE", description = "${cli.option-report}")
+  private @Nullable String reportName;
+
+  @Option(names = "--seed", paramLabel = "N", description = "${cli.option-run-seed}")
+  private long seed = anySeed();
+
+  @Option(names = "--repeat", paramLabel = "N", description = "${cli.option-repeat}")
+  @Range(min = 1, max = MAX_REPEAT)
+  private int times = 1;
+
+  @Option(names = "--history", paramLabel = "FILE", description = "${cli.option-history}")
+  private @Nullable String historyName;
+
+  @Option(names = "--verbose", arity = "0", description = "${cli.option-run-verbose}")
+  private boolean verbose;
+
+  public RunCommand(CommandContext context) {
+    super(context);
+    this.runner = new ScenarioRunner(context.clusters(), context.limits());
   }
 
-  int run(ParseResult parsed, long seed) throws UserMistakeException, BadScenarioException {
-    String asked = parsed.matchedPositionalValue(0, "");
-    Scenario scenario = ScenarioFinder.find(asked, parsed);
-    if (Grammar.isSet(parsed, CHECK)) {
+  @Override
+  protected List<Text> helpArguments() {
+    return List.of(Text.of(CliMsg.OPTION_REPEAT, MAX_REPEAT));
+  }
+
+  @Override
+  protected boolean ignores(String option) {
+    return check && option.equals("--repeat");
+  }
+
+  @Override
+  protected int run() throws UserMistakeException, BadScenarioException {
+    Logging.verbosity(verbose);
+    Scenario scenario = ScenarioFinder.find(asked, hosting, data, algorithm, tolerance);
+    if (check) {
       return new ScenarioCheck(terminal, messages).run(asked, scenario);
     }
-    String data = Grammar.text(parsed, DataOption.OPTION);
     Path directory = data == null ? null : GivenPath.of(data);
-    int times = Grammar.number(parsed, REPEAT, 1, MAX_REPEAT, 1);
-    boolean everything = Grammar.isSet(parsed, Grammar.VERBOSE);
     List<Path> used = new ArrayList<>(ScenarioFinder.files(asked));
-    String history = history(Grammar.text(parsed, HISTORY), seed, times, used);
-    ReportFile report =
-        ReportFile.of(Grammar.text(parsed, Grammar.REPORT), OutputKind.JSON_REPORT, used, terminal);
+    String history = history(used);
+    ReportFile report = ReportFile.of(reportName, OutputKind.JSON_REPORT, used, terminal);
     PrintWriter console = report.console();
-    headline(console, scenario, seed, times);
+    headline(console, scenario);
     try {
       return Interruption.covered(
           () ->
@@ -68,11 +119,10 @@ final class RunCommand {
                   ? once(
                       scenario,
                       ToleranceOptions.config(scenario, seed).withDataDirectory(directory),
-                      everything,
                       history,
                       report)
                   : new RepeatedRun(runner, directory, report, messages)
-                      .run(scenario, seed, times, everything, history));
+                      .run(scenario, seed, times, verbose, history));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       console.println(messages.get(CliMsg.RUN_INTERRUPTED));
@@ -85,12 +135,11 @@ final class RunCommand {
    *
    * @param used files that must not be overwritten; the history files are added
    */
-  private static @Nullable String history(
-      @Nullable String asked, long seed, int times, List<Path> used) throws UserMistakeException {
-    if (asked == null) {
+  private @Nullable String history(List<Path> used) throws UserMistakeException {
+    if (historyName == null) {
       return null;
     }
-    String file = GivenPath.of(asked).toString();
+    String file = GivenPath.of(historyName).toString();
     List<Path> inputs = List.copyOf(used);
     for (int i = 0; i < times; i++) {
       String each = times == 1 ? file : RepeatedRun.numbered(file, seed + i);
@@ -100,14 +149,10 @@ final class RunCommand {
   }
 
   private int once(
-      Scenario scenario,
-      ClusterConfig config,
-      boolean everything,
-      @Nullable String history,
-      ReportFile report)
+      Scenario scenario, ClusterConfig config, @Nullable String history, ReportFile report)
       throws InterruptedException, UserMistakeException {
     PrintWriter console = report.console();
-    Telling telling = everything ? Telling.EVERYTHING : Telling.OCCURRENCES;
+    Telling telling = verbose ? Telling.EVERYTHING : Telling.OCCURRENCES;
     RecordedRun run = new RecordedRun(telling, console, messages, history);
     ScenarioReport result = run.run(runner, scenario, config);
     new RunTable(console, messages.about(scenario.algorithm())).print(result);
@@ -116,7 +161,7 @@ final class RunCommand {
     return ExitCode.of(result.verdict());
   }
 
-  private void headline(PrintWriter console, Scenario scenario, long seed, int times) {
+  private void headline(PrintWriter console, Scenario scenario) {
     String sentence = ScenariosCommand.describe(scenario, messages);
     console.println(
         sentence.isEmpty()

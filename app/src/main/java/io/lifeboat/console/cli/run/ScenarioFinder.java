@@ -10,15 +10,12 @@ import io.lifeboat.cluster.text.Words;
 import io.lifeboat.console.application.scenario.ScenarioFit;
 import io.lifeboat.console.application.scenario.ShippedScenarios;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.cli.common.AlgorithmOption;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.DataOption;
 import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.Mistakes;
 import io.lifeboat.console.cli.common.UserMistakeException;
-import io.lifeboat.console.cli.policy.ToleranceOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -27,7 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import picocli.CommandLine.ParseResult;
+import org.jspecify.annotations.Nullable;
 
 /** Finds scenarios: first in the file system, then among those that come with Lifeboat. */
 public final class ScenarioFinder {
@@ -91,15 +88,20 @@ public final class ScenarioFinder {
   }
 
   /** The scenario with the options applied. */
-  static Scenario find(String asked, ParseResult parsed)
+  static Scenario find(
+      String asked,
+      HostingOptions hosts,
+      @Nullable String directory,
+      @Nullable Algorithm askedAlgorithm,
+      @Nullable ToleranceLevel askedLevel)
       throws UserMistakeException, BadScenarioException {
     Scenario written = find(asked);
-    Hosting hosting = HostingOptions.of(parsed, written.hosting());
-    DataOption data = DataOption.of(parsed, hosting);
-    Algorithm algorithm = AlgorithmOption.of(parsed, written.algorithm());
+    Hosting hosting = hosts.orElse(written.hosting());
+    DataOption data = DataOption.of(directory, hosting);
+    Algorithm algorithm = askedAlgorithm == null ? written.algorithm() : askedAlgorithm;
     // Raft is what a scenario has if it names no algorithm.
-    boolean named = algorithm != Algorithm.RAFT || Grammar.isSet(parsed, AlgorithmOption.OPTION);
-    ToleranceLevel level = ToleranceOptions.asked(parsed);
+    boolean named = algorithm != Algorithm.RAFT || askedAlgorithm != null;
+    ToleranceLevel level = askedLevel;
     if (level == null) {
       level = Collections.max(List.of(written.tolerance(), data.toleranceOr(written.tolerance())));
     }

@@ -5,23 +5,23 @@ import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.scenario.ShippedScenarios;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.Terminal;
+import picocli.CommandLine.Command;
 
 /** Lists the built-in scenarios. */
-final class ScenariosCommand {
+@Command(description = "${cli.scenarios-about}")
+public final class ScenariosCommand extends BaseCommand {
   private static final double MS_PER_SECOND = 1_000;
 
-  private final Terminal terminal;
-  private final Messages messages;
-
-  ScenariosCommand(Terminal terminal, Messages messages) {
-    this.terminal = terminal;
-    this.messages = messages;
+  public ScenariosCommand(CommandContext context) {
+    super(context);
   }
 
-  int run() throws BadScenarioException {
+  @Override
+  protected int run() throws BadScenarioException {
     for (String name : ShippedScenarios.NAMES) {
       Scenario scenario = ShippedScenarios.shipped(name);
       String line =

@@ -3,40 +3,50 @@ package io.lifeboat.console.cli.storage;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.recovery.BackupDamagedException;
 import io.lifeboat.cluster.recovery.BackupFolder;
-import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
 import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** Lists and verifies backups without changing them. */
-final class BackupCommand {
+@Command(
+    exitCodeList = {
+      "0:${cli.exit-sound}",
+      "1:${cli.exit-not-sound}",
+      "2:${cli.exit-usage}",
+      "4:${cli.exit-unexpected}"
+    })
+abstract class BackupCommand extends BaseCommand {
   /** Where a cluster keeps its backups, in its data directory. */
   private static final String BACKUPS = "backups";
 
-  private final Terminal terminal;
-  private final Messages messages;
+  private final boolean wholly;
 
-  BackupCommand(Terminal terminal, Messages messages) {
-    this.terminal = terminal;
-    this.messages = messages;
+  @Parameters(paramLabel = "DIR", description = "${cli.parameter-backups}")
+  private String asked = "";
+
+  BackupCommand(CommandContext context, boolean wholly) {
+    super(context);
+    this.wholly = wholly;
   }
 
   /** Prints each backup's manifest. With {@code wholly}, also verifies every file's checksum. */
-  int run(ParseResult parsed, boolean wholly) throws UserMistakeException {
-    String asked = parsed.matchedPositionalValue(0, "");
+  @Override
+  protected int run() throws UserMistakeException {
     int damaged = 0;
     try {
       List<Path> backups = backups(asked);
       for (Path backup : backups) {
-        damaged += isTold(backup, wholly) ? 0 : 1;
+        damaged += isTold(backup) ? 0 : 1;
       }
       if (backups.size() > 1) {
         terminal
@@ -61,7 +71,7 @@ final class BackupCommand {
     return String.valueOf(e.getMessage()).substring(e.file().length()).strip();
   }
 
-  private boolean isTold(Path backup, boolean wholly) throws IOException {
+  private boolean isTold(Path backup) throws IOException {
     String name = String.valueOf(backup.getFileName());
     try {
       BackupInfo info = wholly ? BackupFolder.verify(backup) : BackupFolder.open(backup).info();

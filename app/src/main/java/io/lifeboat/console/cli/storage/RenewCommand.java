@@ -3,34 +3,37 @@ package io.lifeboat.console.cli.storage;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.security.IdentityFiles;
-import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.cli.common.BaseCommand;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** The command {@code renew-certificates}. */
-public record RenewCommand(Grammar grammar, Terminal terminal, Messages messages) {
-  public CommandSpec command() {
-    CommandSpec command =
-        grammar.command(
-            "renew-certificates",
-            SurroundingsMsg.RENEW_ABOUT,
-            parsed -> renew(parsed.matchedPositionalValue(0, "")));
-    grammar.parameter(command, "DIR", SurroundingsMsg.PARAMETER_DATA);
-    grammar.common(command);
-    return command;
+@Command(description = "${surroundings.renew-about}")
+public final class RenewCommand extends BaseCommand {
+  @Parameters(paramLabel = "DIR", description = "${surroundings.parameter-data}")
+  private String asked = "";
+
+  public RenewCommand(CommandContext context) {
+    super(context);
   }
 
-  private int renew(String asked) throws UserMistakeException {
+  @Override
+  protected boolean ignores(String option) {
+    return true;
+  }
+
+  @Override
+  protected int run() throws UserMistakeException {
     Path root = GivenPath.of(asked);
     try {
       if (DataDirectory.isInUse(root)) {

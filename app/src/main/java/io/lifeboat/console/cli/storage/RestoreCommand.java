@@ -10,59 +10,77 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.recovery.BackupDamagedException;
 import io.lifeboat.cluster.recovery.BackupFolder;
-import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Grammar;
+import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.ShellWord;
-import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * Verifies a backup and restores it into a new cluster. Starts the cluster in an empty directory
  * without load, restores through its log, and stops it gracefully.
  */
-final class RestoreCommand {
-  static final String DATA = "--data";
-  static final String NODES = "--nodes";
+@Command(
+    description = "${cli.restore-about}",
+    exitCodeList = {
+      "0:${cli.exit-restored}",
+      "1:${cli.exit-not-restored}",
+      "2:${cli.exit-usage}",
+      "3:${cli.exit-restore-not-known}",
+      "4:${cli.exit-unexpected}"
+    },
+    footer = "${cli.restore-footer}")
+public final class RestoreCommand extends BaseCommand {
+  private static final String DATA = "--data";
   private static final int MAX_NODES = 9;
   private static final long START_LIMIT_S = 60;
   private static final long RESTORE_LIMIT_S = 3_600;
 
   private static final Logger log = LoggerFactory.getLogger(RestoreCommand.class);
 
-  private final Function<ClusterConfig, ? extends Cluster> clusters;
-  private final Terminal terminal;
-  private final Messages messages;
+  @Parameters(paramLabel = "BACKUP", description = "${cli.parameter-restore}")
+  private String asked = "";
 
-  RestoreCommand(
-      Function<ClusterConfig, ? extends Cluster> clusters, Terminal terminal, Messages messages) {
-    this.clusters = clusters;
-    this.terminal = terminal;
-    this.messages = messages;
+  @Option(names = DATA, paramLabel = "DIR", description = "${cli.option-restore-data}")
+  private @Nullable String data;
+
+  @Option(names = "--nodes", paramLabel = "N", description = "${cli.option-nodes}")
+  @Range(min = 1, max = MAX_NODES)
+  private int nodes = ClusterConfig.DEFAULT_SIZE;
+
+  public RestoreCommand(CommandContext context) {
+    super(context);
   }
 
-  int run(ParseResult parsed, long seed) throws UserMistakeException {
-    String asked = parsed.matchedPositionalValue(0, "");
-    String data = Grammar.text(parsed, DATA);
+  @Override
+  protected List<Text> helpArguments() {
+    return List.of(Text.of(CliMsg.OPTION_NODES, ClusterConfig.DEFAULT_SIZE));
+  }
+
+  @Override
+  protected int run() throws UserMistakeException {
     if (data == null) {
       throw new UserMistakeException(CliMsg.MISTAKE_MISSING, DATA + " DIR");
     }
-    int nodes = Grammar.number(parsed, NODES, 1, MAX_NODES, ClusterConfig.DEFAULT_SIZE);
     Path backup = GivenPath.of(asked);
     if (!Files.isDirectory(backup)) {
       throw new UserMistakeException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
@@ -73,7 +91,7 @@ final class RestoreCommand {
       backup = backup.toRealPath();
       BackupInfo info = BackupFolder.verify(backup);
       ClusterConfig config =
-          ClusterConfig.defaults(seed)
+          ClusterConfig.defaults(anySeed())
               .withSize(nodes)
               .withDataDirectory(directory)
               .withTolerance(
@@ -106,7 +124,7 @@ final class RestoreCommand {
   }
 
   private int restored(Path backup, ClusterConfig config, BackupInfo info, String data) {
-    try (Cluster cluster = clusters.apply(config)) {
+    try (Cluster cluster = context.clusters().apply(config)) {
       CompletableFuture<Void> ready = new CompletableFuture<>();
       cluster.subscribe(
           record -> {

@@ -8,15 +8,14 @@ import io.lifeboat.cluster.journal.ScanProgress;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
-import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Grammar;
 import io.lifeboat.console.cli.common.JsonOutput;
 import io.lifeboat.console.cli.common.Mistakes;
 import io.lifeboat.console.cli.common.ProgressLine;
-import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserMistakeException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,17 +24,29 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Scans the files of nodes and reports any damage. Changes nothing. */
-final class ScrubCommand {
+@Command(
+    description = "${cli.scrub-about}",
+    exitCodeList = {
+      "0:${cli.exit-sound}",
+      "1:${cli.exit-not-sound}",
+      "2:${cli.exit-usage}",
+      "4:${cli.exit-unexpected}"
+    },
+    footer = "${cli.scrub-footer}")
+public final class ScrubCommand extends BaseCommand {
+  @Parameters(paramLabel = "DIR", description = "${cli.parameter-scrub}")
+  private String asked = "";
 
-  private final Terminal terminal;
-  private final Messages messages;
+  @Option(names = "--json", arity = "0", description = "${cli.option-json}")
+  private boolean json;
 
-  ScrubCommand(Terminal terminal, Messages messages) {
-    this.terminal = terminal;
-    this.messages = messages;
+  public ScrubCommand(CommandContext context) {
+    super(context);
   }
 
   /** The JSON report. */
@@ -48,15 +59,14 @@ final class ScrubCommand {
   /** One node. */
   record Node(String node, ScanResult result) {}
 
-  int run(ParseResult parsed) throws UserMistakeException {
-    String asked = parsed.matchedPositionalValue(0, "");
+  @Override
+  protected int run() throws UserMistakeException {
     Path directory = GivenPath.of(asked);
     if (!Files.isDirectory(directory)) {
       throw new UserMistakeException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
     }
-    boolean json = Grammar.isSet(parsed, Grammar.JSON);
     try {
-      Report report = scan(asked, directory.toRealPath(), json);
+      Report report = scan(directory.toRealPath());
       if (json) {
         terminal.out().println(JsonOutput.of(report));
       }
@@ -69,8 +79,7 @@ final class ScrubCommand {
     }
   }
 
-  private Report scan(String asked, Path directory, boolean json)
-      throws IOException, UserMistakeException {
+  private Report scan(Path directory) throws IOException, UserMistakeException {
     List<Path> folders = folders(directory);
     boolean isNode = folders.equals(List.of(directory));
     Path parent = directory.getParent();

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaAnnotation;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
@@ -13,15 +14,19 @@ import java.io.Reader;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -33,13 +38,29 @@ import org.junit.jupiter.api.TestFactory;
  */
 class MessageKeysTest {
   private static final String PACKAGE = "/io/lifeboat/assets/messages/";
+  private static final Pattern HELP_TEXT = Pattern.compile("\\$\\{([^}]+)}");
   private static JavaClasses classes;
+
+  /** The keys that annotations name for the help of commands, as {@code bundle.key}. */
+  private static Set<String> helpTexts;
 
   @BeforeAll
   static void importMainClasses() throws URISyntaxException {
     Path mainClasses =
         Path.of(MessageKey.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     classes = new ClassFileImporter().importPath(mainClasses);
+    helpTexts =
+        classes.stream()
+            .flatMap(
+                type ->
+                    Stream.<JavaAnnotation<?>>concat(
+                        type.getAnnotations().stream(),
+                        type.getFields().stream()
+                            .flatMap(field -> field.getAnnotations().stream())))
+            .map(annotation -> Arrays.deepToString(annotation.getProperties().values().toArray()))
+            .flatMap(values -> HELP_TEXT.matcher(values).results())
+            .map(found -> found.group(1))
+            .collect(Collectors.toSet());
   }
 
   @TestFactory
@@ -67,7 +88,8 @@ class MessageKeysTest {
           boolean elsewhere =
               field.getAccessesToSelf().stream()
                   .anyMatch(access -> !access.getOriginOwner().equals(type));
-          if (elsewhere) {
+          String key = field.getName().toLowerCase(Locale.ROOT).replace('_', '-');
+          if (elsewhere || helpTexts.contains(bundle + "." + key)) {
             used.add(field.getName());
           }
         }

@@ -1,0 +1,39 @@
+package io.lifeboat.console.cli.drill;
+
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.ShippedDrills;
+import io.lifeboat.console.cli.common.BaseCommand;
+import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.ExitCode;
+import picocli.CommandLine.Command;
+
+/** Lists the built-in drills. */
+@Command(description = "${cli.drills-about}")
+public final class DrillsCommand extends BaseCommand {
+  private static final double MS_PER_SECOND = 1_000;
+
+  public DrillsCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() {
+    for (String name : ShippedDrills.NAMES) {
+      Drill drill = ShippedDrills.shipped(name);
+      String line =
+          messages.get(
+              CliMsg.DRILL_LINE,
+              drill.grade().label(),
+              drill.beginning().nodes(),
+              drill.limits().timeMs() / MS_PER_SECOND / 60);
+      terminal
+          .out()
+          .println(name + " · " + drill.title().in(messages.language()) + " (" + line + ")");
+      terminal.out().println("    " + drill.story().in(messages.language()));
+    }
+    terminal.out().println();
+    terminal.out().println(messages.get(CliMsg.DRILLS_HINT, ShippedDrills.NAMES.getFirst()));
+    return ExitCode.HOLDS;
+  }
+}
