@@ -76,7 +76,7 @@ class DrillCommandTest {
     assertThat(opened.getLast().led()).as("for one person").isFalse();
 
     assertThat(execute("instruct", "nope", "--lang", "en")).isEqualTo(ExitCode.USAGE);
-    assertThat(err.toString()).contains("no drill nope");
+    assertThat(err.toString()).contains("no file or drill named nope");
   }
 
   @Test
