@@ -6,8 +6,9 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.text.PlainLine;
-import io.lifeboat.console.application.text.FileMistakes;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
@@ -106,9 +107,8 @@ public final class LifeboatCommand {
       }
       case BadScenarioException bad -> {
         String place = bad.file() + ":" + bad.line() + ":" + bad.column();
-        terminal
-            .err()
-            .println(PlainLine.of(place + ": " + FileMistakes.in(messages, bad.problem())));
+        String problem = messages.get(SurroundingsMsg.PLAIN, Phrases.toText(bad.phrase()));
+        terminal.err().println(PlainLine.of(place + ": " + problem));
         yield ExitCode.USAGE;
       }
       case InvalidPathException path -> {

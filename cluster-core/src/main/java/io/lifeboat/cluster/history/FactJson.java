@@ -6,6 +6,8 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.JsonErrors;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -60,12 +62,12 @@ public final class FactJson {
     } catch (JacksonException e) {
       throw malformed(e);
     }
-    throw new MalformedFactException(1, "null is not a fact", null);
+    throw new MalformedFactException(1, FileError.NULL_FACT.of(), null);
   }
 
   private static MalformedFactException malformed(JacksonException e) {
     int column = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getColumnNr());
-    return new MalformedFactException(column, StrictJson.problem(e), e);
+    return new MalformedFactException(column, JsonErrors.describe(e), e);
   }
 
   static <T> T read(String line, Class<T> type) {
@@ -76,7 +78,7 @@ public final class FactJson {
       throw malformed(e);
     }
     if (value == null) {
-      throw new MalformedFactException(1, "null is not a fact", null);
+      throw new MalformedFactException(1, FileError.NULL_FACT.of(), null);
     }
     return value;
   }

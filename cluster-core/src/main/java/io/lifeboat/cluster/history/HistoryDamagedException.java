@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.history;
 
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 
 /** Thrown when a history cannot be read further, with the location and the reason. */
@@ -23,5 +24,15 @@ public final class HistoryDamagedException extends IOException {
    * @param line counted from 1
    * @param column counted from 1
    */
-  public record Damage(long line, int column, String message) {}
+  public record Damage(long line, int column, Phrase phrase) {
+    /** Damage whose message has no translation. */
+    public Damage(long line, int column, String message) {
+      this(line, column, Phrase.verbatim(message));
+    }
+
+    /** The reason in English. */
+    public String message() {
+      return phrase.toString();
+    }
+  }
 }

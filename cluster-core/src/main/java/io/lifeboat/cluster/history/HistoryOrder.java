@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.history;
 
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.text.FileError;
 
 /** Checks the order of a history's lines, and tracks how it ends. Not thread-safe. */
 public final class HistoryOrder {
@@ -20,13 +21,12 @@ public final class HistoryOrder {
    */
   public void check(HistoryLine line, long number) throws HistoryDamagedException {
     if (closed) {
-      throw tape.damaged(number, 1, "something follows the closing line");
+      throw tape.damaged(number, 1, FileError.AFTER_END.of());
     }
     switch (line) {
       case HistoryLine.OfFact(FactRecord fact) -> {
         if (fact.sequence() <= lastSequence) {
-          throw tape.damaged(
-              number, 1, "fact " + fact.sequence() + " follows fact " + lastSequence);
+          throw tape.damaged(number, 1, FileError.OUT_OF_ORDER.of(fact.sequence(), lastSequence));
         }
         lastSequence = fact.sequence();
       }

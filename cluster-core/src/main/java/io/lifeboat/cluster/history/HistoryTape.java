@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.history;
 
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
@@ -33,12 +35,12 @@ public final class HistoryTape implements Closeable {
     int start = TextFile.markLength(first);
     int end = indexOfBreak(first, start);
     if (end >= 0 && !isUtf8(first, start, end)) {
-      throw damaged(1, 1, "the line is not text in UTF-8");
+      throw damaged(1, 1, FileError.LINE_NOT_UTF_8.of());
     }
     String line = end < 0 ? "" : new String(first, start, end - start, StandardCharsets.UTF_8);
     if (!HistoryText.isHeader(line)) {
-      String reason = "a history starts with the line {\"lifeboatHistory\":1,…}";
-      throw damaged(1, 1, first.length == start ? reason + "; this is empty" : reason);
+      Phrase reason = FileError.HISTORY_HEADER.of("{\"lifeboatHistory\":1,…}");
+      throw damaged(1, 1, first.length == start ? FileError.EMPTY_HISTORY.of(reason) : reason);
     }
     try {
       header = FactJson.read(line, HistoryHeader.class);
@@ -47,12 +49,7 @@ public final class HistoryTape implements Closeable {
     }
     if (header.lifeboatHistory() != HistoryHeader.VERSION) {
       throw damaged(
-          1,
-          1,
-          "version "
-              + header.lifeboatHistory()
-              + " of the format is not known here, only version "
-              + HistoryHeader.VERSION);
+          1, 1, FileError.OTHER_VERSION.of(header.lifeboatHistory(), HistoryHeader.VERSION));
     }
     begin = end + 1L;
   }
@@ -115,11 +112,12 @@ public final class HistoryTape implements Closeable {
         return end + 1 == bytes.length ? bytes : Arrays.copyOf(bytes, end + 1);
       }
       if (bytes.length > LONGEST_LINE) {
-        throw damaged(line, LONGEST_LINE, "the line is longer than any fact can be");
+        throw damaged(line, LONGEST_LINE, FileError.LINE_TOO_LONG.of());
       }
       if (bytes.length < wanted) {
         return closing(bytes);
       }
+
       wanted *= 2;
     }
   }
@@ -194,7 +192,7 @@ public final class HistoryTape implements Closeable {
     } catch (MalformedFactException e) {
       throw isUtf8(bytes, from, to)
           ? damaged(line, e)
-          : damaged(line, 1, "the line is not text in UTF-8");
+          : damaged(line, 1, FileError.LINE_NOT_UTF_8.of());
     }
   }
 
@@ -223,13 +221,17 @@ public final class HistoryTape implements Closeable {
   }
 
   /** An exception for damage in this history. */
-  public HistoryDamagedException damaged(long line, int column, String message) {
+  public HistoryDamagedException damaged(long line, int column, Phrase message) {
     return new HistoryDamagedException(name, new Damage(line, column, message));
   }
 
+  /** The same for a message that has no translation. */
+  public HistoryDamagedException damaged(long line, int column, String message) {
+    return damaged(line, column, Phrase.verbatim(message));
+  }
+
   private HistoryDamagedException damaged(long line, MalformedFactException cause) {
-    HistoryDamagedException damaged =
-        damaged(line, cause.column(), String.valueOf(cause.getMessage()));
+    HistoryDamagedException damaged = damaged(line, cause.column(), cause.phrase());
     damaged.initCause(cause);
     return damaged;
   }

@@ -1,14 +1,16 @@
 package io.lifeboat.cluster.history;
 
+import io.lifeboat.cluster.text.ExplainedException;
+import io.lifeboat.cluster.text.Phrase;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown for a line that is not exactly one fact. */
-public final class MalformedFactException extends RuntimeException {
+public final class MalformedFactException extends ExplainedException {
   private static final long serialVersionUID = 1L;
 
   private final int column;
 
-  MalformedFactException(int column, String message, @Nullable Throwable cause) {
+  MalformedFactException(int column, Phrase message, @Nullable Throwable cause) {
     super(message, cause);
     this.column = column;
   }

@@ -2,11 +2,9 @@ package io.lifeboat.cluster.history;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.lifeboat.cluster.text.JsonErrors;
 import io.lifeboat.cluster.text.Phrase;
-import io.lifeboat.cluster.text.PlainLine;
 import java.lang.reflect.RecordComponent;
-import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -16,10 +14,6 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MapperConfig;
-import tools.jackson.databind.exc.InvalidFormatException;
-import tools.jackson.databind.exc.InvalidTypeIdException;
-import tools.jackson.databind.exc.MismatchedInputException;
-import tools.jackson.databind.exc.PropertyBindingException;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedParameter;
@@ -32,15 +26,6 @@ public final class StrictJson {
   private static final int MAX_NAME_CHARS = 128;
   private static final int MAX_NUMBER_CHARS = 32;
   private static final int MAX_DEPTH = 16;
-
-  /** Parts of the parser's messages that only help programmers. */
-  private static final Pattern JARGON =
-      Pattern.compile(
-          " \\(class [\\w.$]+\\)|, not marked as ignorable.*| \\(reference chain:.*"
-              + "| \\(not recognized as .*\\)|, from `.*`| \\(code \\d+\\)"
-              + "| \\(but (?:could|might) .*\\)|: enable `.*` to allow"
-              + "| \\((?:start marker at|for \\w+ starting at) \\[.*\\]\\)"
-              + "| \\(code \\d+ / 0x\\p{XDigit}+\\)");
 
   private StrictJson() {}
 
@@ -70,50 +55,14 @@ public final class StrictJson {
         .annotationIntrospector(new NullMarkedRecords());
   }
 
-  /** The problem in one line, without names of classes. */
+  /**
+   * The problem in one line of English.
+   *
+   * @deprecated use {@link JsonErrors#describe}
+   */
+  @Deprecated
   public static String problem(JacksonException e) {
-    String message = String.valueOf(e.getOriginalMessage()).lines().findFirst().orElse("");
-    if (e instanceof InvalidTypeIdException unknown) {
-      return unknown.getTypeId() == null
-          ? "the kind of an object is missing"
-          : "unknown kind \"" + unknown.getTypeId() + "\"";
-    }
-    if (message.startsWith("Trailing token")) {
-      return "something follows the end of the object";
-    }
-    if (e instanceof MismatchedInputException
-        && !(e instanceof PropertyBindingException)
-        && !message.startsWith("Missing required")) {
-      return wrongValue(e);
-    }
-    String stripped =
-        JARGON
-            .matcher(message)
-            .replaceAll("")
-            .replaceAll("\\(\\(CTRL-CHAR, code (\\d+)\\)\\)", "(code $1)")
-            .replaceAll("Missing required creator property '(\\w+)'.*", "missing field \"$1\"")
-            .replaceAll("Unrecognized property \"(\\w+)\"", "unknown field \"$1\"")
-            .replaceAll("Cannot construct instance of `[\\w.$]+`, problem:", "cannot be read:")
-            .replaceAll("(?:\\w+\\.)+(?=[A-Z])", "");
-    return JsonSyntax.plain(stripped);
-  }
-
-  /** Names the field, because the parser's message names Java types. */
-  private static String wrongValue(JacksonException e) {
-    String found =
-        e instanceof InvalidFormatException format
-            ? ": "
-                + PlainLine.start(
-                    format.getValue() instanceof String text
-                        ? '"' + text + '"'
-                        : String.valueOf(format.getValue()))
-            : "";
-    return e.getPath().reversed().stream()
-        .map(JacksonException.Reference::getPropertyName)
-        .filter(Objects::nonNull)
-        .findFirst()
-        .map(field -> "invalid value for \"" + field + "\"" + found)
-        .orElse("expected an object");
+    return JsonErrors.describe(e).toString();
   }
 
   /** Record components without {@code @Nullable} must be present and not null. */

@@ -1,16 +1,26 @@
 package io.lifeboat.cluster.scenario;
 
-import org.jspecify.annotations.Nullable;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 
 /** Thrown when a file is not a comparison report, with the location and the reason. */
-public final class BadReportException extends Exception {
+public final class BadReportException extends Exception implements Phrase.Source {
   private static final long serialVersionUID = 1L;
 
-  BadReportException(int line, int column, String problem, @Nullable Throwable cause) {
-    super(line + ":" + column + ": " + problem, cause);
+  private final transient Phrase phrase;
+
+  BadReportException(int line, int column, Phrase problem, Throwable cause) {
+    this(FileError.AT_PLACE.of(line, column, problem));
+    initCause(cause);
   }
 
-  BadReportException(String problem) {
-    super(problem);
+  BadReportException(Phrase problem) {
+    super(problem.toString());
+    this.phrase = problem;
+  }
+
+  @Override
+  public Phrase phrase() {
+    return phrase;
   }
 }

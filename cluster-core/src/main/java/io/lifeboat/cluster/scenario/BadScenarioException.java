@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.text.Phrase;
+
 /** Thrown for a mistake in a scenario file, with its location and what was expected there. */
 public final class BadScenarioException extends Exception {
   private static final long serialVersionUID = 1L;
@@ -7,9 +9,14 @@ public final class BadScenarioException extends Exception {
   private final int line;
   private final int column;
   private final String file;
-  private final String problem;
+  private final transient Phrase problem;
 
+  /** For a problem that has no translation. */
   public BadScenarioException(String file, int line, int column, String problem) {
+    this(file, line, column, Phrase.verbatim(problem));
+  }
+
+  public BadScenarioException(String file, int line, int column, Phrase problem) {
     super(file + ":" + line + ":" + column + ": " + problem);
     this.line = line;
     this.column = column;
@@ -23,8 +30,13 @@ public final class BadScenarioException extends Exception {
   }
 
   /** Describes the expected input, without the location. */
-  public String problem() {
+  public Phrase phrase() {
     return problem;
+  }
+
+  /** The same in English. */
+  public String problem() {
+    return problem.toString();
   }
 
   /** Counted from 1. */

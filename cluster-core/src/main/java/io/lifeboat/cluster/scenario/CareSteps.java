@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.StepKinds.Context;
 import io.lifeboat.cluster.scenario.StepKinds.Kind;
+import io.lifeboat.cluster.text.FileError;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -68,7 +69,7 @@ final class CareSteps {
         List.of("backup"),
         (step, context) ->
             new StepAction.Fixed(
-                command.apply(step.text("backup", "the name of a backup", MOST_CHARS))));
+                command.apply(step.text("backup", FileError.A_BACKUP.of(), MOST_CHARS))));
   }
 
   private static Kind onEach(Set<Target.ByRole> roles, Function<NodeId, Command> command) {
@@ -94,7 +95,7 @@ final class CareSteps {
 
   private static StepAction changeState(Fields step, Context context) throws BadScenarioException {
     Target target = StepKinds.target(step, context, RUNNING);
-    String key = step.has("key") ? step.text("key", "a key", MOST_CHARS) : "";
+    String key = step.has("key") ? step.text("key", FileError.A_KEY.of(), MOST_CHARS) : "";
     boolean evenIfLast = step.yesOrNo(EVEN_IF_LAST, false);
     return new StepAction.OnEach(
         target, node -> new NemesisCommand.ChangeState(node, key, evenIfLast));
@@ -102,7 +103,7 @@ final class CareSteps {
 
   private static StepAction applyWrongly(Fields step, Context context) throws BadScenarioException {
     Target target = StepKinds.target(step, context, RUNNING);
-    String key = step.has("key") ? step.text("key", "a key", MOST_CHARS) : null;
+    String key = step.has("key") ? step.text("key", FileError.A_KEY.of(), MOST_CHARS) : null;
     boolean evenIfLast = step.yesOrNo(EVEN_IF_LAST, false);
     return new StepAction.OnEach(
         target, node -> new NemesisCommand.ApplyWrongly(node, evenIfLast, key));

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.SafetyProperty;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
+import io.lifeboat.cluster.text.FileError;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,14 +68,13 @@ final class Checks {
   }
 
   static Check read(String file, Located value) throws BadScenarioException {
-    Located.Obj object = Fields.asObject(file, value, "a check");
-    Fields open = new Fields(file, object, "a check", List.copyOf(object.fields().keySet()));
+    Fields open = Fields.open(file, value, FileError.A_CHECK.of());
     String name = open.word("name", KINDS.keySet());
     Kind kind = ScenarioParser.known(KINDS, name);
     List<String> allowed = new ArrayList<>(List.of("name"));
     allowed.addAll(kind.fields);
     allowed.add(EXPECT);
-    Fields fields = new Fields(file, object, "check \"" + name + "\"", allowed);
+    Fields fields = new Fields(file, value, FileError.THE_CHECK.of(name), allowed);
     Check check = kind.reader.read(fields);
     boolean shallBreak = fields.has(EXPECT) && fields.word(EXPECT, EXPECTED).equals(BROKEN);
     return shallBreak ? new Check.ExpectedBroken(check) : check;

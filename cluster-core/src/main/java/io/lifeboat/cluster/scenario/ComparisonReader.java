@@ -1,7 +1,10 @@
 package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.history.StrictJson;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.JsonErrors;
 import io.lifeboat.cluster.text.NotTextException;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.cluster.text.TextTooLongException;
 import java.io.IOException;
@@ -35,9 +38,9 @@ public final class ComparisonReader {
     try {
       return parse(TextFile.read(in, MAX_BYTES));
     } catch (TextTooLongException e) {
-      throw new BadReportException(1, 1, e.getMessage() + " of JSON", e);
+      throw new BadReportException(1, 1, FileError.AT_MOST.of(e.limit()), e);
     } catch (NotTextException e) {
-      throw new BadReportException(e.line(), e.column(), NotTextException.EXPECTED, e);
+      throw new BadReportException(e.line(), e.column(), FileError.UTF_8.of(), e);
     }
   }
 
@@ -51,41 +54,40 @@ public final class ComparisonReader {
       throw new BadReportException(
           at == null ? 1 : Math.max(1, at.getLineNr()),
           at == null ? 1 : Math.max(1, at.getColumnNr()),
-          StrictJson.problem(e),
+          JsonErrors.describe(e),
           e);
     }
     if (report == null) {
-      throw new BadReportException("expected a report, found null");
+      throw new BadReportException(FileError.REPORT_EXPECTED.of());
     }
     require(report);
     return report;
   }
 
   private static void require(ComparisonReport report) throws BadReportException {
-    requireName("the scenario", report.scenario());
+    requireName(FileError.THE_SCENARIO.of(), report.scenario());
     String policy = report.policy();
     if (policy != null) {
-      requireName("the policy", policy);
+      requireName(FileError.THE_POLICY.of(), policy);
     }
     int runs = report.runs().size();
     if (runs < 1 || runs > MAX_RUNS) {
-      throw new BadReportException("expected 1 to " + MAX_RUNS + " runs, found " + runs);
+      throw new BadReportException(FileError.RUN_COUNT.of(MAX_RUNS, runs));
     }
     for (int i = 0; i < runs; i++) {
       ComparedRun run = report.runs().get(i);
-      String where = "run " + (i + 1);
-      requireName("the variant of " + where, run.variant().name());
+      int number = i + 1;
+      requireName(FileError.THE_VARIANT.of(number), run.variant().name());
       if (run.report().nodes() < 1 || run.report().durationMs() < 0) {
-        throw new BadReportException(where + " has no nodes, or ended before it began");
+        throw new BadReportException(FileError.IMPOSSIBLE_RUN.of(number));
       }
-      require(where, run.service());
+      require(number, run.service());
     }
   }
 
-  private static void require(String where, List<ServiceMoment> moments) throws BadReportException {
+  private static void require(int run, List<ServiceMoment> moments) throws BadReportException {
     if (moments.size() > Comparison.MOST_MOMENTS) {
-      throw new BadReportException(
-          where + " has more than " + Comparison.MOST_MOMENTS + " moments");
+      throw new BadReportException(FileError.TOO_MANY_MOMENTS.of(run, Comparison.MOST_MOMENTS));
     }
     long last = 0;
     for (int i = 0; i < moments.size(); i++) {
@@ -95,17 +97,15 @@ public final class ComparisonReader {
           || moment.acknowledged() < 0
           || moment.refused() < 0
           || moment.inVain() < 0) {
-        throw new BadReportException(
-            "moment " + (i + 1) + " of " + where + " cannot have been measured: " + moment);
+        throw new BadReportException(FileError.IMPOSSIBLE_MOMENT.of(i + 1, run, moment));
       }
       last = moment.atMs();
     }
   }
 
-  private static void requireName(String what, String name) throws BadReportException {
+  private static void requireName(Phrase what, String name) throws BadReportException {
     if (name.isBlank() || name.length() > MAX_NAME_CHARS) {
-      throw new BadReportException(
-          "the name of " + what + " must have 1 to " + MAX_NAME_CHARS + " characters");
+      throw new BadReportException(FileError.NAME_LENGTH.of(what, MAX_NAME_CHARS));
     }
   }
 }

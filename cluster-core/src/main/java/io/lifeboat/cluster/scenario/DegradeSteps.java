@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.StepKinds.Context;
 import io.lifeboat.cluster.scenario.StepKinds.Kind;
+import io.lifeboat.cluster.text.FileError;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +69,9 @@ final class DegradeSteps {
   }
 
   private static String reason(Fields step) throws BadScenarioException {
-    return step.has(REASON) ? step.text(REASON, "a reason", StepKinds.MAX_REASON_CHARS) : "";
+    return step.has(REASON)
+        ? step.text(REASON, FileError.A_REASON.of(), StepKinds.MAX_REASON_CHARS)
+        : "";
   }
 
   private static @Nullable Long duration(Fields step, Context context) throws BadScenarioException {

@@ -2,17 +2,19 @@ package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.scenario.Located.Field;
 import io.lifeboat.cluster.scenario.Located.Place;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.cluster.text.Words;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Reads the fields of one object in a scenario file. An unexpected value is refused with its
@@ -29,33 +31,50 @@ public final class Fields {
   /**
    * @param allowed all fields that the object may have, in the order of the documentation
    */
-  public Fields(String file, Located value, String what, List<String> allowed)
+  public Fields(String file, Located value, Phrase what, List<String> allowed)
       throws BadScenarioException {
     this.file = file;
     this.object = asObject(file, value, what);
     for (var field : object.fields().entrySet()) {
       if (!allowed.contains(field.getKey())) {
-        throw problem(
-            field.getValue().place(),
-            "unknown field \""
-                + PlainLine.start(field.getKey())
-                + "\" in "
-                + what
-                + suggestion(field.getKey(), allowed)
-                + "; expected "
-                + oneOf(allowed));
+        Phrase error = FileError.UNKNOWN_FIELD_IN.of(PlainLine.start(field.getKey()), what);
+        throw unknown(field.getValue().place(), error, field.getKey(), allowed);
       }
     }
   }
 
-  public static Located.Obj asObject(String file, Located value, String what)
+  /**
+   * @deprecated use the form that takes a {@link Phrase}
+   */
+  @Deprecated
+  public Fields(String file, Located value, String what, List<String> allowed)
+      throws BadScenarioException {
+    this(file, value, Phrase.verbatim(what), allowed);
+  }
+
+  /** An object that may have any fields. */
+  public static Fields open(String file, Located value, Phrase what) throws BadScenarioException {
+    return new Fields(
+        file, value, what, List.copyOf(asObject(file, value, what).fields().keySet()));
+  }
+
+  private static Located.Obj asObject(String file, Located value, Phrase what)
       throws BadScenarioException {
     if (value instanceof Located.Obj object) {
       return object;
     }
     Place at = value.place();
     throw new BadScenarioException(
-        file, at.line(), at.column(), "expected " + what + " as an object, found " + value.found());
+        file, at.line(), at.column(), FileError.AS_AN_OBJECT.of(what, value.describe()));
+  }
+
+  /**
+   * @deprecated use {@link #open}
+   */
+  @Deprecated
+  public static Located.Obj asObject(String file, Located value, String what)
+      throws BadScenarioException {
+    return asObject(file, value, Phrase.verbatim(what));
   }
 
   public boolean has(String name) {
@@ -68,20 +87,33 @@ public final class Fields {
 
   /** The location of a field's value. */
   public Place place(String name) throws BadScenarioException {
-    return value(name, "a value").place();
+    return value(name, FileError.A_VALUE.of()).place();
   }
 
-  public Located value(String name, String expected) throws BadScenarioException {
+  public Located value(String name, Phrase expected) throws BadScenarioException {
     Field field = object.fields().get(name);
     if (field == null) {
       throw problem(
-          object.place(), "missing field \"" + name + "\"; expected \"" + name + "\": " + expected);
+          object.place(), FileError.MISSING_FIELD.of(name), FileError.FIELD_IS.of(name, expected));
     }
     return field.value();
   }
 
+  /**
+   * @deprecated use the form that takes a {@link Phrase}
+   */
+  @Deprecated
+  public Located value(String name, String expected) throws BadScenarioException {
+    return value(name, Phrase.verbatim(expected));
+  }
+
+  /** The fields of a nested object. */
+  public Fields object(String name, Phrase what, List<String> allowed) throws BadScenarioException {
+    return new Fields(file, value(name, FileError.AN_OBJECT.of()), what, allowed);
+  }
+
   public long wholeNumber(String name, long least, long most) throws BadScenarioException {
-    String expected = "a whole number from " + least + " to " + most;
+    Phrase expected = FileError.NUMBER_FROM_TO.of(least, most);
     Located value = value(name, expected);
     if (value instanceof Located.Num(Place at, BigDecimal number)) {
       try {
@@ -102,18 +134,18 @@ public final class Fields {
   }
 
   public boolean yesOrNo(String name) throws BadScenarioException {
-    Located value = value(name, "true or false");
+    Located value = value(name, FileError.TRUTH.of());
     if (value instanceof Located.Bool(Place _, boolean yes)) {
       return yes;
     }
-    throw wrong(name, "true or false", value, value.place());
+    throw wrong(name, FileError.TRUTH.of(), value, value.place());
   }
 
   public boolean yesOrNo(String name, boolean otherwise) throws BadScenarioException {
     return has(name) ? yesOrNo(name) : otherwise;
   }
 
-  public String text(String name, String expected, int mostChars) throws BadScenarioException {
+  public String text(String name, Phrase expected, int mostChars) throws BadScenarioException {
     Located value = value(name, expected);
     if (value instanceof Located.Text(Place _, String text)
         && !text.isBlank()
@@ -123,33 +155,32 @@ public final class Fields {
     throw wrong(name, expected, value, value.place());
   }
 
+  /**
+   * @deprecated use the form that takes a {@link Phrase}
+   */
+  @Deprecated
+  public String text(String name, String expected, int mostChars) throws BadScenarioException {
+    return text(name, Phrase.verbatim(expected), mostChars);
+  }
+
   /** A name as used in files and on the command line. */
   public String name(String name) throws BadScenarioException {
-    String expected = "a name of small letters, digits and hyphens";
+    Phrase expected = FileError.PLAIN_NAME.of();
     String text = text(name, expected, MOST_CHARS);
     String plain = Words.plain(text);
     if (!text.equals(plain) && NAME.matcher(plain).matches()) {
-      throw problem(
-          place(name),
-          "\""
-              + name
-              + "\" must be "
-              + expected
-              + ", found \""
-              + PlainLine.start(text)
-              + "\" (did you mean \""
-              + plain
-              + "\"?)");
+      Phrase error = FileError.MUST_BE.of(name, expected, value(name, expected).describe());
+      throw problem(place(name), FileError.DID_YOU_MEAN.of(error, plain));
     }
     return matching(name, expected, NAME);
   }
 
   /** The name of a policy file, without a folder. */
   public String policy(String name) throws BadScenarioException {
-    return matching(name, "the file name of a policy, with the ending .lua or .py", POLICY);
+    return matching(name, FileError.POLICY_NAME.of(), POLICY);
   }
 
-  private String matching(String name, String expected, Pattern pattern)
+  private String matching(String name, Phrase expected, Pattern pattern)
       throws BadScenarioException {
     String text = text(name, expected, MOST_CHARS);
     if (!pattern.matcher(text).matches()) {
@@ -169,27 +200,40 @@ public final class Fields {
 
   /** One of a few words. */
   public String word(String name, Collection<String> words) throws BadScenarioException {
-    Located value = value(name, oneOf(words));
-    if (value instanceof Located.Text(Place at, String text)) {
-      Optional<String> known = Words.find(text, words);
-      if (known.isPresent()) {
-        return known.get();
-      }
-      throw problem(
-          at,
-          "unknown word \""
-              + PlainLine.start(text)
-              + "\" for \""
-              + name
-              + "\""
-              + suggestion(text, words)
-              + "; expected "
-              + oneOf(words));
+    Located value = value(name, anyOf(words));
+    if (value instanceof Located.Text text) {
+      return word(text, words, typed -> FileError.UNKNOWN_WORD.of(typed, name));
     }
-    throw wrong(name, oneOf(words), value, value.place());
+    throw wrong(name, anyOf(words), value, value.place());
   }
 
-  public List<Located> list(String name, String expected, int least, int most)
+  private String word(Located.Text value, Collection<String> words, Function<String, Phrase> error)
+      throws BadScenarioException {
+    String typed = value.text();
+    return Words.find(typed, words)
+        .orElseThrow(
+            () -> unknown(value.place(), error.apply(PlainLine.start(typed)), typed, words));
+  }
+
+  /**
+   * A list of such words.
+   *
+   * @param error describes an unknown word
+   */
+  public List<String> words(String name, Collection<String> words, Function<String, Phrase> error)
+      throws BadScenarioException {
+    Phrase expected = FileError.LIST_OF.of(anyOf(words));
+    List<String> found = new ArrayList<>();
+    for (Located item : list(name, expected, 1, words.size())) {
+      if (!(item instanceof Located.Text text)) {
+        throw wrong(name, expected, item, item.place());
+      }
+      found.add(word(text, words, error));
+    }
+    return found;
+  }
+
+  public List<Located> list(String name, Phrase expected, int least, int most)
       throws BadScenarioException {
     Located value = value(name, expected);
     if (value instanceof Located.Arr(Place _, List<Located> items)
@@ -200,34 +244,80 @@ public final class Fields {
     throw wrong(name, expected, value, value.place());
   }
 
-  public BadScenarioException wrong(String name, String expected, Located value, Place at) {
-    String found =
-        value instanceof Located.Arr(Place _, List<Located> items)
-            ? "a list of " + items.size()
-            : value.found();
-    return problem(at, "\"" + name + "\" must be " + expected + ", found " + found);
+  /**
+   * @deprecated use the form that takes a {@link Phrase}
+   */
+  @Deprecated
+  public List<Located> list(String name, String expected, int least, int most)
+      throws BadScenarioException {
+    return list(name, Phrase.verbatim(expected), least, most);
   }
 
-  public BadScenarioException problem(Place at, String message) {
+  public BadScenarioException wrong(String name, Phrase expected, Located value, Place at) {
+    Phrase found =
+        value instanceof Located.Arr(Place _, List<Located> items)
+            ? FileError.LIST_OF.of(items.size())
+            : value.describe();
+    return problem(at, FileError.MUST_BE.of(name, expected, found));
+  }
+
+  /**
+   * @deprecated use the form that takes a {@link Phrase}
+   */
+  @Deprecated
+  public BadScenarioException wrong(String name, String expected, Located value, Place at) {
+    return wrong(name, Phrase.verbatim(expected), value, at);
+  }
+
+  public BadScenarioException problem(Place at, Phrase message) {
     return new BadScenarioException(file, at.line(), at.column(), message);
   }
 
-  public static String oneOf(Collection<String> words) {
-    List<String> quoted = words.stream().map(word -> "\"" + word + "\"").toList();
-    if (quoted.size() == 1) {
-      return quoted.getFirst();
-    }
-    return quoted.stream()
-            .limit(quoted.size() - 1L)
-            .collect(Collectors.joining(", ", "one of ", ""))
-        + " or "
-        + quoted.getLast();
+  public BadScenarioException problem(Place at, Phrase error, Phrase expected) {
+    return problem(at, FileError.EXPECTED.of(error, expected));
   }
 
-  /** ", did you mean …?" when a known word is similar. */
-  public static String suggestion(String word, Collection<String> known) {
+  /**
+   * @deprecated use the form that takes a {@link Phrase}
+   */
+  @Deprecated
+  public BadScenarioException problem(Place at, String message) {
+    return problem(at, Phrase.verbatim(message));
+  }
+
+  /** Refuses a word, lists the known ones, and suggests a similar one. */
+  BadScenarioException unknown(Place at, Phrase error, String word, Collection<String> known) {
+    return problem(at, withSuggestion(error, word, known), anyOf(known));
+  }
+
+  private static Phrase withSuggestion(Phrase error, String word, Collection<String> known) {
     return Words.nearest(word, known)
-        .map(nearest -> " (did you mean \"" + nearest + "\"?)")
-        .orElse("");
+        .map(nearest -> FileError.DID_YOU_MEAN.of(error, nearest))
+        .orElse(error);
+  }
+
+  /** Lists the words as alternatives. */
+  public static Phrase anyOf(Collection<String> words) {
+    List<String> quoted = words.stream().map(word -> "\"" + word + "\"").toList();
+    String others = String.join(", ", quoted.subList(0, quoted.size() - 1));
+    return others.isEmpty()
+        ? Phrase.verbatim(quoted.getLast())
+        : FileError.ONE_OF.of(others, quoted.getLast());
+  }
+
+  /**
+   * @deprecated use {@link #anyOf}
+   */
+  @Deprecated
+  public static String oneOf(Collection<String> words) {
+    return anyOf(words).toString();
+  }
+
+  /**
+   * @deprecated use {@link #word}
+   */
+  @Deprecated
+  public static String suggestion(String word, Collection<String> known) {
+    return withSuggestion(Phrase.EMPTY, word, known).toString();
   }
 }

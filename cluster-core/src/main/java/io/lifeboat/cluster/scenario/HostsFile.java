@@ -3,6 +3,8 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.Words;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,26 +46,38 @@ public final class HostsFile {
 
   static Hosting parse(String file, String text) throws BadScenarioException {
     Fields document =
-        new Fields(file, Located.parse(file, text), "an object", List.of("hosts", "basePort"));
+        new Fields(
+            file,
+            Located.parse(file, text),
+            FileError.AN_OBJECT.of(),
+            List.of("hosts", "basePort"));
     int basePort = (int) document.wholeNumber("basePort", 1_024, 32_000, BASE_PORT);
     List<Host> hosts = new ArrayList<>();
     List<String> free = new ArrayList<>(NODES);
-    for (Located value : document.list("hosts", "a list of 1 to 9 hosts", 1, MOST_NODES)) {
+    for (Located value :
+        document.list(
+            "hosts",
+            FileError.LIST_FROM_TO.of(1, MOST_NODES, FileError.HOSTS.of()),
+            1,
+            MOST_NODES)) {
       Fields host =
           new Fields(
-              file, value, "an object", List.of("name", "address", "ssh", "lifeboat", "nodes"));
+              file,
+              value,
+              FileError.AN_OBJECT.of(),
+              List.of("name", "address", "ssh", "lifeboat", "nodes"));
       String name = host.name("name");
       if (hosts.stream().anyMatch(other -> other.name().equals(name))) {
-        throw wrong(host, "name", "a name that no other host has");
+        throw wrong(host, "name", FileError.UNUSED_HOST_NAME.of());
       }
-      String address = text(host, "address", "an IP address or a host name", ADDRESS);
+      String address = text(host, "address", FileError.HOST_ADDRESS.of(), ADDRESS);
       String destination =
           host.has("ssh")
-              ? text(host, "ssh", "a destination such as user@host", DESTINATION)
+              ? text(host, "ssh", FileError.SSH_DESTINATION.of(), DESTINATION)
               : address;
       String program =
           host.has("lifeboat")
-              ? text(host, "lifeboat", "a path that ends in lifeboat", PROGRAM)
+              ? text(host, "lifeboat", FileError.PATH_OF_LIFEBOAT.of(), PROGRAM)
               : "lifeboat";
       hosts.add(
           new Host(name, address, basePort, ssh(destination, program, "agent"), nodes(host, free)));
@@ -97,11 +111,12 @@ public final class HostsFile {
   private static List<NodeId> nodes(Fields host, List<String> free) throws BadScenarioException {
     List<NodeId> nodes = new ArrayList<>();
     if (host.has("nodes")) {
-      for (Located item : host.list("nodes", "a list of nodes", 1, MOST_NODES)) {
+      for (Located item :
+          host.list("nodes", FileError.LIST_OF.of(FileError.NODES.of()), 1, MOST_NODES)) {
         String name =
             item instanceof Located.Text(Located.Place _, String typed) ? Words.plain(typed) : "";
         if (!free.remove(name)) {
-          throw host.wrong("nodes", "a node that no other host has", item, item.place());
+          throw host.wrong("nodes", FileError.UNPLACED_NODE.of(), item, item.place());
         }
         nodes.add(new NodeId(name));
       }
@@ -109,7 +124,7 @@ public final class HostsFile {
     return nodes;
   }
 
-  private static String text(Fields host, String name, String expected, Pattern form)
+  private static String text(Fields host, String name, Phrase expected, Pattern form)
       throws BadScenarioException {
     String text = host.text(name, expected, MOST_CHARS).strip();
     if (!form.matcher(text).matches()) {
@@ -118,7 +133,7 @@ public final class HostsFile {
     return text;
   }
 
-  private static BadScenarioException wrong(Fields host, String name, String expected)
+  private static BadScenarioException wrong(Fields host, String name, Phrase expected)
       throws BadScenarioException {
     return host.wrong(name, expected, host.value(name, expected), host.place(name));
   }

@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.NotTextException;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.cluster.text.TextTooLongException;
 import java.io.IOException;
@@ -21,14 +23,14 @@ public final class JsonText {
     try {
       return TextFile.read(in, mostKib * 1024);
     } catch (TextTooLongException e) {
-      throw bad(file, 1, 1, e.getMessage() + " of JSON", e);
+      throw bad(file, 1, 1, FileError.AT_MOST.of(e.limit()), e);
     } catch (NotTextException e) {
-      throw bad(file, e.line(), e.column(), NotTextException.EXPECTED, e);
+      throw bad(file, e.line(), e.column(), FileError.UTF_8.of(), e);
     }
   }
 
   private static BadScenarioException bad(
-      String file, int line, int column, String problem, IOException cause) {
+      String file, int line, int column, Phrase problem, IOException cause) {
     BadScenarioException bad = new BadScenarioException(file, line, column, problem);
     bad.initCause(cause);
     return bad;

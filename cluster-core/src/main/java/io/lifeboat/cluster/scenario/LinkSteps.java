@@ -17,8 +17,8 @@ import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.scenario.StepKinds.Context;
 import io.lifeboat.cluster.scenario.StepKinds.Kind;
-import io.lifeboat.cluster.text.PlainLine;
-import io.lifeboat.cluster.text.Words;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -102,7 +102,7 @@ final class LinkSteps {
       throws BadScenarioException {
     Targets names = context.endpoints(step);
     Target from = names.read(FROM, step.value(FROM, names.expected(ENDS)), ENDS);
-    Target to = step.has(TO) ? names.read(TO, step.value(TO, ""), ENDS) : null;
+    Target to = step.has(TO) ? names.read(TO, step.value(TO, Phrase.EMPTY), ENDS) : null;
     return new StepAction.OnLinks(from, to, step.yesOrNo(BOTH, bothUnlessSaid), command);
   }
 
@@ -132,8 +132,7 @@ final class LinkSteps {
 
   private static LinkEffect effect(Fields step) throws BadScenarioException {
     if (EFFECTS.stream().noneMatch(step::has)) {
-      throw step.problem(
-          step.place(), "nothing is to happen on the links; expected " + Fields.oneOf(EFFECTS));
+      throw step.problem(step.place(), FileError.NO_EFFECT.of(), Fields.anyOf(EFFECTS));
     }
     boolean reorders = step.has("reorderPercent");
     return new LinkEffect(
@@ -162,7 +161,7 @@ final class LinkSteps {
     if (!step.has(name)) {
       return 0;
     }
-    String expected = "a number from 0 to 100";
+    Phrase expected = FileError.ANY_NUMBER_FROM_TO.of(0, 100);
     Located value = step.value(name, expected);
     if (value instanceof Located.Num(Located.Place _, BigDecimal number)
         && number.signum() >= 0
@@ -177,23 +176,8 @@ final class LinkSteps {
     if (!step.has(KINDS)) {
       return kinds;
     }
-    List<String> known = words(MessageKind.values());
-    String expected = "a list of " + Fields.oneOf(known);
-    for (Located item : step.list(KINDS, expected, 1, known.size())) {
-      if (!(item instanceof Located.Text(Located.Place at, String typed))) {
-        throw step.wrong(KINDS, expected, item, item.place());
-      }
-      String word = Words.find(typed, known).orElse("");
-      if (word.isEmpty()) {
-        throw step.problem(
-            at,
-            "unknown kind of message \""
-                + PlainLine.start(typed)
-                + "\""
-                + Fields.suggestion(typed, known)
-                + "; expected "
-                + Fields.oneOf(known));
-      }
+    for (String word :
+        step.words(KINDS, words(MessageKind.values()), FileError.UNKNOWN_MESSAGE_KIND::of)) {
       kinds.add(MessageKind.valueOf(enumName(word)));
     }
     return kinds;

@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.scenario;
 
-import io.lifeboat.cluster.history.StrictJson;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.JsonErrors;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.PlainLine;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -20,7 +22,21 @@ public sealed interface Located {
   Place place();
 
   /** The kind of value, for "found …". */
-  String found();
+  default Phrase describe() {
+    return switch (this) {
+      case Obj _ -> FileError.AN_OBJECT.of();
+      case Arr _ -> FileError.A_LIST.of();
+      case Text(Place _, String text) -> Phrase.verbatim("\"" + PlainLine.start(text) + "\"");
+      case Num(Place _, BigDecimal number) -> Phrase.verbatim(number.toString());
+      case Bool(Place _, boolean value) -> Phrase.verbatim(String.valueOf(value));
+      case Null _ -> Phrase.verbatim("null");
+    };
+  }
+
+  /** The same in English. */
+  default String found() {
+    return describe().toString();
+  }
 
   /** Line and column, both counted from 1. */
   record Place(int line, int column) {
@@ -32,47 +48,17 @@ public sealed interface Located {
   /** A field's value, with the separate location of its name. */
   record Field(Place place, Located value) {}
 
-  record Obj(Place place, Map<String, Field> fields) implements Located {
-    @Override
-    public String found() {
-      return "an object";
-    }
-  }
+  record Obj(Place place, Map<String, Field> fields) implements Located {}
 
-  record Arr(Place place, List<Located> items) implements Located {
-    @Override
-    public String found() {
-      return "a list";
-    }
-  }
+  record Arr(Place place, List<Located> items) implements Located {}
 
-  record Text(Place place, String text) implements Located {
-    @Override
-    public String found() {
-      return "\"" + PlainLine.start(text) + "\"";
-    }
-  }
+  record Text(Place place, String text) implements Located {}
 
-  record Num(Place place, BigDecimal number) implements Located {
-    @Override
-    public String found() {
-      return number.toString();
-    }
-  }
+  record Num(Place place, BigDecimal number) implements Located {}
 
-  record Bool(Place place, boolean value) implements Located {
-    @Override
-    public String found() {
-      return String.valueOf(value);
-    }
-  }
+  record Bool(Place place, boolean value) implements Located {}
 
-  record Null(Place place) implements Located {
-    @Override
-    public String found() {
-      return "null";
-    }
-  }
+  record Null(Place place) implements Located {}
 
   /** Reads one JSON document. */
   static Located parse(String file, String text) throws BadScenarioException {
@@ -109,7 +95,7 @@ public sealed interface Located {
         parser.nextToken();
         Located document = value();
         if (parser.nextToken() != null) {
-          throw problem(here(), "expected the end of the file after the object");
+          throw problem(here(), FileError.END_EXPECTED.of());
         }
         return document;
       } catch (JacksonException e) {
@@ -117,7 +103,7 @@ public sealed interface Located {
         TokenStreamLocation at =
             e.getLocation() == null ? parser.currentLocation() : e.getLocation();
         BadScenarioException bad =
-            problem(Place.of(at), "not JSON: " + PlainLine.start(StrictJson.problem(e)));
+            problem(Place.of(at), FileError.NOT_JSON.of(PlainLine.start(JsonErrors.describe(e))));
         bad.initCause(e);
         throw bad;
       }
@@ -127,7 +113,7 @@ public sealed interface Located {
       Place place = here();
       JsonToken token = parser.currentToken();
       if (token == null) {
-        throw problem(place, "expected an object, found the end of the file");
+        throw problem(place, FileError.OBJECT_MISSING.of());
       }
       return switch (token) {
         case START_OBJECT -> object(place);
@@ -138,7 +124,7 @@ public sealed interface Located {
         case VALUE_FALSE -> new Bool(place, false);
         case VALUE_NULL -> new Null(place);
         case NOT_AVAILABLE, END_OBJECT, END_ARRAY, PROPERTY_NAME, VALUE_EMBEDDED_OBJECT ->
-            throw problem(place, "expected a value");
+            throw problem(place, FileError.VALUE_EXPECTED.of());
       };
     }
 
@@ -149,7 +135,7 @@ public sealed interface Located {
         String name = parser.currentName();
         parser.nextToken();
         if (fields.put(name, new Field(namePlace, value())) != null) {
-          throw problem(namePlace, "field \"" + PlainLine.start(name) + "\" is given twice");
+          throw problem(namePlace, FileError.FIELD_TWICE.of(PlainLine.start(name)));
         }
       }
       return new Obj(place, fields);
@@ -167,7 +153,7 @@ public sealed interface Located {
       return Place.of(parser.currentTokenLocation());
     }
 
-    private BadScenarioException problem(Place place, String message) {
+    private BadScenarioException problem(Place place, Phrase message) {
       return new BadScenarioException(file, place.line(), place.column(), message);
     }
   }

@@ -6,6 +6,8 @@ import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.RequestMix;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -98,7 +100,7 @@ public final class ScenarioParser {
   }
 
   private Scenario scenario(Located document) throws BadScenarioException {
-    Fields fields = new Fields(file, document, "a scenario", FIELDS);
+    Fields fields = new Fields(file, document, FileError.A_SCENARIO.of(), FIELDS);
     String name = fields.name("name");
     int nodes = (int) fields.wholeNumber("nodes", 1, 9, ClusterConfig.DEFAULT_SIZE);
     int electionTimeoutMs =
@@ -133,11 +135,11 @@ public final class ScenarioParser {
       return Map.of();
     }
     Fields languages =
-        new Fields(file, fields.value("description", ""), "a description", List.of("en", "zh"));
+        fields.object("description", FileError.A_DESCRIPTION.of(), List.of("en", "zh"));
     Map<String, String> description = new LinkedHashMap<>();
-    description.put("en", languages.text("en", "a sentence", MAX_DESCRIPTION_CHARS));
+    description.put("en", languages.text("en", FileError.A_SENTENCE.of(), MAX_DESCRIPTION_CHARS));
     if (languages.has("zh")) {
-      description.put("zh", languages.text("zh", "a sentence", MAX_DESCRIPTION_CHARS));
+      description.put("zh", languages.text("zh", FileError.A_SENTENCE.of(), MAX_DESCRIPTION_CHARS));
     }
     return description;
   }
@@ -162,8 +164,7 @@ public final class ScenarioParser {
       throws BadScenarioException {
     int percent = (int) fields.wholeNumber(name, 0, 100, before);
     if (percent + other > 100) {
-      throw fields.problem(
-          fields.place(name), "more than 100 percent together with the field before it");
+      throw fields.problem(fields.place(name), FileError.MORE_THAN_ALL.of());
     }
     return percent;
   }
@@ -181,7 +182,12 @@ public final class ScenarioParser {
     WorkloadSettings usual = WorkloadSettings.DEFAULT;
     return fields.has("workload")
         ? workload(
-            new Fields(file, fields.value("workload", ""), "a workload", WORKLOAD_FIELDS), usual)
+            new Fields(
+                file,
+                fields.value("workload", Phrase.EMPTY),
+                FileError.A_WORKLOAD.of(),
+                WORKLOAD_FIELDS),
+            usual)
         : usual;
   }
 
@@ -200,7 +206,9 @@ public final class ScenarioParser {
   private List<Step> steps(Fields fields, StepKinds.Context context) throws BadScenarioException {
     List<Step> steps = new ArrayList<>();
     if (fields.has("steps")) {
-      for (Located step : fields.list("steps", "a list of at most 1000 steps", 0, MAX_STEPS)) {
+      for (Located step :
+          fields.list(
+              "steps", FileError.LIST_AT_MOST.of(MAX_STEPS, FileError.STEPS.of()), 0, MAX_STEPS)) {
         steps.add(StepKinds.read(file, step, context));
       }
     }
@@ -209,12 +217,11 @@ public final class ScenarioParser {
 
   private List<Check> checks(Fields fields) throws BadScenarioException {
     List<Check> checks = new ArrayList<>();
-    for (Located value : fields.list("checks", "a list of at least one check", 1, MAX_CHECKS)) {
+    for (Located value : fields.list("checks", FileError.SOME_CHECKS.of(), 1, MAX_CHECKS)) {
       Check check = Checks.read(file, value);
       if (checks.stream().anyMatch(other -> other.name().equals(check.name()))) {
         throw fields.problem(
-            value.place(),
-            "check \"" + check.name() + "\" is asked for twice; expected each at most once");
+            value.place(), FileError.CHECK_TWICE.of(check.name()), FileError.EACH_ONCE.of());
       }
       checks.add(check);
     }

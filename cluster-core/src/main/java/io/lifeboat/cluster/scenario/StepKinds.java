@@ -22,6 +22,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.StepAction.Verb;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -149,8 +151,7 @@ public final class StepKinds {
 
   /** Reads one step. Changes that matter for later steps are kept in the context. */
   public static Step read(String file, Located value, Context context) throws BadScenarioException {
-    Located.Obj object = Fields.asObject(file, value, "a step");
-    Fields open = new Fields(file, object, "a step", List.copyOf(object.fields().keySet()));
+    Fields open = Fields.open(file, value, FileError.A_STEP.of());
     String word =
         open.word(
             DO,
@@ -164,7 +165,7 @@ public final class StepKinds {
     if (context.canWait) {
       allowed.addAll(List.of(WHEN, WHEN_NODE, WITHIN));
     }
-    Fields step = new Fields(file, object, "step \"" + word + "\"", allowed);
+    Fields step = new Fields(file, value, FileError.THE_STEP.of(word), allowed);
     Trigger when = trigger(step, context);
     if (when == null || step.has(AT)) {
       context.atMs = at(step, context);
@@ -194,10 +195,8 @@ public final class StepKinds {
     if (at < context.atMs) {
       throw step.problem(
           step.place(AT),
-          "steps must be in the order of their time; expected \"atMs\" of at least "
-              + context.atMs
-              + ", found "
-              + at);
+          FileError.STEPS_IN_ORDER.of(),
+          FileError.AT_LEAST_FOUND.of(AT, context.atMs, at));
     }
     return at;
   }
@@ -220,9 +219,9 @@ public final class StepKinds {
     }
     if (expectation == Step.Expectation.FAIL) {
       throw step.problem(
-          step.place(EXPECT_VALUE), "a read that should fail returns nothing; expected \"ok\"");
+          step.place(EXPECT_VALUE), FileError.REFUSED_READ.of(), Fields.anyOf(List.of("ok")));
     }
-    String expected = "a text of 1 to 65536 characters, or null for no value";
+    Phrase expected = FileError.TEXT_OR_NOTHING.of(1, MAX_VALUE_CHARS);
     return step.value(EXPECT_VALUE, expected) instanceof Located.Null
         ? new Step.ExpectedValue(null)
         : new Step.ExpectedValue(step.text(EXPECT_VALUE, expected, MAX_VALUE_CHARS));
@@ -305,11 +304,7 @@ public final class StepKinds {
       throws BadScenarioException {
     if (context.nodes < LinkShapes.LEAST_FOR_RING) {
       throw step.problem(
-          step.place(),
-          "a majorities ring needs at least "
-              + LinkShapes.LEAST_FOR_RING
-              + " nodes; the scenario has "
-              + context.nodes);
+          step.place(), FileError.RING_TOO_SMALL.of(LinkShapes.LEAST_FOR_RING, context.nodes));
     }
     return new StepAction.Fixed(new NemesisCommand.MajoritiesRing(duration(step, context)));
   }
@@ -342,7 +337,7 @@ public final class StepKinds {
    * stopping.
    */
   private static StepAction burst(Fields step, Context context) throws BadScenarioException {
-    step.value(DURATION, "a whole number, for a burst must end");
+    step.value(DURATION, FileError.NUMBER_FOR_BURST.of());
     return new StepAction.Fixed(
         new NemesisCommand.LoadBurst(
             (int) step.wholeNumber("operationsPerSecond", 1, 5_000), duration(step, context)));
@@ -356,8 +351,7 @@ public final class StepKinds {
 
   private static StepAction revert(Fields step, Context context) throws BadScenarioException {
     if (context.steps == 0) {
-      throw step.problem(
-          step.place(), "there is no step before this one whose fault could be reverted");
+      throw step.problem(step.place(), FileError.NOTHING_TO_REVERT.of());
     }
     return new StepAction.Revert((int) step.wholeNumber("step", 1, context.steps));
   }
@@ -366,7 +360,8 @@ public final class StepKinds {
   private static Target one(Fields step, Context context) throws BadScenarioException {
     Target target = target(step, context, RUNNING_ONE);
     if (target.selectors().size() != 1) {
-      throw step.problem(step.place(TARGET), "one node is needed; expected one name or role");
+      throw step.problem(
+          step.place(TARGET), FileError.ONE_NODE.of(), FileError.ONE_NAME_OR_ROLE.of());
     }
     return target;
   }
@@ -375,7 +370,9 @@ public final class StepKinds {
     Target target = target(step, context, EnumSet.of(FOLLOWER));
     if (target.selectors().size() != 1) {
       throw step.problem(
-          step.place(TARGET), "leadership goes to one node; expected one name or \"follower\"");
+          step.place(TARGET),
+          FileError.ONE_NEW_LEADER.of(),
+          FileError.ONE_NAME_OR.of("\"follower\""));
     }
     return new StepAction.OnNodes(Verb.TRANSFER_LEADERSHIP, target, 0);
   }
@@ -386,8 +383,7 @@ public final class StepKinds {
   }
 
   private static StepAction partition(Fields step, Context context) throws BadScenarioException {
-    List<Located> groups =
-        step.list(GROUPS, "a list of two groups, each a list of names and roles", 2, 2);
+    List<Located> groups = step.list(GROUPS, FileError.TWO_GROUPS.of(), 2, 2);
     Targets names = new Targets(step, context.nodes, context.names, true, context.event);
     Target groupA = names.read(GROUPS, groups.getFirst(), IN_GROUP_A);
     Target groupB = names.read(GROUPS, groups.getLast(), IN_GROUP_B);
@@ -396,7 +392,9 @@ public final class StepKinds {
 
   private static StepAction healAll(Fields step, Context context) throws BadScenarioException {
     String reason =
-        step.has("reason") ? step.text("reason", "a reason", MAX_REASON_CHARS) : DEFAULT_REASON;
+        step.has("reason")
+            ? step.text("reason", FileError.A_REASON.of(), MAX_REASON_CHARS)
+            : DEFAULT_REASON;
     return new StepAction.Fixed(new NemesisCommand.HealAll(reason));
   }
 
@@ -411,12 +409,12 @@ public final class StepKinds {
   }
 
   private static StepAction write(Fields step, Context context) throws BadScenarioException {
-    String value = step.text("value", "a text of 1 to 65536 characters", MAX_VALUE_CHARS);
+    String value = step.text("value", FileError.TEXT_OF.of(1, MAX_VALUE_CHARS), MAX_VALUE_CHARS);
     return new StepAction.Fixed(new OperatorCommand.ClientWrite(key(step), value));
   }
 
   private static String key(Fields step) throws BadScenarioException {
-    return step.text("key", "a text of 1 to 256 characters", MAX_KEY_CHARS);
+    return step.text("key", FileError.TEXT_OF.of(1, MAX_KEY_CHARS), MAX_KEY_CHARS);
   }
 
   static Target target(Fields step, Context context, Set<Target.ByRole> roles)
@@ -440,11 +438,8 @@ public final class StepKinds {
     if (context.atMs + duration > context.durationMs) {
       throw step.problem(
           step.place(DURATION),
-          "the fault would outlast the scenario, which ends at "
-              + context.durationMs
-              + " ms; expected at most "
-              + (context.durationMs - context.atMs)
-              + ", or no \"durationMs\" for a fault that stays");
+          FileError.OUTLASTS.of(context.durationMs),
+          FileError.AT_MOST_OR_NONE.of(context.durationMs - context.atMs, DURATION));
     }
     return duration;
   }

@@ -2,6 +2,8 @@ package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.cluster.text.Words;
 import java.util.ArrayList;
@@ -39,8 +41,7 @@ final class Targets {
             ? listed
             : List.of(value);
     if (items.isEmpty()) {
-      throw step.problem(
-          value.place(), "\"" + field + "\" names no node; expected " + expected(roles));
+      throw step.problem(value.place(), FileError.NO_TARGET.of(field), expected(roles));
     }
     List<Target.Selector> selectors = new ArrayList<>();
     for (Located item : items) {
@@ -49,8 +50,8 @@ final class Targets {
     return new Target(selectors);
   }
 
-  String expected(Set<Target.ByRole> roles) {
-    return Fields.oneOf(words(roles));
+  Phrase expected(Set<Target.ByRole> roles) {
+    return Fields.anyOf(words(roles));
   }
 
   private List<String> words(Set<Target.ByRole> roles) {
@@ -77,11 +78,13 @@ final class Targets {
     String word = Words.plain(typed);
     boolean peer = word.equals(Target.ByRole.EVENT_PEER.word());
     if (event == null && (peer || word.equals(Target.ByRole.EVENT_NODE.word()))) {
-      throw step.problem(at, "\"" + word + "\" needs \"when\" in this step or an earlier one");
+      throw step.problem(at, FileError.EVENT_MISSING.of(word, "when"));
     }
     if (event != null && peer) {
       throw step.problem(
-          at, "the event \"" + event.word() + "\" has no second node; expected \"event-node\"");
+          at,
+          FileError.NO_PEER.of(event.word()),
+          Fields.anyOf(List.of(Target.ByRole.EVENT_NODE.word())));
     }
   }
 
@@ -93,14 +96,7 @@ final class Targets {
     String word = Words.find(typed, words(roles)).orElse("");
     if (word.isEmpty()) {
       refuseWithoutEvent(typed, at);
-      throw step.problem(
-          at,
-          "\""
-              + PlainLine.start(typed)
-              + "\" cannot be a target here"
-              + Fields.suggestion(typed, words(roles))
-              + "; expected "
-              + expected(roles));
+      throw step.unknown(at, FileError.BAD_TARGET.of(PlainLine.start(typed)), typed, words(roles));
     }
     Target.Selector selector =
         withEvent(roles)
@@ -116,7 +112,7 @@ final class Targets {
   private void refuseTwice(Target.Selector selector, Located.Place at) throws BadScenarioException {
     boolean several = selector == Target.ByRole.FOLLOWER || selector == Target.ByRole.RANDOM;
     if (!several && named.contains(selector)) {
-      throw step.problem(at, "\"" + selector + "\" is named twice; expected each at most once");
+      throw step.problem(at, FileError.TARGET_TWICE.of(selector), FileError.EACH_ONCE.of());
     }
     named.add(selector);
   }
@@ -125,8 +121,7 @@ final class Targets {
       throws BadScenarioException {
     if (selector == Target.ByRole.MINORITY && nodes == Quorum.of(nodes)) {
       throw step.problem(
-          at,
-          "a minority of " + nodes + " has no nodes; expected at least 3 nodes for \"minority\"");
+          at, FileError.NO_MINORITY.of(nodes), FileError.THREE_NODES_FOR.of(selector));
     }
   }
 }

@@ -6,11 +6,8 @@ import java.nio.charset.CharacterCodingException;
  * Thrown when bytes are not text in a supported encoding, with the location of the first invalid
  * byte.
  */
-public final class NotTextException extends CharacterCodingException {
+public final class NotTextException extends CharacterCodingException implements Phrase.Source {
   private static final long serialVersionUID = 1L;
-
-  /** The expected encoding, and how to save the file in it. */
-  public static final String EXPECTED = "expected text in UTF-8; save the file as UTF-8";
 
   private final int line;
   private final int column;
@@ -31,7 +28,12 @@ public final class NotTextException extends CharacterCodingException {
   }
 
   @Override
+  public Phrase phrase() {
+    return FileError.AT_PLACE.of(line, column, FileError.UTF_8.of());
+  }
+
+  @Override
   public String getMessage() {
-    return line + ":" + column + ": " + EXPECTED;
+    return phrase().toString();
   }
 }

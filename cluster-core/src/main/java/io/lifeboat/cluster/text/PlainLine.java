@@ -47,6 +47,12 @@ public final class PlainLine {
     return of(value.substring(0, value.offsetByCodePoints(0, LONGEST_VALUE))) + "…";
   }
 
+  /** The same for a message. It keeps its code unless its text has to change. */
+  public static Phrase start(Phrase message) {
+    String start = start(message.toString());
+    return start.equals(message.toString()) ? message : Phrase.verbatim(start);
+  }
+
   private static boolean acts(int codePoint) {
     return codePoint < ' '
         || (codePoint >= DELETE && codePoint <= LAST_CONTROL)

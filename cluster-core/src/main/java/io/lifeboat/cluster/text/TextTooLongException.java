@@ -1,16 +1,14 @@
 package io.lifeboat.cluster.text;
 
-import java.io.IOException;
-
 /** Thrown when a file is too long. The rest of it was not read. */
-public final class TextTooLongException extends IOException {
+public final class TextTooLongException extends ExplainedIOException {
   private static final long serialVersionUID = 1L;
   private static final int KIB = 1024;
 
   private final int mostBytes;
 
   public TextTooLongException(int mostBytes) {
-    super("expected at most " + size(mostBytes));
+    super(FileError.TOO_LONG.of(size(mostBytes)));
     this.mostBytes = mostBytes;
   }
 
@@ -19,11 +17,16 @@ public final class TextTooLongException extends IOException {
     return mostBytes;
   }
 
-  private static String size(int bytes) {
+  /** The maximum length with its unit. */
+  public Phrase limit() {
+    return size(mostBytes);
+  }
+
+  private static Phrase size(int bytes) {
     if (bytes % KIB != 0) {
-      return bytes + " bytes";
+      return FileError.BYTES.of(bytes);
     }
     int kib = bytes / KIB;
-    return kib % KIB == 0 ? kib / KIB + " MiB" : kib + " KiB";
+    return Phrase.verbatim(kib % KIB == 0 ? kib / KIB + " MiB" : kib + " KiB");
   }
 }

@@ -1,7 +1,10 @@
 package io.lifeboat.console.application.files;
 
 import io.lifeboat.cluster.history.HistoryDamagedException;
-import io.lifeboat.console.application.text.FileMistakes;
+import io.lifeboat.cluster.text.NotTextException;
+import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.text.TextTooLongException;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
@@ -16,14 +19,18 @@ public final class FileReason {
 
   public static Text of(IOException e) {
     return switch (e) {
-      case HistoryDamagedException damaged ->
-          Text.of(RecordingMsg.REASON_OTHER, FileMistakes.of(damaged.damage().message()));
+      case HistoryDamagedException damaged -> of(damaged.damage().phrase());
+      case NotTextException _, TextTooLongException _ -> of(Phrase.of(e));
       case NoSuchFileException _ -> Text.of(RecordingMsg.REASON_MISSING);
       case AccessDeniedException _ -> Text.of(RecordingMsg.REASON_DENIED);
       case FileAlreadyExistsException _ -> Text.of(RecordingMsg.REASON_EXISTS);
       case FileSystemException other when other.getReason() != null -> other(other.getReason());
       default -> other(e.getMessage() == null ? "I/O" : e.getMessage());
     };
+  }
+
+  public static Text of(Phrase reason) {
+    return Text.of(RecordingMsg.REASON_OTHER, Phrases.toText(reason));
   }
 
   /** Translates the operating system's messages for common errors. */
@@ -33,6 +40,6 @@ public final class FileReason {
     }
     return words.equals("Is a directory")
         ? Text.of(RecordingMsg.REASON_DIRECTORY)
-        : Text.of(RecordingMsg.REASON_OTHER, FileMistakes.of(words));
+        : Text.of(RecordingMsg.REASON_OTHER, words);
   }
 }

@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.files;
 
-import io.lifeboat.cluster.history.StrictJson;
+import io.lifeboat.cluster.text.JsonErrors;
 import io.lifeboat.cluster.text.Words;
 import io.lifeboat.console.application.text.FactsMsg;
-import io.lifeboat.console.application.text.FileMistakes;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +69,7 @@ public final class JsonFileReader {
       BadJsonFileException bad =
           expected(
               e.getLocation(),
-              Text.of(FactsMsg.EXPECTED_JSON, FileMistakes.of(StrictJson.problem(e))));
+              Text.of(FactsMsg.EXPECTED_JSON, Phrases.toText(JsonErrors.describe(e))));
       bad.initCause(e);
       throw bad;
     }

@@ -1,14 +1,14 @@
 package io.lifeboat.console.application.recording;
 
 import io.lifeboat.cluster.history.StrictJson;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.JsonErrors;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.cluster.text.RefusedFile;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.cluster.text.TextTooLongException;
 import io.lifeboat.console.application.files.FileReason;
-import io.lifeboat.console.application.text.FileMistakes;
-import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -76,7 +76,7 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
     } catch (NoSuchFileException e) {
       return NONE;
     } catch (JacksonException e) {
-      throw new IOException(file.getFileName() + ": " + StrictJson.problem(e), e);
+      throw new IOException(file.getFileName() + ": " + JsonErrors.describe(e), e);
     } catch (NotTextException | TextTooLongException e) {
       throw new IOException(file.getFileName() + ": " + e.getMessage(), e);
     }
@@ -141,12 +141,8 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
   /** Why {@link #of} failed, in the user's language and without the name of the file. */
   public static Text problem(IOException e) {
     return switch (e.getCause()) {
-      case JacksonException json ->
-          Text.of(
-              RecordingMsg.REASON_OTHER,
-              FileMistakes.of(PlainLine.start(StrictJson.problem(json))));
-      case NotTextException _ ->
-          Text.of(RecordingMsg.REASON_OTHER, FileMistakes.of(NotTextException.EXPECTED));
+      case JacksonException json -> FileReason.of(PlainLine.start(JsonErrors.describe(json)));
+      case NotTextException _ -> FileReason.of(FileError.UTF_8.of());
       case IOException cause -> FileReason.of(cause);
       case null, default -> FileReason.of(e);
     };

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.text;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.Template;
 import java.time.Duration;
@@ -23,7 +24,7 @@ public final class Phrases {
   public record Key(Template template) implements MessageKey {
     @Override
     public String bundle() {
-      return "explanations";
+      return template instanceof FileError ? "mistakes" : "explanations";
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.text.FileMistakes;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.training.drill.DrillReducer;
 import io.lifeboat.console.application.training.drill.DrillScore;
 import io.lifeboat.console.application.training.drill.DrillWords;
@@ -88,7 +88,7 @@ public final class ScoreCommand extends BaseCommand {
               file,
               damage.line(),
               damage.column(),
-              FileMistakes.of(damage.message())));
+              Phrases.toText(damage.phrase())));
     }
     DrillReducer.Course course = recorded.course();
     DrillScore score = recorded.score().orElse(null);

@@ -6,8 +6,8 @@ import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.text.FileMistakes;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.GivenPath;
@@ -45,7 +45,7 @@ public final class RecordingFile {
       return file.toAbsolutePath();
     } catch (HistoryDamagedException e) {
       throw mistake(
-          RecordingMsg.MISTAKE_NO_RECORDING, name, FileMistakes.of(e.damage().message()), e);
+          RecordingMsg.MISTAKE_NO_RECORDING, name, Phrases.toText(e.damage().phrase()), e);
     } catch (IOException e) {
       throw mistake(RecordingMsg.MISTAKE_NO_RECORDING, name, Mistakes.reason(e), e);
     }

@@ -6,7 +6,7 @@ import io.lifeboat.console.application.recording.SideNotes;
 import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.recording.report.RunReader;
 import io.lifeboat.console.application.recording.report.RunReport;
-import io.lifeboat.console.application.text.FileMistakes;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
@@ -86,7 +86,7 @@ public final class ReportCommand extends BaseCommand {
             report.name(),
             damage.line(),
             damage.column(),
-            FileMistakes.of(PlainLine.start(damage.message()))));
+            Phrases.toText(PlainLine.start(damage.phrase()))));
     return ExitCode.NOT_KNOWN;
   }
 

@@ -10,7 +10,7 @@ import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.console.application.recording.linearizability.ClientHistory.FaultBand;
 import io.lifeboat.console.application.state.narration.Wording;
-import io.lifeboat.console.application.text.FileMistakes;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ final class RecordedOperations {
           new HistoryMistakeException(
               e.damage().line(),
               e.damage().column(),
-              Text.of(LinearizabilityMsg.MISTAKE_RECORDING, FileMistakes.of(e.damage().message())));
+              Text.of(LinearizabilityMsg.MISTAKE_RECORDING, Phrases.toText(e.damage().phrase())));
       mistake.initCause(e);
       throw mistake;
     }

@@ -386,7 +386,7 @@ public final class RecordingIndex implements AutoCloseable {
             fold);
     HistoryDamagedException damage = piece.damage;
     if (damage != null) {
-      throw tape.damaged(count + 2L, damage.damage().column(), damage.damage().message());
+      throw tape.damaged(count + 2L, damage.damage().column(), damage.damage().phrase());
     }
   }
 

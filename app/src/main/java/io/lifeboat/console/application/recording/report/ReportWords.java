@@ -15,8 +15,8 @@ import io.lifeboat.console.application.state.SafetyView.Verdict;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.state.narration.Wording;
-import io.lifeboat.console.application.text.FileMistakes;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.RunTime;
 import io.lifeboat.console.application.text.Text;
@@ -186,7 +186,7 @@ final class ReportWords {
           ReportMsg.STATE_DAMAGED,
           report.damage().line(),
           report.damage().column(),
-          FileMistakes.of(report.damage().message()));
+          Phrases.toText(report.damage().phrase()));
     }
     return get(
         switch (report.end()) {

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.scenario.ComparisonReport;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.policy.PolicyFiles;
 import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +47,7 @@ final class ReportFiles {
       return ComparisonReader.read(in);
     } catch (BadReportException e) {
       throw new RefusedException(
-          Text.of(ComparisonMsg.FILE_NO_REPORT, name(file), String.valueOf(e.getMessage())), e);
+          Text.of(ComparisonMsg.FILE_NO_REPORT, name(file), Phrases.toText(e.phrase())), e);
     } catch (IOException e) {
       throw new RefusedException(Text.of(ComparisonMsg.FILE_UNREADABLE, name(file), reason(e)), e);
     }

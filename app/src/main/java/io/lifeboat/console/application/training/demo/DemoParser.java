@@ -7,6 +7,7 @@ import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.scenario.StepKinds;
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.console.application.training.demo.Demo.Part;
 import io.lifeboat.console.application.training.demo.Demo.Until;
 import io.lifeboat.console.application.training.drill.Phrase;
@@ -37,13 +38,14 @@ final class DemoParser {
   }
 
   private Demo demo(Located document) throws BadScenarioException {
-    Fields fields = new Fields(file, document, "a demonstration", FIELDS);
+    Fields fields = new Fields(file, document, FileError.A_DEMONSTRATION.of(), FIELDS);
     List<Part> parts = new ArrayList<>();
-    for (Located part : fields.list("parts", "a list of 1 to 100 parts", 1, 100)) {
-      parts.add(part(new Fields(file, part, "a part", PART)));
+    for (Located part :
+        fields.list("parts", FileError.LIST_FROM_TO.of(1, 100, FileError.PARTS.of()), 1, 100)) {
+      parts.add(part(new Fields(file, part, FileError.A_PART.of(), PART)));
     }
     return new Demo(
-        fields.text("id", "a name", 60),
+        fields.text("id", FileError.A_NAME.of(), 60),
         phrase(fields, "title"),
         (int) fields.wholeNumber("minutes", 1, 60),
         parts,
@@ -56,7 +58,7 @@ final class DemoParser {
       // Accepts any scenario step, without a time.
       StepKinds.Context context =
           new StepKinds.Context(MOST_NODES, HOUR_MS, WorkloadSettings.DEFAULT);
-      for (Located step : part.list("do", "a list of steps", 1, 10)) {
+      for (Located step : part.list("do", FileError.LIST_OF.of(FileError.STEPS.of()), 1, 10)) {
         actions.add(StepKinds.read(file, step, context).action());
       }
     }
@@ -71,8 +73,8 @@ final class DemoParser {
   }
 
   private Phrase phrase(Fields fields, String name) throws BadScenarioException {
-    String what = "\"" + name + "\"";
-    Located both = fields.value(name, "texts by language");
+    var what = Fields.anyOf(List.of(name));
+    Located both = fields.value(name, FileError.TEXTS_BY_LANGUAGE.of());
     return Phrase.read(new Fields(file, both, what, Phrase.FIELDS), MOST_CHARS);
   }
 }

@@ -2,7 +2,7 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.RefusedFile;
-import io.lifeboat.console.application.text.FileMistakes;
+import io.lifeboat.console.application.text.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ public final class DrillFiles {
       DrillParser.parse("drill", text);
       return null;
     } catch (BadScenarioException e) {
-      return new Mistake(e.line(), e.column(), FileMistakes.of(e.problem()));
+      return new Mistake(e.line(), e.column(), Phrases.toText(e.phrase()));
     }
   }
 

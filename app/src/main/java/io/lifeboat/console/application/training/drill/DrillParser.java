@@ -10,6 +10,7 @@ import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepKinds;
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.console.application.training.drill.Drill.Beginning;
 import io.lifeboat.console.application.training.drill.Drill.Limits;
 import io.lifeboat.console.application.training.drill.Drill.Needed;
@@ -105,7 +106,7 @@ public final class DrillParser {
   }
 
   private Drill drill(Located document) throws BadScenarioException {
-    Fields fields = new Fields(file, document, "a drill", FIELDS);
+    Fields fields = new Fields(file, document, FileError.A_DRILL.of(), FIELDS);
     String id = fields.name("id");
     Grade grade = fields.constant("grade", Grade.class);
     Phrase title = phrase(fields, "title");
@@ -140,8 +141,8 @@ public final class DrillParser {
     return words(
         new Fields(
             file,
-            fields.value(field, "a text in both languages"),
-            "the text in both languages",
+            fields.value(field, FileError.BOTH_LANGUAGES.of()),
+            FileError.THE_BOTH_LANGUAGES.of(),
             Phrase.FIELDS));
   }
 
@@ -151,8 +152,7 @@ public final class DrillParser {
   }
 
   private Beginning beginning(Fields fields) throws BadScenarioException {
-    Fields cluster =
-        new Fields(file, fields.value("cluster", "an object"), "the cluster of a drill", CLUSTER);
+    Fields cluster = fields.object("cluster", FileError.DRILL_CLUSTER.of(), CLUSTER);
     int election =
         (int)
             cluster.wholeNumber(
@@ -179,7 +179,7 @@ public final class DrillParser {
     if (least == 0 && !fields.has(field)) {
       return steps;
     }
-    String expected = "a list of " + least + " to " + MAX_STEPS + " steps";
+    var expected = FileError.LIST_FROM_TO.of(least, MAX_STEPS, FileError.STEPS.of());
     for (Located step : fields.list(field, expected, least, MAX_STEPS)) {
       steps.add(StepKinds.read(file, step, context));
     }
@@ -191,14 +191,17 @@ public final class DrillParser {
   private List<Draw> malfunctions(Fields fields, Beginning beginning, Limits limits)
       throws BadScenarioException {
     List<Draw> draws = new ArrayList<>();
-    String expected = "a list of 1 to " + MAX_MALFUNCTIONS + " malfunctions";
+    var expected = FileError.LIST_FROM_TO.of(1, MAX_MALFUNCTIONS, FileError.MALFUNCTIONS.of());
     for (Located each : fields.list("malfunctions", expected, 1, MAX_MALFUNCTIONS)) {
-      Located.Obj object = Fields.asObject(file, each, "a malfunction");
-      if (object.fields().containsKey("of")) {
-        Fields draw = new Fields(file, each, "a draw of malfunctions", List.of("draw", "of"));
+      if (Fields.open(file, each, FileError.A_MALFUNCTION.of()).has("of")) {
+        Fields draw = new Fields(file, each, FileError.A_DRAW.of(), List.of("draw", "of"));
         List<Malfunction> set = new ArrayList<>();
         for (Located one :
-            draw.list("of", "a list of at least 2 malfunctions", 2, MAX_MALFUNCTIONS)) {
+            draw.list(
+                "of",
+                FileError.LIST_AT_LEAST.of(2, FileError.MALFUNCTIONS.of()),
+                2,
+                MAX_MALFUNCTIONS)) {
           set.add(malfunction(one, beginning, limits));
         }
         draws.add(new Draw((int) draw.wholeNumber("draw", 1, set.size(), 1), set));
@@ -212,7 +215,8 @@ public final class DrillParser {
   private Malfunction malfunction(Located value, Beginning beginning, Limits limits)
       throws BadScenarioException {
     Fields fields =
-        new Fields(file, value, "a malfunction", List.of("kind", "steps", "repairedAfterMs"));
+        new Fields(
+            file, value, FileError.A_MALFUNCTION.of(), List.of("kind", "steps", "repairedAfterMs"));
     MalfunctionKind kind = fields.constant("kind", MalfunctionKind.class);
     StepKinds.Context context =
         new StepKinds.Context(beginning.nodes(), limits.timeMs(), beginning.workload());
@@ -229,9 +233,9 @@ public final class DrillParser {
     if (!fields.has("actions")) {
       return needed;
     }
-    String expected = "a list of at most " + MAX_ACTIONS + " actions";
+    var expected = FileError.LIST_AT_MOST.of(MAX_ACTIONS, FileError.ACTIONS.of());
     for (Located each : fields.list("actions", expected, 0, MAX_ACTIONS)) {
-      Fields action = new Fields(file, each, "an action", List.of("do", "on"));
+      Fields action = new Fields(file, each, FileError.AN_ACTION.of(), List.of("do", "on"));
       needed.add(
           new Needed(
               action.word("do", CommandWords.ALL),
@@ -243,11 +247,7 @@ public final class DrillParser {
 
   private Limits limits(Fields fields) throws BadScenarioException {
     Fields limits =
-        new Fields(
-            file,
-            fields.value("limits", "an object"),
-            "the limits of a drill",
-            List.of("timeMs", "abortWhenDataAtRisk"));
+        fields.object("limits", FileError.LIMITS.of(), List.of("timeMs", "abortWhenDataAtRisk"));
     return new Limits(
         limits.wholeNumber("timeMs", LEAST_TIME_MS, MAX_TIME_MS),
         limits.yesOrNo("abortWhenDataAtRisk", true));
@@ -259,10 +259,9 @@ public final class DrillParser {
       return usual;
     }
     Fields given =
-        new Fields(
-            file,
-            fields.value("penalties", "an object"),
-            "the penalties of a drill",
+        fields.object(
+            "penalties",
+            FileError.PENALTIES.of(),
             List.of(
                 "unnecessaryAction",
                 "mostForActions",
@@ -285,13 +284,8 @@ public final class DrillParser {
   }
 
   private Rule rule(Fields fields) throws BadScenarioException {
-    Fields rule =
-        new Fields(
-            file,
-            fields.value("rule", "an object"),
-            "the rule of a drill",
-            List.of("en", "zh", "section"));
+    Fields rule = fields.object("rule", FileError.RULE.of(), List.of("en", "zh", "section"));
     return new Rule(
-        words(rule), rule.text("section", "where to read on, such as \"Raft §5.2\"", MAX_SECTION));
+        words(rule), rule.text("section", FileError.A_SECTION.of(" \"Raft §5.2\""), MAX_SECTION));
   }
 }

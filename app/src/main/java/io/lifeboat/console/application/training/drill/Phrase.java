@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Fields;
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Translated;
 import java.util.List;
@@ -14,8 +15,8 @@ public record Phrase(String english, String chinese) implements Translated {
   /** Reads a text from its fields in an object. */
   public static Phrase read(Fields fields, int mostChars) throws BadScenarioException {
     return new Phrase(
-        fields.text("en", "a text in English", mostChars),
-        fields.text("zh", "a text in Chinese", mostChars));
+        fields.text("en", FileError.ENGLISH_TEXT.of(), mostChars),
+        fields.text("zh", FileError.CHINESE_TEXT.of(), mostChars));
   }
 
   @Override

@@ -4,8 +4,7 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
-import io.lifeboat.cluster.text.PlainLine;
-import io.lifeboat.cluster.text.Words;
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.training.drill.Drill.Limits;
 import java.util.ArrayList;
@@ -60,12 +59,12 @@ final class TaskReader {
 
   List<DrillTask> read(Fields drill) throws BadScenarioException {
     List<DrillTask> tasks = new ArrayList<>();
-    String expected = "a list of 1 to " + MAX_TASKS + " tasks";
+    var expected = FileError.LIST_FROM_TO.of(1, MAX_TASKS, FileError.TASKS.of());
     for (Located value : drill.list("tasks", expected, 1, MAX_TASKS)) {
       tasks.add(task(value));
     }
     if (tasks.stream().allMatch(task -> task.points() == 0)) {
-      throw drill.problem(drill.place("tasks"), "no task is worth any points; expected some");
+      throw drill.problem(drill.place("tasks"), FileError.NO_POINTS.of(), FileError.SOME.of());
     }
     return tasks;
   }
@@ -75,21 +74,20 @@ final class TaskReader {
         new Fields(
             file,
             value,
-            "a task",
+            FileError.A_TASK.of(),
             List.of("id", "cue", "standard", "points", "met", "notMet", "hints"));
     String id = fields.name("id");
     Cue cue = cue(fields);
     if (!known.add(id)) {
       throw fields.problem(
-          fields.place("id"), "task \"" + id + "\" is there twice; expected each at most once");
+          fields.place("id"), FileError.TASK_TWICE.of(id), FileError.EACH_ONCE.of());
     }
-    Located given = fields.value("standard", "an object");
-    Located.Obj object = Fields.asObject(file, given, "a standard");
-    Fields open = new Fields(file, given, "a standard", List.copyOf(object.fields().keySet()));
+    Located given = fields.value("standard", FileError.AN_OBJECT.of());
+    Fields open = Fields.open(file, given, FileError.A_STANDARD.of());
     String word = open.word(DO, STANDARDS.keySet());
     List<String> allowed = new ArrayList<>(List.of(DO));
     allowed.addAll(Objects.requireNonNull(STANDARDS.get(word)));
-    Fields standard = new Fields(file, given, "standard \"" + word + "\"", allowed);
+    Fields standard = new Fields(file, given, FileError.THE_STANDARD.of(word), allowed);
     Standard asked = standard(word, standard);
     return new DrillTask(
         id,
@@ -106,17 +104,17 @@ final class TaskReader {
     return DrillParser.words(
         new Fields(
             file,
-            fields.value(field, "a text in both languages"),
-            "the text in both languages",
+            fields.value(field, FileError.BOTH_LANGUAGES.of()),
+            FileError.THE_BOTH_LANGUAGES.of(),
             List.of("en", "zh")));
   }
 
   private List<DrillTask.Hint> hints(Fields fields) throws BadScenarioException {
     List<DrillTask.Hint> hints = new ArrayList<>();
     if (fields.has("hints")) {
-      String expected = "a list of at most " + MAX_HINTS + " hints";
+      var expected = FileError.LIST_AT_MOST.of(MAX_HINTS, FileError.HINTS.of());
       for (Located value : fields.list("hints", expected, 0, MAX_HINTS)) {
-        Fields hint = new Fields(file, value, "a hint", List.of("cost", "en", "zh"));
+        Fields hint = new Fields(file, value, FileError.A_HINT.of(), List.of("cost", "en", "zh"));
         hints.add(
             new DrillTask.Hint(
                 (int) hint.wholeNumber("cost", 0, DrillParser.MAX_POINTS),
@@ -130,17 +128,12 @@ final class TaskReader {
 
   private Cue cue(Fields task) throws BadScenarioException {
     Fields fields =
-        new Fields(
-            file,
-            task.value("cue", "an object"),
-            "a cue",
-            List.of("atMs", "brokenMs", ALARMS, "after", "en", "zh"));
-    long given = List.of("atMs", "brokenMs", ALARMS, "after").stream().filter(fields::has).count();
+        task.object(
+            "cue", FileError.A_CUE.of(), List.of("atMs", "brokenMs", ALARMS, "after", "en", "zh"));
+    List<String> times = List.of("atMs", "brokenMs", ALARMS, "after");
+    long given = times.stream().filter(fields::has).count();
     if (given != 1) {
-      throw fields.problem(
-          fields.place(),
-          "expected exactly one of \"atMs\", \"brokenMs\", \"alarms\" or \"after\" in a cue, found "
-              + given);
+      throw fields.problem(fields.place(), FileError.ONE_OF_CUE.of(Fields.anyOf(times), given));
     }
     return new Cue(when(fields), DrillParser.words(fields));
   }
@@ -156,7 +149,7 @@ final class TaskReader {
       return new Cue.Raised(constants(fields, ALARMS, AlarmKind.class));
     }
     if (known.isEmpty()) {
-      throw fields.problem(fields.place("after"), "there is no task before this one");
+      throw fields.problem(fields.place("after"), FileError.NO_TASK_BEFORE.of());
     }
     return new Cue.After(fields.word("after", known));
   }
@@ -197,10 +190,8 @@ final class TaskReader {
     if (!always) {
       throw fields.problem(
           fields.place("malfunction"),
-          "\""
-              + kind.word()
-              + "\" is not certain to break in this drill; expected one that is, or no"
-              + " \"malfunction\" for all that are drawn");
+          FileError.NOT_CERTAIN.of(kind.word()),
+          FileError.CERTAIN_OR_NONE.of("malfunction"));
     }
     return new Standard.Diagnose(kind);
   }
@@ -224,27 +215,6 @@ final class TaskReader {
 
   private static List<String> words(Fields fields, String field, Collection<String> names)
       throws BadScenarioException {
-    String expected = "a list of " + Fields.oneOf(names);
-    List<String> words = new ArrayList<>();
-    for (Located item : fields.list(field, expected, 1, names.size())) {
-      if (!(item instanceof Located.Text(Located.Place at, String typed))) {
-        throw fields.wrong(field, expected, item, item.place());
-      }
-      String word = Words.find(typed, names).orElse("");
-      if (word.isEmpty()) {
-        throw fields.problem(
-            at,
-            "unknown word \""
-                + PlainLine.start(typed)
-                + "\" for \""
-                + field
-                + "\""
-                + Fields.suggestion(typed, names)
-                + "; expected "
-                + Fields.oneOf(names));
-      }
-      words.add(word);
-    }
-    return words;
+    return fields.words(field, names, typed -> FileError.UNKNOWN_WORD.of(typed, field));
   }
 }

@@ -6,14 +6,20 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.lifeboat.cluster.history.FactJson;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ScenarioParser;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.training.drill.DrillParser;
 import io.lifeboat.console.application.training.drill.ShippedDrills;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.PropertyResourceBundle;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FileMistakesTest {
+class FileErrorTest {
   private static final Path BAD_SCENARIOS =
       Path.of("../cluster-core/src/test/resources/io/lifeboat/cluster/scenario/bad-scenarios.txt");
   private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
@@ -36,10 +42,35 @@ class FileMistakesTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyErrorHasEnglishAndChineseText(FileMistake mistake) {
-    FileMistakes.Key key = new FileMistakes.Key(mistake);
-    assertThat(ENGLISH.get(key, "a", "b", "c")).isNotBlank();
-    assertThat(CHINESE.get(key, "a", "b", "c")).isNotBlank();
+  void hasTheSamePlaceholdersInBothLanguages(FileError error) {
+    Object[] marks =
+        Phrase.PLACEHOLDER
+            .matcher(error.english())
+            .results()
+            .map(each -> "<" + each.group(1) + ">")
+            .sorted()
+            .toArray();
+    Phrase phrase = error.of(marks);
+    assertThat(in(ENGLISH, phrase)).isEqualTo(phrase.toString());
+    assertThat(
+            Pattern.compile("<\\d>|\\{\\d}")
+                .matcher(in(CHINESE, phrase))
+                .results()
+                .map(each -> (Object) each.group()))
+        .containsExactlyInAnyOrder(marks);
+  }
+
+  /** A missing Chinese message would fall back to English unnoticed. */
+  @ParameterizedTest
+  @ValueSource(strings = {"mistakes", "mistakes_zh_CN"})
+  void bundleHasExactlyTheTemplates(String bundle) throws IOException {
+    try (InputStream in =
+        Messages.class.getResourceAsStream(
+            "/io/lifeboat/assets/messages/" + bundle + ".properties")) {
+      assertThat(new PropertyResourceBundle(in).keySet())
+          .containsExactlyInAnyOrderElementsOf(
+              Stream.of(FileError.values()).map(each -> new Phrases.Key(each).key()).toList());
+    }
   }
 
   @ParameterizedTest
@@ -48,13 +79,15 @@ class FileMistakesTest {
       quoteCharacter = '`',
       textBlock =
           """
-          "nodes" must be a whole number from 1 to 9, found 10 | “nodes”应为 1 到 9 的整数，实际是 10
-          missing field "atMs"; expected "atMs": a whole number from 0 to 1000 | 缺少字段“atMs”；应为 “atMs”：0 到 1000 的整数
-          unknown word "Kil" for "do" (did you mean "kill"?); expected one of "kill" or "start" | “do”中有未知的词“Kil”（您是不是要写“kill”？）；应为 "kill" 或 "start"
-          fact 3 follows fact 9 | 事实 3 出现在事实 9 之后
+          "nodes": 10 | “nodes”应为 1 到 9 的整数，实际是 10
+          "steps": [{"do": "rearm"}] | 缺少字段“atMs”；应为 “atMs”：0 到 1000 的整数
+          "algorithm": "rafd" | “algorithm”中有未知的词“rafd”（您是不是要写“raft”？）；应为 "raft" 或 "paxos"
+          "checks": [] | “checks”应为至少含一个检查的列表，实际是列表（0）
           """)
-  void translatesParserErrorsIntoChinese(String words, String expected) {
-    assertThat(FileMistakes.in(CHINESE, words)).isEqualTo(expected);
+  void translatesParserErrorsIntoChinese(String field, String expected) {
+    String checks = field.contains("checks") ? "" : ", \"checks\": [{\"name\": \"repaired\"}]";
+    String scenario = "{\"name\": \"a\", \"durationMs\": 1000, " + field + checks + "}";
+    assertThat(in(CHINESE, scenarioProblem(scenario))).isEqualTo(expected);
   }
 
   /** The parser's own words begin with a capital letter or name its types. */
@@ -79,28 +112,29 @@ class FileMistakesTest {
         "{\u0001}"
       })
   void syntaxErrorsAvoidParserJargon(String json) {
-    String problem = scenarioProblem(json);
-
-    assertThat(problem).matches("not JSON: [^A-Z].*").doesNotContain("String", "Object", "token");
+    Phrase problem = scenarioProblem(json);
+    assertThat(problem.toString())
+        .matches("not JSON: [^A-Z].*")
+        .doesNotContain("String", "Object", "token");
     assertKnown(List.of(problem));
   }
 
   @Test
   void leavesUnknownMessageUnchanged() {
-    assertThat(FileMistakes.of("The disk is on fire")).isEqualTo("The disk is on fire");
+    assertThat(in(CHINESE, Phrase.verbatim("The disk is on fire")))
+        .isEqualTo("The disk is on fire");
   }
 
   /** The same in English as before, and no English in Chinese. */
   @Test
   void recognizesEveryScenarioError() throws IOException {
-    List<String> problems = new ArrayList<>();
-    Pattern place = Pattern.compile("[\\w-]+\\.json:\\d+:\\d+: (.+)");
-    for (String line : Files.readAllLines(BAD_SCENARIOS)) {
-      var matcher = place.matcher(line);
-      if (matcher.matches()) {
-        problems.add(matcher.group(1));
-      }
-    }
+    List<Phrase> problems = new ArrayList<>();
+    Pattern.compile("(?ms)^=== [^\\n]*\\n(.*?)^--- says$")
+        .matcher(Files.readString(BAD_SCENARIOS))
+        .results()
+        .map(section -> scenarioProblem(section.group(1)))
+        .filter(Objects::nonNull)
+        .forEach(problems::add);
     assertThat(problems).hasSizeGreaterThan(50);
     assertKnown(problems);
   }
@@ -109,7 +143,7 @@ class FileMistakesTest {
   @Test
   void recognizesEveryDrillAndJsonError() {
     String drill = ShippedDrills.shipped("the-leader-dies").text();
-    List<String> problems = new ArrayList<>();
+    List<Phrase> problems = new ArrayList<>();
     for (String other : List.of("7", "\"x\"", "[]", "{}", "null", "", "tru", "+1")) {
       for (int from = drill.indexOf(": "); from >= 0; from = drill.indexOf(": ", from + 1)) {
         int to = from + 2;
@@ -127,36 +161,39 @@ class FileMistakesTest {
     assertKnown(problems);
   }
 
-  private static @Nullable String drillProblem(String text) {
+  private static @Nullable Phrase drillProblem(String text) {
     try {
       DrillParser.parse("drill", text);
       return null;
     } catch (BadScenarioException e) {
-      return e.problem();
+      return e.phrase();
     }
   }
 
-  private static @Nullable String scenarioProblem(String text) {
+  private static @Nullable Phrase scenarioProblem(String text) {
     try {
       ScenarioParser.parse("scenario", text);
       return null;
     } catch (BadScenarioException e) {
-      return e.problem();
+      return e.phrase();
     }
   }
 
-  private static void assertKnown(List<String> problems) {
+  private static String in(Messages messages, Phrase phrase) {
+    return messages.get(SurroundingsMsg.PLAIN, Phrases.toText(phrase));
+  }
+
+  private static void assertKnown(List<Phrase> problems) {
     assertThat(problems)
-        .allSatisfy(each -> assertThat(FileMistakes.in(ENGLISH, each)).isEqualTo(each));
+        .allSatisfy(each -> assertThat(in(ENGLISH, each)).isEqualTo(each.toString()));
     assertThat(
             problems.stream()
                 .filter(
                     each ->
                         ENGLISH_WORD
-                            .matcher(
-                                OF_A_FILE.matcher(FileMistakes.in(CHINESE, each)).replaceAll(""))
+                            .matcher(OF_A_FILE.matcher(in(CHINESE, each)).replaceAll(""))
                             .find())
-                .map(each -> each + " → " + FileMistakes.in(CHINESE, each))
+                .map(each -> each + " → " + in(CHINESE, each))
                 .distinct())
         .isEmpty();
   }
@@ -172,7 +209,7 @@ class FileMistakesTest {
     }
     assertKnown(
         lines.stream()
-            .map(line -> catchThrowable(() -> FactJson.fromLine(line)).getMessage())
+            .map(line -> Phrase.of(catchThrowable(() -> FactJson.fromLine(line))))
             .toList());
   }
 }
