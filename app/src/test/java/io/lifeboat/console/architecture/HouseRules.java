@@ -78,6 +78,22 @@ final class HouseRules {
         .because("who waits, waits for something: a condition, with a limit");
   }
 
+  static ArchRule mappersOnlyFromJsonMappers() {
+    return noClasses()
+        .that()
+        .doNotHaveFullyQualifiedName("io.lifeboat.cluster.text.JsonMappers")
+        .should(
+            new Access(
+                "create a JSON mapper",
+                access ->
+                    access
+                            .getTargetOwner()
+                            .getName()
+                            .matches("tools\\.jackson\\..*\\.(Json|Object)Mapper(\\$Builder)?")
+                        && access.getName().matches("<init>|builder.*|shared")))
+        .because("all files are read and written with the same few configurations");
+  }
+
   private static ArchCondition<JavaClass> access(String what, String owner, String name) {
     return new Access(what, access -> isMember(access, owner, name));
   }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import io.lifeboat.console.architecture.canary.application.BuildsAMapper;
+import io.lifeboat.console.architecture.canary.application.ConstructsAMapper;
 import io.lifeboat.console.architecture.canary.application.Prints;
 import io.lifeboat.console.architecture.canary.application.PrintsATrace;
 import io.lifeboat.console.architecture.canary.application.Sleeps;
@@ -76,6 +78,28 @@ final class HouseRulesTest {
   Stream<DynamicTest> noSleep() {
     return guarded(
         HouseRules.noSleep(), HouseRules.noSleep(), Set.of(Sleeps.class, SleepsInUnits.class));
+  }
+
+  /** Tests may use their own mappers to look at what was written. */
+  @TestFactory
+  Stream<DynamicTest> mappersOnlyFromJsonMappers() {
+    ArchRule rule = HouseRules.mappersOnlyFromJsonMappers();
+    Path[] main =
+        House.allClasses().stream()
+            .filter(each -> each.endsWith(House.mainClasses().getFileName()))
+            .toArray(Path[]::new);
+    return Stream.of(
+        dynamicTest(
+            "holds",
+            () -> {
+              assertThat(main).hasSize(2);
+              rule.check(House.bare(() -> new ClassFileImporter().importPaths(main)));
+            }),
+        dynamicTest(
+            "finds its canary",
+            () ->
+                Canaries.assertFound(
+                    rule, Canaries.CLASSES, Set.of(BuildsAMapper.class, ConstructsAMapper.class))));
   }
 
   @Test

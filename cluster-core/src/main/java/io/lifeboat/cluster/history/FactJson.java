@@ -8,13 +8,13 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.JsonErrors;
+import io.lifeboat.cluster.text.JsonMappers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.annotation.JsonSerialize;
@@ -97,8 +97,7 @@ public final class FactJson {
   }
 
   private static JsonMapper build() {
-    return StrictJson.builder(MAX_LINE_CHARS)
-        .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+    return JsonMappers.strict(MAX_LINE_CHARS)
         .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
         .addMixIn(NemesisCommand.PartitionNodes.class, PartitionInOrder.class)
         .addModule(PhraseJson.module())

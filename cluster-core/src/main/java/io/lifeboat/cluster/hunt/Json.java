@@ -1,11 +1,11 @@
 package io.lifeboat.cluster.hunt;
 
+import io.lifeboat.cluster.text.JsonMappers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Values of scenario files, written on one line as people write them. */
 final class Json {
@@ -33,7 +33,7 @@ final class Json {
       case List<?> items ->
           items.stream().map(Json::of).collect(Collectors.joining(", ", "[", "]"));
       case Enum<?> constant -> of(word(constant));
-      case String text -> JsonMapper.shared().writeValueAsString(text);
+      case String text -> JsonMappers.ONE_LINE.writeValueAsString(text);
       default -> value.toString();
     };
   }

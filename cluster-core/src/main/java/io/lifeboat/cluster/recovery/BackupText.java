@@ -2,6 +2,7 @@ package io.lifeboat.cluster.recovery;
 
 import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.text.JsonMappers;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -11,21 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The text format of a backup's files, which can be read without this program. */
 final class BackupText {
-  private static final JsonMapper LINES =
-      JsonMapper.builder()
-          .enable(
-              DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-              DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
-              DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .build();
-  private static final JsonMapper PAGES =
-      LINES.rebuild().enable(SerializationFeature.INDENT_OUTPUT).build();
 
   /** The first line is for {@code sha256sum --check}; the second protects the first. */
   private static final Pattern CHECKSUMS =
@@ -38,13 +27,14 @@ final class BackupText {
 
   static byte[] line(String key, Versioned entry) {
     String text =
-        LINES.writeValueAsString(new Line(key, entry.value(), entry.version(), entry.revision()));
+        JsonMappers.ONE_LINE.writeValueAsString(
+            new Line(key, entry.value(), entry.version(), entry.revision()));
     return (text + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   static KeyValueEntry entry(String file, String line) throws BackupDamagedException {
     try {
-      Line read = LINES.readValue(line, Line.class);
+      Line read = JsonMappers.ONE_LINE.readValue(line, Line.class);
       if (read != null && read.key != null && read.value != null) {
         return new KeyValueEntry(read.key, new Versioned(read.value, read.version, read.revision));
       }
@@ -57,12 +47,13 @@ final class BackupText {
   }
 
   static byte[] manifest(BackupManifest manifest) {
-    return (PAGES.writeValueAsString(manifest) + "\n").getBytes(StandardCharsets.UTF_8);
+    return (JsonMappers.INDENTED.writeValueAsString(manifest) + "\n")
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   static BackupManifest manifest(byte[] bytes) throws BackupDamagedException {
     try {
-      BackupManifest manifest = LINES.readValue(bytes, BackupManifest.class);
+      BackupManifest manifest = JsonMappers.ONE_LINE.readValue(bytes, BackupManifest.class);
       if (manifest != null && manifest.format() == BackupManifest.FORMAT) {
         return manifest;
       }

@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.scenario;
 
-import io.lifeboat.cluster.history.StrictJson;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.JsonErrors;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.TextFile;
@@ -25,7 +25,7 @@ public final class ComparisonReader {
 
   private static final int MAX_RUNS = 64;
   private static final int MAX_NAME_CHARS = 100;
-  private static final JsonMapper MAPPER = StrictJson.builder(MAX_BYTES).build();
+  private static final JsonMapper MAPPER = JsonMappers.strict(MAX_BYTES).build();
 
   private ComparisonReader() {}
 

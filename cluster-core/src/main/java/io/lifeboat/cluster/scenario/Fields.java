@@ -13,12 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Reads the fields of one object in a scenario file. An unexpected value is refused with its
- * location.
+ * Reads the fields of one object in a file that people edit. An unexpected value is refused with
+ * its location.
  */
 public final class Fields {
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,59}");
@@ -77,6 +78,10 @@ public final class Fields {
     return asObject(file, value, Phrase.verbatim(what));
   }
 
+  public Set<String> names() {
+    return object.fields().keySet();
+  }
+
   public boolean has(String name) {
     return object.fields().containsKey(name);
   }
@@ -133,6 +138,27 @@ public final class Fields {
     return has(name) ? wholeNumber(name, least, most) : otherwise;
   }
 
+  public double number(String name, double least, double most) throws BadScenarioException {
+    return number(name, value(name, numberBetween(least, most)), least, most);
+  }
+
+  /** An item of a field's list as a number. */
+  public double number(String name, Located value, double least, double most)
+      throws BadScenarioException {
+    if (value instanceof Located.Num(Place _, BigDecimal number)
+        && number.doubleValue() >= least
+        && number.doubleValue() <= most) {
+      return number.doubleValue();
+    }
+    throw wrong(name, numberBetween(least, most), value, value.place());
+  }
+
+  private static Phrase numberBetween(double least, double most) {
+    return FileError.ANY_NUMBER_FROM_TO.of(
+        BigDecimal.valueOf(least).stripTrailingZeros().toPlainString(),
+        BigDecimal.valueOf(most).stripTrailingZeros().toPlainString());
+  }
+
   public boolean yesOrNo(String name) throws BadScenarioException {
     Located value = value(name, FileError.TRUTH.of());
     if (value instanceof Located.Bool(Place _, boolean yes)) {
@@ -143,6 +169,15 @@ public final class Fields {
 
   public boolean yesOrNo(String name, boolean otherwise) throws BadScenarioException {
     return has(name) ? yesOrNo(name) : otherwise;
+  }
+
+  /** Any text, even an empty one. */
+  public String text(String name) throws BadScenarioException {
+    Located value = value(name, FileError.A_TEXT.of());
+    if (value instanceof Located.Text(Place _, String text)) {
+      return text;
+    }
+    throw wrong(name, FileError.A_TEXT.of(), value, value.place());
   }
 
   public String text(String name, Phrase expected, int mostChars) throws BadScenarioException {

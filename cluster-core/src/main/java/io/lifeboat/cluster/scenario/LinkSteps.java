@@ -19,7 +19,6 @@ import io.lifeboat.cluster.scenario.StepKinds.Context;
 import io.lifeboat.cluster.scenario.StepKinds.Kind;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.Phrase;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -158,17 +157,7 @@ final class LinkSteps {
   }
 
   private static double percent(Fields step, String name) throws BadScenarioException {
-    if (!step.has(name)) {
-      return 0;
-    }
-    Phrase expected = FileError.ANY_NUMBER_FROM_TO.of(0, 100);
-    Located value = step.value(name, expected);
-    if (value instanceof Located.Num(Located.Place _, BigDecimal number)
-        && number.signum() >= 0
-        && number.compareTo(BigDecimal.valueOf(100)) <= 0) {
-      return number.doubleValue();
-    }
-    throw step.wrong(name, expected, value, value.place());
+    return step.has(name) ? step.number(name, 0, 100) : 0;
   }
 
   private static Set<MessageKind> kinds(Fields step) throws BadScenarioException {

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.JsonErrors;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.PlainLine;
 import java.math.BigDecimal;
@@ -12,10 +13,7 @@ import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.TokenStreamLocation;
-import tools.jackson.core.json.JsonFactory;
 
 /** A JSON value with its location in the file. */
 public sealed interface Located {
@@ -62,25 +60,13 @@ public sealed interface Located {
 
   /** Reads one JSON document. */
   static Located parse(String file, String text) throws BadScenarioException {
-    try (JsonParser parser = Reader.FACTORY.createParser(ObjectReadContext.empty(), text)) {
+    try (JsonParser parser = JsonMappers.parser(text)) {
       return new Reader(file, parser).document();
     }
   }
 
   /** Parses the tokens in one pass. */
   final class Reader {
-    private static final int MAX_DEPTH = 16;
-    private static final int MAX_TEXT = 128 * 1024;
-    private static final int MAX_NUMBER = 32;
-    private static final JsonFactory FACTORY =
-        JsonFactory.builder()
-            .streamReadConstraints(
-                StreamReadConstraints.builder()
-                    .maxNestingDepth(MAX_DEPTH)
-                    .maxStringLength(MAX_TEXT)
-                    .maxNumberLength(MAX_NUMBER)
-                    .build())
-            .build();
 
     private final String file;
     private final JsonParser parser;

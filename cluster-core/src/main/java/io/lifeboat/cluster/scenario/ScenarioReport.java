@@ -7,14 +7,13 @@ import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.Reaction;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.text.JsonMappers;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
-import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectWriter;
 
 /**
  * The results of a run. The names in JSON are those of the components and never change. Unknown
@@ -53,17 +52,15 @@ public record ScenarioReport(
     @Nullable String algorithm,
     @Nullable UnansweredWrites unansweredWrites) {
 
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
-          .enable(SerializationFeature.INDENT_OUTPUT)
-          .defaultPrettyPrinter(
+  private static final ObjectWriter WRITER =
+      JsonMappers.INDENTED
+          .writer()
+          .with(
               new DefaultPrettyPrinter(
                       Separators.createDefaultInstance()
                           .withObjectNameValueSpacing(Separators.Spacing.AFTER))
                   .withArrayIndenter(new DefaultIndenter("  ", "\n"))
-                  .withObjectIndenter(new DefaultIndenter("  ", "\n")))
-          .build();
+                  .withObjectIndenter(new DefaultIndenter("  ", "\n")));
 
   public ScenarioReport {
     failovers = List.copyOf(failovers);
@@ -143,6 +140,6 @@ public record ScenarioReport(
   }
 
   static String json(Object report) {
-    return MAPPER.writeValueAsString(report) + "\n";
+    return WRITER.writeValueAsString(report) + "\n";
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.security;
 
+import io.lifeboat.cluster.text.JsonMappers;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
@@ -90,10 +91,10 @@ public record AuditCheck(Result result, int line, String signer) {
 
   private static JsonNode parse(String line) {
     try {
-      return AuditFile.MAPPER.readTree(line);
+      return JsonMappers.ONE_LINE.readTree(line);
     } catch (JacksonException e) {
       LOG.debug("A line is not JSON", e);
-      return AuditFile.MAPPER.createObjectNode();
+      return JsonMappers.ONE_LINE.createObjectNode();
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.security;
 
+import io.lifeboat.cluster.text.JsonMappers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -17,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.core.json.JsonWriteFeature;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectWriter;
 
 /**
  * Writes an audit log: one JSON object a line. Each line has the SHA-256 of the one before it. The
@@ -25,8 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
  * thread-safe.
  */
 public final class AuditFile implements AutoCloseable {
-  static final JsonMapper MAPPER =
-      JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+  private static final ObjectWriter WRITER =
+      JsonMappers.ONE_LINE.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
   static final String PREVIOUS = "previous";
   static final String CERTIFICATE = "certificate";
   static final String SIGNATURE = "signature";
@@ -61,7 +62,7 @@ public final class AuditFile implements AutoCloseable {
     line.put(EVENT, event);
     line.putAll(fields);
     line.put(PREVIOUS, previous);
-    write(MAPPER.writeValueAsString(line));
+    write(WRITER.writeValueAsString(line));
   }
 
   private void write(String line) throws IOException {
@@ -81,7 +82,7 @@ public final class AuditFile implements AutoCloseable {
 
   /** The last line. All of its content is signed. */
   static String closing(String previous, String signature) {
-    return MAPPER.writeValueAsString(
+    return WRITER.writeValueAsString(
         new TreeMap<>(Map.of(EVENT, "closed", PREVIOUS, previous, SIGNATURE, signature)));
   }
 

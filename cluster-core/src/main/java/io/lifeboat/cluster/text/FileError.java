@@ -163,7 +163,13 @@ public enum FileError implements Template {
   NAME_LENGTH("the name of {0?} must have 1 to {1} characters"),
   THE_SCENARIO("the scenario"),
   THE_POLICY("the policy"),
-  THE_VARIANT("the variant of run {0}");
+  THE_VARIANT("the variant of run {0}"),
+  THE_SETTINGS("the settings"),
+  A_TEXT("a text"),
+  NUMBERS("numbers"),
+  VERSIONS("versions"),
+  A_VERSION("a version"),
+  BAD_VERSION("expected an activated version ({0})");
 
   private final String english;
 

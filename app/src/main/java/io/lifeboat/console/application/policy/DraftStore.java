@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.policy;
 
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.RefusedFile;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.console.application.text.PolicyMsg;
@@ -14,20 +15,17 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
 
 /** Stores unsaved text, so that it survives a restart of the console. */
 final class DraftStore {
   private static final Logger log = LoggerFactory.getLogger(DraftStore.class);
   private static final int MAX_BYTES = 1024 * 1024;
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-          .enable(SerializationFeature.INDENT_OUTPUT)
-          .build();
+  private static final ObjectReader READER =
+      JsonMappers.INDENTED
+          .readerFor(Unsaved.class)
+          .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
   private final Path file;
 
@@ -48,7 +46,7 @@ final class DraftStore {
 
   Loaded load() {
     try {
-      Unsaved unsaved = MAPPER.readValue(TextFile.read(file, MAX_BYTES), Unsaved.class);
+      Unsaved unsaved = READER.readValue(TextFile.read(file, MAX_BYTES));
       new Draft(unsaved.name(), unsaved.language(), unsaved.text()).source();
       return new Loaded(unsaved, null);
     } catch (NoSuchFileException e) {
@@ -75,7 +73,7 @@ final class DraftStore {
       if (unsaved == null) {
         Files.deleteIfExists(file);
       } else {
-        PolicyFiles.replace(file, MAPPER.writeValueAsString(unsaved) + "\n");
+        PolicyFiles.replace(file, JsonMappers.INDENTED.writeValueAsString(unsaved) + "\n");
       }
     } catch (IOException e) {
       log.warn("What is not saved cannot be kept: {}", file, e);

@@ -1,11 +1,12 @@
 package io.lifeboat.console.application.policy;
 
 import io.lifeboat.cluster.model.PolicySource;
-import io.lifeboat.console.application.files.BadJsonFileException;
-import io.lifeboat.console.application.files.JsonFileReader;
-import io.lifeboat.console.application.text.FactsMsg;
-import io.lifeboat.console.application.text.PolicyMsg;
-import io.lifeboat.console.application.text.Text;
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.scenario.Fields;
+import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.cluster.text.Phrase;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,10 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.core.TokenStreamLocation;
 
 /** Reads and writes versions as JSON. A text that does not match its hash is refused. */
 final class PolicyHistoryJson {
@@ -38,65 +35,38 @@ final class PolicyHistoryJson {
       json.put("text", version.draft().text());
       versions.add(json);
     }
-    return JsonFileReader.write(Map.of(VERSIONS, versions));
+    return JsonMappers.INDENTED.writeValueAsString(Map.of(VERSIONS, versions)) + "\n";
   }
 
-  static PolicyHistory read(String json) throws BadJsonFileException {
-    return JsonFileReader.read(json, PolicyHistoryJson::document);
-  }
-
-  private static PolicyHistory document(JsonFileReader in) throws BadJsonFileException {
+  static PolicyHistory read(String file, String json) throws BadScenarioException {
+    Fields fields =
+        new Fields(file, Located.parse(file, json), FileError.AN_OBJECT.of(), List.of(VERSIONS));
     List<PolicyVersion> versions = new ArrayList<>();
-    in.object(
-        List.of(VERSIONS),
-        name -> in.list(Text.of(PolicyMsg.EXPECTED_VERSIONS), () -> versions.add(version(in))));
+    if (fields.has(VERSIONS)) {
+      for (Located each :
+          fields.list(
+              VERSIONS, FileError.LIST_OF.of(FileError.VERSIONS.of()), 0, Integer.MAX_VALUE)) {
+        versions.add(version(new Fields(file, each, FileError.A_VERSION.of(), FIELDS)));
+      }
+    }
     return new PolicyHistory(versions);
   }
 
-  private static PolicyVersion version(JsonFileReader in) throws BadJsonFileException {
-    TokenStreamLocation start = in.place();
-    Map<String, String> values = new TreeMap<>();
-    in.object(FIELDS, name -> values.put(name, in.text(name)));
-    for (String field : FIELDS) {
-      if (!values.containsKey(field)) {
-        throw JsonFileReader.expected(start, Text.of(FactsMsg.EXPECTED_SETTING, field));
-      }
-    }
-    return version(values, start);
-  }
-
-  private static PolicyVersion version(Map<String, String> values, TokenStreamLocation start)
-      throws BadJsonFileException {
-    String name = value(values, "name");
-    String language = value(values, "language");
-    ScriptLanguage script = language(language);
-    if (script == null) {
-      throw JsonFileReader.expected(
-          start, Text.of(FactsMsg.EXPECTED_ONE_OF, "language", List.of("lua", "python")));
-    }
+  private static PolicyVersion version(Fields fields) throws BadScenarioException {
     try {
       PolicySource source =
-          new PolicySource(name, script.language(), value(values, "text"), value(values, "sha256"));
+          new PolicySource(
+              fields.text("name"),
+              fields.constant("language", ScriptLanguage.class).language(),
+              fields.text("text"),
+              fields.text("sha256"));
       return new PolicyVersion(
-          Draft.of(source), Instant.parse(value(values, "at")), value(values, "by"));
+          Draft.of(source), Instant.parse(fields.text("at")), fields.text("by"));
     } catch (IllegalArgumentException | DateTimeException e) {
-      BadJsonFileException bad =
-          JsonFileReader.expected(
-              start, Text.of(PolicyMsg.EXPECTED_VERSION, String.valueOf(e.getMessage())));
+      BadScenarioException bad =
+          fields.problem(fields.place(), FileError.BAD_VERSION.of(Phrase.of(e)));
       bad.initCause(e);
       throw bad;
     }
-  }
-
-  private static String value(Map<String, String> values, String field) {
-    return Objects.requireNonNull(values.get(field), field);
-  }
-
-  private static @Nullable ScriptLanguage language(String word) {
-    return switch (word) {
-      case "lua" -> ScriptLanguage.LUA;
-      case "python" -> ScriptLanguage.PYTHON;
-      default -> null;
-    };
   }
 }

@@ -1,14 +1,14 @@
 package io.lifeboat.console.application.policy;
 
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.NotTextException;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.RefusedFile;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.cluster.text.TextTooLongException;
-import io.lifeboat.console.application.files.BadJsonFileException;
 import io.lifeboat.console.application.text.FactsMsg;
-import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,15 +54,16 @@ public final class PolicyHistoryStore {
 
   private Loaded load(Path file) {
     try {
-      return new Loaded(PolicyHistoryJson.read(TextFile.read(file, MAX_BYTES)), null);
+      return new Loaded(
+          PolicyHistoryJson.read(file.toString(), TextFile.read(file, MAX_BYTES)), null);
     } catch (NoSuchFileException e) {
       return new Loaded(PolicyHistory.none(), null);
     } catch (TextTooLongException e) {
-      return refused(file, 1, 1, Text.of(PolicyMsg.EXPECTED_SMALLER, MAX_BYTES));
+      return refused(file, 1, 1, e.phrase());
     } catch (NotTextException e) {
-      return refused(file, e.line(), e.column(), Text.of(FactsMsg.EXPECTED_UTF8));
-    } catch (BadJsonFileException e) {
-      return refused(file, e.line(), e.column(), e.expected());
+      return refused(file, e.line(), e.column(), FileError.UTF_8.of());
+    } catch (BadScenarioException e) {
+      return refused(file, e.line(), e.column(), e.phrase());
     } catch (IOException e) {
       log.warn("The versions of policies cannot be read: {}", file, e);
       unread = true;
@@ -70,21 +71,16 @@ public final class PolicyHistoryStore {
     }
   }
 
-  private Loaded refused(Path file, int line, int column, Text expected) {
+  private Loaded refused(Path file, int line, int column, Phrase error) {
     Path aside = keep(file);
-    log.warn(
-        "Versions of policies refused: {}:{}:{}: {}",
-        file,
-        line,
-        column,
-        Messages.of(Language.ENGLISH).format(expected));
+    log.warn("Versions of policies refused: {}:{}:{}: {}", file, line, column, error);
     return failed(
         Text.of(
             FactsMsg.SETTINGS_REFUSED_WHY,
             file.toString(),
             line,
             column,
-            expected,
+            Phrases.toText(error),
             aside.toString()));
   }
 

@@ -1,8 +1,8 @@
 package io.lifeboat.console.application.recording;
 
-import io.lifeboat.cluster.history.StrictJson;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.JsonErrors;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.cluster.text.RefusedFile;
@@ -42,7 +42,7 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
   private static final int MOST_BYTES = 16 * 1024 * 1024;
 
   private static final JsonMapper MAPPER =
-      StrictJson.builder(MOST_BYTES).enable(SerializationFeature.INDENT_OUTPUT).build();
+      JsonMappers.strict(MOST_BYTES).enable(SerializationFeature.INDENT_OUTPUT).build();
 
   public SideNotes {
     notes = notes.stream().sorted(Comparator.comparingLong(SideNote::atMicros)).toList();

@@ -1,10 +1,12 @@
 package io.lifeboat.console.application.settings;
 
-import io.lifeboat.console.application.files.BadJsonFileException;
-import io.lifeboat.console.application.files.JsonFileReader;
-import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.scenario.Fields;
+import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import tools.jackson.core.TokenStreamLocation;
 
 /** Reads and writes the settings as JSON. Missing settings have their default values. */
 final class PreferencesJson {
@@ -30,11 +31,7 @@ final class PreferencesJson {
           "tourSeen");
   private static final List<String> WINDOW = List.of("x", "y", "width", "height", "maximized");
 
-  private final JsonFileReader in;
-
-  private PreferencesJson(JsonFileReader in) {
-    this.in = in;
-  }
+  private PreferencesJson() {}
 
   static String write(Preferences p) {
     Map<String, Object> json = new LinkedHashMap<>();
@@ -55,94 +52,72 @@ final class PreferencesJson {
     json.put("dividers", new TreeMap<>(p.dividers()));
     json.put("decks", new TreeMap<>(p.decks()));
     json.put("tourSeen", p.tourSeen());
-    return JsonFileReader.write(json);
+    return JsonMappers.INDENTED.writeValueAsString(json) + "\n";
   }
 
-  static Preferences read(String json, Preferences standard) throws BadJsonFileException {
-    return JsonFileReader.read(json, in -> new PreferencesJson(in).document(standard));
+  static Preferences read(String file, String json, Preferences standard)
+      throws BadScenarioException {
+    Fields fields =
+        new Fields(file, Located.parse(file, json), FileError.THE_SETTINGS.of(), SETTINGS);
+    return new Preferences(
+        fields.has("language") ? language(fields) : standard.language(),
+        fields.has("theme") ? fields.constant("theme", ThemeChoice.class) : standard.theme(),
+        fields.has("textScale")
+            ? fields.number("textScale", Preferences.LEAST_TEXT_SCALE, Preferences.MOST_TEXT_SCALE)
+            : standard.textScale(),
+        fields.yesOrNo("reduceMotion", standard.reduceMotion()),
+        fields.has("window")
+            ? window(fields.object("window", named("window"), WINDOW))
+            : standard.window(),
+        fields.has("dividers") ? dividers(open(file, fields, "dividers")) : standard.dividers(),
+        fields.has("decks") ? decks(open(file, fields, "decks")) : standard.decks(),
+        fields.yesOrNo("tourSeen", standard.tourSeen()));
   }
 
-  private Preferences document(Preferences standard) throws BadJsonFileException {
-    Preferences[] read = {standard};
-    in.object(SETTINGS, name -> read[0] = with(read[0], name));
-    return read[0];
-  }
-
-  private Preferences with(Preferences read, String name) throws BadJsonFileException {
-    return switch (name) {
-      case "language" -> read.withLanguage(language());
-      case "theme" -> read.withTheme(theme());
-      case "textScale" ->
-          read.withTextScale(
-              in.number(name, Preferences.LEAST_TEXT_SCALE, Preferences.MOST_TEXT_SCALE));
-      case "reduceMotion" -> read.withReduceMotion(in.truth(name));
-      case "window" -> read.withWindow(window());
-      case "dividers" -> dividers(read);
-      case "tourSeen" -> read.withTourSeen(in.truth(name));
-      default -> decks(read);
-    };
-  }
-
-  private Language language() throws BadJsonFileException {
+  private static Language language(Fields fields) throws BadScenarioException {
     List<String> tags = Stream.of(Language.values()).map(Language::tag).toList();
-    return Language.ofTag(in.oneOf("language", tags)).orElseThrow();
-  }
-
-  private ThemeChoice theme() throws BadJsonFileException {
-    List<String> names = Stream.of(ThemeChoice.values()).map(PreferencesJson::name).toList();
-    return ThemeChoice.valueOf(in.oneOf("theme", names).toUpperCase(Locale.ROOT));
+    return Language.ofTag(fields.word("language", tags)).orElseThrow();
   }
 
   private static String name(ThemeChoice theme) {
     return theme.name().toLowerCase(Locale.ROOT);
   }
 
-  private WindowPlace window() throws BadJsonFileException {
-    TokenStreamLocation start = in.place();
-    Map<String, Double> numbers = new TreeMap<>();
-    boolean[] maximized = {false};
-    in.object(
-        WINDOW,
-        name -> {
-          switch (name) {
-            case "maximized" -> maximized[0] = in.truth(name);
-            case "width", "height" -> numbers.put(name, in.number(name, SMALLEST_WINDOW, FAR));
-            default -> numbers.put(name, in.number(name, -FAR, FAR));
-          }
-        });
+  private static WindowPlace window(Fields window) throws BadScenarioException {
     return new WindowPlace(
-        present(numbers, "x", start),
-        present(numbers, "y", start),
-        present(numbers, "width", start),
-        present(numbers, "height", start),
-        maximized[0]);
+        window.number("x", -FAR, FAR),
+        window.number("y", -FAR, FAR),
+        window.number("width", SMALLEST_WINDOW, FAR),
+        window.number("height", SMALLEST_WINDOW, FAR),
+        window.yesOrNo("maximized", false));
   }
 
-  private static double present(
-      Map<String, Double> numbers, String name, TokenStreamLocation object)
-      throws BadJsonFileException {
-    Double value = numbers.get(name);
-    if (value == null) {
-      throw JsonFileReader.expected(object, Text.of(FactsMsg.EXPECTED_SETTING, name));
+  private static Map<String, List<Double>> dividers(Fields panes) throws BadScenarioException {
+    Map<String, List<Double>> dividers = new TreeMap<>();
+    for (String pane : panes.names()) {
+      List<Double> positions = new ArrayList<>();
+      for (Located item :
+          panes.list(pane, FileError.LIST_OF.of(FileError.NUMBERS.of()), 0, Integer.MAX_VALUE)) {
+        positions.add(panes.number(pane, item, 0, 1));
+      }
+      dividers.put(pane, positions);
     }
-    return value;
+    return dividers;
   }
 
-  private Preferences dividers(Preferences read) throws BadJsonFileException {
-    Preferences[] next = {read};
-    in.object(
-        pane -> {
-          List<Double> positions = new ArrayList<>();
-          in.list(
-              Text.of(FactsMsg.EXPECTED_LIST, pane), () -> positions.add(in.number(pane, 0, 1)));
-          next[0] = next[0].withDividers(pane, positions);
-        });
-    return next[0];
+  private static Map<String, String> decks(Fields fields) throws BadScenarioException {
+    Map<String, String> decks = new TreeMap<>();
+    for (String deck : fields.names()) {
+      decks.put(deck, fields.text(deck));
+    }
+    return decks;
   }
 
-  private Preferences decks(Preferences read) throws BadJsonFileException {
-    Preferences[] next = {read};
-    in.object(deck -> next[0] = next[0].withDeck(deck, in.text(deck)));
-    return next[0];
+  private static Fields open(String file, Fields fields, String name) throws BadScenarioException {
+    return Fields.open(file, fields.value(name, FileError.AN_OBJECT.of()), named(name));
+  }
+
+  private static Phrase named(String field) {
+    return Fields.anyOf(List.of(field));
   }
 }

@@ -1,12 +1,13 @@
 package io.lifeboat.console.application.settings;
 
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.NotTextException;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.RefusedFile;
 import io.lifeboat.cluster.text.TextFile;
-import io.lifeboat.console.application.files.BadJsonFileException;
 import io.lifeboat.console.application.text.FactsMsg;
-import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -50,14 +51,14 @@ public final class PreferencesStore {
   public Loaded load(Locale user) {
     Preferences standard = Preferences.standard(user);
     try {
-      return new Loaded(PreferencesJson.read(TextFile.read(file, MOST_BYTES), standard), null);
+      return new Loaded(
+          PreferencesJson.read(file.toString(), TextFile.read(file, MOST_BYTES), standard), null);
     } catch (NoSuchFileException e) {
       return new Loaded(standard, null);
     } catch (NotTextException e) {
-      Text expected = Text.of(FactsMsg.EXPECTED_UTF8);
-      return new Loaded(standard, refused(e.line(), e.column(), expected));
-    } catch (BadJsonFileException e) {
-      return new Loaded(standard, refused(e.line(), e.column(), e.expected()));
+      return new Loaded(standard, refused(e.line(), e.column(), FileError.UTF_8.of()));
+    } catch (BadScenarioException e) {
+      return new Loaded(standard, refused(e.line(), e.column(), e.phrase()));
     } catch (IOException e) {
       log.warn("Settings cannot be read: {}", file, e);
       unread = true;
@@ -65,11 +66,11 @@ public final class PreferencesStore {
     }
   }
 
-  private Problem refused(int line, int column, Text expected) {
+  private Problem refused(int line, int column, Phrase error) {
     Path aside = keep();
-    String inEnglish = Messages.of(Language.ENGLISH).format(expected);
-    log.warn("Settings refused: {}:{}:{}: {}", file, line, column, inEnglish);
-    return problem(Text.of(FactsMsg.SETTINGS_REFUSED_WHY, file, line, column, expected, aside));
+    log.warn("Settings refused: {}:{}:{}: {}", file, line, column, error);
+    return problem(
+        Text.of(FactsMsg.SETTINGS_REFUSED_WHY, file, line, column, Phrases.toText(error), aside));
   }
 
   /** The new path of the refused file, where the next save will not overwrite it. */

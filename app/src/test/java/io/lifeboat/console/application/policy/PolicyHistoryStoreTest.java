@@ -104,13 +104,13 @@ class PolicyHistoryStoreTest {
     store.save(PolicyHistory.none().with(version(1)));
     String whole = Files.readString(file);
     Files.writeString(file, whole.replace("\"by\"", "\"who\""));
-    assertThat(problem()).contains("no setting “who”");
+    assertThat(problem()).contains("unknown field \"who\"");
     Files.writeString(file, whole.replaceAll("\"by\"[^\n]*\n", ""));
-    assertThat(problem()).contains("“by” is missing");
+    assertThat(problem()).contains("missing field \"by\"");
     Files.writeString(file, whole.replace("\"lua\"", "\"perl\""));
-    assertThat(problem()).contains("“language”");
+    assertThat(problem()).contains("for \"language\"");
     Files.writeString(file, whole.replace("2026-11-23T", "23 November "));
-    assertThat(problem()).contains("Expected an activated version");
+    assertThat(problem()).contains("an activated version");
     Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe});
     assertThat(problem()).contains("UTF-8");
   }

@@ -65,17 +65,18 @@ class PreferencesStoreTest {
       delimiter = '|',
       textBlock =
           """
-          {"theme": "pink"}       | line 1, column 11: “theme” must be one of light, dark and system.
-          {"textScale": 9}        | line 1, column 15: “textScale” must be a number from 0.75 to 2.5.
-          {"textScale": "big"}    | line 1, column 15: “textScale” must be a number from 0.75 to 2.5.
-          {"reduceMotion": 1}     | line 1, column 18: “reduceMotion” must be true or false.
-          {"color": "red"}        | line 1, column 2: There is no setting “color”. Valid settings: language, theme, textScale, reduceMotion, window, dividers, decks and tourSeen.
-          {"window": {"x": 1}}    | line 1, column 12: “y” is missing.
-          {"dividers": {"a": 1}}  | line 1, column 20: “a” must be a list of numbers.
-          {"dividers": {"a":[2]}} | line 1, column 20: “a” must be a number from 0 to 1.
-          {"decks": {"a": 1}}     | line 1, column 17: “a” must be a name in quotation marks.
-          []                      | line 1, column 1: Expected an object in braces.
-          {} {}                   | line 1, column 4: Expected the end of the file.
+          {"theme": "pink"}       | line 1, column 11: unknown word "pink" for "theme"; expected one of "light", "dark" or "system".
+          {"textScale": 9}        | line 1, column 15: "textScale" must be a number from 0.75 to 2.5, found 9.
+          {"textScale": "big"}    | line 1, column 15: "textScale" must be a number from 0.75 to 2.5, found "big".
+          {"reduceMotion": 1}     | line 1, column 18: "reduceMotion" must be true or false, found 1.
+          {"color": "red"}        | line 1, column 2: unknown field "color" in the settings; expected one of "language", "theme", "textScale", "reduceMotion", "window", "dividers", "decks" or "tourSeen".
+          {"window": {"x": 1}}    | line 1, column 12: missing field "y"; expected "y": a number from -100000 to 100000.
+          {"dividers": {"a": 1}}  | line 1, column 20: "a" must be a list of numbers, found 1.
+          {"dividers": {"a":[2]}} | line 1, column 20: "a" must be a number from 0 to 1, found 2.
+          {"decks": {"a": 1}}     | line 1, column 17: "a" must be a text, found 1.
+          {"a": 1, "a": 2}        | line 1, column 10: field "a" is given twice.
+          []                      | line 1, column 1: expected the settings as an object, found a list.
+          {} {}                   | line 1, column 4: expected the end of the file after the object.
           """)
   void rejectsInvalidSettingAndReportsPosition(String json, String expected) throws IOException {
     write(json);
@@ -90,8 +91,7 @@ class PreferencesStoreTest {
   @Test
   void reportsPositionOfJsonSyntaxError() throws IOException {
     write("{\n  \"theme\": dark\n}");
-    assertThat(explanation(store.load(Locale.ENGLISH)))
-        .contains("line 2, column", "not valid JSON");
+    assertThat(explanation(store.load(Locale.ENGLISH))).contains("line 2, column", "not JSON");
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.node.Replica;
+import io.lifeboat.cluster.text.JsonMappers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Operator settings, stored as entries of the replicated store. They survive restarts and apply to
@@ -41,13 +40,6 @@ public final class ReplicatedSettings {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedSettings.class);
   private static final long WRITE_LIMIT_MS = 3_000;
   private static final long AGAIN_MS = 500;
-
-  private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .enable(
-              DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-              DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .build();
 
   final SwitchBoard switches = new SwitchBoard();
   final Setting<ChosenLevel> level = new Setting<>();
@@ -117,7 +109,9 @@ public final class ReplicatedSettings {
         return;
       }
       try {
-        setting.learn(Objects.requireNonNull(JSON.readValue(held.value(), type), "no setting"));
+        setting.learn(
+            Objects.requireNonNull(
+                JsonMappers.ONE_LINE.readValue(held.value(), type), "no setting"));
       } catch (JacksonException | NullPointerException e) {
         LOG.warn("What stands under {} is no setting and is left out", key, e);
       }
@@ -138,7 +132,9 @@ public final class ReplicatedSettings {
     for (Entry<?> entry : entries) {
       if (entry.setting.equals(setting)) {
         return sessions
-            .submit(new Operation.Put(entry.key, JSON.writeValueAsString(value)), WRITE_LIMIT_MS)
+            .submit(
+                new Operation.Put(entry.key, JsonMappers.ONE_LINE.writeValueAsString(value)),
+                WRITE_LIMIT_MS)
             .thenApply(
                 result -> {
                   // Another gateway may have written after it. The later setting wins.

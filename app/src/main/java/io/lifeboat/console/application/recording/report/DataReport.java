@@ -2,6 +2,7 @@ package io.lifeboat.console.application.recording.report;
 
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
 import io.lifeboat.console.application.recording.report.RunReport.Deed;
 import io.lifeboat.console.application.recording.report.RunReport.RaisedAlarm;
@@ -16,15 +17,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Writes a report as data, with stable English names and sentences in the requested language. */
 public final class DataReport {
   private static final int VERSION = 1;
   private static final double MICROS_PER_MS = 1_000;
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
   private final ReportWords words;
 
@@ -34,7 +31,7 @@ public final class DataReport {
 
   /** The whole report as a JSON document. */
   public static String json(RunReport report, Messages messages) {
-    return MAPPER.writeValueAsString(new DataReport(messages).tree(report)) + "\n";
+    return JsonMappers.INDENTED.writeValueAsString(new DataReport(messages).tree(report)) + "\n";
   }
 
   /** A table of everything that has a time, with a header. */

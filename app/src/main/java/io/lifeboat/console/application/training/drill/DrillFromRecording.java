@@ -9,6 +9,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,9 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Creates a drill from the faults in a run. Each fault becomes a malfunction with its time and
@@ -38,12 +36,6 @@ public final class DrillFromRecording {
 
   /** The load never writes keys that start so, so a wrong value lasts until it is repaired. */
   private static final String LASTING_KEY = "ledger-";
-
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
-          .enable(SerializationFeature.INDENT_OUTPUT)
-          .build();
 
   private DrillFromRecording() {}
 
@@ -79,7 +71,7 @@ public final class DrillFromRecording {
     }
     return broken.isEmpty() || cluster.isEmpty()
         ? Optional.empty()
-        : Optional.of(MAPPER.writeValueAsString(drill(id, cluster, broken)));
+        : Optional.of(JsonMappers.INDENTED.writeValueAsString(drill(id, cluster, broken)));
   }
 
   // Steps

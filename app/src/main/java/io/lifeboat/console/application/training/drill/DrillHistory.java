@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.RefusedFile;
 import io.lifeboat.cluster.text.TextFile;
@@ -19,8 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * The results of a trainee's drills: a file with one line of JSON for each, oldest first. Lines are
@@ -38,14 +38,10 @@ public final class DrillHistory {
   private static final char UNKNOWN = '\uFFFD';
 
   private static final Logger log = LoggerFactory.getLogger(DrillHistory.class);
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
-          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .build();
+  private static final ObjectReader READER =
+      JsonMappers.ONE_LINE
+          .readerFor(Done.class)
+          .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
 
   private final Path file;
 
@@ -159,7 +155,7 @@ public final class DrillHistory {
     boolean torn = bytes.length > 0 && bytes[bytes.length - 1] != '\n';
     Files.writeString(
         file,
-        (torn ? "\n" : "") + MAPPER.writeValueAsString(one) + "\n",
+        (torn ? "\n" : "") + JsonMappers.ONE_LINE.writeValueAsString(one) + "\n",
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
   }
@@ -223,7 +219,7 @@ public final class DrillHistory {
       return null;
     }
     try {
-      Done done = MAPPER.readValue(line, Done.class);
+      Done done = READER.readValue(line);
       boolean sound =
           done != null
               && done.drill() != null

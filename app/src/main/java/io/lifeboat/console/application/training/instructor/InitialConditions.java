@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.instructor;
 
 import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,9 +18,6 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The folder of checkpoints. Each is a folder with a description and the nodes' files, compressed
@@ -43,13 +41,6 @@ public final class InitialConditions {
   /** The lock belongs to the instance, histories to runs, and private keys are never copied. */
   private static final List<String> LEFT_OUT =
       List.of("lifeboat.lock", "history", "identities", "audit");
-
-  private static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .enable(SerializationFeature.INDENT_OUTPUT)
-          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .build();
 
   private final Path folder;
 
@@ -126,7 +117,7 @@ public final class InitialConditions {
 
   private static InitialCondition read(Path from) throws IOException {
     InitialCondition read =
-        MAPPER.readValue(
+        JsonMappers.INDENTED.readValue(
             TextFile.read(from.resolve(DESCRIPTION), MOST_DESCRIBED), InitialCondition.class);
     if (read.version() != InitialCondition.VERSION) {
       throw new IOException("version " + read.version() + " is not known");
@@ -183,7 +174,7 @@ public final class InitialConditions {
         throw new FullException("with this one they would take more than " + MOST_BYTES);
       }
       InitialCondition whole = with(described, files);
-      Files.writeString(part.resolve(DESCRIPTION), MAPPER.writeValueAsString(whole));
+      Files.writeString(part.resolve(DESCRIPTION), JsonMappers.INDENTED.writeValueAsString(whole));
       Files.move(part, folder.resolve(whole.id()), StandardCopyOption.ATOMIC_MOVE);
       return whole;
     } catch (IOException | RuntimeException e) {

@@ -1,0 +1,119 @@
+package io.lifeboat.cluster.text;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.lang.reflect.RecordComponent;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The configurations of Jackson. All write fields in the order of their declaration. */
+public final class JsonMappers {
+  /** Writes one line. Reading refuses unknown fields, and text after the value. */
+  public static final JsonMapper ONE_LINE = builder(new JsonFactory()).build();
+
+  /** The same, but writes each field on its own line. */
+  public static final JsonMapper INDENTED =
+      builder(new JsonFactory()).enable(SerializationFeature.INDENT_OUTPUT).build();
+
+  private static final int MAX_TEXT_CHARS = 1024 * 1024;
+  private static final int MAX_NAME_CHARS = 128;
+  private static final int MAX_NUMBER_CHARS = 32;
+  private static final int MAX_DEPTH = 16;
+  private static final StreamReadConstraints LIMITS =
+      StreamReadConstraints.builder()
+          .maxStringLength(MAX_TEXT_CHARS)
+          .maxNumberLength(MAX_NUMBER_CHARS)
+          .maxNestingDepth(MAX_DEPTH)
+          .build();
+  private static final JsonFactory LIMITED = factory(LIMITS);
+
+  private JsonMappers() {}
+
+  /**
+   * A builder for a mapper that reads records strictly: unknown, missing, duplicate or mistyped
+   * fields are refused.
+   *
+   * @param mostChars the longest document that is accepted
+   */
+  public static JsonMapper.Builder strict(long mostChars) {
+    return builder(
+            factory(
+                LIMITS
+                    .rebuild()
+                    .maxDocumentLength(mostChars)
+                    .maxNameLength(MAX_NAME_CHARS)
+                    .build()))
+        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+        .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+        .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+        .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+        .annotationIntrospector(new NullMarkedRecords());
+  }
+
+  /** The tokens of a text, with the same limits on values as strict reading. */
+  public static JsonParser parser(String text) {
+    return LIMITED.createParser(ObjectReadContext.empty(), text);
+  }
+
+  private static JsonFactory factory(StreamReadConstraints limits) {
+    return JsonFactory.builder().streamReadConstraints(limits).build();
+  }
+
+  private static JsonMapper.Builder builder(JsonFactory factory) {
+    return JsonMapper.builder(factory)
+        .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+        .enable(
+            DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+            DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+            DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+  }
+
+  /** Record components without {@code @Nullable} must be present and not null. */
+  private static final class NullMarkedRecords extends JacksonAnnotationIntrospector {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public @Nullable Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember member) {
+      RecordComponent component = component(member);
+      return component == null
+          ? super.hasRequiredMarker(config, member)
+          : Boolean.valueOf(!isNullable(component));
+    }
+
+    @Override
+    public JsonSetter.Value findSetterInfo(MapperConfig<?> config, Annotated annotated) {
+      RecordComponent component = component(annotated);
+      return component == null || isNullable(component)
+          ? super.findSetterInfo(config, annotated)
+          : JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL);
+    }
+
+    private static @Nullable RecordComponent component(Annotated annotated) {
+      if (annotated instanceof AnnotatedParameter parameter
+          && parameter.getDeclaringClass().isRecord()) {
+        return parameter.getDeclaringClass().getRecordComponents()[parameter.getIndex()];
+      }
+      return null;
+    }
+
+    private static boolean isNullable(RecordComponent component) {
+      // Released recordings have no explanations; their records derive them from the sentence.
+      return component.getType() == Phrase.class
+          || component.getAnnotatedType().isAnnotationPresent(Nullable.class);
+    }
+  }
+}
