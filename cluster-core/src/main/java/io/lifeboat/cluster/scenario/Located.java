@@ -105,7 +105,7 @@ public sealed interface Located {
         case START_OBJECT -> object(place);
         case START_ARRAY -> list(place);
         case VALUE_STRING -> new Text(place, parser.getString());
-        case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new Num(place, parser.getDecimalValue());
+        case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(place);
         case VALUE_TRUE -> new Bool(place, true);
         case VALUE_FALSE -> new Bool(place, false);
         case VALUE_NULL -> new Null(place);
@@ -114,7 +114,18 @@ public sealed interface Located {
       };
     }
 
-    private Obj object(Place place) throws BadScenarioException {
+    private Num number(Place place) throws BadScenarioException {
+try {
+return new Num(place, parser.getDecimalValue());
+} catch (NumberFormatException e) {
+// The exponent is too large for a decimal.
+BadScenarioException bad = problem(place, FileError.NOT_JSON.of(FileError.NO_NUMBER.of(parser.getString())));
+bad.initCause(e);
+throw bad;
+}
+}
+
+private Obj object(Place place) throws BadScenarioException {
       Map<String, Field> fields = new LinkedHashMap<>();
       while (parser.nextToken() != JsonToken.END_OBJECT) {
         Place namePlace = here();

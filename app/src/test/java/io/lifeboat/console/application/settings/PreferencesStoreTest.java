@@ -68,6 +68,7 @@ class PreferencesStoreTest {
           {"theme": "pink"}       | line 1, column 11: unknown word "pink" for "theme"; expected one of "light", "dark" or "system".
           {"textScale": 9}        | line 1, column 15: "textScale" must be a number from 0.75 to 2.5, found 9.
           {"textScale": "big"}    | line 1, column 15: "textScale" must be a number from 0.75 to 2.5, found "big".
+          {"a": 1e9999999999}     | line 1, column 7: not JSON: 1e9999999999 is not a number in JSON.
           {"reduceMotion": 1}     | line 1, column 18: "reduceMotion" must be true or false, found 1.
           {"color": "red"}        | line 1, column 2: unknown field "color" in the settings; expected one of "language", "theme", "textScale", "reduceMotion", "window", "dividers", "decks" or "tourSeen".
           {"window": {"x": 1}}    | line 1, column 12: missing field "y"; expected "y": a number from -100000 to 100000.

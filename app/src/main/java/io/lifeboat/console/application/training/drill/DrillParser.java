@@ -286,6 +286,6 @@ public final class DrillParser {
   private Rule rule(Fields fields) throws BadScenarioException {
     Fields rule = fields.object("rule", FileError.RULE.of(), List.of("en", "zh", "section"));
     return new Rule(
-        words(rule), rule.text("section", FileError.A_SECTION.of(" \"Raft §5.2\""), MAX_SECTION));
+        words(rule), rule.text("section", FileError.A_SECTION.of("\"Raft §5.2\""), MAX_SECTION));
   }
 }
