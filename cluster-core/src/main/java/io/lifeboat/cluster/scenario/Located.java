@@ -115,17 +115,18 @@ public sealed interface Located {
     }
 
     private Num number(Place place) throws BadScenarioException {
-try {
-return new Num(place, parser.getDecimalValue());
-} catch (NumberFormatException e) {
-// The exponent is too large for a decimal.
-BadScenarioException bad = problem(place, FileError.NOT_JSON.of(FileError.NO_NUMBER.of(parser.getString())));
-bad.initCause(e);
-throw bad;
-}
-}
+      try {
+        return new Num(place, parser.getDecimalValue());
+      } catch (NumberFormatException e) {
+        // The exponent is too large for a decimal.
+        BadScenarioException bad =
+            problem(place, FileError.NOT_JSON.of(FileError.NO_NUMBER.of(parser.getString())));
+        bad.initCause(e);
+        throw bad;
+      }
+    }
 
-private Obj object(Place place) throws BadScenarioException {
+    private Obj object(Place place) throws BadScenarioException {
       Map<String, Field> fields = new LinkedHashMap<>();
       while (parser.nextToken() != JsonToken.END_OBJECT) {
         Place namePlace = here();

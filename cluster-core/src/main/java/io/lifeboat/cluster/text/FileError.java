@@ -143,6 +143,7 @@ public enum FileError implements Template {
   LINE_NOT_UTF_8("the line is not text in UTF-8"),
   OTHER_VERSION("version {0} of the format is not known here, only version {1}"),
   NULL_FACT("null is not a fact"),
+  FILE_CHANGED("the file has changed since it was opened"),
   CANNOT_BE_READ("cannot be read: {0}"),
   INVALID_VALUE("invalid value for \"{0}\""),
   UNKNOWN_KIND("unknown kind \"{0}\""),

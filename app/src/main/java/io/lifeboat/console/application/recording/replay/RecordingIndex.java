@@ -7,6 +7,7 @@ import io.lifeboat.cluster.history.HistoryHeader;
 import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryOrder;
 import io.lifeboat.cluster.history.HistoryTape;
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.console.application.recording.replay.Checkpoints.Checkpoint;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.ReplayMsg;
@@ -228,7 +229,7 @@ public final class RecordingIndex implements AutoCloseable {
     while (lines.size() < wanted) {
       long number = first + lines.size() + 2L;
       if (at >= bytes.length) {
-        throw tape.damaged(number, 1, "the file has changed since it was opened");
+        throw tape.damaged(number, 1, FileError.FILE_CHANGED.of());
       }
       int lineBreak = HistoryTape.indexOfBreak(bytes, at);
       int stop = lineBreak < 0 ? bytes.length : lineBreak;
