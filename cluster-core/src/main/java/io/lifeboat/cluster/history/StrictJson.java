@@ -6,6 +6,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reads JSON into records strictly: unknown, missing, duplicate or mistyped fields are refused. */
+@SuppressWarnings("InlineMeSuggester") // The annotation it asks for is not a dependency.
 public final class StrictJson {
 
   private StrictJson() {}

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  * Reads the fields of one object in a file that people edit. An unexpected value is refused with
  * its location.
  */
+@SuppressWarnings("InlineMeSuggester") // The annotation it asks for is not a dependency.
 public final class Fields {
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,59}");
   private static final Pattern POLICY = Pattern.compile("[\\w-]{1,64}\\.(lua|py)");
