@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  * time. The cluster takes no action on it.
  */
 public sealed interface LogbookCommand extends Command {
+  @Override
+  default AccessRole requiredRole() {
+    return AccessRole.OPERATOR;
+  }
 
   /**
    * A remark.
@@ -49,7 +53,12 @@ public sealed interface LogbookCommand extends Command {
    * @param definition the complete file, so that a recording can be scored without it
    */
   @JsonTypeName("begin-drill")
-  record BeginDrill(String drill, long seed, String definition) implements LogbookCommand {}
+  record BeginDrill(String drill, long seed, String definition) implements LogbookCommand {
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.INSTRUCTOR;
+    }
+  }
 
   /**
    * A malfunction that the drill caused. The trainee's diagnosis is compared with it.
@@ -59,6 +68,11 @@ public sealed interface LogbookCommand extends Command {
    */
   @JsonTypeName("begin-malfunction")
   record BeginMalfunction(String malfunction, List<NodeId> nodes) implements LogbookCommand {
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.INSTRUCTOR;
+    }
+
     public BeginMalfunction {
       nodes = List.copyOf(nodes);
     }
@@ -66,7 +80,12 @@ public sealed interface LogbookCommand extends Command {
 
   /** The trainee was shown the task. */
   @JsonTypeName("give-cue")
-  record GiveCue(String task) implements LogbookCommand {}
+  record GiveCue(String task) implements LogbookCommand {
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.INSTRUCTOR;
+    }
+  }
 
   /**
    * The trainee read a hint.
@@ -96,7 +115,12 @@ public sealed interface LogbookCommand extends Command {
    * @param begins true before the first node stops, false when all run again
    */
   @JsonTypeName("housekeeping")
-  record Housekeeping(boolean begins) implements LogbookCommand {}
+  record Housekeeping(boolean begins) implements LogbookCommand {
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.INSTRUCTOR;
+    }
+  }
 
   /** A drill has ended. */
   @JsonTypeName("end-drill")

@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * is reverted; with any other duration it reverts itself afterwards.
  */
 public sealed interface NemesisCommand extends Command {
+  @Override
+  default AccessRole requiredRole() {
+    return AccessRole.INSTRUCTOR;
+  }
 
   /** A command that adds a fault. It is refused while faults are locked. */
   sealed interface Inject extends NemesisCommand {
@@ -30,7 +34,13 @@ public sealed interface NemesisCommand extends Command {
    * node reverts it.
    */
   @JsonTypeName("kill")
-  record KillNode(NodeId node, long durationMs) implements Inject {}
+  record KillNode(NodeId node, long durationMs) implements Inject {
+    /** An operator must be able to kill a process that hangs. */
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.OPERATOR;
+    }
+  }
 
   /**
    * Injects a fault into a node's environment.
@@ -45,7 +55,13 @@ public sealed interface NemesisCommand extends Command {
   record FreezeNode(NodeId node, long durationMs) implements Inject {}
 
   @JsonTypeName("unfreeze")
-  record UnfreezeNode(NodeId node) implements NemesisCommand {}
+  record UnfreezeNode(NodeId node) implements NemesisCommand {
+    /** An operator must be able to resume a process that hangs. */
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.OPERATOR;
+    }
+  }
 
   /** Cuts every link of a node in both directions, including the client's. */
   @JsonTypeName("isolate")

@@ -6,6 +6,11 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 
 /** Commands for the operation of a healthy cluster. */
 public sealed interface OperatorCommand extends Command {
+  @Override
+  default AccessRole requiredRole() {
+    return AccessRole.OPERATOR;
+  }
+
   /** A backup name that stands for the newest backup in the cluster's folder. */
   String LATEST_BACKUP = "latest";
 
@@ -35,11 +40,21 @@ public sealed interface OperatorCommand extends Command {
 
   /** Reads one key from a node's own replica, over the network. The value may be out of date. */
   @JsonTypeName("local-read")
-  record LocalRead(NodeId node, String key) implements OperatorCommand {}
+  record LocalRead(NodeId node, String key) implements OperatorCommand {
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.VIEWER;
+    }
+  }
 
   /** Reads one key through the gateway, linearizably. */
   @JsonTypeName("client-read")
-  record ClientRead(String key) implements OperatorCommand {}
+  record ClientRead(String key) implements OperatorCommand {
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.VIEWER;
+    }
+  }
 
   /** Stops a node gracefully and starts it again {@code pauseMs} after it has stopped. */
   @JsonTypeName("restart")
@@ -73,7 +88,12 @@ public sealed interface OperatorCommand extends Command {
    * @param count 1 to 200
    */
   @JsonTypeName("inspect-log")
-  record InspectLog(NodeId node, long fromIndex, int count) implements OperatorCommand {}
+  record InspectLog(NodeId node, long fromIndex, int count) implements OperatorCommand {
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.VIEWER;
+    }
+  }
 
   /** Scans the files of a node, whether it runs or not. */
   @JsonTypeName("scrub")
@@ -90,7 +110,12 @@ public sealed interface OperatorCommand extends Command {
    * @param count 1 to 50
    */
   @JsonTypeName("inspect-records")
-  record InspectRecords(NodeId node, long fromIndex, int count) implements OperatorCommand {}
+  record InspectRecords(NodeId node, long fromIndex, int count) implements OperatorCommand {
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.VIEWER;
+    }
+  }
 
   /** Removes a replica, deletes its files, and lets it join again as a learner. */
   @JsonTypeName("rebuild")

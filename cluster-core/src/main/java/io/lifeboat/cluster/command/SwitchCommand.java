@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Commands for the switches: those that protect the cluster, and those that reduce the service. */
 public sealed interface SwitchCommand extends Command {
+  @Override
+  default AccessRole requiredRole() {
+    return AccessRole.OPERATOR;
+  }
 
   @JsonTypeName("switch")
   record SetSwitch(SwitchName name, boolean on) implements SwitchCommand {}

@@ -22,7 +22,8 @@ import java.util.Optional;
 
 /**
  * Checks whether a command is possible in a state. It refuses only what is certainly impossible,
- * because the state may be slightly old and the cluster makes the final decision.
+ * because the state may be slightly old and the cluster makes the final decision. A command without
+ * a check is allowed.
  */
 final class CommandCheck {
   private static final int LONGEST_PAUSE_MS = 600_000;
@@ -110,6 +111,7 @@ final class CommandCheck {
           state.phase() == ConsoleState.Phase.BLANK
               ? refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_NOT_UP)
               : ALLOWED;
+      default -> ALLOWED;
     };
   }
 
@@ -151,6 +153,7 @@ final class CommandCheck {
       case NemesisCommand.ApplyWrongly c ->
           NodeChecks.of(c.node(), state, NodeChecks::running)
               .then(() -> RecoveryChecks.soundLeft(c.node(), c.evenIfLast(), state));
+      default -> ALLOWED;
     };
   }
 
@@ -174,7 +177,7 @@ final class CommandCheck {
           state.faultsBlocked()
               ? ALLOWED
               : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOT_BLOCKED);
-      case NemesisCommand.Inject c -> fault(c, state);
+      default -> ALLOWED;
     };
   }
 

@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.Topology;
+import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.HazardWords;
 import io.lifeboat.console.application.state.narration.LinkWording;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
@@ -31,7 +32,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Describes what a command does, without its effect on the quorum. */
+/**
+ * Describes what a command does, without its effect on the quorum. A command without a description
+ * is shown by its name.
+ */
 final class PreviewWords {
   private PreviewWords() {}
 
@@ -127,6 +131,7 @@ final class PreviewWords {
           OperatorCommand.VerifyBackup _,
           OperatorCommand.RestoreBackup _ ->
           RecoveryPreview.of(command);
+      default -> CommandText.of(command).name();
     };
   }
 
@@ -214,6 +219,7 @@ final class PreviewWords {
       case NemesisCommand.RevertFault c -> revert(c.fault(), state);
       case NemesisCommand.HealAll _ -> Text.of(CommandMsg.PREVIEW_HEAL_ALL, state.faults().size());
       case NemesisCommand.RearmFaults _ -> Text.of(CommandMsg.PREVIEW_REARM);
+      default -> CommandText.of(command).name();
     };
   }
 
