@@ -3,7 +3,6 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.Quorum;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -97,15 +96,16 @@ public final class TargetResolver {
 
   private List<NodeId> byRole(Target.ByRole role, Set<NodeId> gone) {
     List<NodeId> running = without(picture.with(NodeStatus.RUNNING), gone);
-    int size = picture.members().size();
     return switch (role) {
-      case LEADER -> without(Stream.ofNullable(picture.leader()).toList(), gone);
+      case LEADER -> choose(TargetRole.LEADER, running);
       case FOLLOWER ->
-          choose(1, idle(running.stream().filter(node -> !node.equals(picture.leader())).toList()));
-      case RANDOM -> choose(1, idle(running));
-      case MINORITY -> choose(size - Quorum.of(size), running);
-      case MAJORITY -> choose(Quorum.of(size), running);
-      case ALL -> running;
+          choose(
+              TargetRole.ONE,
+              idle(running.stream().filter(node -> !node.equals(picture.leader())).toList()));
+      case RANDOM -> choose(TargetRole.ONE, idle(running));
+      case MINORITY -> choose(TargetRole.MINORITY, running);
+      case MAJORITY -> choose(TargetRole.MAJORITY, running);
+      case ALL -> choose(TargetRole.ALL, running);
       case KILLED -> without(picture.with(NodeStatus.KILLED), gone);
       case STOPPED -> without(picture.with(NodeStatus.STOPPED), gone);
       case ALL_STOPPED -> {
@@ -129,14 +129,9 @@ public final class TargetResolver {
     return idle.isEmpty() ? running : idle;
   }
 
-  /** The requested number of nodes; none when there are too few. */
-  private List<NodeId> choose(int count, List<NodeId> from) {
-    if (from.size() < count) {
-      return NOBODY;
-    }
-    List<NodeId> shuffled = new ArrayList<>(from);
-    Collections.shuffle(shuffled, random);
-    return shuffled.stream().limit(count).sorted().toList();
+  private List<NodeId> choose(TargetRole role, List<NodeId> candidates) {
+    return role.choose(
+        new TargetRole.View(candidates, Set.copyOf(picture.members()), picture.leader()), random);
   }
 
   private static List<NodeId> without(List<NodeId> nodes, Set<NodeId> gone) {

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
-import io.lifeboat.console.application.command.RoleTargets.Role;
+import io.lifeboat.cluster.scenario.TargetRole;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.i18n.NemesisMsg;
 import io.lifeboat.console.ui.nemesis.FaultForm.Direction;
@@ -38,10 +38,10 @@ public enum Preset {
     Set<NodeId> leader = Set.of(leader(state));
     return switch (this) {
       case ISOLATE_LEADER ->
-          FaultForm.of(FaultType.ISOLATE).withTargets(TargetChoice.of(Role.LEADER, 0));
+          FaultForm.of(FaultType.ISOLATE).withTargets(TargetChoice.of(TargetRole.LEADER, 0));
       case LEADER_IN_MINORITY -> halves(state, voters(state).size() - quorum(state));
       case LEADER_IN_MAJORITY -> halves(state, quorum(state));
-      case BRIDGE -> FaultForm.of(FaultType.BRIDGE).withTargets(TargetChoice.of(Role.ONE, 0));
+      case BRIDGE -> FaultForm.of(FaultType.BRIDGE).withTargets(TargetChoice.of(TargetRole.ONE, 0));
       case MAJORITIES_RING -> FaultForm.of(FaultType.MAJORITIES_RING);
       case LEADER_DEAF ->
           FaultForm.of(FaultType.CUT).withSides(leader, Set.of()).withDirection(Direction.BACK);

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.scenario.TargetRole;
 import io.lifeboat.console.application.command.RoleTargets;
 import io.lifeboat.console.application.command.RoleTargets.Targets;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param role null when the nodes are named
  * @param seed chooses among the nodes that match the role
  */
-public record TargetChoice(RoleTargets.@Nullable Role role, Set<NodeId> named, long seed) {
+public record TargetChoice(@Nullable TargetRole role, Set<NodeId> named, long seed) {
   public static final TargetChoice NOBODY = named(Set.of());
 
   public TargetChoice {
@@ -31,7 +32,7 @@ public record TargetChoice(RoleTargets.@Nullable Role role, Set<NodeId> named, l
     return new TargetChoice(null, new TreeSet<>(nodes), 0);
   }
 
-  public static TargetChoice of(RoleTargets.Role role, long seed) {
+  public static TargetChoice of(TargetRole role, long seed) {
     return new TargetChoice(role, Set.of(), seed);
   }
 

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.scenario.TargetRole;
 import io.lifeboat.console.application.command.RoleTargets;
-import io.lifeboat.console.application.command.RoleTargets.Role;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Endpoints;
@@ -18,11 +18,17 @@ import java.util.TreeSet;
 
 /** Selects targets by name or role. The buttons show the nodes that currently match. */
 final class TargetPart extends FormPart {
-  private static final List<Role> ROLES =
-      List.of(Role.LEADER, Role.ONE, Role.FOLLOWERS, Role.MINORITY, Role.MAJORITY, Role.ALL);
-  private static final Set<Role> SINGLE = Set.of(Role.LEADER, Role.ONE);
+  private static final List<TargetRole> ROLES =
+      List.of(
+          TargetRole.LEADER,
+          TargetRole.ONE,
+          TargetRole.FOLLOWERS,
+          TargetRole.MINORITY,
+          TargetRole.MAJORITY,
+          TargetRole.ALL);
+  private static final Set<TargetRole> SINGLE = Set.of(TargetRole.LEADER, TargetRole.ONE);
 
-  private final Choice<Optional<Role>> role;
+  private final Choice<Optional<TargetRole>> role;
   private final EndpointToggles nodes;
   private FaultForm form = FaultForm.of(FaultType.KILL);
   private Set<NodeId> chosen = Set.of();
@@ -36,7 +42,7 @@ final class TargetPart extends FormPart {
     getChildren().addAll(row(NemesisMsg.FIELD_TARGETS, role), nodes);
   }
 
-  private static Text name(Optional<Role> role) {
+  private static Text name(Optional<TargetRole> role) {
     return role.map(RoleTargets::name).orElseGet(() -> Text.of(NemesisMsg.ROLE_NAMED));
   }
 
@@ -52,9 +58,9 @@ final class TargetPart extends FormPart {
     if (isSingle() && chosen.size() > 1) {
       chosen = Set.of(chosen.iterator().next());
     }
-    List<Optional<Role>> offered = new ArrayList<>();
+    List<Optional<TargetRole>> offered = new ArrayList<>();
     offered.add(Optional.empty());
-    for (Role each : ROLES) {
+    for (TargetRole each : ROLES) {
       if (!isSingle() || SINGLE.contains(each)) {
         offered.add(Optional.of(each));
       }
@@ -67,7 +73,7 @@ final class TargetPart extends FormPart {
     return form.type().aim() == Aim.NODE;
   }
 
-  private void byRole(Optional<Role> wanted) {
+  private void byRole(Optional<TargetRole> wanted) {
     editor.change(
         f ->
             f.withTargets(

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.console.application.command.RoleTargets.Role;
+import io.lifeboat.cluster.scenario.TargetRole;
 import io.lifeboat.console.application.command.RoleTargets.Targets;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
@@ -42,12 +43,12 @@ class RoleTargetsTest {
           1 | 1 | ALL       | No node matches.
           2 | 2 | MAJORITY  | 2 voters are needed, but only 1 match.
           """)
-  void resolvesNodesOrExplainsEmptyResult(int size, int killed, Role role, String expected) {
+  void resolvesNodesOrExplainsEmptyResult(int size, int killed, TargetRole role, String expected) {
     Facts facts = Facts.healthy(size);
     if (killed > 0) {
       facts.killed(killed);
     }
-    Targets targets = RoleTargets.resolve(role, facts.state(), 1);
+    Targets targets = RoleTargets.resolve(role, facts.state(), NodeView::takesPart, 1);
     Text reason = targets.reason();
     String told =
         reason == null
@@ -62,8 +63,9 @@ class RoleTargetsTest {
   void sizesMinorityAndMajorityByVoterCount(int size, int minority, int majority) {
     ConsoleState state = Facts.healthy(size).state();
     for (long seed = 0; seed < 20; seed++) {
-      assertThat(RoleTargets.resolve(Role.MINORITY, state, seed).nodes()).hasSize(minority);
-      assertThat(RoleTargets.resolve(Role.MAJORITY, state, seed).nodes())
+      assertThat(RoleTargets.resolve(TargetRole.MINORITY, state, NodeView::takesPart, seed).nodes())
+          .hasSize(minority);
+      assertThat(RoleTargets.resolve(TargetRole.MAJORITY, state, NodeView::takesPart, seed).nodes())
           .hasSize(majority)
           .isSorted()
           .doesNotHaveDuplicates();
@@ -75,8 +77,9 @@ class RoleTargetsTest {
     ConsoleState state = Facts.healthy(5).state();
     Set<List<NodeId>> seen = new HashSet<>();
     for (long seed = 0; seed < 50; seed++) {
-      Targets one = RoleTargets.resolve(Role.ONE, state, seed);
-      assertThat(RoleTargets.resolve(Role.ONE, state, seed)).isEqualTo(one);
+      Targets one = RoleTargets.resolve(TargetRole.ONE, state, NodeView::takesPart, seed);
+      assertThat(RoleTargets.resolve(TargetRole.ONE, state, NodeView::takesPart, seed))
+          .isEqualTo(one);
       seen.add(one.nodes());
     }
     assertThat(seen).as("every node is chosen by some seed").hasSize(5);
@@ -86,19 +89,20 @@ class RoleTargetsTest {
   void selectsStartTargetsAmongKilledNodes() {
     ConsoleState state = Facts.healthy(5).killed(2).killed(4).state();
     Targets targets =
-        RoleTargets.resolve(Role.ALL, state, node -> node.status() == NodeStatus.KILLED, 1);
+        RoleTargets.resolve(TargetRole.ALL, state, node -> node.status() == NodeStatus.KILLED, 1);
     assertThat(targets.nodes()).containsExactly(NodeId.of(2), NodeId.of(4));
   }
 
   @Test
   void ignoresFrozenLeader() {
     ConsoleState state = Facts.healthy(3).add(new Fact.NodeFrozen(N1)).state();
-    assertThat(RoleTargets.resolve(Role.LEADER, state, 1).isEmpty()).isTrue();
+    assertThat(RoleTargets.resolve(TargetRole.LEADER, state, NodeView::takesPart, 1).isEmpty())
+        .isTrue();
   }
 
   @ParameterizedTest
-  @EnumSource(Role.class)
-  void everyRoleHasLocalizedName(Role role) {
+  @EnumSource(TargetRole.class)
+  void everyRoleHasLocalizedName(TargetRole role) {
     for (Language language : Language.values()) {
       assertThat(Messages.strict(language).format(RoleTargets.name(role))).isNotBlank();
     }

@@ -19,7 +19,7 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.command.RoleTargets;
+import io.lifeboat.cluster.scenario.TargetRole;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.ui.i18n.NemesisMsg;
@@ -97,10 +97,9 @@ class NemesisViewModelsTest {
   @Test
   void resolvesRoleAmongEligibleNodes() {
     ConsoleState state = Facts.healthy(5).killed(4).state();
-    FaultForm start =
-        FaultForm.of(FaultType.START).withTargets(TargetChoice.of(RoleTargets.Role.ALL, 0));
+    FaultForm start = FaultForm.of(FaultType.START).withTargets(TargetChoice.of(TargetRole.ALL, 0));
     FaultForm kill =
-        FaultForm.of(FaultType.KILL).withTargets(TargetChoice.of(RoleTargets.Role.LEADER, 0));
+        FaultForm.of(FaultType.KILL).withTargets(TargetChoice.of(TargetRole.LEADER, 0));
 
     assertThat(plan(start, state).commands()).containsExactly(new StartNode(NodeId.of(4)));
     assertThat(plan(kill, state).commands()).containsExactly(new KillNode(N1, 5_000));
