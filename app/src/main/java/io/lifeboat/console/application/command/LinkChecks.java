@@ -13,7 +13,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.narration.LinkWording;
+import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.FactsMsg;
 import java.util.HashSet;
@@ -105,7 +105,7 @@ final class LinkChecks {
 
   static Availability catchNext(NemesisCommand.CatchMessage c, ConsoleState state) {
     return c.action() == MessageAction.RELEASE
-        ? refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_ACTION, LinkWording.of(c.action()))
+        ? refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_ACTION, KindNames.verb(c.action()))
         : links(Set.of(new Link(c.from(), c.to())), Set.of(c.kind()), state);
   }
 

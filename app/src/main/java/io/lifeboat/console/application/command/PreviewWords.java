@@ -17,6 +17,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.state.narration.CommandText;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.HazardWords;
 import io.lifeboat.console.application.state.narration.LinkWording;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
@@ -316,6 +317,8 @@ final class PreviewWords {
 
   private static Text revert(FaultView fault) {
     return Text.of(
-        CommandMsg.PREVIEW_REVERT_OF, fault.id(), Wording.of(fault.kind(), fault.targets()));
+        CommandMsg.PREVIEW_REVERT_OF,
+        fault.id(),
+        FaultKindNames.noun(fault.kind(), fault.targets()));
   }
 }

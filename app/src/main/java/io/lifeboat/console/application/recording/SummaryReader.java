@@ -9,7 +9,7 @@ import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.model.FaultPhase;
-import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -140,7 +140,8 @@ final class SummaryReader {
       case Fact.FaultChanged f -> {
         if (f.phase() == FaultPhase.INJECTING) {
           faults++;
-          firstFault = firstFault == null ? Wording.of(f.fault(), f.targets()) : firstFault;
+          firstFault =
+              firstFault == null ? FaultKindNames.noun(f.fault(), f.targets()) : firstFault;
         }
       }
       case Fact.CommandRequested f -> {

@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.text;
 
-
 import io.lifeboat.cluster.model.Algorithm;
 import java.text.MessageFormat;
 import java.time.Duration;
@@ -82,6 +81,9 @@ public final class Messages {
   }
 
   private String format(MessageKey key, List<Object> arguments) {
+    if (key instanceof Capitalised(MessageKey message)) {
+      return Capitalised.words(format(message, arguments));
+    }
     try {
       MessageFormat format = formats.get(key);
       if (format == null) {

@@ -11,4 +11,9 @@ public record Text(MessageKey key, List<Object> arguments) {
   public static Text of(MessageKey key, Object... arguments) {
     return new Text(key, List.of(arguments));
   }
+
+  /** This text with a capital first letter. */
+  public Text capitalised() {
+    return new Text(new Capitalised(key), arguments);
+  }
 }

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.alarm.AlarmState;
+import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.ui.control.SteadyButton;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
@@ -144,7 +145,7 @@ public final class AlarmBanner extends HBox {
     }
     AlarmLine line = model.line();
     mark.show(line.priority(), line.state(), i18n);
-    priority.setText(AlarmWords.capital(i18n.text(line.priority().label())));
+    priority.setText(Capitalised.words(i18n.text(line.priority().label())));
     title.setText(i18n.text(line.title()));
     whole.setText(title.getText());
     since.setText(i18n.text(model.since()));

@@ -5,6 +5,7 @@ import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
+import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -109,9 +110,9 @@ final class AlarmCell extends ListCell<AlarmRow> {
   private void show(
       AlarmPriority urgency, AlarmState in, long atMicros, Text stateWords, Text what) {
     mark.show(urgency, in, i18n);
-    priority.setText(AlarmWords.capital(i18n.text(urgency.label())));
+    priority.setText(Capitalised.words(i18n.text(urgency.label())));
     when.setText(time.apply(atMicros));
-    state.setText(AlarmWords.capital(i18n.text(stateWords)));
+    state.setText(Capitalised.words(i18n.text(stateWords)));
     title.setText(i18n.text(what));
     setAccessibleText(
         String.join(", ", priority.getText(), when.getText(), state.getText(), title.getText()));

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.state.alarm.ShelfTime;
+import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -150,7 +151,7 @@ final class AlarmDetail extends VBox {
   private String stateWords(AlarmKey key, @Nullable AlarmLine line) {
     List<String> words = new ArrayList<>();
     words.add(
-        AlarmWords.capital(
+        Capitalised.words(
             i18n.text(
                 AlarmBoardMsg.PRIORITY_OF_IT,
                 (line == null ? key.kind().priority() : line.priority()).label())));

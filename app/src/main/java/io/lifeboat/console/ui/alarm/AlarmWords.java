@@ -7,7 +7,6 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Texts shared by the alarm banner and the alarm list. */
@@ -45,13 +44,6 @@ final class AlarmWords {
       return i18n.text(AlarmBoardMsg.CHATTERING, line.raises());
     }
     return line.raises() > 1 ? i18n.text(AlarmBoardMsg.RAISED_TIMES, line.raises()) : "";
-  }
-
-  /** Capitalises a name for the start of a line. */
-  static String capital(String words) {
-    return words.isEmpty()
-        ? words
-        : words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
   }
 
   static AlarmBoardMsg shelve(ShelfTime time) {

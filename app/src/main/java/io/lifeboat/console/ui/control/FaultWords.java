@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.control;
 
 import io.lifeboat.cluster.model.FaultPhase;
-import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -31,7 +31,7 @@ public final class FaultWords {
         Text.of(
             TimelineMsg.MOMENT_FAULT,
             fault.id(),
-            Wording.of(fault.kind(), fault.targets()),
+            FaultKindNames.noun(fault.kind(), fault.targets()),
             phase(phaseAt(fault, micros)));
     Long to = fault.toMicros();
     return to == null

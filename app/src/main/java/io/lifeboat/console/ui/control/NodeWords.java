@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.DigestMatch;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -36,15 +37,7 @@ public final class NodeWords {
 
   /** The role alone. */
   public static Text role(Role role) {
-    return Text.of(
-        switch (role) {
-          case LEADER -> UiMsg.ROLE_LEADER;
-          case CANDIDATE -> UiMsg.ROLE_CANDIDATE;
-          case FOLLOWER -> UiMsg.ROLE_FOLLOWER;
-          case PROMOTABLE -> UiMsg.ROLE_PROMOTABLE;
-          case PASSIVE -> UiMsg.ROLE_PASSIVE;
-          case INACTIVE -> UiMsg.ROLE_INACTIVE;
-        });
+    return Wording.of(role).capitalised();
   }
 
   public static Text status(NodeStatus status) {

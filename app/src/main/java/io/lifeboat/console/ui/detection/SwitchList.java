@@ -5,9 +5,9 @@ import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.narration.SwitchWords;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Switch;
-import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
 import java.util.List;
@@ -51,17 +51,6 @@ final class SwitchList {
     }
   }
 
-  private static DetectionPanelMsg title(SwitchName name) {
-    return switch (name) {
-      case SCAN_BEFORE_START -> DetectionPanelMsg.SWITCH_SCAN;
-      case SCRUBBING -> DetectionPanelMsg.SWITCH_SCRUBBING;
-      case AUTO_REPAIR -> DetectionPanelMsg.SWITCH_AUTO_REPAIR;
-      case SCHEDULED_BACKUP -> DetectionPanelMsg.SWITCH_BACKUP;
-      case VOTE_GUARD, CONFIGURATION_GUARD, CANDIDATE_GUARD, RECORD_GUARD ->
-          throw new IllegalArgumentException(name + " is elsewhere");
-    };
-  }
-
   private final class Item extends VBox {
     private final SwitchName name;
     private final Switch toggle = new Switch();
@@ -72,7 +61,7 @@ final class SwitchList {
       String id = name.name().toLowerCase(Locale.ROOT).replace('_', '-');
       getStyleClass().add("detection-switch");
       toggle.setId("switch-" + id);
-      toggle.textProperty().bind(i18n.bind(title(name)));
+      toggle.textProperty().bind(i18n.bind(Wording.of(name).capitalised().key()));
       toggle
           .selectedProperty()
           .addListener(

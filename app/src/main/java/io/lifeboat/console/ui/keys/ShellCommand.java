@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.keys;
 
+import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ShortcutKey;
@@ -21,7 +22,7 @@ public enum ShellCommand {
   GLOSSARY(UiMsg.CMD_GLOSSARY, "F1", "F1"),
   TOUR(UiMsg.CMD_TOUR, "", null),
   PALETTE(UiMsg.CMD_PALETTE, "Ctrl+K", "Shortcut+K"),
-  HEAL_ALL(CommandMsg.ACTION_HEAL_ALL, "Ctrl+Shift+H", "Shortcut+Shift+H"),
+  HEAL_ALL(new Capitalised(CommandMsg.DO_HEAL_ALL), "Ctrl+Shift+H", "Shortcut+Shift+H"),
   PRESENTATION(UiMsg.CMD_PRESENTATION, "Ctrl+P", "Shortcut+P"),
   LASER(UiMsg.CMD_LASER, "L", null),
   AUDIENCE(UiMsg.CMD_AUDIENCE, "V", null),

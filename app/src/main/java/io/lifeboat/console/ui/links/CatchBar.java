@@ -5,16 +5,16 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.narration.KindNames;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.nemesis.Choice;
-import io.lifeboat.console.ui.nemesis.KindNames;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +53,7 @@ final class CatchBar extends FlowPane {
             "catch-kind",
             NemesisMsg.FIELD_KIND,
             i18n,
-            k -> Text.of(KindNames.of(k)),
+            k -> Text.of(KindNames.of(k).label()),
             k -> {
               wanted = k;
               show();
@@ -129,7 +129,7 @@ final class CatchBar extends FlowPane {
       ActionButton button = buttons.get(action);
       ActionItem item = actions.item("catch", command(action));
       if (button != null) {
-        button.show(i18n.text(KindNames.of(action)), i18n.text(item.line()), item.isPossible());
+        button.show(i18n.text(KindNames.button(action)), i18n.text(item.line()), item.isPossible());
       }
     }
   }

@@ -2,13 +2,13 @@ package io.lifeboat.console.ui.links;
 
 import io.lifeboat.cluster.command.NemesisCommand.ActOnMessage;
 import io.lifeboat.cluster.model.MessageAction;
+import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.state.narration.LinkWording;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Lengths;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import io.lifeboat.console.ui.links.LinksViewModel.Flight;
-import io.lifeboat.console.ui.nemesis.KindNames;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -80,7 +80,7 @@ final class FlightList extends ListView<FlightList.Row> {
     ContextMenu menu = new ContextMenu();
     for (MessageAction action : ACTIONS) {
       MenuItem item = new MenuItem();
-      item.textProperty().bind(i18n.bind(KindNames.of(action)));
+      item.textProperty().bind(i18n.bind(KindNames.button(action)));
       item.setOnAction(e -> actOnSelected(action));
       menu.getItems().add(item);
     }
@@ -195,7 +195,7 @@ final class FlightList extends ListView<FlightList.Row> {
       shown.flight.addListener(follow);
       buttons.forEach(
           (action, button) -> {
-            button.setText(i18n.text(KindNames.of(action)));
+            button.setText(i18n.text(KindNames.button(action)));
             button.setId("message-" + shown.id + "-" + action.name().toLowerCase(Locale.ROOT));
           });
       fill(shown.flight.get());

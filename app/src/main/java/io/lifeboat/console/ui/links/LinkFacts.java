@@ -6,12 +6,12 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LinkView;
+import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.state.narration.LinkWording;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
-import io.lifeboat.console.ui.nemesis.KindNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class LinkFacts {
                 kind ->
                     Text.of(
                         NemesisMsg.COUNT_OF_KIND,
-                        Text.of(KindNames.of(kind)),
+                        Text.of(KindNames.of(kind).label()),
                         link.total().of(kind)))
             .toList();
     return kinds.isEmpty() ? Text.of(NemesisMsg.COUNT_NONE) : Text.of(NemesisMsg.COUNTS, kinds);

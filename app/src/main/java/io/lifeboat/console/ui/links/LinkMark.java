@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.links;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.console.application.state.LinkView;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
+import io.lifeboat.console.application.text.NemesisMsg;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Locale;

@@ -2,8 +2,8 @@ package io.lifeboat.console.ui.links;
 
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.links.LinksViewModel.Cell;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.lifeboat.console.ui.links;
 
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.LiveScroll;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import io.lifeboat.console.ui.nemesis.FaultForm;
 import java.util.Set;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.nemesis;
 
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.nemesis;
 
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.LinkedHashMap;
 import java.util.List;

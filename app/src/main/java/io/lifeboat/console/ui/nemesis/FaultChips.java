@@ -7,14 +7,14 @@ import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.InjectedDamage;
-import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -77,7 +77,7 @@ public final class FaultChips extends Region {
         all.add(
             new Entry(
                 fault.id(),
-                Wording.of(fault.kind(), fault.targets()),
+                FaultKindNames.noun(fault.kind(), fault.targets()),
                 ends == null ? null : (Long) LedgerViewModel.secondsLeft(ends, state.nowMicros()),
                 new RevertFault(fault.id())));
       }

@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.nemesis;
 
-import io.lifeboat.console.ui.i18n.NemesisMsg;
+import io.lifeboat.console.application.text.NemesisMsg;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -20,15 +20,15 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.state.narration.LinkWording;
 import io.lifeboat.console.application.state.narration.RecoveryWords;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
-import io.lifeboat.console.ui.i18n.UiMsg;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -41,7 +41,9 @@ public final class FaultNames {
    * and targets.
    */
   public static Text of(FaultView fault, ConsoleState state) {
-    return cause(fault, state).flatMap(FaultNames::of).orElseGet(() -> ofKind(fault));
+    return cause(fault, state)
+        .flatMap(FaultNames::of)
+        .orElseGet(() -> FaultKindNames.label(fault.kind(), fault.targets()));
   }
 
   /** The command that caused the fault, if it is still in the command log. */
@@ -67,7 +69,7 @@ public final class FaultNames {
                   Wording.of(c.kind()),
                   Wording.of(c.from()),
                   Wording.of(c.to()),
-                  LinkWording.of(c.action()));
+                  KindNames.verb(c.action()));
           case SplitVote _ -> Text.of(NemesisMsg.LEDGER_SPLIT_VOTE);
           case FlapLeader c -> Text.of(NemesisMsg.LEDGER_FLAP, Duration.ofMillis(c.periodMs()));
           case LoadBurst c -> Text.of(NemesisMsg.LEDGER_BURST, c.operationsPerSecond());
@@ -91,29 +93,5 @@ public final class FaultNames {
             LinkWording.of(links),
             LinkWording.messages(kinds),
             effect);
-  }
-
-  private static Text ofKind(FaultView fault) {
-    List<Object> targets = Wording.of(fault.targets());
-    return switch (fault.kind()) {
-      case KILL -> Text.of(UiMsg.FAULT_KILL, targets);
-      case FREEZE -> Text.of(UiMsg.FAULT_FREEZE, targets);
-      case ISOLATE -> Text.of(UiMsg.FAULT_ISOLATE, targets);
-      case PARTITION -> Text.of(UiMsg.FAULT_PARTITION, targets);
-      case BRIDGE -> Text.of(NemesisMsg.LEDGER_BRIDGE, targets);
-      case MAJORITIES_RING -> Text.of(NemesisMsg.LEDGER_RING);
-      case LINKS -> Text.of(NemesisMsg.LEDGER_LINKS, targets);
-      case HOLD -> Text.of(NemesisMsg.LEDGER_HOLD_OF, targets);
-      case MESSAGE -> Text.of(NemesisMsg.LEDGER_MESSAGE);
-      case STEP_DOWN -> Text.of(NemesisMsg.LEDGER_STEP_DOWN, targets);
-      case FORCE_ELECTION -> Text.of(NemesisMsg.LEDGER_FORCE_ELECTION, targets);
-      case SPLIT_VOTE -> Text.of(NemesisMsg.LEDGER_SPLIT_VOTE);
-      case FLAP_LEADER -> Text.of(NemesisMsg.TYPE_FLAP);
-      case LOAD_BURST -> Text.of(NemesisMsg.TYPE_BURST);
-      case SLOW_CLIENT -> Text.of(NemesisMsg.TYPE_SLOW_CLIENT);
-      case HOT_KEY -> Text.of(NemesisMsg.TYPE_HOT_KEY);
-      case FILES, STATE, WRONG_APPLY, MEMORY, DISK, CLOCK, CERTIFICATE, KEY, STRANGER ->
-          Wording.of(fault.kind(), fault.targets());
-    };
   }
 }

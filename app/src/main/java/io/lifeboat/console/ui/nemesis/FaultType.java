@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.nemesis;
 
-import io.lifeboat.console.ui.i18n.NemesisMsg;
+import io.lifeboat.console.application.text.NemesisMsg;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import java.util.function.UnaryOperator;
 import javafx.geometry.Pos;
 import javafx.scene.Node;

@@ -2,8 +2,9 @@ package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.KindNames;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import io.lifeboat.console.ui.nemesis.FaultType.Aim;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -30,7 +31,7 @@ final class KindsPart extends FormPart {
       button.setId("kind-" + kind.name().toLowerCase(Locale.ROOT));
       button.getStyleClass().add("chip");
       button.setMnemonicParsing(false);
-      button.textProperty().bind(i18n.bind(KindNames.of(kind)));
+      button.textProperty().bind(i18n.bind(KindNames.of(kind).label()));
       button.setOnAction(e -> editor.change(f -> f.withKinds(changed(f.kinds(), kind))));
       buttons.put(kind, button);
       pane.getChildren().add(button);

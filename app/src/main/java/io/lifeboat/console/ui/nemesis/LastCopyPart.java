@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import javafx.scene.control.CheckBox;
 
 /** The check box that allows damage to the last majority of intact copies. */

@@ -4,10 +4,11 @@ import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.KindNames;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Endpoints;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import io.lifeboat.console.ui.nemesis.FaultType.Aim;
 import java.util.List;
 import java.util.Set;
@@ -29,14 +30,14 @@ final class MessagePart extends FormPart {
             "message-action",
             NemesisMsg.FIELD_ACTION,
             i18n,
-            a -> Text.of(KindNames.of(a)),
+            a -> Text.of(KindNames.button(a)),
             a -> editor.change(f -> f.withAction(a)));
     kind =
         new Choice<>(
             "message-kind",
             NemesisMsg.FIELD_KIND,
             i18n,
-            k -> Text.of(KindNames.of(k)),
+            k -> Text.of(KindNames.of(k).label()),
             k -> editor.change(f -> f.withKind(k)));
     from =
         new EndpointToggles(

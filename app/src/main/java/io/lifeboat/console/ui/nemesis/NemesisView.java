@@ -2,10 +2,10 @@ package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

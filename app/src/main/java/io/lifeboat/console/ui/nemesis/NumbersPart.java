@@ -2,9 +2,9 @@ package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;

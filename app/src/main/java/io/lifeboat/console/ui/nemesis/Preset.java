@@ -4,7 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.scenario.TargetRole;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.nemesis.FaultForm.Direction;
 import java.util.ArrayList;
 import java.util.List;

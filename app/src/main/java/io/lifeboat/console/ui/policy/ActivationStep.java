@@ -8,6 +8,7 @@ import io.lifeboat.console.application.policy.DraftFault;
 import io.lifeboat.console.application.policy.HealthSample;
 import io.lifeboat.console.application.policy.PolicyComparison;
 import io.lifeboat.console.application.policy.PolicyResults;
+import io.lifeboat.console.application.state.narration.DegradationWords;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -134,10 +135,10 @@ final class ActivationStep extends BorderPane {
       changes.add(
           Text.of(
               PolicyMsg.STEP_CHANGE,
-              PolicyWords.of(request.kind()),
-              PolicyWords.of(request.priority()),
-              PolicyWords.of(before.treatment(request)),
-              PolicyWords.of(comparison.mine().treatment(request))));
+              DegradationWords.heading(request.kind()),
+              DegradationWords.heading(request.priority()),
+              DegradationWords.of(before.treatment(request)),
+              DegradationWords.of(comparison.mine().treatment(request))));
     }
     return changes.isEmpty() ? i18n.text(PolicyMsg.STEP_SAME) : "≠ " + i18n.text(changes(changes));
   }
@@ -155,9 +156,9 @@ final class ActivationStep extends BorderPane {
         words.add(
             Text.of(
                 PolicyMsg.STEP_VERDICT,
-                PolicyWords.of(request.kind()),
-                PolicyWords.of(request.priority()),
-                PolicyWords.of(verdicts.treatment(request))));
+                DegradationWords.heading(request.kind()),
+                DegradationWords.heading(request.priority()),
+                DegradationWords.of(verdicts.treatment(request))));
       }
     }
     return words;

@@ -1,8 +1,5 @@
 package io.lifeboat.console.ui.policy;
 
-import io.lifeboat.cluster.model.RequestKind;
-import io.lifeboat.cluster.model.RequestPriority;
-import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.policy.DraftFault;
 import io.lifeboat.console.application.policy.HealthSample;
 import io.lifeboat.console.application.text.PolicyMsg;
@@ -11,34 +8,6 @@ import io.lifeboat.console.application.text.Text;
 /** Display names of the terms used in policies. */
 final class PolicyWords {
   private PolicyWords() {}
-
-  static PolicyMsg of(RequestKind kind) {
-    return switch (kind) {
-      case WRITE -> PolicyMsg.KIND_WRITE;
-      case LINEARIZABLE_READ -> PolicyMsg.KIND_LINEARIZABLE_READ;
-      case LOCAL_READ -> PolicyMsg.KIND_LOCAL_READ;
-      case SCAN -> PolicyMsg.KIND_SCAN;
-      case ADMIN -> PolicyMsg.KIND_ADMIN;
-    };
-  }
-
-  static PolicyMsg of(RequestPriority priority) {
-    return switch (priority) {
-      case CRITICAL -> PolicyMsg.PRIORITY_CRITICAL;
-      case NORMAL -> PolicyMsg.PRIORITY_NORMAL;
-      case BATCH -> PolicyMsg.PRIORITY_BATCH;
-    };
-  }
-
-  static PolicyMsg of(Treatment treatment) {
-    return switch (treatment) {
-      case FULL -> PolicyMsg.TREATMENT_FULL;
-      case STALE_READ -> PolicyMsg.TREATMENT_STALE_READ;
-      case QUEUED -> PolicyMsg.TREATMENT_QUEUED;
-      case READ_ONLY -> PolicyMsg.TREATMENT_READ_ONLY;
-      case SHED -> PolicyMsg.TREATMENT_SHED;
-    };
-  }
 
   static PolicyMsg of(HealthSample sample) {
     return switch (sample) {

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.policy.PolicyResults;
+import io.lifeboat.console.application.state.narration.DegradationWords;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -42,10 +43,10 @@ final class VerdictGrid extends VBox {
     GridPane grid = new GridPane();
     grid.getStyleClass().add("verdicts-grid");
     for (RequestPriority priority : RequestPriority.values()) {
-      grid.add(head(PolicyWords.of(priority)), priority.ordinal() + 1, 0);
+      grid.add(head(DegradationWords.heading(priority)), priority.ordinal() + 1, 0);
     }
     for (RequestKind kind : RequestKind.values()) {
-      Label head = head(PolicyWords.of(kind));
+      Label head = head(DegradationWords.heading(kind));
       GridPane.setHalignment(head, HPos.LEFT);
       grid.add(head, 0, kind.ordinal() + 1);
       for (RequestPriority priority : RequestPriority.values()) {
@@ -80,15 +81,16 @@ final class VerdictGrid extends VBox {
           Treatment treatment = verdicts.treatments().get(request);
           Treatment beside = other == null ? null : other.treatments().get(request);
           boolean differs = treatment != null && beside != null && treatment != beside;
-          String word = treatment == null ? "–" : i18n.text(PolicyWords.of(treatment));
+          String word = treatment == null ? "–" : i18n.text(DegradationWords.of(treatment));
           cell.setText(differs ? "≠ " + word : word);
           cell.pseudoClassStateChanged(DIFFERS, differs);
           cell.pseudoClassStateChanged(LESS, treatment != null && treatment != Treatment.FULL);
-          PolicyMsg kind = PolicyWords.of(request.kind());
-          PolicyMsg priority = PolicyWords.of(request.priority());
+          PolicyMsg kind = DegradationWords.heading(request.kind());
+          PolicyMsg priority = DegradationWords.heading(request.priority());
           cell.setAccessibleText(
               differs && beside != null
-                  ? i18n.text(PolicyMsg.CELL_DIFFERS, kind, priority, word, PolicyWords.of(beside))
+                  ? i18n.text(
+                      PolicyMsg.CELL_DIFFERS, kind, priority, word, DegradationWords.of(beside))
                   : i18n.text(PolicyMsg.CELL, kind, priority, word));
         });
   }

@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.timeline;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.timeline.ClientService;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.Interval;
@@ -312,7 +312,7 @@ final class BandPainter {
       pen.vertical(x1 - 1, box.y, box.bottom(), notice, 1);
     }
     String mark = fault.phase() == FaultPhase.FAILED ? "! " : verified ? "✓ " : "";
-    String name = i18n.text(Wording.of(fault.kind(), fault.targets()));
+    String name = i18n.text(FaultKindNames.noun(fault.kind(), fault.targets()));
     pen.label(
         x0,
         x1,

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +28,16 @@ class MessagesTest {
     public String bundle() {
       return "no-such-bundle";
     }
+  }
+
+  @Test
+  void capitalisesTextInVocabularyOfAlgorithm() {
+    Text role = Text.of(FactsMsg.ROLE_CANDIDATE).capitalised();
+    Messages english = Messages.strict(Language.ENGLISH);
+
+    assertThat(english.format(role)).isEqualTo("Candidate");
+    assertThat(english.about(Algorithm.PAXOS).format(role)).isEqualTo("Proposer");
+    assertThat(Messages.strict(Language.CHINESE).format(role)).isEqualTo("候选者");
   }
 
   @Test

@@ -22,7 +22,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.TargetRole;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
-import io.lifeboat.console.ui.i18n.NemesisMsg;
+import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.nemesis.LedgerViewModel.Entry;
 import java.util.List;

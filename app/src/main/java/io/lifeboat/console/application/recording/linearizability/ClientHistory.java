@@ -2,7 +2,7 @@ package io.lifeboat.console.application.recording.linearizability;
 
 import io.lifeboat.cluster.checker.linearizability.StartingValue;
 import io.lifeboat.cluster.model.ClientOperation;
-import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.timeline.TimelineView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ public record ClientHistory(
         .map(
             fault ->
                 new FaultBand(
-                    Wording.of(fault.kind(), fault.targets()),
+                    FaultKindNames.noun(fault.kind(), fault.targets()),
                     fault.fromMicros(),
                     fault.toMicros()))
         .toList();

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.console.application.recording.linearizability.ClientHistory.FaultBand;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +69,8 @@ final class RecordedOperations {
     } else if (record.fact() instanceof Fact.FaultChanged fault) {
       if (fault.phase().isActive()) {
         active.putIfAbsent(
-            fault.id(), new Started(Wording.of(fault.fault(), fault.targets()), record.atMicros()));
+            fault.id(),
+            new Started(FaultKindNames.noun(fault.fault(), fault.targets()), record.atMicros()));
       } else {
         Started started = active.remove(fault.id());
         if (started != null) {

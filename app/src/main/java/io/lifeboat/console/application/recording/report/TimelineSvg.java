@@ -2,6 +2,7 @@ package io.lifeboat.console.application.recording.report;
 
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.timeline.ClientService;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
@@ -153,7 +154,8 @@ final class TimelineSvg {
 
   private void fault(FaultSpan fault, int y) {
     Long to = fault.toMicros();
-    String title = fault.id() + " " + words.format(Wording.of(fault.kind(), fault.targets()));
+    String title =
+        fault.id() + " " + words.format(FaultKindNames.noun(fault.kind(), fault.targets()));
     rectangle(fault.fromMicros(), to == null ? end : to, y, BAND, "fault", title);
     text(x(fault.fromMicros()) + 4, y + 12, "faultName", title);
   }

@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.ClusterEvent.Weight;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.SafetyView;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.text.HeadlineMsg;
@@ -63,7 +64,7 @@ final class FailoverSentence {
           case OTHER_FAULT ->
               faults(failover, state)
                   .findFirst()
-                  .map(fault -> Wording.of(fault.kind(), fault.targets()))
+                  .map(fault -> FaultKindNames.noun(fault.kind(), fault.targets()))
                   .map(name -> Text.of(HeadlineMsg.LOST_DURING, lost, name));
           default -> Optional.empty();
         };

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.InjectedDamage;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.text.DetectionMsg;
@@ -86,7 +87,7 @@ public record Headline(
   }
 
   private static Headline injected(FaultSpan fault, ConsoleState state) {
-    Text name = Wording.of(fault.kind(), fault.targets());
+    Text name = FaultKindNames.noun(fault.kind(), fault.targets());
     Long ended = fault.toMicros();
     HeadlineMsg phase =
         ended == null

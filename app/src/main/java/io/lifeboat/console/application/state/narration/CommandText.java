@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
@@ -39,13 +40,16 @@ public record CommandText(Text name, Text request) {
     return new CommandText(Text.of(name, arguments), Text.of(request, arguments));
   }
 
+  /** For a command whose name is its request with a capital letter. */
+  private static CommandText same(MessageKey request, Object... arguments) {
+    return of(new Capitalised(request), request, arguments);
+  }
+
   private static CommandText of(OperatorCommand command) {
     return switch (command) {
-      case OperatorCommand.StartNode c ->
-          of(CommandMsg.ACTION_START, CommandMsg.DO_START, c.node());
-      case OperatorCommand.StopNode c -> of(CommandMsg.ACTION_STOP, CommandMsg.DO_STOP, c.node());
-      case OperatorCommand.RestartNode c ->
-          of(CommandMsg.ACTION_RESTART, CommandMsg.DO_RESTART, c.node());
+      case OperatorCommand.StartNode c -> same(CommandMsg.DO_START, c.node());
+      case OperatorCommand.StopNode c -> same(CommandMsg.DO_STOP, c.node());
+      case OperatorCommand.RestartNode c -> same(CommandMsg.DO_RESTART, c.node());
       case OperatorCommand.RollingRestart _ ->
           of(CommandMsg.ACTION_ROLLING_RESTART, CommandMsg.DO_ROLLING_RESTART);
       case OperatorCommand.TransferLeadership c ->
@@ -59,7 +63,7 @@ public record CommandText(Text name, Text request) {
                   CommandMsg.DO_WORKLOAD_ON,
                   to.operationsPerSecond(),
                   to.writePercent())
-              : of(CommandMsg.ACTION_WORKLOAD_OFF, CommandMsg.DO_WORKLOAD_OFF);
+              : same(CommandMsg.DO_WORKLOAD_OFF);
       case OperatorCommand.ClientWrite c ->
           of(CommandMsg.ACTION_WRITE, CommandMsg.DO_CLIENT_WRITE, c.key());
       case OperatorCommand.ClientRead c ->
@@ -71,7 +75,7 @@ public record CommandText(Text name, Text request) {
       case OperatorCommand.RemoveNode c ->
           of(CommandMsg.ACTION_REMOVE, CommandMsg.DO_REMOVE, c.node());
       case OperatorCommand.ReplaceNode c ->
-          of(CommandMsg.ACTION_REPLACE, CommandMsg.DO_REPLACE, c.node(), Wording.of(c.with()));
+          same(CommandMsg.DO_REPLACE, c.node(), Wording.of(c.with()));
       case OperatorCommand.InspectLog c ->
           of(CommandMsg.ACTION_INSPECT, CommandMsg.DO_INSPECT, c.node(), c.fromIndex(), c.count());
       case OperatorCommand.ScrubNode c ->
@@ -85,8 +89,7 @@ public record CommandText(Text name, Text request) {
               c.node(),
               c.fromIndex(),
               c.count());
-      case OperatorCommand.RebuildNode c ->
-          of(CommandMsg.ACTION_REBUILD, CommandMsg.DO_REBUILD, c.node());
+      case OperatorCommand.RebuildNode c -> same(CommandMsg.DO_REBUILD, c.node());
       case OperatorCommand.RepairRecords c ->
           of(CommandMsg.ACTION_REPAIR_RECORDS, CommandMsg.DO_REPAIR_RECORDS, c.node());
       case OperatorCommand.RenewCertificates _ ->
@@ -101,13 +104,10 @@ public record CommandText(Text name, Text request) {
 
   private static CommandText of(NemesisCommand command) {
     return switch (command) {
-      case NemesisCommand.KillNode c -> of(CommandMsg.ACTION_KILL, CommandMsg.DO_KILL, c.node());
-      case NemesisCommand.FreezeNode c ->
-          of(CommandMsg.ACTION_FREEZE, CommandMsg.DO_FREEZE, c.node());
-      case NemesisCommand.UnfreezeNode c ->
-          of(CommandMsg.ACTION_UNFREEZE, CommandMsg.DO_UNFREEZE, c.node());
-      case NemesisCommand.IsolateNode c ->
-          of(CommandMsg.ACTION_ISOLATE, CommandMsg.DO_ISOLATE, Wording.of(c.node()));
+      case NemesisCommand.KillNode c -> same(CommandMsg.DO_KILL, c.node());
+      case NemesisCommand.FreezeNode c -> same(CommandMsg.DO_FREEZE, c.node());
+      case NemesisCommand.UnfreezeNode c -> same(CommandMsg.DO_UNFREEZE, c.node());
+      case NemesisCommand.IsolateNode c -> same(CommandMsg.DO_ISOLATE, Wording.of(c.node()));
       case NemesisCommand.RejoinNode c ->
           of(CommandMsg.ACTION_REJOIN, CommandMsg.DO_REJOIN, Wording.of(c.node()));
       case NemesisCommand.PartitionNodes c ->
@@ -137,7 +137,7 @@ public record CommandText(Text name, Text request) {
               Text.of(caught(c.action()), Wording.of(c.kind())),
               Text.of(
                   CommandMsg.DO_CATCH,
-                  LinkWording.of(c.action()),
+                  KindNames.verb(c.action()),
                   Wording.of(c.kind()),
                   Wording.of(c.from()),
                   Wording.of(c.to())));
@@ -145,13 +145,13 @@ public record CommandText(Text name, Text request) {
         String message = Long.toString(c.message());
         yield new CommandText(
             Text.of(acted(c.action()), message),
-            Text.of(CommandMsg.DO_ACT, LinkWording.of(c.action()), message));
+            Text.of(CommandMsg.DO_ACT, KindNames.verb(c.action()), message));
       }
       case NemesisCommand.StepDown c ->
           of(CommandMsg.ACTION_STEP_DOWN, CommandMsg.DO_STEP_DOWN, c.node());
       case NemesisCommand.ForceElection c ->
           of(CommandMsg.ACTION_FORCE_ELECTION, CommandMsg.DO_FORCE_ELECTION, c.node());
-      case NemesisCommand.SplitVote _ -> of(CommandMsg.ACTION_SPLIT_VOTE, CommandMsg.DO_SPLIT_VOTE);
+      case NemesisCommand.SplitVote _ -> same(CommandMsg.DO_SPLIT_VOTE);
       case NemesisCommand.FlapLeader c ->
           of(CommandMsg.ACTION_FLAP, CommandMsg.DO_FLAP, Duration.ofMillis(c.periodMs()));
       case NemesisCommand.LoadBurst c ->
@@ -180,10 +180,9 @@ public record CommandText(Text name, Text request) {
               c.seconds());
       case NemesisCommand.ApplyWrongly c ->
           of(CommandMsg.ACTION_APPLY_WRONGLY, CommandMsg.DO_APPLY_WRONGLY, c.node());
-      case NemesisCommand.RevertFault c ->
-          of(CommandMsg.ACTION_REVERT, CommandMsg.DO_REVERT, c.fault());
-      case NemesisCommand.HealAll _ -> of(CommandMsg.ACTION_HEAL_ALL, CommandMsg.DO_HEAL_ALL);
-      case NemesisCommand.RearmFaults _ -> of(CommandMsg.ACTION_REARM, CommandMsg.DO_REARM);
+      case NemesisCommand.RevertFault c -> same(CommandMsg.DO_REVERT, c.fault());
+      case NemesisCommand.HealAll _ -> same(CommandMsg.DO_HEAL_ALL);
+      case NemesisCommand.RearmFaults _ -> same(CommandMsg.DO_REARM);
     };
   }
 
@@ -215,8 +214,8 @@ public record CommandText(Text name, Text request) {
         CommandText text =
             switch (c.position()) {
               case AUTO -> of(CommandMsg.ACTION_AUTO, CommandMsg.DO_AUTO, name);
-              case FORCED_ON -> of(CommandMsg.ACTION_FORCE_ON, CommandMsg.DO_FORCE_ON, name);
-              case FORCED_OFF -> of(CommandMsg.ACTION_FORCE_OFF, CommandMsg.DO_FORCE_OFF, name);
+              case FORCED_ON -> same(CommandMsg.DO_FORCE_ON, name);
+              case FORCED_OFF -> same(CommandMsg.DO_FORCE_OFF, name);
             };
         yield text.located(c.local());
       }
@@ -224,7 +223,7 @@ public record CommandText(Text name, Text request) {
         ServiceLevel level = c.level();
         CommandText text =
             level == null
-                ? of(CommandMsg.ACTION_RELEASE_LEVEL, CommandMsg.DO_RELEASE_LEVEL)
+                ? same(CommandMsg.DO_RELEASE_LEVEL)
                 : of(
                     CommandMsg.ACTION_CHOOSE_LEVEL,
                     CommandMsg.DO_CHOOSE_LEVEL,

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.DegradationView.Change;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
 import io.lifeboat.console.application.text.DegradationMsg;
+import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -250,5 +251,25 @@ public final class DegradationWords {
 
   private static Text group(Text requests, Treatment to) {
     return Text.of(DegradationMsg.TREATED_GROUP, requests, of(to));
+  }
+
+  /** The heading of a row in a policy's table. */
+  public static PolicyMsg heading(RequestKind kind) {
+    return switch (kind) {
+      case WRITE -> PolicyMsg.KIND_WRITE;
+      case LINEARIZABLE_READ -> PolicyMsg.KIND_LINEARIZABLE_READ;
+      case LOCAL_READ -> PolicyMsg.KIND_LOCAL_READ;
+      case SCAN -> PolicyMsg.KIND_SCAN;
+      case ADMIN -> PolicyMsg.KIND_ADMIN;
+    };
+  }
+
+  /** The heading of a column in a policy's table. */
+  public static PolicyMsg heading(RequestPriority priority) {
+    return switch (priority) {
+      case CRITICAL -> PolicyMsg.PRIORITY_CRITICAL;
+      case NORMAL -> PolicyMsg.PRIORITY_NORMAL;
+      case BATCH -> PolicyMsg.PRIORITY_BATCH;
+    };
   }
 }

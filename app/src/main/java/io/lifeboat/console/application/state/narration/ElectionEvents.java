@@ -303,7 +303,9 @@ final class ElectionEvents {
     FaultView fault = depose(context);
     if (fault != null) {
       return Text.of(
-          FactsMsg.STEPPED_DOWN_FAULT, fault.id(), Wording.of(fault.kind(), fault.targets()));
+          FactsMsg.STEPPED_DOWN_FAULT,
+          fault.id(),
+          FaultKindNames.noun(fault.kind(), fault.targets()));
     }
     NodeView ahead = context.aheadOf(f.node(), f.term() + 1);
     if (ahead != null) {

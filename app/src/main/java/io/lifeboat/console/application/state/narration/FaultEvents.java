@@ -195,7 +195,7 @@ final class FaultEvents {
    * details.
    */
   private static Text name(Fact.FaultChanged f, @Nullable Command command) {
-    Text plain = Wording.of(f.fault(), f.targets());
+    Text plain = FaultKindNames.noun(f.fault(), f.targets());
     return switch (f.fault()) {
       case KILL,
           FREEZE,

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 
@@ -15,12 +16,12 @@ public record HazardWords(MessageKey action, MessageKey request, MessageKey prev
               SurroundingsMsg.PREVIEW_LOSE_HOST);
       case EXHAUST_MEMORY ->
           new HazardWords(
-              SurroundingsMsg.ACTION_EXHAUST_MEMORY,
+              new Capitalised(SurroundingsMsg.DO_EXHAUST_MEMORY),
               SurroundingsMsg.DO_EXHAUST_MEMORY,
               SurroundingsMsg.PREVIEW_EXHAUST_MEMORY);
       case FILL_DISK ->
           new HazardWords(
-              SurroundingsMsg.ACTION_FILL_DISK,
+              new Capitalised(SurroundingsMsg.DO_FILL_DISK),
               SurroundingsMsg.DO_FILL_DISK,
               SurroundingsMsg.PREVIEW_FILL_DISK);
       case SKEW_CLOCK ->
@@ -35,7 +36,7 @@ public record HazardWords(MessageKey action, MessageKey request, MessageKey prev
               SurroundingsMsg.PREVIEW_EXPIRE_CERTIFICATE);
       case REPLACE_KEY ->
           new HazardWords(
-              SurroundingsMsg.ACTION_REPLACE_KEY,
+              new Capitalised(SurroundingsMsg.DO_REPLACE_KEY),
               SurroundingsMsg.DO_REPLACE_KEY,
               SurroundingsMsg.PREVIEW_REPLACE_KEY);
       case STRANGER ->

@@ -4,7 +4,6 @@ import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
-import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -99,22 +98,11 @@ public final class LinkWording {
   public static Object messages(Collection<MessageKind> kinds) {
     return kinds.isEmpty() || kinds.size() == MessageKind.values().length
         ? Text.of(FactsMsg.MESSAGES_ALL)
-        : kinds.stream().sorted().distinct().map(LinkWording::messages).toList();
-  }
-
-  private static Text messages(MessageKind kind) {
-    return Text.of(
-        switch (kind) {
-          case POLL -> FactsMsg.MESSAGES_POLL;
-          case VOTE -> FactsMsg.MESSAGES_VOTE;
-          case APPEND -> FactsMsg.MESSAGES_APPEND;
-          case HEARTBEAT -> FactsMsg.MESSAGES_HEARTBEAT;
-          case INSTALL -> FactsMsg.MESSAGES_INSTALL;
-          case CONFIGURE -> FactsMsg.MESSAGES_CONFIGURE;
-          case MEMBERSHIP -> FactsMsg.MESSAGES_MEMBERSHIP;
-          case TRANSFER -> FactsMsg.MESSAGES_TRANSFER;
-          case CLIENT -> FactsMsg.MESSAGES_CLIENT;
-        });
+        : kinds.stream()
+            .sorted()
+            .distinct()
+            .map(kind -> Text.of(KindNames.of(kind).plural()))
+            .toList();
   }
 
   /** The effect on each message: "200 ± 50 ms late and 12.5 % lost". */
@@ -187,16 +175,5 @@ public final class LinkWording {
     FactsMsg key =
         message.answer() ? FactsMsg.MESSAGE_ANSWER_OF_TERM : FactsMsg.MESSAGE_REQUEST_OF_TERM;
     return Text.of(key, kind, from, to, term);
-  }
-
-  /** The action as a verb: "drop". */
-  public static Text of(MessageAction action) {
-    return Text.of(
-        switch (action) {
-          case DROP -> FactsMsg.ACTION_DROP;
-          case HOLD -> FactsMsg.ACTION_HOLD;
-          case RELEASE -> FactsMsg.ACTION_RELEASE;
-          case DUPLICATE -> FactsMsg.ACTION_DUPLICATE;
-        });
   }
 }

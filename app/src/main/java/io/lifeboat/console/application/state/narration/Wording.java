@@ -1,7 +1,6 @@
 package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.command.FailReason;
-import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -9,9 +8,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.text.CommandMsg;
-import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
-import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -91,54 +88,11 @@ public final class Wording {
   }
 
   public static Text of(MessageKind kind) {
-    return Text.of(
-        switch (kind) {
-          case POLL -> FactsMsg.REQUEST_POLL;
-          case VOTE -> FactsMsg.REQUEST_VOTE;
-          case APPEND -> FactsMsg.REQUEST_APPEND;
-          case HEARTBEAT -> FactsMsg.REQUEST_HEARTBEAT;
-          case INSTALL -> FactsMsg.REQUEST_INSTALL;
-          case CONFIGURE -> FactsMsg.REQUEST_CONFIGURE;
-          case MEMBERSHIP -> FactsMsg.REQUEST_MEMBERSHIP;
-          case TRANSFER -> FactsMsg.REQUEST_TRANSFER;
-          case CLIENT -> FactsMsg.REQUEST_CLIENT;
-        });
+    return Text.of(KindNames.of(kind).singular());
   }
 
   public static Text of(SwitchName name) {
     return Text.of(SwitchWords.of(name));
-  }
-
-  public static Text of(FaultKind kind, Collection<NodeId> targets) {
-    MessageKey key =
-        switch (kind) {
-          case KILL -> FactsMsg.FAULT_KILL;
-          case FREEZE -> FactsMsg.FAULT_FREEZE;
-          case ISOLATE -> FactsMsg.FAULT_ISOLATE;
-          case PARTITION -> FactsMsg.FAULT_PARTITION;
-          case BRIDGE -> FactsMsg.FAULT_BRIDGE;
-          case MAJORITIES_RING -> FactsMsg.FAULT_RING;
-          case LINKS -> FactsMsg.FAULT_LINKS;
-          case HOLD -> FactsMsg.FAULT_HOLD;
-          case MESSAGE -> FactsMsg.FAULT_MESSAGE;
-          case STEP_DOWN -> FactsMsg.FAULT_STEP_DOWN;
-          case FORCE_ELECTION -> FactsMsg.FAULT_FORCE_ELECTION;
-          case SPLIT_VOTE -> FactsMsg.FAULT_SPLIT_VOTE;
-          case FLAP_LEADER -> FactsMsg.FAULT_FLAP;
-          case LOAD_BURST -> FactsMsg.FAULT_BURST;
-          case SLOW_CLIENT -> FactsMsg.FAULT_SLOW_CLIENT;
-          case HOT_KEY -> FactsMsg.FAULT_HOT_KEY;
-          case FILES -> DetectionMsg.FAULT_FILES;
-          case STATE -> DetectionMsg.FAULT_STATE;
-          case WRONG_APPLY -> DetectionMsg.FAULT_WRONG_APPLY;
-          case MEMORY -> SurroundingsMsg.FAULT_MEMORY;
-          case DISK -> SurroundingsMsg.FAULT_DISK;
-          case CLOCK -> SurroundingsMsg.FAULT_CLOCK;
-          case CERTIFICATE -> SurroundingsMsg.FAULT_CERTIFICATE;
-          case KEY -> SurroundingsMsg.FAULT_KEY;
-          case STRANGER -> SurroundingsMsg.FAULT_STRANGER;
-        };
-    return Text.of(key, of(targets));
   }
 
   public static Text of(FailReason reason) {

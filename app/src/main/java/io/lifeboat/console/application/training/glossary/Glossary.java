@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.glossary;
 
+import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.util.ArrayList;
@@ -8,7 +9,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -50,8 +50,7 @@ public final class Glossary {
 
   /** The name of a term, with a capital letter. */
   public String name(Term term) {
-    String first = Objects.requireNonNull(names.get(term)).getFirst();
-    return first.substring(0, 1).toUpperCase(Locale.ROOT) + first.substring(1);
+    return Capitalised.words(Objects.requireNonNull(names.get(term)).getFirst());
   }
 
   public String meaning(Term term) {
