@@ -78,7 +78,7 @@ public final class ConsoleApplication {
   private volatile Preferences chosen = Preferences.standard(Locale.getDefault());
 
   // Confined to the JavaFX thread.
-  private @Nullable Open open;
+  private volatile @Nullable Open open;
   private @Nullable DrillDesk drills;
 
   /**
@@ -426,6 +426,10 @@ public final class ConsoleApplication {
   }
 
   private void closeOnSignal() {
+    Open was = open;
+    if (was != null) {
+      was.console().closeComparisons();
+    }
     sessions.closeAll(session);
   }
 
