@@ -1,18 +1,13 @@
 package io.lifeboat.console.ui.occurrence;
 
-import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.training.glossary.Glossary;
 import io.lifeboat.console.application.training.glossary.Term;
-import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.fx.FxThread;
-import io.lifeboat.console.ui.glossary.TermLinks;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.EnumMap;
@@ -32,7 +27,6 @@ import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
 import javafx.geometry.Side;
-import javafx.scene.control.Button;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
@@ -53,7 +47,6 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
 import org.controlsfx.control.MasterDetailPane;
 import org.controlsfx.control.textfield.TextFields;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +75,7 @@ public final class EventLogView extends BorderPane {
   private final Map<Category, CheckMenuItem> categories = new EnumMap<>(Category.class);
   private final Label count = new Label();
   private final MasterDetailPane pane = new MasterDetailPane(Side.RIGHT);
-  private final VBox detail = new VBox();
+  private final EventDetail detail;
   private final IdentityHashMap<ClusterEvent, String> titles = new IdentityHashMap<>();
   private ConsoleState state;
   private @Nullable Long originMicros;
@@ -90,18 +83,16 @@ public final class EventLogView extends BorderPane {
   private final Set<Long> opened = new HashSet<>();
   private List<ClusterEvent> matching = List.of();
   private boolean replacingRows;
-  private Consumer<Term> openTerm = term -> {};
 
   public EventLogView(Display display, I18n i18n) {
     this.display = display;
     this.i18n = i18n;
     this.state = display.shown();
+    this.detail = new EventDetail(i18n, this::closeDetail);
     setId("occurrences");
     getStyleClass().add("occurrences");
     buildList();
     setTop(bar());
-    detail.setId("occurrence-detail");
-    detail.getStyleClass().add("occurrence-detail");
     ScrollPane scroll = new ScrollPane(detail);
     scroll.setFitToWidth(true);
     pane.setMasterNode(list);
@@ -264,7 +255,7 @@ public final class EventLogView extends BorderPane {
 
   /** Sets the handler that looks up a term. */
   public void setOnTerm(Consumer<Term> open) {
-    openTerm = open;
+    detail.setOnTerm(open);
   }
 
   /** Focuses the filter. */
@@ -453,81 +444,9 @@ public final class EventLogView extends BorderPane {
 
   private void showDetail() {
     ClusterEvent open = selectedEvent();
-    detail.getChildren().clear();
     pane.setShowDetailNode(open != null);
     display.momentProperty().set(open == null ? null : (Long) open.atMicros());
-    if (open == null) {
-      return;
-    }
-    Label title = new Label(i18n.text(open.title()));
-    title.getStyleClass().add("detail-title");
-    title.setWrapText(true);
-    title.setMinHeight(USE_PREF_SIZE);
-    HBox.setHgrow(title, Priority.ALWAYS);
-    title.setMaxWidth(Double.MAX_VALUE);
-    Button close = new Button("×");
-    close.setId("detail-close");
-    close.getStyleClass().addAll("flat", "small");
-    close.setAccessibleText(i18n.text(UiMsg.CLOSE));
-    close.setTooltip(new Tooltip(i18n.text(UiMsg.CLOSE)));
-    close.setOnAction(e -> closeDetail());
-    HBox head = new HBox(8, title, close);
-    head.setAlignment(Pos.TOP_LEFT);
-    Label explanation = new Label(i18n.text(open.explanation()));
-    explanation.setId("detail-explanation");
-    explanation.setWrapText(true);
-    explanation.setMinHeight(USE_PREF_SIZE);
-    Label when =
-        new Label(
-            i18n.text(
-                UiMsg.DETAIL_WHEN,
-                Clock.absolute(open.atMicros()),
-                Long.toString(open.sequence())));
-    when.getStyleClass().add("muted");
-    when.setWrapText(true);
-    detail.getChildren().addAll(head, when, explanation);
-    Glossary glossary = Glossary.of(i18n.language());
-    Set<Term> terms = glossary.in(i18n.text(open.title()) + "\n" + i18n.text(open.explanation()));
-    if (!terms.isEmpty()) {
-      detail.getChildren().add(new TermLinks(glossary, terms, term -> openTerm.accept(term)));
-    }
-    CommandId cause = open.cause();
-    if (cause != null) {
-      detail.getChildren().add(causeLine(cause));
-      showKin(open, cause);
-    }
-  }
-
-  private Label causeLine(CommandId cause) {
-    String name =
-        state.commands().stream()
-            .filter(c -> c.id().equals(cause))
-            .map(CommandView::command)
-            .map(Actions::name)
-            .map(i18n::text)
-            .findFirst()
-            .orElse("");
-    Label label = new Label(i18n.text(UiMsg.DETAIL_CAUSE, cause, name));
-    label.setWrapText(true);
-    label.getStyleClass().add("detail-cause");
-    return label;
-  }
-
-  private void showKin(ClusterEvent open, CommandId cause) {
-    Label heading = new Label(i18n.text(UiMsg.DETAIL_KIN));
-    heading.getStyleClass().add("column-head");
-    detail.getChildren().add(heading);
-    state.occurrences().stream()
-        .filter(o -> cause.equals(o.cause()))
-        .limit(20)
-        .forEach(
-            o -> {
-              Label line =
-                  new Label(Clock.relative(o.atMicros(), open.atMicros(), i18n) + "  " + title(o));
-              line.setWrapText(true);
-              line.setMinHeight(USE_PREF_SIZE);
-              detail.getChildren().add(line);
-            });
+    detail.show(open, state);
   }
 
   /** One row: time, severity, kind and title. */
