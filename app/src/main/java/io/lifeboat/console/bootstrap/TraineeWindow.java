@@ -65,14 +65,6 @@ final class TraineeWindow {
         });
   }
 
-  CompositionRoot console() {
-    return console;
-  }
-
-  Stage stage() {
-    return stage;
-  }
-
   boolean isShown() {
     return stage.isShowing();
   }

@@ -2,7 +2,6 @@ package io.lifeboat.cluster.checker;
 
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A violation of a safety property, and the facts that show it. */
@@ -191,11 +190,6 @@ public sealed interface Contradiction {
           + factAt(sequences, 1)
           + ".";
     }
-  }
-
-  /** The sequence numbers of the facts, as text. */
-  default String facts() {
-    return sequences().stream().map(Object::toString).collect(Collectors.joining(", "));
   }
 
   private static String factAt(List<Long> sequences, int place) {

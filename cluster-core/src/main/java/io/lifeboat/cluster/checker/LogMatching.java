@@ -23,10 +23,6 @@ final class LogMatching {
     this.finding = finding;
   }
 
-  static LogMatching start() {
-    return start(SafetyProperty.LOG_MATCHING);
-  }
-
   /** Paxos reports blocks of decrees without terms, so the same comparison checks its property. */
   static LogMatching start(SafetyProperty property) {
     return new LogMatching(NodeMap.empty(), Blocks.none(), SafetyFinding.none(property));

@@ -23,10 +23,6 @@ record Shape(Fact.LogShape fact, long sequence) {
     return runs.isEmpty() ? last() + 1 : Math.max(fact.firstIndex(), runs.getFirst().fromIndex());
   }
 
-  boolean knows(long index) {
-    return index >= firstKnown() && index <= last();
-  }
-
   /** The term of an entry whose index is known. */
   long termAt(long index) {
     return fact.runs().get(runAt(index)).term();

@@ -47,15 +47,6 @@ public record Theory(@Nullable Double rate, Ground ground) {
   private static final Theory ALL_MISSED = new Theory(1.0, Ground.CONSTRUCTION);
 
   /**
-   * The rate for an error in these bytes. A misdirected write replaces them by random bytes.
-   *
-   * @param burstBits the length of a burst; ignored for other errors
-   */
-  public static Theory of(ChecksumAlgorithm algorithm, ErrorKind kind, int burstBits, byte[] data) {
-    return of(algorithm, kind, burstBits, data, List.of());
-  }
-
-  /**
    * The rate, with given data for misdirected writes.
    *
    * @param others data that a misdirected write puts there; if empty, random bytes

@@ -5,7 +5,6 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The positions of all degrade switches as one gateway knows them, each in a {@link Setting}.
@@ -24,44 +23,6 @@ public final class SwitchBoard {
   /** The setting of one switch. */
   public Setting<SwitchForce> setting(DegradeSwitch name) {
     return Objects.requireNonNull(settings.get(name));
-  }
-
-  /** Sets a switch for this gateway only. */
-  public void turnHere(DegradeSwitch name, SwitchForce force) {
-    setting(name).turnHere(force);
-  }
-
-  /**
-   * Updates the replicated position.
-   *
-   * @param force null when it was never set
-   * @return the local position that this replaces, or null
-   */
-  public @Nullable SwitchForce learn(DegradeSwitch name, @Nullable SwitchForce force) {
-    return setting(name).learn(force);
-  }
-
-  /** The latest position that this gateway knows, with the operator who set it; or null. */
-  public @Nullable SwitchForce force(DegradeSwitch name) {
-    return setting(name).current();
-  }
-
-  /** Whether this gateway applies a position that is not replicated yet. */
-  public boolean isLocal(DegradeSwitch name) {
-    return setting(name).isLocal();
-  }
-
-  /** The positions that must still be replicated. */
-  public Map<DegradeSwitch, SwitchForce> toReplicate() {
-    Map<DegradeSwitch, SwitchForce> left = new EnumMap<>(DegradeSwitch.class);
-    settings.forEach(
-        (name, setting) -> {
-          SwitchForce here = setting.toReplicate();
-          if (here != null) {
-            left.put(name, here);
-          }
-        });
-    return left;
   }
 
   /** The positions that apply now. A missing switch is on {@code AUTO}. */

@@ -24,9 +24,4 @@ public record SwitchForce(
       throw new IllegalArgumentException("A position ends after it begins");
     }
   }
-
-  /** The position at this moment: {@code AUTO} once it has expired. */
-  public SwitchPosition at(long nowMillis) {
-    return isOver(nowMillis) ? SwitchPosition.AUTO : position;
-  }
 }

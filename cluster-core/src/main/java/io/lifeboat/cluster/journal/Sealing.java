@@ -63,16 +63,10 @@ public final class Sealing {
 
   /**
    * Stores checksums for the unchanging files of a running node: committed records and complete
-   * snapshots.
+   * snapshots. The node may end during the scan.
    *
    * @param options the options of the scan, which never exceeds the committed entries
    */
-  public static Outcome running(Path directory, Known known, ScanOptions options)
-      throws IOException {
-    return running(directory, known, options, Write::run);
-  }
-
-  /** Like {@link #running(Path, Known, ScanOptions)}, for a node that may end during the scan. */
   public static Outcome running(Path directory, Known known, ScanOptions options, Permit permit)
       throws IOException {
     return seal(

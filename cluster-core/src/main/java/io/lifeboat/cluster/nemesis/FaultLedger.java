@@ -10,22 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The list of active faults, in the order of their injection, and whether faults are locked. It
- * only keeps the list. Confined to the conductor's thread.
+ * The list of active faults, in the order of their injection. It only keeps the list. Confined to
+ * the conductor's thread.
  */
 public final class FaultLedger {
   private final Map<String, ActiveFault> active = new LinkedHashMap<>();
   private int numbered;
-  private boolean blocked;
-
-  /** Whether faults are locked. */
-  public boolean isBlocked() {
-    return blocked;
-  }
-
-  public void setBlocked(boolean on) {
-    blocked = on;
-  }
 
   /** Adds a fault in its first phase. A duration of 0 means until it is reverted. */
   public ActiveFault open(

@@ -192,7 +192,6 @@ public final class FaultLifecycle {
   }
 
   public CompletableFuture<Outcome> healAll(CommandId id, String reason) {
-    ledger.setBlocked(true);
     blocked = true;
     context.observed(new Fact.FaultsBlocked(reason), id);
     context.effects.note(id, Explanation.DID_HEAL);
@@ -202,7 +201,6 @@ public final class FaultLifecycle {
   }
 
   public CompletableFuture<Outcome> rearm(CommandId id) {
-    ledger.setBlocked(false);
     blocked = false;
     context.observed(new Fact.FaultsRearmed(), id);
     return Outcomes.ok();

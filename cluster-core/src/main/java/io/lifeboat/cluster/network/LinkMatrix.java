@@ -2,7 +2,6 @@ package io.lifeboat.cluster.network;
 
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
-import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,15 +56,6 @@ public final class LinkMatrix {
           rule.countLost();
         }
       }
-    }
-
-    boolean touches(MessageKind kind) {
-      for (LinkFaultRule rule : rules) {
-        if (rule.touches(kind)) {
-          return true;
-        }
-      }
-      return false;
     }
   }
 

@@ -63,10 +63,6 @@ public record Identity(String key, String certificate) {
     }
   }
 
-  public Instant from() {
-    return x509().getNotBefore().toInstant();
-  }
-
   public Instant until() {
     return x509().getNotAfter().toInstant();
   }

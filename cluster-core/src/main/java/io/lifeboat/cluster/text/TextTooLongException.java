@@ -12,11 +12,6 @@ public final class TextTooLongException extends ExplainedIOException {
     this.mostBytes = mostBytes;
   }
 
-  /** The maximum length in bytes. */
-  public int mostBytes() {
-    return mostBytes;
-  }
-
   /** The maximum length with its unit. */
   public Phrase limit() {
     return size(mostBytes);

@@ -100,7 +100,8 @@ class ChecksumLabTest {
       value = ChecksumAlgorithm.class,
       names = {"CRC_32", "CRC_32C"})
   void crcDetectsAllTwoByteSwaps(ChecksumAlgorithm crc) {
-    assertThat(Theory.of(crc, ErrorKind.SWAPPED_BYTES, 0, new byte[200]).rate()).isZero();
+    assertThat(Theory.of(crc, ErrorKind.SWAPPED_BYTES, 0, new byte[200], List.of()).rate())
+        .isZero();
     // Every difference of two bytes at every distance; where they stand makes no difference.
     for (int distance = 1; distance < 64; distance++) {
       byte[] sound = new byte[distance + 1];
@@ -141,7 +142,7 @@ class ChecksumLabTest {
 
   private static double blocks(ChecksumAlgorithm algorithm, int bytes) {
     return java.util.Objects.requireNonNull(
-        Theory.of(algorithm, ErrorKind.SWAPPED_BLOCKS, 0, new byte[bytes]).rate());
+        Theory.of(algorithm, ErrorKind.SWAPPED_BLOCKS, 0, new byte[bytes], List.of()).rate());
   }
 
   private static long quotientByXPlusOne(long polynomial) {

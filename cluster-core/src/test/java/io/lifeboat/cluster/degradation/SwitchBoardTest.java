@@ -19,7 +19,7 @@ class SwitchBoardTest {
 
   @Test
   void forcedPositionExpires() {
-    board.learn(NAME, force(SwitchPosition.FORCED_ON, 1_000, 2_000L));
+    board.setting(NAME).learn(force(SwitchPosition.FORCED_ON, 1_000, 2_000L));
     assertThat(board.positions(1_999)).containsEntry(NAME, SwitchPosition.FORCED_ON);
     assertThat(board.positions(2_000)).isEmpty();
   }
@@ -27,25 +27,25 @@ class SwitchBoardTest {
   @Test
   void localChangeAppliesUntilReplicated() {
     SwitchForce here = force(SwitchPosition.FORCED_ON, 1_000, null);
-    board.turnHere(NAME, here);
+    board.setting(NAME).turnHere(here);
     assertThat(board.positions(1_000)).containsEntry(NAME, SwitchPosition.FORCED_ON);
-    assertThat(board.toReplicate()).containsEntry(NAME, here);
+    assertThat(board.setting(NAME).toReplicate()).isEqualTo(here);
 
-    assertThat(board.learn(NAME, force(SwitchPosition.FORCED_OFF, 500, null))).isNull();
+    assertThat(board.setting(NAME).learn(force(SwitchPosition.FORCED_OFF, 500, null))).isNull();
     assertThat(board.positions(1_100)).containsEntry(NAME, SwitchPosition.FORCED_ON);
 
-    assertThat(board.learn(NAME, here)).isEqualTo(here);
-    assertThat(board.isLocal(NAME)).isFalse();
-    assertThat(board.toReplicate()).isEmpty();
+    assertThat(board.setting(NAME).learn(here)).isEqualTo(here);
+    assertThat(board.setting(NAME).isLocal()).isFalse();
+    assertThat(board.setting(NAME).toReplicate()).isNull();
     assertThat(board.positions(1_200)).containsEntry(NAME, SwitchPosition.FORCED_ON);
   }
 
   @Test
   void latestChangeWins() {
-    board.turnHere(NAME, force(SwitchPosition.FORCED_ON, 1_000, null));
-    board.learn(NAME, force(SwitchPosition.AUTO, 1_500, null));
+    board.setting(NAME).turnHere(force(SwitchPosition.FORCED_ON, 1_000, null));
+    board.setting(NAME).learn(force(SwitchPosition.AUTO, 1_500, null));
     assertThat(board.positions(1_600)).isEmpty();
-    assertThat(board.toReplicate()).isEmpty();
+    assertThat(board.setting(NAME).toReplicate()).isNull();
   }
 
   @Test

@@ -70,7 +70,10 @@ class SealingTest {
     try (TestJournal journal = new TestJournal(node)) {
       journal.snapshot(300, true);
     }
-    assertThat(Sealing.running(node, committed(442), ScanOptions.running(442)).sealed()).isTrue();
+    assertThat(
+            Sealing.running(node, committed(442), ScanOptions.running(442), Sealing.Write::run)
+                .sealed())
+        .isTrue();
     FileCorruptor.damageSnapshot(node, FileCorruptor.SnapshotPlace.CONTENT, 2);
     Sealing.Outcome outcome = Sealing.stopped(node, committed(442));
     assertThat(outcome.sealed()).isFalse();
@@ -128,7 +131,10 @@ class SealingTest {
     try (TestJournal journal = new TestJournal(node)) {
       journal.put(1, 300, 30, 30);
       journal.vote(1, "n1");
-      assertThat(Sealing.running(node, committed(200), ScanOptions.running(300)).sealed()).isTrue();
+      assertThat(
+              Sealing.running(node, committed(200), ScanOptions.running(300), Sealing.Write::run)
+                  .sealed())
+          .isTrue();
       journal.put(1, 50, 30, 30);
     }
     assertThat(scan().findings()).isEmpty();

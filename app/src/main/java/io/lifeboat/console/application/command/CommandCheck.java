@@ -13,11 +13,9 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,19 +29,6 @@ final class CommandCheck {
   private static final int MOST_ENTRIES = 200;
 
   private CommandCheck() {}
-
-  /** The first refusal for commands that are given together. */
-  static Availability check(List<? extends Command> commands, ConsoleState state) {
-    for (Command command : commands) {
-      Availability availability = check(command, state);
-      if (!availability.isAllowed()) {
-        return availability;
-      }
-    }
-    return commands.isEmpty()
-        ? refused(FailReason.NOTHING_TO_DO, CommandMsg.PREVIEW_NOTHING)
-        : ALLOWED;
-  }
 
   static Availability check(Command command, ConsoleState state) {
     if (state.phase() == ConsoleState.Phase.STOPPED) {

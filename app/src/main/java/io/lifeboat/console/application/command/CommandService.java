@@ -102,17 +102,6 @@ public final class CommandService {
     return ever.apply(command).then(() -> CommandCheck.check(command, state));
   }
 
-  /** Whether all commands are possible in this state, with the reason of the first that is not. */
-  public Availability check(List<? extends Command> commands, ConsoleState state) {
-    for (Command command : commands) {
-      Availability mine = ever.apply(command);
-      if (!mine.isAllowed()) {
-        return mine;
-      }
-    }
-    return CommandCheck.check(commands, state);
-  }
-
   /** Describes what the command would do in this state. */
   public Text preview(Command command, ConsoleState state) {
     return CommandPreview.preview(command, state);

@@ -35,7 +35,7 @@ public final class Activation {
    *
    * @param faults why it cannot be activated; empty when it can
    */
-  public record Preview(Draft wanted, boolean isFirst, List<DraftFault> faults, List<Row> rows) {
+  public record Preview(boolean isFirst, List<DraftFault> faults, List<Row> rows) {
     public Preview {
       faults = List.copyOf(faults);
       rows = List.copyOf(rows);
@@ -81,7 +81,7 @@ public final class Activation {
         rows.add(new Row(null, compare(bench, question, question.now())));
       }
     }
-    return new Preview(question.wanted(), question.active() == null, faults, rows);
+    return new Preview(question.active() == null, faults, rows);
   }
 
   private static PolicyComparison compare(PolicyBench bench, Question question, Health health) {

@@ -93,11 +93,6 @@ public final class DryRunDesk {
     refresh();
   }
 
-  /** Whether a policy is active. */
-  public boolean hasActive() {
-    return active.get().isPresent();
-  }
-
   /** The policy to compare with; empty while none is active. */
   public Optional<Draft> other() {
     return yardstick == null

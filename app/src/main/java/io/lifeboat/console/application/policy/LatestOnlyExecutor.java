@@ -46,10 +46,6 @@ final class LatestOnlyExecutor<Q, A> {
     waiting = null;
   }
 
-  boolean isBusy() {
-    return busy;
-  }
-
   private void start(Q question) {
     busy = true;
     away.execute(

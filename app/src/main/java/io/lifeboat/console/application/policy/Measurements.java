@@ -14,19 +14,4 @@ public interface Measurements {
 
   /** Earlier measurements, newest last. */
   List<TimedHealth> recorded();
-
-  /** No measurements. */
-  static Measurements none() {
-    return new Measurements() {
-      @Override
-      public Optional<Health> current() {
-        return Optional.empty();
-      }
-
-      @Override
-      public List<TimedHealth> recorded() {
-        return List.of();
-      }
-    };
-  }
 }

@@ -2,7 +2,6 @@ package io.lifeboat.console.application.settings;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -89,11 +88,6 @@ public record Places(Path config, Path data, Path logs, Path cache) {
   /** The folder of the findings of hunts. */
   public Path hunts() {
     return data.resolve("hunts");
-  }
-
-  /** The four directories, in the order of their declaration. */
-  public List<Path> all() {
-    return List.of(config, data, logs, cache);
   }
 
   private static Path named(Map<String, String> environment, String name, Path otherwise) {

@@ -6,7 +6,6 @@ import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
-import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestKind;
@@ -144,12 +143,8 @@ public record DegradationView(
     }
   }
 
-  /**
-   * A current fault of the policy.
-   *
-   * @param consequence which rules the gateway applies meanwhile
-   */
-  public record TroubleView(PolicyFault fault, PolicyConsequence consequence, long atMicros) {}
+  /** A current fault of the policy. */
+  public record TroubleView(PolicyFault fault, long atMicros) {}
 
   /**
    * The active policy.

@@ -33,12 +33,8 @@ public record ElectionsView(
     heard = NodeMap.copyOf(heard);
   }
 
-  /**
-   * A term with two or more candidates, none of which can still win (§5.2).
-   *
-   * @param atMicros when this became certain
-   */
-  public record SplitVote(long term, Set<NodeId> candidates, long atMicros, long sequence) {
+  /** A term with two or more candidates, none of which can still win (§5.2). */
+  public record SplitVote(long term, Set<NodeId> candidates) {
     public SplitVote {
       candidates = Set.copyOf(candidates);
     }

@@ -57,8 +57,4 @@ public final class FetchedEntries {
     }
     return null;
   }
-
-  public boolean isEmpty() {
-    return pages.isEmpty();
-  }
 }

@@ -7,10 +7,9 @@ import io.lifeboat.cluster.model.NodeId;
  * Damage that a fault left in a node's data. The fault itself ends at once, but the data stays
  * changed until it is repaired, whether the cluster has detected the damage or not.
  *
- * @param fault the id of the fault
  * @param atMicros the time of the damage, on the fact clock
  */
-public record InjectedDamage(String fault, FaultKind kind, NodeId node, long atMicros) {
+public record InjectedDamage(FaultKind kind, NodeId node, long atMicros) {
 
   /** Whether a fault of this kind leaves damage. */
   public static boolean isLeftBy(FaultKind kind) {

@@ -7,4 +7,4 @@ import io.lifeboat.cluster.model.NodeId;
  * election timeouts. The engine does not report the exact time, so any display of the timer is
  * labelled as an estimate.
  */
-public record LeaderHeardView(NodeId node, NodeId leader, long term, long heardAtMicros) {}
+public record LeaderHeardView(NodeId leader, long heardAtMicros) {}

@@ -2,10 +2,8 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.Member;
-import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -49,12 +47,7 @@ public record MembersView(
    * @param node the node that it adds, removes or replaces
    * @param with the new node of a replacement, else null
    */
-  public record Change(
-      CommandId command,
-      ChangeKind kind,
-      NodeId node,
-      @Nullable NodeId with,
-      long requestedAtMicros) {}
+  public record Change(CommandId command, ChangeKind kind, NodeId node, @Nullable NodeId with) {}
 
   public Set<NodeId> voters() {
     return current.voters();
@@ -69,10 +62,6 @@ public record MembersView(
 
   public Set<NodeId> learners() {
     return current.learners();
-  }
-
-  public Optional<MemberType> typeOf(NodeId node) {
-    return current.typeOf(node);
   }
 
   public boolean isMember(NodeId node) {

@@ -262,15 +262,6 @@ public final class AlarmListView extends BorderPane {
     return open;
   }
 
-  /** Opens the details of this alarm, if it is active. */
-  public void openDetail(AlarmKey key) {
-    choice.selectToggle(choices.get(Show.ACTIVE));
-    rows.stream()
-        .filter(row -> key.equals(row.key()))
-        .findFirst()
-        .ifPresent(row -> list.getSelectionModel().select(row));
-  }
-
   private String time(long atMicros) {
     return AlarmWords.time(atMicros, originMicros, display.absoluteTimeProperty().get(), i18n);
   }

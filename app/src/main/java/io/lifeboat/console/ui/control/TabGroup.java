@@ -1,7 +1,6 @@
 package io.lifeboat.console.ui.control;
 
 import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
@@ -43,10 +42,5 @@ public final class TabGroup extends Deck {
     Label badge = badge(entry);
     button.graphicProperty().bind(entry.badge().map(text -> badge));
     return button;
-  }
-
-  /** Puts a control at the right end of the tabs. */
-  public void addTool(Node tool) {
-    header.getChildren().add(tool);
   }
 }

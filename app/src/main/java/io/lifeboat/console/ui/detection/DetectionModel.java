@@ -56,7 +56,6 @@ record DetectionModel(List<Row> rows, Text summary, boolean trouble, Set<SwitchN
    */
   record Row(
       NodeId node,
-      boolean quarantined,
       Map<FilePart, Cell> cells,
       Text verdict,
       boolean damaged,
@@ -108,7 +107,6 @@ record DetectionModel(List<Row> rows, Text summary, boolean trouble, Set<SwitchN
     boolean damaged = view.isDamaged(id);
     return new Row(
         id,
-        node.status() == NodeStatus.QUARANTINED,
         Map.copyOf(cells),
         verdict(view, node),
         damaged || node.status() == NodeStatus.QUARANTINED,

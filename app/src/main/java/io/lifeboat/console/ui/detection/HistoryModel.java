@@ -39,7 +39,6 @@ record HistoryModel(List<Repair> repairs, List<BackupView> backups, List<Cluster
       NodeId node,
       Text how,
       RepairPhase phase,
-      String detail,
       @Nullable Double detectSeconds,
       @Nullable Double repairSeconds) {}
 
@@ -71,7 +70,6 @@ record HistoryModel(List<Repair> repairs, List<BackupView> backups, List<Cluster
         node,
         RecoveryWords.of(view.last().repair()),
         view.last().phase(),
-        view.last().detail(),
         damaged == null || found == null ? null : (found - damaged) / MICROS_PER_SECOND,
         !done || found == null || ended == null ? null : (ended - found) / MICROS_PER_SECOND);
   }

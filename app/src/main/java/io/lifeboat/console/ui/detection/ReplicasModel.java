@@ -19,8 +19,7 @@ import java.util.List;
  * @param groups the replicas grouped by digest; empty unless states differ
  * @param keys the keys whose values differ
  */
-record ReplicasModel(
-    Text verdict, boolean trouble, List<Group> groups, List<Fact.KeysDiffer> keys) {
+record ReplicasModel(Text verdict, List<Group> groups, List<Fact.KeysDiffer> keys) {
 
   /** Replicas with the same digest, and their verdict. */
   record Group(String digest, List<NodeId> nodes, Soundness soundness) {}
@@ -29,7 +28,7 @@ record ReplicasModel(
     DetectionView view = state.detection();
     Fact.ReplicasDiffer difference = view.difference();
     if (difference != null) {
-      return new ReplicasModel(verdict(difference), true, groups(difference), view.keys());
+      return new ReplicasModel(verdict(difference), groups(difference), view.keys());
     }
     List<NodeId> equal = new ArrayList<>();
     long index = 0;
@@ -53,7 +52,7 @@ record ReplicasModel(
                 index,
                 Actions.list(equal),
                 Ages.of(at, state.nowMicros()));
-    return new ReplicasModel(verdict, false, List.of(), List.of());
+    return new ReplicasModel(verdict, List.of(), List.of());
   }
 
   private static Text verdict(Fact.ReplicasDiffer difference) {

@@ -86,10 +86,6 @@ final class DiagnosisForm extends VBox {
     judge();
   }
 
-  void focus() {
-    kinds.requestFocus();
-  }
-
   void show(List<NodeId> all) {
     if (all.equals(shown)) {
       return;

@@ -248,14 +248,4 @@ public final class DrillPanel extends BorderPane {
   public void pick(NodeId node) {
     diagnosis.pick(node);
   }
-
-  /** Focuses the drill's controls. */
-  public void focus(@Nullable String task) {
-    TaskCard card = task == null ? null : cards.get(task);
-    if (card == null) {
-      diagnosis.focus();
-    } else {
-      card.focusHint();
-    }
-  }
 }

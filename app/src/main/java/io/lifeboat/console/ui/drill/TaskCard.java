@@ -59,10 +59,6 @@ final class TaskCard extends VBox {
     }
   }
 
-  void focusHint() {
-    hint.button().requestFocus();
-  }
-
   void show(TaskState task, long nowMicros, boolean running) {
     cue.setText(task.task().cue().words().in(i18n.language()));
     standard.setText(

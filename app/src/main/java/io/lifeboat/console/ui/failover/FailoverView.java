@@ -230,11 +230,6 @@ public final class FailoverView extends BorderPane {
     Clipboard.getSystemClipboard().setContent(content);
   }
 
-  /** The table as text for the clipboard. */
-  String asText() {
-    return texts.copy(table);
-  }
-
   /** Updates the view; touches only rows that have changed. */
   public void show(ConsoleState state) {
     if (state.lastSequence() == seen) {

@@ -1,7 +1,6 @@
 package io.lifeboat.console.ui.fx;
 
 import io.lifeboat.console.application.diagnostics.smoke.Responsiveness;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,7 +19,6 @@ public final class FxWatchdog implements AutoCloseable {
   /** After this delay the thread may be stuck, so it is logged without waiting for the answer. */
   private static final long HANGS_NANOS = 10_000_000_000L;
 
-  private final AtomicLong blocked = new AtomicLong();
   private final LateSeries series = new LateSeries();
   private volatile boolean closed;
   private volatile long answeredAt;
@@ -30,11 +28,6 @@ public final class FxWatchdog implements AutoCloseable {
   public void start() {
     thread.setDaemon(true);
     thread.start();
-  }
-
-  /** How often the JavaFX thread was late since the start. */
-  public long timesBlocked() {
-    return blocked.get();
   }
 
   private void watch() {
@@ -73,7 +66,6 @@ public final class FxWatchdog implements AutoCloseable {
     if (now - asked < LIMIT_NANOS || closed) {
       return;
     }
-    blocked.incrementAndGet();
     series.add(now, now - asked, stack);
   }
 

@@ -86,12 +86,6 @@ public final class LinksPane extends VBox {
     }
   }
 
-  /** Selects these links, as if the user had clicked their cells. */
-  public void select(Set<Link> links) {
-    show(display.shown());
-    matrix.select(links);
-  }
-
   public void show(ConsoleState state) {
     LinksViewModel model = LinksViewModel.of(state);
     if (!model.equals(last)) {

@@ -85,14 +85,6 @@ final class LogCanvas extends Region {
     return selected;
   }
 
-  LogWindow window() {
-    return window;
-  }
-
-  LogPicture picture() {
-    return picture;
-  }
-
   /** Paints this state of the logs. */
   void show(LogPicture next) {
     boolean sameRows = next.rows().size() == picture.rows().size();

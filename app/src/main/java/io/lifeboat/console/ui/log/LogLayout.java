@@ -63,10 +63,6 @@ record LogLayout(double width, double height, int rows, double px) {
     return cellTop(row) + cellHeight();
   }
 
-  double rowsBottom() {
-    return rowTop(rows);
-  }
-
   /** The minimum height at which all rows fit. */
   static double least(int rows, double px) {
     LogLayout any = new LogLayout(100, 0, rows, px);

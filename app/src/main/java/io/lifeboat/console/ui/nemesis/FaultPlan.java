@@ -51,9 +51,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param commands one command, or one for each target; empty while something is missing
  * @param problem what is missing or invalid, or null
- * @param wrong the invalid parameter, or null
  */
-record FaultPlan(List<Command> commands, @Nullable Text problem, @Nullable Parameter wrong) {
+record FaultPlan(List<Command> commands, @Nullable Text problem) {
   private static final int BYTES_IN_KILOBYTE = 1_000;
 
   FaultPlan {
@@ -61,15 +60,11 @@ record FaultPlan(List<Command> commands, @Nullable Text problem, @Nullable Param
   }
 
   private static FaultPlan of(Command command) {
-    return new FaultPlan(List.of(command), null, null);
+    return new FaultPlan(List.of(command), null);
   }
 
   private static FaultPlan missing(NemesisMsg what) {
-    return new FaultPlan(List.of(), Text.of(what), null);
-  }
-
-  boolean isComplete() {
-    return !commands.isEmpty();
+    return new FaultPlan(List.of(), Text.of(what));
   }
 
   /**
@@ -82,7 +77,7 @@ record FaultPlan(List<Command> commands, @Nullable Text problem, @Nullable Param
     for (Parameter parameter : form.type().parameters()) {
       OptionalDouble value = parameter.parse(form.typed(parameter));
       if (value.isEmpty()) {
-        return new FaultPlan(List.of(), outOfRange(parameter), parameter);
+        return new FaultPlan(List.of(), outOfRange(parameter));
       }
       numbers.put(parameter, value.getAsDouble());
     }
@@ -147,7 +142,7 @@ record FaultPlan(List<Command> commands, @Nullable Text problem, @Nullable Param
     Targets targets = form.targets().in(state, form.type());
     return targets.isEmpty()
         ? nobody(targets)
-        : new FaultPlan(targets.nodes().stream().map(command).toList(), null, null);
+        : new FaultPlan(targets.nodes().stream().map(command).toList(), null);
   }
 
   private static FaultPlan forNode(
@@ -176,9 +171,7 @@ record FaultPlan(List<Command> commands, @Nullable Text problem, @Nullable Param
 
   private static FaultPlan nobody(Targets targets) {
     Text reason = targets.reason();
-    return reason == null
-        ? missing(NemesisMsg.MISSING_NODES)
-        : new FaultPlan(List.of(), reason, null);
+    return reason == null ? missing(NemesisMsg.MISSING_NODES) : new FaultPlan(List.of(), reason);
   }
 
   private static FaultPlan forLinks(

@@ -31,12 +31,10 @@ record FaceplateViewModel(
     NodeId node,
     Mark mark,
     Text role,
-    Text process,
     List<Comparison> comparisons,
     @Nullable Text disagreement,
     List<Row> indexes,
     List<Row> rows,
-    DigestMatch verdict,
     @Nullable String statusReason) {
 
   /** One value as the node sees it and as the cluster does. */
@@ -55,12 +53,10 @@ record FaceplateViewModel(
         node.node(),
         Mark.of(node, state.nodes().size()),
         NodeWords.role(node),
-        NodeWords.status(node.status()),
         comparisons,
         disagreement(state, node, comparisons),
         indexes(node),
         rows(state, node),
-        node.digestVerdict(),
         node.statusReason());
   }
 

@@ -7,7 +7,6 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.links.LinkFacts;
 import io.lifeboat.console.ui.overview.OverviewViewModel.Edge;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.scene.control.Label;
@@ -37,10 +36,6 @@ final class LinkHover extends Pane {
     facts.setWrapText(true);
     getChildren().addAll(line, facts);
     hide();
-  }
-
-  Optional<Edge> edge() {
-    return Optional.ofNullable(edge);
   }
 
   /** The mouse is here; shows the link under it, if there is one. */

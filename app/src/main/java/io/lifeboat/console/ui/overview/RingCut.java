@@ -32,11 +32,6 @@ record RingCut(Set<NodeId> sideA, Set<NodeId> sideB, Set<NodeId> touched) {
       return Math.hypot(toX - fromX, toY - fromY);
     }
 
-    /** Returns this line with its direction reversed. */
-    Stroke reversed() {
-      return new Stroke(/* fromX= */ toX, /* fromY= */ toY, /* toX= */ fromX, /* toY= */ fromY);
-    }
-
     boolean isLine() {
       return length() >= SHORTEST;
     }

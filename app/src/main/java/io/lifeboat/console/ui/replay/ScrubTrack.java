@@ -84,11 +84,6 @@ final class ScrubTrack extends Region {
     notifyAccessibleAttributeChanged(AccessibleAttribute.VALUE);
   }
 
-  /** Whether the user holds the thumb. */
-  boolean isDragged() {
-    return dragged;
-  }
-
   private void point(MouseEvent e) {
     requestFocus();
     dragged = true;

@@ -88,10 +88,6 @@ final class ReplayPlace {
     return known != null && known.isVisible() && keys != null ? known : null;
   }
 
-  boolean isRecording() {
-    return recording;
-  }
-
   /** Whether the displayed alarms are historical. */
   boolean isOver() {
     if (recording) {

@@ -525,10 +525,8 @@ class CommandServiceTest {
     CommandService trainees = CommandService.ofTrainee(cluster, () -> state);
     assertThat(trainees.check(new KillNode(N3, 0), state).isAllowed()).isTrue();
     assertThat(trainees.check(new StartNode(N2), state).isAllowed()).isTrue();
-    assertThat(trainees.check(List.of(new StartNode(N2)), state).isAllowed()).isTrue();
     for (Command broken : List.of(new IsolateNode(N3, 0), new StepDown(N1), new LoadBurst(9, 1))) {
       assertThat(trainees.check(broken, state).isAllowed()).as(broken.toString()).isFalse();
-      assertThat(trainees.check(List.of(new StartNode(N2), broken), state).isAllowed()).isFalse();
       assertThat(trainees.submit(broken).outcome())
           .isCompletedWithValueMatching(Outcome.Fail.class::isInstance);
     }
@@ -557,17 +555,6 @@ class CommandServiceTest {
     Submission submission = service.submit(new KillNode(N2, 0));
     assertThat(submission.outcome().toCompletableFuture()).isCompletedWithValue(Outcome.Ok.PLAIN);
     assertThat(cluster.asked()).containsExactly(new KillNode(N2, 0));
-  }
-
-  @Test
-  void rejectsBatchAtFirstDisallowedCommand() {
-    ConsoleState state = Facts.healthy(3).killed(2).state();
-    CommandService service = new CommandService(cluster, () -> state);
-    assertThat(service.check(List.of(new KillNode(N1, 0), new KillNode(N3, 0)), state).isAllowed())
-        .isTrue();
-    Availability second = service.check(List.of(new KillNode(N1, 0), new KillNode(N2, 0)), state);
-    assertThat(second.refusal()).isNotNull();
-    assertThat(service.check(List.of(), state).isAllowed()).isFalse();
   }
 
   @Test

@@ -41,7 +41,8 @@ class PolicyFilesTest {
     assertThat(refusal(() -> PolicyFiles.read(folder.resolve("none.lua"))))
         .contains("cannot be read");
     Draft long16 = Draft.empty(ScriptLanguage.LUA).withText("-".repeat(16 * 1024 + 1));
-    assertThat(refusal(() -> PolicyFiles.write(long16, large))).contains("must not exceed 16,384 bytes");
+    assertThat(refusal(() -> PolicyFiles.write(long16, large)))
+        .contains("must not exceed 16,384 bytes");
   }
 
   @Test

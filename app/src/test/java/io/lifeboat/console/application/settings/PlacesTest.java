@@ -67,7 +67,8 @@ class PlacesTest {
             "XDG_DATA_HOME", "/d",
             "XDG_STATE_HOME", "/s",
             "XDG_CACHE_HOME", "/x");
-    assertThat(Places.of("Linux", xdg, HOME).all())
+    assertThat(Places.of("Linux", xdg, HOME))
+        .extracting(Places::config, Places::data, Places::logs, Places::cache)
         .containsExactly(
             Path.of("/c/lifeboat"),
             Path.of("/d/lifeboat"),
@@ -75,7 +76,8 @@ class PlacesTest {
             Path.of("/x/lifeboat"));
 
     Map<String, String> windows = Map.of("APPDATA", "/roaming", "LOCALAPPDATA", "/local");
-    assertThat(Places.of("Windows 11", windows, HOME).all())
+    assertThat(Places.of("Windows 11", windows, HOME))
+        .extracting(Places::config, Places::data, Places::logs, Places::cache)
         .containsExactly(
             Path.of("/roaming/Lifeboat"),
             Path.of("/local/Lifeboat"),

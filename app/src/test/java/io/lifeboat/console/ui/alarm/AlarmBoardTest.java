@@ -119,9 +119,11 @@ class AlarmBoardTest {
   void historyListsNewestFirst() {
     AlarmKey key = line(AlarmKind.REPLICA_LAGGING, 1, AlarmState.NORMAL).key();
     AlarmTransition raised =
-        new AlarmTransition(1, key, AlarmState.NORMAL, AlarmState.UNACKNOWLEDGED, Reason.RAISED);
+        new AlarmTransition(
+            1, key, AlarmState.NORMAL, AlarmState.UNACKNOWLEDGED, Reason.RAISED, key.title());
     AlarmTransition over =
-        new AlarmTransition(2, key, AlarmState.UNACKNOWLEDGED, AlarmState.RETURNED, Reason.CLEARED);
+        new AlarmTransition(
+            2, key, AlarmState.UNACKNOWLEDGED, AlarmState.RETURNED, Reason.CLEARED, key.title());
 
     assertThat(
             AlarmRow.of(

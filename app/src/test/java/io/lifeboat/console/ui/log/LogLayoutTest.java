@@ -16,7 +16,7 @@ class LogLayoutTest {
 
     for (double height : new double[] {least, least * 1.3, LogLayout.comfortable(rows, px), 900}) {
       LogLayout layout = new LogLayout(600, height, rows, px);
-      assertThat(layout.rowsBottom()).isLessThanOrEqualTo(height);
+      assertThat(layout.rowTop(layout.rows())).isLessThanOrEqualTo(height);
       for (int row = 0; row < rows; row++) {
         assertThat(layout.rowAt(layout.rowTop(row) + 1)).isEqualTo(row);
         assertThat(layout.marksTop(row)).isLessThan(layout.rowTop(row + 1));
@@ -49,7 +49,7 @@ class LogLayoutTest {
     assertThat(layout.isOnWhole(layout.wholeTop() + 2)).isTrue();
     assertThat(layout.isOnWhole(layout.axisTop() + 1)).isFalse();
     assertThat(layout.rowAt(layout.axisTop() + 1)).isEqualTo(-1);
-    assertThat(layout.rowAt(layout.rowsBottom() + 1)).isEqualTo(-1);
+    assertThat(layout.rowAt(layout.rowTop(layout.rows()) + 1)).isEqualTo(-1);
     assertThat(layout.isOnCells(layout.left() - 1)).isFalse();
     assertThat(layout.isOnCells(layout.left())).isTrue();
   }

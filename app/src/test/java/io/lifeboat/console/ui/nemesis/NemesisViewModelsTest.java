@@ -23,6 +23,7 @@ import io.lifeboat.cluster.scenario.TargetRole;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.nemesis.LedgerViewModel.Entry;
 import java.util.List;
@@ -50,7 +51,7 @@ class NemesisViewModelsTest {
     assertThat(plan(one, state).problem()).isNotNull();
     assertThat(plan(one.withInB(N2, true), state).commands())
         .containsExactly(new PartitionNodes(Set.of(N1), Set.of(N2), 5_000));
-    assertThat(plan(one.withInB(N2, true).withInB(N1, true), state).isComplete()).isFalse();
+    assertThat(plan(one.withInB(N2, true).withInB(N1, true), state).commands()).isEmpty();
   }
 
   @ParameterizedTest
@@ -72,7 +73,7 @@ class NemesisViewModelsTest {
   void everyPresetIsCompleteInHealthyCluster(Preset preset) {
     ConsoleState state = Facts.healthy(5).state();
 
-    assertThat(plan(preset.form(state), state).isComplete()).isTrue();
+    assertThat(plan(preset.form(state), state).commands()).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -228,7 +229,13 @@ class NemesisViewModelsTest {
 
     assertThat(plan(form, state).commands())
         .containsExactly(new DamageFiles(N1, FileDamage.FLIP_BITS, 412, 3, true));
-    assertThat(plan(form.withTyped(Parameter.BITS, "65"), state).wrong()).isEqualTo(Parameter.BITS);
+    assertThat(plan(form.withTyped(Parameter.BITS, "65"), state).problem())
+        .isEqualTo(
+            Text.of(
+                NemesisMsg.WRONG_WHOLE_NUMBER,
+                Text.of(Parameter.BITS.message()),
+                Parameter.BITS.least(),
+                Parameter.BITS.most()));
     assertThat(form.withType(FaultType.ZERO_PAGE).evenIfLast()).isFalse();
   }
 }

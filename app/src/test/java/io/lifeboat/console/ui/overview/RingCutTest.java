@@ -91,7 +91,7 @@ class RingCutTest {
               random.nextDouble(400));
 
       RingCut cut = RingCut.of(layout, all(layout), line);
-      RingCut back = RingCut.of(layout, all(layout), line.reversed());
+      RingCut back = RingCut.of(layout, all(layout), reversed(line));
 
       List<NodeId> sorted = new ArrayList<>(cut.sideA());
       sorted.addAll(cut.sideB());
@@ -100,5 +100,13 @@ class RingCutTest {
       assertThat(back.sideA()).isEqualTo(cut.sideB());
       assertThat(back.sideB()).isEqualTo(cut.sideA());
     }
+  }
+
+  private static RingCut.Stroke reversed(RingCut.Stroke line) {
+    return new RingCut.Stroke(
+        /* fromX= */ line.toX(),
+        /* fromY= */ line.toY(),
+        /* toX= */ line.fromX(),
+        /* toY= */ line.fromY());
   }
 }

@@ -29,10 +29,6 @@ final class FreestConfigurations {
     return true;
   }
 
-  int size() {
-    return size;
-  }
-
   Collection<SearchState> all() {
     List<SearchState> all = new ArrayList<>(size);
     byCore.values().forEach(all::addAll);

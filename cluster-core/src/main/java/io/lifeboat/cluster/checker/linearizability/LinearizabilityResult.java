@@ -1,7 +1,6 @@
 package io.lifeboat.cluster.checker.linearizability;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
 import org.jspecify.annotations.Nullable;
 
@@ -23,32 +22,4 @@ public record LinearizabilityResult(
 
   /** The name of this check in scenarios and reports. */
   public static final String CHECK_NAME = "linearizable";
-
-  /** The verdict as the result of a check, with its evidence in English. */
-  public CheckResult asCheck() {
-    return new CheckResult(CHECK_NAME, verdict, evidence());
-  }
-
-  private String evidence() {
-    if (conflict != null) {
-      return conflict.sentence();
-    }
-    if (limit != null) {
-      return "The operations on key "
-          + limit.key()
-          + " could not be judged within the limit of "
-          + switch (limit.bound()) {
-            case CONFIGURATIONS -> "possible orders.";
-            case TIME -> "time.";
-            case OPERATIONS -> "operations kept.";
-          };
-    }
-    return operations == 0
-        ? "No operation of a client was observed."
-        : "A legal order explains all "
-            + operations
-            + " operations on "
-            + keys
-            + (keys == 1 ? " key." : " keys.");
-  }
 }

@@ -3,10 +3,8 @@ package io.lifeboat.cluster.degradation.policy;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.Treatment;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -37,16 +35,5 @@ public record PolicyTable(Map<RequestClass, Treatment> treatments) {
 
   public Treatment treatment(RequestClass request) {
     return Objects.requireNonNull(treatments.get(request));
-  }
-
-  /** The classes for which another table has a different result. */
-  public List<RequestClass> differences(PolicyTable other) {
-    List<RequestClass> different = new ArrayList<>();
-    for (RequestClass request : RequestClass.values()) {
-      if (treatment(request) != other.treatment(request)) {
-        different.add(request);
-      }
-    }
-    return List.copyOf(different);
   }
 }

@@ -48,13 +48,6 @@ class PolicyTableTest {
   }
 
   @Test
-  void reportsDifferingRequestClasses() throws PolicyFaultException {
-    PolicyTable full = table((Deciding) (request, health) -> Treatment.FULL);
-    assertThat(table(sheddingBatchScans()).differences(full)).containsExactly(BATCH_SCAN);
-    assertThat(full.differences(full)).isEmpty();
-  }
-
-  @Test
   void rejectsIncompleteTable() throws PolicyFaultException {
     Map<RequestClass, Treatment> treatments =
         new HashMap<>(table(sheddingBatchScans()).treatments());

@@ -115,7 +115,10 @@ class SnapshotCrashTest {
       follower.accept(leader.append(120, 400));
     }
     Sealing.Known known = new Sealing.Known(400, null, null);
-    assertThat(Sealing.running(directory, known, ScanOptions.running(400)).sealed()).isTrue();
+    assertThat(
+            Sealing.running(directory, known, ScanOptions.running(400), Sealing.Write::run)
+                .sealed())
+        .isTrue();
     return directory;
   }
 

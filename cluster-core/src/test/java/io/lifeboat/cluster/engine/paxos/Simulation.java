@@ -455,7 +455,7 @@ final class Simulation {
   void judge() {
     LinearizabilityResult result = LinearizabilityChecker.judge(history, LIMITS);
     if (result.verdict() == Verdict.BROKEN) {
-      throw new BrokenRuleException(result.asCheck().evidence());
+      throw new BrokenRuleException(Objects.requireNonNull(result.conflict()).sentence());
     }
   }
 }

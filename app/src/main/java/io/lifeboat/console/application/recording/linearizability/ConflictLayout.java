@@ -34,12 +34,10 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
    * An operation.
    *
    * @param label its description, with its number in the order or ✗
-   * @param order its position in the longest legal order, from 1; 0 when it has none
    * @param open whether there was no response
    * @param spoken the full description with times, for screen readers
    */
-  public record Bar(
-      int from, int to, String label, int order, boolean culprit, boolean open, String spoken) {}
+  public record Bar(int from, int to, String label, boolean culprit, boolean open, String spoken) {}
 
   /** A fault behind the lanes. */
   public record Band(int from, int to, String name) {}
@@ -147,7 +145,6 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
           columns[moments.indexOf(operation.calledMicros())],
           columns[moments.indexOf(end(operation))],
           label(operation),
-          order(operation),
           operation.equals(conflict.culprit()),
           operation.endedMicros() == null,
           plain(ConflictWords.lane(operation.client()))

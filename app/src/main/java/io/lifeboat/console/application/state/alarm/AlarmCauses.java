@@ -85,11 +85,7 @@ final class AlarmCauses {
    * The period during which an alarm is raised. It ends at {@link Long#MAX_VALUE} while the alarm
    * holds.
    */
-  record Span(AlarmKey key, long raisedMicros, long clearedMicros) {
-    boolean holds() {
-      return clearedMicros == Long.MAX_VALUE;
-    }
-  }
+  record Span(AlarmKey key, long raisedMicros, long clearedMicros) {}
 
   /** Whether such an alarm explains missing members. */
   static boolean explainsMissing(AlarmKey alarm) {

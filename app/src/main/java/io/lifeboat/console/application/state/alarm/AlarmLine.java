@@ -83,10 +83,6 @@ public record AlarmLine(
     return highest;
   }
 
-  public AlarmDisplay display() {
-    return key.kind().display();
-  }
-
   /** One sentence that names the problem and the affected nodes. */
   public Text title() {
     Text said = evidence;
@@ -94,18 +90,5 @@ public record AlarmLine(
       return said;
     }
     return key.title();
-  }
-
-  public Text cause() {
-    return key.kind().cause();
-  }
-
-  public Text consequence() {
-    return key.kind().consequence();
-  }
-
-  /** The recommended response. */
-  public Text guidance() {
-    return key.kind().guidance();
   }
 }

@@ -6,12 +6,6 @@ import io.lifeboat.console.application.text.Text;
 public record AlarmTransition(
     long atMicros, AlarmKey alarm, AlarmState from, AlarmState to, Reason reason, Text title) {
 
-  /** A transition of an alarm that has the title of its kind. */
-  public AlarmTransition(
-      long atMicros, AlarmKey alarm, AlarmState from, AlarmState to, Reason reason) {
-    this(atMicros, alarm, from, to, reason, alarm.title());
-  }
-
   /** The reason for a transition. */
   public enum Reason {
     /** Its condition held for the on-delay. */

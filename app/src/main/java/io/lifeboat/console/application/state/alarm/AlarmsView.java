@@ -2,9 +2,7 @@ package io.lifeboat.console.application.state.alarm;
 
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -91,11 +89,6 @@ public record AlarmsView(
     return (int) active.stream().filter(line -> line.state().wantsAcknowledgement()).count();
   }
 
-  /** The highest priority among alarms that need an acknowledgement; null when none does. */
-  public @Nullable AlarmPriority highestUnacknowledged() {
-    return banner().map(AlarmLine::priority).orElse(null);
-  }
-
   /** The alarm to show first: the first in the list that needs an acknowledgement. */
   public Optional<AlarmLine> banner() {
     return active.stream().filter(line -> line.state().wantsAcknowledgement()).findFirst();
@@ -132,12 +125,5 @@ public record AlarmsView(
     return waiting == 0
         ? Text.of(AlarmMsg.MORE_ALARMS, rest.size())
         : Text.of(AlarmMsg.MORE_ALARMS_UNACKNOWLEDGED, rest.size(), waiting);
-  }
-
-  /** The number of active alarms for each priority that has any. */
-  public Map<AlarmPriority, Integer> byPriority() {
-    Map<AlarmPriority, Integer> counts = new EnumMap<>(AlarmPriority.class);
-    active.forEach(line -> counts.merge(line.priority(), 1, Integer::sum));
-    return counts;
   }
 }

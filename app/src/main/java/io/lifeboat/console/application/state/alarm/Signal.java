@@ -24,10 +24,6 @@ record Signal(
     this(fromMicros, untilMicros, onDelayMicros, evidence, null);
   }
 
-  static Signal since(long fromMicros, long onDelayMicros) {
-    return new Signal(fromMicros, NO_END, onDelayMicros, null);
-  }
-
   boolean isEmpty() {
     return fromMicros >= untilMicros;
   }

@@ -150,7 +150,7 @@ final class DegradationReducer {
   }
 
   static DegradationView faulted(DegradationView before, Fact.PolicyFaulted f, long at) {
-    return troubled(before, new TroubleView(f.fault(), f.consequence(), at));
+    return troubled(before, new TroubleView(f.fault(), at));
   }
 
   static DegradationView recovered(DegradationView before) {

@@ -87,7 +87,7 @@ final class ElectionsReducer {
   static ElectionsView leaderHeard(ElectionsView before, Fact.LeaderHeard f) {
     Map<NodeId, LeaderHeardView> heard =
         NodeMap.copyOf(before.heard())
-            .with(f.node(), new LeaderHeardView(f.node(), f.leader(), f.term(), f.heardAtMicros()));
+            .with(f.node(), new LeaderHeardView(f.leader(), f.heardAtMicros()));
     return new ElectionsView(before.running(), before.ended(), before.splitVote(), heard);
   }
 
@@ -121,7 +121,7 @@ final class ElectionsReducer {
       if (split == null || vote.term() > split.term()) {
         NodeMap<VoteRoundView> rounds = roundsOf(votes, vote.term());
         if (rounds.size() > 1 && rounds.values().stream().noneMatch(VoteRoundView::canWin)) {
-          split = new SplitVote(vote.term(), rounds.keySet(), at, sequence);
+          split = new SplitVote(vote.term(), rounds.keySet());
         }
       }
     }

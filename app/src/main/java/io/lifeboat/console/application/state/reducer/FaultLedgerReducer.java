@@ -44,7 +44,7 @@ final class FaultLedgerReducer {
         && !before.hidden()) {
       damage = new ArrayList<>(damage);
       for (NodeId node : f.targets()) {
-        damage.add(new InjectedDamage(f.id(), f.fault(), node, at));
+        damage.add(new InjectedDamage(f.fault(), node, at));
       }
     }
     return new FaultsView(next, damage, before.blockedReason(), before.hidden());

@@ -73,11 +73,10 @@ final class MembersReducer {
   static MembersView requested(MembersView before, CommandId id, Command command, long at) {
     Change change =
         switch (command) {
-          case OperatorCommand.AddNode c -> new Change(id, ChangeKind.ADD, c.node(), null, at);
-          case OperatorCommand.RemoveNode c ->
-              new Change(id, ChangeKind.REMOVE, c.node(), null, at);
+          case OperatorCommand.AddNode c -> new Change(id, ChangeKind.ADD, c.node(), null);
+          case OperatorCommand.RemoveNode c -> new Change(id, ChangeKind.REMOVE, c.node(), null);
           case OperatorCommand.ReplaceNode c ->
-              new Change(id, ChangeKind.REPLACE, c.node(), c.with(), at);
+              new Change(id, ChangeKind.REPLACE, c.node(), c.with());
           default -> null;
         };
     return change == null || before.change() != null ? before : withChange(before, change);

@@ -35,15 +35,6 @@ public final class Lane<V> {
     return open;
   }
 
-  /** How many old periods were dropped. */
-  public long dropped() {
-    return closed.dropped();
-  }
-
-  public boolean isEmpty() {
-    return closed.isEmpty() && open == null;
-  }
-
   /** All periods that overlap this range, oldest first. */
   public List<Interval<V>> within(long fromMicros, long toMicros) {
     List<Interval<V>> found = new ArrayList<>();

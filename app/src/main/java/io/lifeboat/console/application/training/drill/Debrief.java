@@ -79,7 +79,7 @@ public record Debrief(
    *
    * @param consequences facts that name the action as their cause
    */
-  public record Effect(ActionTaken action, Text words, Text worth, List<Text> consequences) {
+  public record Effect(Text words, Text worth, List<Text> consequences) {
     public Effect {
       consequences = List.copyOf(consequences);
     }
@@ -98,13 +98,6 @@ public record Debrief(
         truth(fold.truth(), course, to),
         course.tasks(),
         effects(fold.truth(), course));
-  }
-
-  /** Tasks that timed out without a response. */
-  public List<TaskState> missed() {
-    return tasks.stream()
-        .filter(task -> task.stage() == Stage.MISSED || task.stage() == Stage.LATE)
-        .toList();
   }
 
   // What the trainee saw
@@ -258,7 +251,7 @@ public record Debrief(
               .distinct()
               .limit(CONSEQUENCES)
               .toList();
-      effects.add(new Effect(action, DrillWords.action(action), worth(action), consequences));
+      effects.add(new Effect(DrillWords.action(action), worth(action), consequences));
     }
     return effects;
   }

@@ -101,12 +101,6 @@ final class Director {
     return stepsLeft;
   }
 
-  /** The time of the next event; {@link Long#MAX_VALUE} for never. */
-  long nextDueMicros() {
-    Due due = agenda.peek();
-    return due == null ? Long.MAX_VALUE : due.atMicros;
-  }
-
   private void plan(long atMicros, Runnable action) {
     agenda.add(new Due(atMicros, ++order, action));
   }

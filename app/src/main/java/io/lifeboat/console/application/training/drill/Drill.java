@@ -9,7 +9,6 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.Step;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,10 +125,6 @@ public record Drill(
   /** Whether the seed chooses malfunctions. */
   public boolean isDrawn() {
     return malfunctions.stream().anyMatch(draw -> draw.count() < draw.of().size());
-  }
-
-  public Optional<DrillTask> task(String name) {
-    return tasks.stream().filter(task -> task.id().equals(name)).findFirst();
   }
 
   /** The sum of all points. */

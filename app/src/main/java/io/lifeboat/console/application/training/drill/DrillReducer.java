@@ -162,11 +162,6 @@ public final class DrillReducer {
     return new DrillReducer(truth.next(nowMicros), filter, seen.next(nowMicros), course);
   }
 
-  /** The next time at which {@link #at} changes the state, unless further facts arrive. */
-  public long nextDueMicros() {
-    return Math.min(truth.nextDueMicros(), seen.nextDueMicros());
-  }
-
   /**
    * One fact with the states before and after it.
    *

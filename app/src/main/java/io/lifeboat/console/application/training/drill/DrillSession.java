@@ -22,7 +22,6 @@ import io.lifeboat.console.application.training.drill.DrillView.Phase;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -384,11 +383,6 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
 
   private static boolean isKnown(TaskState task) {
     return task.stage() != Stage.WAITING || task.task().standard() instanceof Standard.Standing;
-  }
-
-  /** The score, once the drill has ended. */
-  public Optional<DrillScore> score() {
-    return Optional.ofNullable(view.score());
   }
 
   /** Stops the thread. The cluster keeps running. Idempotent. */

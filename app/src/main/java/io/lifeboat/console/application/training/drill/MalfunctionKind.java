@@ -5,7 +5,6 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.DrillMsg;
-import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -109,10 +108,5 @@ public enum MalfunctionKind {
       return LINK_CUT;
     }
     return effect.lossPercent() > 0 ? LINK_LOSSY : LINK_SLOW;
-  }
-
-  /** The names of all kinds. */
-  static Collection<String> words() {
-    return java.util.Arrays.stream(values()).map(MalfunctionKind::word).toList();
   }
 }

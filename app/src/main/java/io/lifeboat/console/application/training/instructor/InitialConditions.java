@@ -61,16 +61,8 @@ public final class InitialConditions {
   public static final class DamagedException extends IOException {
     private static final long serialVersionUID = 1;
 
-    private final String file;
-
     DamagedException(String file, String why) {
       super(file + ": " + why);
-      this.file = file;
-    }
-
-    /** The name of the damaged file. */
-    public String file() {
-      return file;
     }
   }
 

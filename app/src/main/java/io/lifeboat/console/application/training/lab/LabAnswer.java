@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytes how many bytes were damaged in each trial
  * @param counted how many of the requested errors changed anything
  */
-public record LabAnswer(LabQuestion question, int bytes, long counted, List<Row> rows) {
+public record LabAnswer(int bytes, long counted, List<Row> rows) {
   public LabAnswer {
     rows = List.copyOf(rows);
   }

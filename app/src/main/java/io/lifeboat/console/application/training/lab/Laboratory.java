@@ -51,7 +51,6 @@ public final class Laboratory {
     LabReport report =
         lab.run(question.error().kind(), question.burstBits(), question.trials(), question.seed());
     return new LabAnswer(
-        question,
         report.inputBytes(),
         report.counted(),
         report.rows().stream()

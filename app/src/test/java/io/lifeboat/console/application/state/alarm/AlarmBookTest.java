@@ -63,11 +63,12 @@ class AlarmBookTest {
     assertThat(book.view().active())
         .isSortedAccordingTo(Comparator.comparing(AlarmLine::priority).reversed());
     assertThat(book.view().banner()).get().extracting(AlarmLine::key).isEqualTo(QUORUM);
-    assertThat(book.view().highestUnacknowledged()).isEqualTo(AlarmPriority.CRITICAL);
+    assertThat(book.view().banner().map(AlarmLine::priority)).contains(AlarmPriority.CRITICAL);
     assertThat(book.view().unacknowledged()).isEqualTo(4);
-    assertThat(book.view().byPriority())
-        .isEqualTo(
-            Map.of(AlarmPriority.CRITICAL, 1, AlarmPriority.MEDIUM, 2, AlarmPriority.LOW, 1));
+    assertThat(book.view().active())
+        .extracting(AlarmLine::priority)
+        .containsExactlyInAnyOrder(
+            AlarmPriority.CRITICAL, AlarmPriority.MEDIUM, AlarmPriority.MEDIUM, AlarmPriority.LOW);
   }
 
   @Test
@@ -79,7 +80,7 @@ class AlarmBookTest {
     assertThat(book.view().active()).hasSize(2);
     act(12_000, new AlarmAction.AcknowledgeAll());
     assertThat(book.view().banner()).isEmpty();
-    assertThat(book.view().highestUnacknowledged()).isNull();
+    assertThat(book.view().banner()).isEmpty();
     assertThat(book.view().unacknowledged()).isZero();
   }
 

@@ -49,7 +49,8 @@ class AlarmClusterTest {
                           AlarmKind.QUORUM_LOST,
                           AlarmKind.NO_LEADER,
                           AlarmKind.SERVICE_UNAVAILABLE)));
-      assertThat(store.latest().alarms().highestUnacknowledged()).isEqualTo(AlarmPriority.CRITICAL);
+      assertThat(store.latest().alarms().banner().map(AlarmLine::priority))
+          .contains(AlarmPriority.CRITICAL);
 
       assertThat(store.submit(new AlarmAction.AcknowledgeAll())).isTrue();
       await()

@@ -92,7 +92,9 @@ class AlarmPropertiesTest {
         case NOTHING -> book = book.next(now).book();
         case BEGINS -> {
           holding.putIfAbsent(
-              key, Signal.since(now, key.kind().onDelayMicros(Alarms.ELECTION_TIMEOUT_MS)));
+              key,
+              new Signal(
+                  now, Signal.NO_END, key.kind().onDelayMicros(Alarms.ELECTION_TIMEOUT_MS), null));
           book = book.next(holding, now).book();
           plain.get(key).condition(true, step);
         }

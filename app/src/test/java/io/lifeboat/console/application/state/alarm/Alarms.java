@@ -21,7 +21,8 @@ final class Alarms {
   }
 
   static Signal since(AlarmKey key, long fromMs) {
-    return Signal.since(micros(fromMs), key.kind().onDelayMicros(ELECTION_TIMEOUT_MS));
+    return new Signal(
+        micros(fromMs), Signal.NO_END, key.kind().onDelayMicros(ELECTION_TIMEOUT_MS), null);
   }
 
   static Signal between(AlarmKey key, long fromMs, long untilMs) {

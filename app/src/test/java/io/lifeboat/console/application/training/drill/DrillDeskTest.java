@@ -138,7 +138,9 @@ class DrillDeskTest {
     assertThat(debrief.truth())
         .filteredOn(span -> span.lane() == Debrief.Lane.LEADER)
         .hasSizeGreaterThanOrEqualTo(3);
-    assertThat(debrief.missed()).isEmpty();
+    assertThat(debrief.tasks())
+        .extracting(TaskState::stage)
+        .doesNotContain(TaskState.Stage.MISSED, TaskState.Stage.LATE);
     assertThat(debrief.effects()).hasSize(1);
     Messages words = Messages.strict(Language.ENGLISH);
     assertThat(debrief.effects().getFirst().consequences().stream().map(words::format))

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.Language;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -138,6 +137,6 @@ class DrillParserTest {
       assertThat(MalfunctionKind.ofWord(kind.word())).contains(kind);
     }
     assertThat(MalfunctionKind.ofWord("nonsense")).isEmpty();
-    assertThat(List.copyOf(MalfunctionKind.words())).doesNotHaveDuplicates();
+    assertThat(MalfunctionKind.values()).extracting(MalfunctionKind::word).doesNotHaveDuplicates();
   }
 }

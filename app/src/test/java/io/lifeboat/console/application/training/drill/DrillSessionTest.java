@@ -18,6 +18,7 @@ import io.lifeboat.console.application.training.drill.DrillView.Phase;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -117,7 +118,7 @@ class DrillSessionTest {
     until("the end", () -> session.view().phase() == Phase.OVER);
 
     assertThat(session.view().end()).isEqualTo(DrillEnd.DONE);
-    DrillScore live = session.score().orElseThrow();
+    DrillScore live = Objects.requireNonNull(session.view().score());
     assertThat(live.points()).isEqualTo(67);
     DrillReducer fold = DrillReducer.blank();
     for (FactRecord record : cluster.told()) {
@@ -141,7 +142,7 @@ class DrillSessionTest {
     session.giveUp();
     until("the end", () -> session.view().phase() == Phase.OVER);
     assertThat(session.view().end()).isEqualTo(DrillEnd.GIVEN_UP);
-    assertThat(session.score().orElseThrow().of()).isEqualTo(70);
+    assertThat(Objects.requireNonNull(session.view().score()).of()).isEqualTo(70);
   }
 
   @Test

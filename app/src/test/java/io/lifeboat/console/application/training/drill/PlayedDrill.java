@@ -49,7 +49,7 @@ record PlayedDrill(
         DrillReducer fold = session.fold();
         writer.close();
         return new PlayedDrill(
-            session.score().orElse(null), RecordedScore.of(recording), fold, view, trainee.notes());
+            session.view().score(), RecordedScore.of(recording), fold, view, trainee.notes());
       }
     } finally {
       writer.close();
