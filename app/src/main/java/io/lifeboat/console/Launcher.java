@@ -8,19 +8,19 @@ import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.settings.Places;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.settings.ThemeChoice;
+import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import io.lifeboat.console.bootstrap.AgeBenchmark;
-import io.lifeboat.console.bootstrap.BenchVisit;
+import io.lifeboat.console.bootstrap.BenchmarkRunner;
 import io.lifeboat.console.bootstrap.ConsoleApplication;
 import io.lifeboat.console.bootstrap.GalleryApplication;
 import io.lifeboat.console.bootstrap.GraphicsCard;
 import io.lifeboat.console.bootstrap.IdleBenchmark;
 import io.lifeboat.console.bootstrap.LogFiles;
 import io.lifeboat.console.bootstrap.RecordingApplication;
-import io.lifeboat.console.bootstrap.SmokeVisit;
+import io.lifeboat.console.bootstrap.SmokeTestRunner;
 import io.lifeboat.console.cli.LifeboatCommand;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.installation.LogProvider;
@@ -39,19 +39,19 @@ public final class Launcher {
 
   /** Runs the command line. Without a subcommand, opens the console. */
   public static void main(String[] arguments) {
-    LogProvider.use();
+    LogProvider.install();
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, error) ->
             LoggerFactory.getLogger(Launcher.class)
                 .error("LB-001: uncaught in thread {}", thread.getName(), error));
-    keepCachesTogether(Places.ofThisUser().cache());
-    GraphicsCard.lookFor();
+    configureCacheDirectories(UserDirectories.ofCurrentUser().cache());
+    GraphicsCard.detect();
     boolean gallery = arguments.length == 1 && arguments[0].equals(GalleryApplication.NAME);
     System.exit(gallery ? openGallery() : LifeboatCommand.execute(arguments, Launcher::open));
   }
 
   /** JavaFX and Python unpack their files into our cache unless another folder is set. */
-  private static void keepCachesTogether(Path cache) {
+  private static void configureCacheDirectories(Path cache) {
     for (Map.Entry<String, String> kept :
         Map.of("javafx.cachedir", "javafx", PythonRuntime.CACHE_PROPERTY, "python").entrySet()) {
       if (System.getProperty(kept.getKey()) == null) {
@@ -61,7 +61,7 @@ public final class Launcher {
   }
 
   private static int openGallery() {
-    LogFiles.keepIn(Places.ofThisUser().logs());
+    LogFiles.start(UserDirectories.ofCurrentUser().logs());
     return new GalleryApplication().run();
   }
 
@@ -70,49 +70,52 @@ public final class Launcher {
         new Comparison(new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT));
     String operator = options.operator();
     if (operator != null) {
-      OperatorName.choose(operator);
+      OperatorName.set(operator);
     }
     ConsoleOptions.Smoke smoke = options.smoke();
     Path file = options.file();
     if (file != null) {
-      LogFiles.keepIn(Places.ofThisUser().logs());
+      LogFiles.start(UserDirectories.ofCurrentUser().logs());
       return new RecordingApplication(
               file,
-              new Recordings(Places.ofThisUser().recordings()),
-              new PreferencesStore(Places.ofThisUser().preferences()),
+              new Recordings(UserDirectories.ofCurrentUser().recordings()),
+              new PreferencesStore(UserDirectories.ofCurrentUser().preferences()),
               options.language(),
               theme(options.theme()))
           .run();
     }
     ConsoleOptions.Bench bench = options.bench();
     if (bench != null) {
-      LogFiles.keepIn(Places.ofThisUser().logs());
-      return BenchVisit.apart(
+      LogFiles.start(UserDirectories.ofCurrentUser().logs());
+      return BenchmarkRunner.runIsolated(
           switch (bench) {
             case ConsoleOptions.Bench.Idle idle -> new IdleBenchmark(idle.each(), idle.result());
             case ConsoleOptions.Bench.Age age -> new AgeBenchmark(age.plan(), age.measured());
           },
-          (preferences, recordings) -> console(options, comparison, preferences, recordings));
+          (preferences, recordings) -> createConsole(options, comparison, preferences, recordings));
     }
     if (smoke == null) {
-      LogFiles.keepIn(Places.ofThisUser().logs());
+      LogFiles.start(UserDirectories.ofCurrentUser().logs());
       Logger log = LoggerFactory.getLogger(Launcher.class);
       log.info("Starts: {}", String.join(", ", Versions.lines()));
-      return console(
-              options, comparison, Places.ofThisUser().preferences(), usersRecordings(options))
+      return createConsole(
+              options,
+              comparison,
+              UserDirectories.ofCurrentUser().preferences(),
+              userRecordings(options))
           .run();
     }
-    return SmokeVisit.apart(
+    return SmokeTestRunner.runIsolated(
         smoke.told(),
         smoke.limit(),
-        preferences -> console(options, comparison, preferences, usersRecordings(options)));
+        preferences -> createConsole(options, comparison, preferences, userRecordings(options)));
   }
 
-  private static @Nullable Recordings usersRecordings(ConsoleOptions options) {
-    return options.records() ? new Recordings(Places.ofThisUser().recordings()) : null;
+  private static @Nullable Recordings userRecordings(ConsoleOptions options) {
+    return options.records() ? new Recordings(UserDirectories.ofCurrentUser().recordings()) : null;
   }
 
-  private static ConsoleApplication console(
+  private static ConsoleApplication createConsole(
       ConsoleOptions options,
       Comparison comparison,
       Path preferences,
@@ -120,7 +123,7 @@ public final class Launcher {
     ConsoleOptions.DrillChoice choice = options.drill();
     JoinedExercise.Target joined = options.joined();
     return new ConsoleApplication(
-        new ConsoleApplication.Beginning(
+        new ConsoleApplication.StartupOptions(
             config -> joined == null ? new EmbeddedCluster(config) : new JoinedExercise(joined),
             options
                 .cluster()
@@ -128,14 +131,14 @@ public final class Launcher {
                     new Access(
                         options.cluster().access().role(),
                         options.operator() == null ? null : OperatorName.current(),
-                        Places.ofThisUser().audit())),
+                        UserDirectories.ofCurrentUser().audit())),
             choice == null ? null : choice.drill(),
             choice == null ? 0 : choice.seed(),
             options.led()),
         new PreferencesStore(preferences),
         (scenario, config, variant) -> comparison.run(scenario, config, variant, record -> {}),
         recordings,
-        Places.ofThisUser().data(),
+        UserDirectories.ofCurrentUser().data(),
         options.language(),
         theme(options.theme()));
   }

@@ -180,7 +180,7 @@ public record ClusterConfig(
   private ClusterConfig with(Consumer<Draft> change) {
     Draft draft = new Draft(this);
     change.accept(draft);
-    return draft.config();
+    return draft.toConfig();
   }
 
   /** A mutable copy of the fields, used to build a modified configuration. */
@@ -217,7 +217,7 @@ public record ClusterConfig(
       access = of.access;
     }
 
-    ClusterConfig config() {
+    ClusterConfig toConfig() {
       return new ClusterConfig(
           size,
           electionTimeoutMs,

@@ -37,7 +37,7 @@ class ReleasedApiTest {
     List<String> gone =
         List.of(
             "NoSuchClass",
-            "runtime.ClusterParts",
+            "runtime.ClusterComponents",
             "Cluster: void open();",
             "Cluster: int close();",
             "Cluster: static void close();",

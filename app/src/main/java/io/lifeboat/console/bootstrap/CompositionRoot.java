@@ -4,9 +4,9 @@ import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.policy.ConsolePolicies;
-import io.lifeboat.console.application.policy.PolicyDesk;
+import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
+import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.ThemeChoice;
@@ -27,8 +27,8 @@ import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.replay.LiveReplay;
 import io.lifeboat.console.ui.shell.ConsoleWindow;
 import io.lifeboat.console.ui.shell.Dialogs;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Fonts;
-import io.lifeboat.console.ui.theme.Look;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -54,18 +54,18 @@ public final class CompositionRoot {
   private final ConsoleStore store;
   private final CommandService commands;
   private final I18n i18n;
-  private final Look look;
+  private final Appearance look;
   private final Display display;
-  private final PolicyDesk desk;
-  private final ComparisonDesk comparisons;
+  private final PolicyController desk;
+  private final ComparisonController comparisons;
   private final RunRecording recording;
   private final ConsoleWindow window;
-  private final Choices choices;
+  private final WindowPreferences choices;
   private final @Nullable LiveReplay live;
   private final @Nullable RecordingWindows recordings;
   private final FxWatchdog watchdog = new FxWatchdog();
   private final AtomicBoolean closing = new AtomicBoolean();
-  private final UncaughtErrors uncaught = new UncaughtErrors(this::showUncaught);
+  private final UncaughtErrorLogger uncaught = new UncaughtErrorLogger(this::showUncaught);
   private volatile boolean refused;
   private Runnable quit = () -> {};
   private Runnable onStarted = () -> {};
@@ -95,16 +95,16 @@ public final class CompositionRoot {
     Fonts.load();
     this.store = store;
     i18n = new I18n(preferences.language());
-    look = new Look(Choices.theme(preferences.theme()), preferences.textScale());
+    look = new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
     display = new Display(store.latest());
     display.reduceMotionProperty().set(preferences.reduceMotion());
     commands =
-        isTrainees(cluster)
+        isTraineeCluster(cluster)
             ? CommandService.ofTrainee(cluster, store::latest)
             : new CommandService(cluster, store::latest);
     ConsolePolicies deciding = new ConsolePolicies(store::latest, commands);
-    desk = PolicyDesk.of(FxThread::later, policies, deciding, deciding::active, deciding);
-    comparisons = ComparisonDesk.of(runs, FxThread::later);
+    desk = PolicyController.of(FxThread::later, policies, deciding, deciding::active, deciding);
+    comparisons = ComparisonController.of(runs, FxThread::later);
     window =
         new ConsoleWindow(
             store::latest,
@@ -116,25 +116,25 @@ public final class CompositionRoot {
             desk,
             files,
             comparisons);
-    choices = new Choices(i18n, look, display, window);
+    choices = new WindowPreferences(i18n, look, display, window);
     window.setRecentFacts(store.recentFacts());
-    live = live();
+    live = liveReplay();
     recordings = recordings(preferences, files);
-    recording.watch(store::show, reason -> FxThread.later(() -> recordingFailed(reason)));
+    recording.addListeners(store::show, reason -> FxThread.later(() -> onRecordingFailed(reason)));
   }
 
-  private void recordingFailed(Text reason) {
+  private void onRecordingFailed(Text reason) {
     if (!closing.get()) {
-      tell(Failure.RECORDING_STOPPED, i18n.text(reason));
+      showError(Failure.RECORDING_STOPPED, i18n.text(reason));
     }
   }
 
   /** Follows the state of a cluster that has not started yet. */
   public static ConsoleStore storeOf(Cluster cluster) {
-    return isTrainees(cluster) ? ConsoleStore.ofTrainee(cluster) : ConsoleStore.of(cluster);
+    return isTraineeCluster(cluster) ? ConsoleStore.ofTrainee(cluster) : ConsoleStore.of(cluster);
   }
 
-  private static boolean isTrainees(Cluster cluster) {
+  private static boolean isTraineeCluster(Cluster cluster) {
     return cluster instanceof TraineeCluster || cluster instanceof JoinedExercise;
   }
 
@@ -148,28 +148,28 @@ public final class CompositionRoot {
         new RecordingWindows(
             folder,
             files,
-            (file, e) -> tell(Failure.OPEN_RECORDING, String.valueOf(e.getMessage())),
+            (file, e) -> showError(Failure.OPEN_RECORDING, String.valueOf(e.getMessage())),
             () -> {});
-    window.setRecordings(() -> windows.list(i18n, () -> current(preferences)));
+    window.setRecordings(() -> windows.createListView(i18n, () -> currentPreferences(preferences)));
     return windows;
   }
 
   /** Other windows start in the language and the theme of this one. */
-  private Preferences current(Preferences preferences) {
+  private Preferences currentPreferences(Preferences preferences) {
     return preferences
         .withLanguage(i18n.language())
-        .withTextScale(look.ordinaryTextScale())
+        .withTextScale(look.normalTextScale())
         .withTheme(look.theme().isDark() ? ThemeChoice.DARK : ThemeChoice.LIGHT);
   }
 
   /** The open recording lets the user rewind the run. */
-  private @Nullable LiveReplay live() {
+  private @Nullable LiveReplay liveReplay() {
     Path file = recording.file();
     if (file == null) {
       return null;
     }
     LiveReplay deck = new LiveReplay(file, display, commands);
-    window.setLive(deck);
+    window.setLiveReplay(deck);
     return deck;
   }
 
@@ -178,7 +178,7 @@ public final class CompositionRoot {
     if (store.latest().phase() != ConsoleState.Phase.RUNNING) {
       return store.submit(action);
     }
-    commands.submit(action.logged());
+    commands.submit(action.toLogbookCommand());
     return true;
   }
 
@@ -190,7 +190,7 @@ public final class CompositionRoot {
     return i18n;
   }
 
-  public Look look() {
+  public Appearance look() {
     return look;
   }
 
@@ -224,14 +224,17 @@ public final class CompositionRoot {
    */
   public void open(Stage stage, Preferences preferences, Runnable quit) {
     this.quit = quit;
-    choices.place(stage, preferences);
+    choices.restorePosition(stage, preferences);
     window.show(stage);
     if (!preferences.tourSeen()) {
-      window.beginTour();
+      window.startTour();
     }
     // Wait for the first frame, because the cluster's threads would delay it.
     FxThread.later(
-        () -> cluster.start().whenComplete((done, error) -> FxThread.run(() -> started(error))));
+        () ->
+            cluster
+                .start()
+                .whenComplete((done, error) -> FxThread.run(() -> onStartCompleted(error))));
   }
 
   /** Called on the JavaFX thread when every node takes part. */
@@ -239,7 +242,7 @@ public final class CompositionRoot {
     onStarted = listener;
   }
 
-  private void started(@Nullable Throwable error) {
+  private void onStartCompleted(@Nullable Throwable error) {
     if (closing.get()) {
       return;
     }
@@ -253,7 +256,7 @@ public final class CompositionRoot {
     refused = true;
     log.error("{}: the cluster did not start", failure.code(), cause);
     // The console is useless without a cluster, so it leaves when the dialog is closed.
-    dialogs.error(
+    dialogs.showError(
         failure.code(),
         i18n.text(failure.headline()),
         cause.getMessage() == null
@@ -263,22 +266,22 @@ public final class CompositionRoot {
   }
 
   /** Whether the cluster could not be started. */
-  public boolean isRefused() {
+  public boolean hasStartFailed() {
     return refused;
   }
 
   /** Shows a failure to the user. */
-  void tell(Failure failure, String detail) {
-    dialogs.error(failure.code(), i18n.text(failure.headline()), detail, () -> {});
+  void showError(Failure failure, String detail) {
+    dialogs.showError(failure.code(), i18n.text(failure.headline()), detail, () -> {});
   }
 
   /** Shows the problems found in the saved settings. */
-  public void tell(String headline, String detail) {
-    dialogs.error(Failure.SETTINGS.code(), headline, detail, () -> {});
+  public void showError(String headline, String detail) {
+    dialogs.showError(Failure.SETTINGS.code(), headline, detail, () -> {});
   }
 
   /** Logs an uncaught error. Only the first one is shown to the user. */
-  public void uncaught(Thread thread, Throwable error) {
+  public void onUncaughtError(Thread thread, Throwable error) {
     uncaught.uncaughtException(thread, error);
   }
 
@@ -286,7 +289,7 @@ public final class CompositionRoot {
     FxThread.run(
         () -> {
           if (!closing.get()) {
-            dialogs.error(
+            dialogs.showError(
                 Failure.CONSOLE.code(),
                 i18n.text(UiMsg.ERROR_UNCAUGHT),
                 String.valueOf(error),
@@ -306,8 +309,8 @@ public final class CompositionRoot {
     if (!closing.compareAndSet(false, true)) {
       return;
     }
-    Preferences after = choices.kept(stage, before);
-    desk.keep();
+    Preferences after = choices.capture(stage, before);
+    desk.saveDraft();
     if (live != null) {
       live.close();
     }

@@ -9,25 +9,25 @@ import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.PreferencesStore;
-import io.lifeboat.console.application.settings.PreferencesStore.Loaded;
+import io.lifeboat.console.application.settings.PreferencesStore.LoadResult;
 import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFiles;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import io.lifeboat.console.application.training.drill.DrillSession;
 import io.lifeboat.console.application.training.drill.DrillView;
-import io.lifeboat.console.application.training.instructor.InitialCondition;
-import io.lifeboat.console.application.training.instructor.InitialConditions;
-import io.lifeboat.console.application.training.instructor.InstructorDesk;
+import io.lifeboat.console.application.training.instructor.CheckpointStore;
+import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
+import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.application.training.join.ExerciseSocket;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import io.lifeboat.console.ui.fx.FxThread;
-import io.lifeboat.console.ui.policy.ChosenFiles;
+import io.lifeboat.console.ui.policy.NativeFilePicker;
 import io.lifeboat.console.ui.shell.StageDialogs;
 import io.lifeboat.console.ui.shell.WindowSelection;
 import java.io.IOException;
@@ -64,7 +64,7 @@ public final class ConsoleApplication {
   private static final String CONDITIONS = "initial-conditions";
   private static final String TRAINEE_POLICIES = "policies-trainee.json";
 
-  private final Sessions sessions;
+  private final SessionManager sessions;
   private final PreferencesStore settings;
   private final ComparisonRunner runs;
   private final Path data;
@@ -75,11 +75,11 @@ public final class ConsoleApplication {
   private volatile Session session;
   private volatile Runnable exit = ToolkitLifecycle::exit;
   private volatile @Nullable Preferences trainees;
-  private volatile Preferences chosen = Preferences.standard(Locale.getDefault());
+  private volatile Preferences chosen = Preferences.defaults(Locale.getDefault());
 
   // Confined to the JavaFX thread.
-  private volatile @Nullable Open open;
-  private @Nullable DrillDesk drills;
+  private volatile @Nullable OpenSession open;
+  private @Nullable DrillController drills;
 
   /**
    * The console's initial session.
@@ -90,7 +90,7 @@ public final class ConsoleApplication {
    * @param seed the seed of that drill
    * @param led whether an instructor leads, with a window for them and one for a trainee
    */
-  public record Beginning(
+  public record StartupOptions(
       Function<ClusterConfig, ? extends Cluster> clusters,
       ClusterConfig config,
       @Nullable Drill drill,
@@ -98,7 +98,7 @@ public final class ConsoleApplication {
       boolean led) {}
 
   /** The session currently in the window. */
-  private record Open(
+  private record OpenSession(
       CompositionRoot console, Session session, Stage stage, @Nullable TraineeWindow trainee) {}
 
   /**
@@ -111,20 +111,20 @@ public final class ConsoleApplication {
    * @param theme the theme for this run, or null for the one the user has chosen
    */
   public ConsoleApplication(
-      Beginning beginning,
+      StartupOptions beginning,
       PreferencesStore settings,
       ComparisonRunner runs,
       @Nullable Recordings recordings,
       Path data,
       @Nullable Language language,
       @Nullable ThemeChoice theme) {
-    this.sessions = new Sessions(beginning, recordings);
+    this.sessions = new SessionManager(beginning, recordings);
     this.settings = settings;
     this.runs = runs;
     this.data = data;
     this.language = language;
     this.theme = theme;
-    this.session = sessions.first();
+    this.session = sessions.createInitial();
   }
 
   /**
@@ -133,11 +133,11 @@ public final class ConsoleApplication {
    * @return the exit code
    */
   public int run() {
-    return run(Visitor.NOBODY);
+    return run(ConsoleObserver.NOBODY);
   }
 
   /** Like {@link #run()}, with an observer. */
-  int run(Visitor visitor) {
+  int run(ConsoleObserver visitor) {
     return run(visitor, ToolkitLifecycle::startup, ToolkitLifecycle::exit);
   }
 
@@ -147,14 +147,14 @@ public final class ConsoleApplication {
    * @param startup runs something on the JavaFX thread
    * @param exit stops the toolkit, unless the caller owns it
    */
-  int run(Visitor visitor, Consumer<Runnable> startup, Runnable exit) {
+  int run(ConsoleObserver visitor, Consumer<Runnable> startup, Runnable exit) {
     this.exit = exit;
-    Loaded loaded = settings.load(Locale.getDefault());
+    LoadResult loaded = settings.load(Locale.getDefault());
     chosen = loaded.preferences();
     // Handles a signal to the process. Closing twice is safe.
     Runtime.getRuntime().addShutdownHook(new Thread(this::closeOnSignal, "console-last-resort"));
     try {
-      startup.accept(() -> begin(loaded, visitor));
+      startup.accept(() -> start(loaded, visitor));
       ended.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -167,24 +167,25 @@ public final class ConsoleApplication {
     return exitCode;
   }
 
-  private void begin(Loaded loaded, Visitor visitor) {
+  private void start(LoadResult loaded, ConsoleObserver visitor) {
     try {
       Platform.setImplicitExit(false);
       // Desktops match a window to its desktop entry by this name (WM_CLASS), which defaults to
       // "java".
       com.sun.glass.ui.Application.GetApplication().setName(NAME);
       drills =
-          DrillDesk.of(
-              new DrillDesk.Opener() {
+          DrillController.of(
+              new DrillController.Opener() {
                 @Override
                 public void open(Drill drill, long seed) {
                   boolean led = session.led() != null;
-                  switchTo(() -> led ? sessions.led(drill, seed) : sessions.ofDrill(drill, seed));
+                  switchTo(
+                      () -> led ? sessions.ofExercise(drill, seed) : sessions.ofDrill(drill, seed));
                 }
 
                 @Override
                 public void leave() {
-                  goBack();
+                  returnToOwnCluster();
                 }
               },
               new DrillFiles(data.resolve(OWN_DRILLS)),
@@ -197,12 +198,12 @@ public final class ConsoleApplication {
             e.consume();
             quit();
           });
-      Open first = show(session, stage, loaded.preferences());
-      visitor.opened(first.console(), stage, this::quit);
+      OpenSession first = show(session, stage, loaded.preferences());
+      visitor.onOpened(first.console(), stage, this::quit);
       if (loaded.problem() != null) {
         first
             .console()
-            .tell(
+            .showError(
                 first.console().i18n().text(loaded.problem().title()),
                 first.console().i18n().text(loaded.problem().explanation()));
       }
@@ -219,35 +220,35 @@ public final class ConsoleApplication {
   }
 
   /** Puts a session into the window. */
-  private Open show(Session next, Stage stage, Preferences kept) {
+  private OpenSession show(Session next, Stage stage, Preferences kept) {
     session = next;
     StageDialogs dialogs = new StageDialogs();
-    Preferences preferences = forThisRun(kept);
+    Preferences preferences = withRunOverrides(kept);
     CompositionRoot console =
         new CompositionRoot(
-            next.seen(),
+            next.visibleCluster(),
             next.store(),
             dialogs,
             preferences,
-            settings.beside(POLICIES),
-            new ChosenFiles(),
+            settings.siblingFile(POLICIES),
+            new NativeFilePicker(),
             runs,
-            next.recordingSeen());
+            next.visibleRecording());
     dialogs.setOwner(stage, console.i18n());
-    Thread.setDefaultUncaughtExceptionHandler(console::uncaught);
-    Thread.currentThread().setUncaughtExceptionHandler(console::uncaught);
-    DrillDesk desk = Objects.requireNonNull(drills);
+    Thread.setDefaultUncaughtExceptionHandler(console::onUncaughtError);
+    Thread.currentThread().setUncaughtExceptionHandler(console::onUncaughtError);
+    DrillController desk = Objects.requireNonNull(drills);
     TraineeWindow trainee = wire(next, console, desk, stage, preferences);
-    Open shown = new Open(console, next, stage, trainee);
+    OpenSession shown = new OpenSession(console, next, stage, trainee);
     open = shown;
     offerOtherClusters(next, console);
     console.watchdog().start();
     WindowSelection selection = next.selection();
-    boolean tour = next.isUsersOwn() && selection == null;
+    boolean tour = next.isUserCluster() && selection == null;
     console.open(
         stage,
         tour ? preferences : preferences.withTourSeen(true),
-        sessions.hasSetAside() ? this::goBack : this::quit);
+        sessions.hasBackgroundSession() ? this::returnToOwnCluster : this::quit);
     if (selection != null) {
       console.window().select(selection);
     }
@@ -257,7 +258,7 @@ public final class ConsoleApplication {
     }
     Text problem = next.recording().problem();
     if (problem != null && selection == null) {
-      console.tell(Failure.RECORDING, console.i18n().text(problem));
+      console.showError(Failure.RECORDING, console.i18n().text(problem));
     }
     return shown;
   }
@@ -265,11 +266,12 @@ public final class ConsoleApplication {
   private void offerOtherClusters(Session next, CompositionRoot console) {
     Demo demo = next.demo();
     if (demo != null) {
-      console.setOnStarted(() -> console.window().demonstrate(demo, this::goBack));
-    } else if (next.isUsersOwn() && next.seen().config().access().role() == AccessRole.INSTRUCTOR) {
+      console.setOnStarted(() -> console.window().startDemo(demo, this::returnToOwnCluster));
+    } else if (next.isUserCluster()
+        && next.visibleCluster().config().access().role() == AccessRole.INSTRUCTOR) {
       console
           .window()
-          .offerOtherClusters(
+          .enableClusterSwitching(
               choice -> replace(current -> sessions.replaceOwn(current, choice)),
               wanted -> switchTo(() -> sessions.ofDemo(wanted)));
     }
@@ -277,18 +279,22 @@ public final class ConsoleApplication {
 
   /** Adds the session's extra panels, and the trainee's window if needed. */
   private @Nullable TraineeWindow wire(
-      Session next, CompositionRoot console, DrillDesk desk, Stage stage, Preferences preferences) {
-    if (next.seen() instanceof JoinedExercise joined) {
+      Session next,
+      CompositionRoot console,
+      DrillController desk,
+      Stage stage,
+      Preferences preferences) {
+    if (next.visibleCluster() instanceof JoinedExercise joined) {
       follow(joined, console, desk);
       return null;
     }
-    Session.Led led = next.led();
+    Session.ExerciseState led = next.led();
     TraineeWindow trainee = null;
     Preferences saved = trainees;
     desk.setOnLead(
         next.isTrainee() || led != null
             ? null
-            : () -> switchTo(() -> sessions.led(null, DrillDesk.anySeed())));
+            : () -> switchTo(() -> sessions.ofExercise(null, DrillController.randomSeed())));
     if (led == null) {
       console.window().setDrills(desk, next.isTrainee());
     } else {
@@ -297,11 +303,11 @@ public final class ConsoleApplication {
               led.exercise(),
               desk,
               saved == null ? preferences.withWindow(null) : saved,
-              settings.beside(TRAINEE_POLICIES),
+              settings.siblingFile(TRAINEE_POLICIES),
               runs,
               after -> trainees = after);
-      next.offerAt(ExerciseSocket.in(data));
-      InstructorDesk instructor = instructorDesk(next, led, console, trainee, stage);
+      next.listenAt(ExerciseSocket.pathIn(data));
+      InstructorController instructor = instructorDesk(next, led, console, trainee, stage);
       console.window().setInstructor(instructor, desk);
     }
     DrillSession drill = next.drill();
@@ -315,67 +321,73 @@ public final class ConsoleApplication {
     return trainee;
   }
 
-  private void follow(JoinedExercise joined, CompositionRoot console, DrillDesk desk) {
+  private void follow(JoinedExercise joined, CompositionRoot console, DrillController desk) {
     desk.follow(joined);
-    console.window().setLed(desk);
-    joined.setOnHeld(held -> FxThread.later(() -> console.window().hold(held)));
+    console.window().setInstructorLed(desk);
+    joined.setOnPaused(held -> FxThread.later(() -> console.window().setBlocked(held)));
     joined.debrief().thenAcceptAsync(desk::show, FxThread::later);
     // The instructor may have started another cluster.
-    joined.lost().thenRunAsync(this::goBack, FxThread::later);
+    joined.connectionLost().thenRunAsync(this::returnToOwnCluster, FxThread::later);
   }
 
-  private InstructorDesk instructorDesk(
-      Session next, Session.Led led, CompositionRoot console, TraineeWindow trainee, Stage stage) {
-    InstructorDesk instructor =
-        new InstructorDesk(
+  private InstructorController instructorDesk(
+      Session next,
+      Session.ExerciseState led,
+      CompositionRoot console,
+      TraineeWindow trainee,
+      Stage stage) {
+    InstructorController instructor =
+        new InstructorController(
             led.exercise(),
             new ExerciseWindows(
                 trainee,
                 stage,
-                (condition, copy) -> backtrack(next, condition, copy),
-                this::goBack),
-            new InitialConditions(data.resolve(CONDITIONS)),
+                (condition, copy) -> restoreCheckpoint(next, condition, copy),
+                this::returnToOwnCluster),
+            new CheckpointStore(data.resolve(CONDITIONS)),
             led.data(),
             next.recording().file(),
             () -> console.store().latest().faults().size(),
-            () -> isUnderWay(next.drill()),
+            () -> isInProgress(next.drill()),
             task -> Thread.ofPlatform().daemon().name("instructor").start(task),
             FxThread::later);
-    InitialCondition from = led.from();
+    ClusterCheckpoint from = led.from();
     if (from != null) {
       boolean dropped = led.dropped();
-      instructor.say(
+      instructor.showStatus(
           Text.of(
               dropped ? InstructorMsg.NOTE_BACK_NO_DRILL : InstructorMsg.NOTE_BACK, from.name()));
       console.setOnStarted(
           () ->
-              led.stopped()
+              led.stoppedNodes()
                   .forEach(
                       node ->
-                          led.exercise().instructors().submit(new StopNode(node), Actor.SCRIPT)));
+                          led.exercise()
+                              .instructorCluster()
+                              .submit(new StopNode(node), Actor.SCRIPT)));
     }
     return instructor;
   }
 
-  private static boolean isUnderWay(@Nullable DrillSession drill) {
+  private static boolean isInProgress(@Nullable DrillSession drill) {
     return drill != null
         && drill.view().phase() != DrillView.Phase.OVER
         && drill.view().phase() != DrillView.Phase.FAILED;
   }
 
   /** Does nothing if the session has been replaced in the meantime. */
-  private void backtrack(Session from, InitialCondition condition, Path copy) {
-    Open now = open;
+  private void restoreCheckpoint(Session from, ClusterCheckpoint condition, Path copy) {
+    OpenSession now = open;
     if (now == null || !now.session().equals(from)) {
-      Session.remove(copy);
+      Session.deleteDirectory(copy);
       return;
     }
     DrillSession drill = from.drill();
     switchTo(
         () ->
             drill == null
-                ? sessions.led(null, 0, copy, condition)
-                : sessions.led(drill.drill(), drill.seed(), copy, condition));
+                ? sessions.ofExercise(null, 0, copy, condition)
+                : sessions.ofExercise(drill.drill(), drill.seed(), copy, condition));
   }
 
   /** Opens a drill, an exercise or a demonstration. */
@@ -384,10 +396,10 @@ public final class ConsoleApplication {
   }
 
   /** Returns to the user's own cluster. */
-  private void goBack() {
+  private void returnToOwnCluster() {
     // The dialog of a failed drill may be closed after the user has already returned.
-    if (!session.isUsersOwn()) {
-      replace(sessions::back);
+    if (!session.isUserCluster()) {
+      replace(sessions::returnToOwn);
     }
   }
 
@@ -401,32 +413,32 @@ public final class ConsoleApplication {
     if (open != null) {
       open.session().setSelection(open.console().window().selection());
     }
-    end(
+    detachSession(
         current -> {
           try {
             made.set(next.apply(current));
           } catch (RuntimeException e) {
             log.error("LB-003: what was to be opened could not be", e);
             failed.set(e);
-            made.set(sessions.back(current));
+            made.set(sessions.returnToOwn(current));
           }
         },
         was -> {
           Session session = made.get();
           if (session == null) {
-            leave(was.stage(), true);
+            closeAndExit(was.stage(), true);
             return;
           }
-          Open shown = show(session, was.stage(), chosen);
+          OpenSession shown = show(session, was.stage(), chosen);
           RuntimeException why = failed.get();
           if (why != null) {
-            shown.console().tell(Failure.CLUSTER_START, String.valueOf(why.getMessage()));
+            shown.console().showError(Failure.CLUSTER_START, String.valueOf(why.getMessage()));
           }
         });
   }
 
   private void closeOnSignal() {
-    Open was = open;
+    OpenSession was = open;
     if (was != null) {
       was.console().closeComparisons();
     }
@@ -434,7 +446,8 @@ public final class ConsoleApplication {
   }
 
   private void quit() {
-    end(sessions::closeAll, was -> leave(was.stage(), was.console().isRefused()));
+    detachSession(
+        sessions::closeAll, was -> closeAndExit(was.stage(), was.console().hasStartFailed()));
   }
 
   /**
@@ -443,21 +456,22 @@ public final class ConsoleApplication {
    * @param meanwhile closes that session or sets it aside, off the JavaFX thread
    * @param then runs afterwards on the JavaFX thread
    */
-  private void end(Consumer<Session> meanwhile, Consumer<Open> then) {
-    Open was = open;
+  private void detachSession(Consumer<Session> meanwhile, Consumer<OpenSession> then) {
+    OpenSession was = open;
     if (was == null) {
       return;
     }
     open = null;
     TraineeWindow trainee = was.trainee();
     if (trainee == null) {
-      end(was, meanwhile, then);
+      detachSession(was, meanwhile, then);
     } else {
-      trainee.close(() -> end(was, meanwhile, then));
+      trainee.close(() -> detachSession(was, meanwhile, then));
     }
   }
 
-  private void end(Open was, Consumer<Session> meanwhile, Consumer<Open> then) {
+  private void detachSession(
+      OpenSession was, Consumer<Session> meanwhile, Consumer<OpenSession> then) {
     was.console()
         .close(
             was.stage(),
@@ -470,7 +484,7 @@ public final class ConsoleApplication {
             () -> then.accept(was));
   }
 
-  private Preferences forThisRun(Preferences chosen) {
+  private Preferences withRunOverrides(Preferences chosen) {
     Preferences preferences = chosen;
     if (language != null) {
       preferences = preferences.withLanguage(language);
@@ -490,7 +504,7 @@ public final class ConsoleApplication {
     }
   }
 
-  private void leave(Stage stage, boolean refused) {
+  private void closeAndExit(Stage stage, boolean refused) {
     exitCode = refused ? NOT_STARTED : ENDED;
     stage.hide();
     exit.run();

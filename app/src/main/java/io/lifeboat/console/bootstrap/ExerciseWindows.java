@@ -1,7 +1,7 @@
 package io.lifeboat.console.bootstrap;
 
-import io.lifeboat.console.application.training.instructor.InitialCondition;
-import io.lifeboat.console.application.training.instructor.InstructorDesk;
+import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
+import io.lifeboat.console.application.training.instructor.InstructorController;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import javafx.stage.Stage;
@@ -14,10 +14,10 @@ import javafx.stage.Stage;
  * @param end ends the exercise
  */
 record ExerciseWindows(
-    TraineeWindow trainee, Stage stage, BiConsumer<InitialCondition, Path> back, Runnable end)
-    implements InstructorDesk.Door {
+    TraineeWindow trainee, Stage stage, BiConsumer<ClusterCheckpoint, Path> back, Runnable end)
+    implements InstructorController.WindowControl {
   @Override
-  public void backtrack(InitialCondition condition, Path copy) {
+  public void restoreCheckpoint(ClusterCheckpoint condition, Path copy) {
     back.accept(condition, copy);
   }
 
@@ -32,8 +32,8 @@ record ExerciseWindows(
   }
 
   @Override
-  public void hold(boolean on) {
-    trainee.hold(on);
+  public void setTraineePaused(boolean on) {
+    trainee.setPaused(on);
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.console.ui.gallery.ControlGallery;
 import io.lifeboat.console.ui.theme.Fonts;
-import io.lifeboat.console.ui.theme.LiveStyles;
+import io.lifeboat.console.ui.theme.StyleSheetReloader;
 import io.lifeboat.console.ui.theme.Theme;
 import io.lifeboat.console.ui.theme.Themes;
 import java.util.concurrent.CountDownLatch;
@@ -62,7 +62,7 @@ public final class GalleryApplication {
     Runnable apply = () -> Themes.apply(scene, themes.getValue(), 1);
     themes.setOnAction(e -> apply.run());
     themes.setValue(Theme.LIGHT);
-    LiveStyles.onChange(apply);
+    StyleSheetReloader.onChange(apply);
     return scene;
   }
 }

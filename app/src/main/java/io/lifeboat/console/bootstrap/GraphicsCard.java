@@ -22,15 +22,15 @@ public final class GraphicsCard {
   private GraphicsCard() {}
 
   /** Call before JavaFX starts. Command-line settings take precedence. */
-  public static void lookFor() {
+  public static void detect() {
     if (System.getProperty("os.name", "").startsWith("Linux")
         && System.getProperty(RENDERERS) == null
-        && !isIn(Path.of("/dev"))) {
+        && !isPresentIn(Path.of("/dev"))) {
       System.setProperty(RENDERERS, "sw");
     }
   }
 
-  static boolean isIn(Path devices) {
+  static boolean isPresentIn(Path devices) {
     return DEVICES.stream().map(devices::resolve).anyMatch(GraphicsCard::exists);
   }
 

@@ -1,8 +1,8 @@
 package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
-import io.lifeboat.console.application.diagnostics.bench.Pause;
 import io.lifeboat.console.application.diagnostics.bench.ProcessReading;
+import io.lifeboat.console.application.diagnostics.bench.Sleeper;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.fx.FxThread;
 import java.lang.management.ManagementFactory;
@@ -19,7 +19,7 @@ import javafx.stage.Stage;
  * Measures an idle console's resource use: with the cluster in view, with each other panel, and
  * minimised.
  */
-public final class IdleBenchmark implements BenchVisit.Benchmark {
+public final class IdleBenchmark implements BenchmarkRunner.Benchmark {
   private static final Duration FIRST = Duration.ofSeconds(30);
 
   /** The time allowed after a panel change for loading classes and computing styles. */
@@ -44,39 +44,39 @@ public final class IdleBenchmark implements BenchVisit.Benchmark {
   }
 
   @Override
-  public void run(CompositionRoot console, Stage stage, Path recordings, Pause pause)
+  public void run(CompositionRoot console, Stage stage, Path recordings, Sleeper pause)
       throws InterruptedException {
     FxThread.later(
         () -> console.window().scene().addPostLayoutPulseListener(pulses::incrementAndGet));
     result.accept(measure(console, stage, pause));
   }
 
-  private ConsoleCost measure(CompositionRoot console, Stage stage, Pause pause)
+  private ConsoleCost measure(CompositionRoot console, Stage stage, Sleeper pause)
       throws InterruptedException {
     long windowMs =
         System.currentTimeMillis() - ManagementFactory.getRuntimeMXBean().getStartTime();
     ProcessReading start = ProcessReading.now();
-    pause.pass(FIRST);
+    pause.sleep(FIRST);
     double first = ProcessReading.now().coreSecondsSince(start);
     List<ConsoleCost.Row> rows = new ArrayList<>();
-    Map<String, String> panels = console.window().layout().mainPanels();
+    Map<String, String> panels = console.window().layout().pageNames();
     for (Map.Entry<String, String> panel : panels.entrySet()) {
       boolean main = rows.isEmpty();
       if (!main) {
         FxThread.later(
-            () -> console.window().layout().choosePanels(Map.of("centre", panel.getKey())));
-        pause.pass(SETTLING);
+            () -> console.window().layout().selectPanels(Map.of("centre", panel.getKey())));
+        pause.sleep(SETTLING);
       }
       rows.add(
-          row(
+          measureRow(
               panel.getKey(),
               panel.getValue(),
               main ? each.multipliedBy(MAIN_TIMES) : each,
               pause));
     }
     FxThread.later(() -> stage.setIconified(true));
-    pause.pass(SETTLING);
-    rows.add(row(ConsoleCost.MINIMISED, "", each, pause));
+    pause.sleep(SETTLING);
+    rows.add(measureRow(ConsoleCost.MINIMISED, "", each, pause));
     ConsoleState end = console.store().latest();
     return new ConsoleCost(
         windowMs,
@@ -87,11 +87,11 @@ public final class IdleBenchmark implements BenchVisit.Benchmark {
         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
   }
 
-  private ConsoleCost.Row row(String id, String name, Duration time, Pause pause)
+  private ConsoleCost.Row measureRow(String id, String name, Duration time, Sleeper pause)
       throws InterruptedException {
     ProcessReading before = ProcessReading.now();
     long pulsesBefore = pulses.get();
-    pause.pass(time);
+    pause.sleep(time);
     ProcessReading after = ProcessReading.now();
     double seconds = (after.atNanos() - before.atNanos()) / 1e9;
     return new ConsoleCost.Row(

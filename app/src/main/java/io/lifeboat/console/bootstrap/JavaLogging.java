@@ -19,7 +19,7 @@ final class JavaLogging extends Handler {
   private final SimpleFormatter formatter = new SimpleFormatter();
 
   /** Replaces the existing handlers for the whole process. */
-  static void takeOver() {
+  static void install() {
     Logger root = LogManager.getLogManager().getLogger("");
     for (Handler other : root.getHandlers()) {
       root.removeHandler(other);

@@ -44,13 +44,13 @@ public final class LogFiles implements AutoCloseable {
   }
 
   /** Starts logging to this directory, if possible. */
-  public static void keepIn(Path directory) {
+  public static void start(Path directory) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       try {
-        if (keepIn(directory, context, FILE_BYTES) == null) {
+        if (start(directory, context, FILE_BYTES) == null) {
           log.warn("{} consoles keep logs in {}; this one does not", CONSOLES, directory);
         } else {
-          JavaLogging.takeOver();
+          JavaLogging.install();
         }
       } catch (IOException e) {
         log.warn("No log is kept in {}", directory, e);
@@ -64,12 +64,12 @@ public final class LogFiles implements AutoCloseable {
    * @param fileBytes the size limit of one file, which one line may exceed
    * @return null if every name is taken by a running console
    */
-  static @Nullable LogFiles keepIn(Path directory, LoggerContext context, long fileBytes)
+  static @Nullable LogFiles start(Path directory, LoggerContext context, long fileBytes)
       throws IOException {
     Files.createDirectories(directory);
     for (int i = 1; i <= CONSOLES; i++) {
       String name = i == 1 ? "console" : "console-" + i;
-      FileChannel lock = taken(directory.resolve(name + ".lock"));
+      FileChannel lock = tryLock(directory.resolve(name + ".lock"));
       if (lock != null) {
         LogFiles files =
             new LogFiles(appender(directory.resolve(name).toString(), context, fileBytes), lock);
@@ -81,7 +81,7 @@ public final class LogFiles implements AutoCloseable {
   }
 
   /** Locks a file unless another process holds it. The lock is released when the process exits. */
-  private static @Nullable FileChannel taken(Path file) throws IOException {
+  private static @Nullable FileChannel tryLock(Path file) throws IOException {
     FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     FileLock lock;

@@ -8,7 +8,7 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
-import io.lifeboat.console.ui.policy.ChosenFiles;
+import io.lifeboat.console.ui.policy.NativeFilePicker;
 import io.lifeboat.console.ui.shell.StageDialogs;
 import io.lifeboat.console.ui.theme.Fonts;
 import java.io.IOException;
@@ -76,9 +76,12 @@ public final class RecordingApplication {
     Fonts.load();
     RecordingWindows windows =
         new RecordingWindows(
-            recordings, new ChosenFiles(), (path, e) -> refused(preferences, e), () -> leave(true));
-    UncaughtErrors errors =
-        new UncaughtErrors(error -> FxThread.run(() -> show(error, windows, preferences)));
+            recordings,
+            new NativeFilePicker(),
+            (path, e) -> showOpenError(preferences, e),
+            () -> exit(true));
+    UncaughtErrorLogger errors =
+        new UncaughtErrorLogger(error -> FxThread.run(() -> show(error, windows, preferences)));
     Thread.setDefaultUncaughtExceptionHandler(errors);
     Thread.currentThread().setUncaughtExceptionHandler(errors);
     windows.open(file, preferences);
@@ -86,26 +89,27 @@ public final class RecordingApplication {
 
   /** The dialog takes the theme and language of the first window, if there is one yet. */
   private static void show(Throwable error, RecordingWindows windows, Preferences preferences) {
-    RecordingWindows.Opened first = windows.opened().isEmpty() ? null : windows.opened().getFirst();
+    RecordingWindows.OpenWindow first =
+        windows.openWindows().isEmpty() ? null : windows.openWindows().getFirst();
     I18n i18n = first == null ? new I18n(preferences.language()) : first.i18n();
     StageDialogs dialogs = new StageDialogs();
     dialogs.setOwner(first == null ? null : first.stage(), i18n);
     String headline = i18n.text(UiMsg.ERROR_UNCAUGHT_REPLAY);
-    dialogs.error(Failure.CONSOLE.code(), headline, String.valueOf(error), () -> {});
+    dialogs.showError(Failure.CONSOLE.code(), headline, String.valueOf(error), () -> {});
   }
 
-  private void refused(Preferences preferences, IOException e) {
+  private void showOpenError(Preferences preferences, IOException e) {
     StageDialogs dialogs = new StageDialogs();
     I18n i18n = new I18n(preferences.language());
     dialogs.setOwner(null, i18n);
-    dialogs.error(
+    dialogs.showError(
         Failure.OPEN_RECORDING.code(),
         i18n.text(UiMsg.ERROR_OPEN_RECORDING),
         String.valueOf(e.getMessage()),
-        () -> leave(false));
+        () -> exit(false));
   }
 
-  private void leave(boolean wasOpen) {
+  private void exit(boolean wasOpen) {
     exitCode = wasOpen ? ConsoleApplication.ENDED : ConsoleApplication.NOT_STARTED;
     ToolkitLifecycle.exit();
     ended.countDown();

@@ -2,14 +2,14 @@ package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.policy.ConsolePolicies;
-import io.lifeboat.console.application.policy.PolicyDesk;
+import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.recording.archive.RecordingsDesk;
+import io.lifeboat.console.application.recording.archive.RecordingsController;
 import io.lifeboat.console.application.recording.replay.RecordedCluster;
 import io.lifeboat.console.application.recording.replay.RecordingIndex;
 import io.lifeboat.console.application.recording.replay.ReplayPlayer;
 import io.lifeboat.console.application.recording.report.ReportFormat;
-import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
+import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.ui.display.Display;
@@ -19,7 +19,7 @@ import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.replay.RecordingReplay;
 import io.lifeboat.console.ui.replay.RecordingsView;
 import io.lifeboat.console.ui.shell.ConsoleWindow;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,11 +42,16 @@ public final class RecordingWindows implements AutoCloseable {
   private final FilePicker files;
   private final BiConsumer<Path, IOException> refused;
   private final Runnable whenLastClosed;
-  private final List<Opened> opened = new ArrayList<>();
+  private final List<OpenWindow> opened = new ArrayList<>();
 
   /** A recording's window and the resources that close with it. */
-  public record Opened(
-      Stage stage, ConsoleWindow window, ReplayPlayer player, I18n i18n, Look look, Runnable end) {}
+  public record OpenWindow(
+      Stage stage,
+      ConsoleWindow window,
+      ReplayPlayer player,
+      I18n i18n,
+      Appearance look,
+      Runnable end) {}
 
   /**
    * @param recordings the recordings to list
@@ -72,7 +77,7 @@ public final class RecordingWindows implements AutoCloseable {
             () -> {
               try {
                 ReplayPlayer player = ReplayPlayer.of(file, RecordingIndex.openPaused(file));
-                player.showFirst();
+                player.seekToFirstLeader();
                 FxThread.later(() -> show(player, preferences));
               } catch (IOException e) {
                 log.warn("{} cannot be opened", file.getFileName(), e);
@@ -81,8 +86,8 @@ public final class RecordingWindows implements AutoCloseable {
             });
   }
 
-  private RecordingsDesk desk() {
-    return new RecordingsDesk(
+  private RecordingsController createController() {
+    return new RecordingsController(
         recordings, work -> Thread.ofVirtual().name("recordings").start(work), FxThread::later);
   }
 
@@ -91,23 +96,25 @@ public final class RecordingWindows implements AutoCloseable {
    *
    * @param preferences those of a window that the list opens
    */
-  public RecordingsView list(I18n i18n, Supplier<Preferences> preferences) {
-    return new RecordingsView(i18n, desk(), files, file -> open(file, preferences.get()));
+  public RecordingsView createListView(I18n i18n, Supplier<Preferences> preferences) {
+    return new RecordingsView(
+        i18n, createController(), files, file -> open(file, preferences.get()));
   }
 
   private void show(ReplayPlayer player, Preferences preferences) {
     I18n i18n = new I18n(preferences.language());
-    Look look = new Look(Choices.theme(preferences.theme()), preferences.textScale());
+    Appearance look =
+        new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
     Display display = new Display(player.latest());
     display.reduceMotionProperty().set(preferences.reduceMotion());
     CommandService commands =
         CommandService.ofRecording(new RecordedCluster(player::latest), player::latest);
     ConsolePolicies was = new ConsolePolicies(player::latest, commands);
-    PolicyDesk desk =
-        PolicyDesk.ofRecording(
+    PolicyController desk =
+        PolicyController.ofRecording(
             FxThread::later, recordings.folder().resolve("policy-unsaved.json"), was, was::active);
-    ComparisonDesk comparisons =
-        ComparisonDesk.of(
+    ComparisonController comparisons =
+        ComparisonController.of(
             (scenario, config, variant) -> {
               throw new IllegalStateException("a recording runs nothing");
             },
@@ -125,17 +132,18 @@ public final class RecordingWindows implements AutoCloseable {
             comparisons);
     Stage stage = new Stage();
     String name = String.valueOf(player.file().getFileName());
-    RecordingsDesk reports = desk();
-    reports.setOnChange(() -> window.say(i18n.text(reports.note())));
+    RecordingsController reports = createController();
+    reports.setOnChange(() -> window.showMessage(i18n.text(reports.message())));
     window.setRecording(
-        new RecordingReplay(player, format -> report(reports, player.file(), format, stage, i18n)),
+        new RecordingReplay(
+            player, format -> exportReport(reports, player.file(), format, stage, i18n)),
         name);
-    window.setRecordings(() -> list(i18n, () -> preferences));
+    window.setRecordings(() -> createListView(i18n, () -> preferences));
     stage.getIcons().setAll(WindowIcons.load());
-    new Choices(i18n, look, display, window).place(stage, preferences);
+    new WindowPreferences(i18n, look, display, window).restorePosition(stage, preferences);
     stage.setX(Math.max(0, stage.getX()) + OFFSET * opened.size());
-    Opened one =
-        new Opened(
+    OpenWindow one =
+        new OpenWindow(
             stage,
             window,
             player,
@@ -153,14 +161,16 @@ public final class RecordingWindows implements AutoCloseable {
     player.index().resume();
   }
 
-  private void report(RecordingsDesk desk, Path file, ReportFormat format, Stage owner, I18n i18n) {
+  private void exportReport(
+      RecordingsController desk, Path file, ReportFormat format, Stage owner, I18n i18n) {
     String name = String.valueOf(file.getFileName()).replace(Recordings.SUFFIX, "");
     files
-        .saveAny(owner, i18n.text(RecordingMsg.REPORT), format.suffix(), name + format.suffix())
-        .ifPresent(to -> desk.report(file, format, i18n.language(), to));
+        .saveWithExtension(
+            owner, i18n.text(RecordingMsg.REPORT), format.suffix(), name + format.suffix())
+        .ifPresent(to -> desk.writeReport(file, format, i18n.language(), to));
   }
 
-  private void close(Opened one) {
+  private void close(OpenWindow one) {
     if (opened.remove(one)) {
       one.end.run();
       one.stage.hide();
@@ -171,13 +181,13 @@ public final class RecordingWindows implements AutoCloseable {
   }
 
   /** The open windows, oldest first. */
-  public List<Opened> opened() {
+  public List<OpenWindow> openWindows() {
     return List.copyOf(opened);
   }
 
   /** Closes all windows. */
   @Override
   public void close() {
-    opened().forEach(this::close);
+    openWindows().forEach(this::close);
   }
 }

@@ -2,7 +2,7 @@ package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.history.HistoryNote;
-import io.lifeboat.console.application.files.FileReason;
+import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.recording.Recorder;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Text;
@@ -39,15 +39,15 @@ public final class RunRecording implements AutoCloseable {
    *
    * @param recordings where to record, or null to record nothing
    */
-  public static RunRecording begin(@Nullable Recordings recordings, Cluster cluster) {
+  public static RunRecording start(@Nullable Recordings recordings, Cluster cluster) {
     if (recordings == null) {
       return NONE;
     }
     try {
-      return new RunRecording(recordings, recordings.begin(cluster), null);
+      return new RunRecording(recordings, recordings.startRecording(cluster), null);
     } catch (IOException e) {
       log.error("{}: the run is not recorded", Failure.RECORDING.code(), e);
-      return new RunRecording(recordings, null, FileReason.of(e));
+      return new RunRecording(recordings, null, FileErrorText.of(e));
     }
   }
 
@@ -67,13 +67,13 @@ public final class RunRecording implements AutoCloseable {
   }
 
   /** Reports, on any thread, when space is short or the file can no longer be written. */
-  void watch(Consumer<HistoryNote> shortage, Consumer<Text> failure) {
+  void addListeners(Consumer<HistoryNote> shortage, Consumer<Text> failure) {
     if (recorder != null) {
       recorder.watch(
           shortage,
           e -> {
             log.error("{}: the recording has stopped", Failure.RECORDING_STOPPED.code());
-            failure.accept(FileReason.of(e));
+            failure.accept(FileErrorText.of(e));
           });
     }
   }

@@ -10,8 +10,8 @@ import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillSession;
 import io.lifeboat.console.application.training.drill.TraineeCluster;
-import io.lifeboat.console.application.training.instructor.InitialCondition;
-import io.lifeboat.console.application.training.instructor.LedExercise;
+import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
+import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import io.lifeboat.console.application.training.join.ExerciseSocket;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import io.lifeboat.console.ui.shell.WindowSelection;
@@ -34,7 +34,7 @@ final class Session implements AutoCloseable {
   private final Cluster cluster;
   private final RunRecording recording;
   private final @Nullable DrillSession drill;
-  private final @Nullable Led led;
+  private final @Nullable ExerciseState led;
   private final ConsoleStore store;
   private @Nullable Demo demo;
   private @Nullable WindowSelection selection;
@@ -47,28 +47,37 @@ final class Session implements AutoCloseable {
    * @param from the checkpoint it started from, or null
    * @param dropped whether a drill was omitted because it needs a different cluster size
    */
-  record Led(LedExercise exercise, Path data, @Nullable InitialCondition from, boolean dropped) {
+  record ExerciseState(
+      InstructorLedExercise exercise,
+      Path data,
+      @Nullable ClusterCheckpoint from,
+      boolean dropped) {
     /** The nodes that were down in the checkpoint. */
-    List<NodeId> stopped() {
+    List<NodeId> stoppedNodes() {
       return from == null
           ? List.of()
-          : from.stopped(
-              exercise.instructors().report().nodes().stream().map(each -> each.node()).toList());
+          : from.stoppedNodes(
+              exercise.instructorCluster().report().nodes().stream()
+                  .map(each -> each.node())
+                  .toList());
     }
   }
 
   private Session(
-      Cluster cluster, RunRecording recording, @Nullable DrillSession drill, @Nullable Led led) {
+      Cluster cluster,
+      RunRecording recording,
+      @Nullable DrillSession drill,
+      @Nullable ExerciseState led) {
     this.cluster = cluster;
     this.recording = recording;
     this.drill = drill;
     this.led = led;
-    this.store = CompositionRoot.storeOf(seen());
+    this.store = CompositionRoot.storeOf(visibleCluster());
   }
 
   /** Creates an unstarted cluster for free use. */
   static Session of(Cluster cluster, @Nullable Recordings recordings) {
-    return new Session(cluster, RunRecording.begin(recordings, cluster), null, null);
+    return new Session(cluster, RunRecording.start(recordings, cluster), null, null);
   }
 
   /** A separate cluster for a demonstration. */
@@ -82,7 +91,7 @@ final class Session implements AutoCloseable {
   static Session of(Cluster cluster, @Nullable Recordings recordings, Drill drill, long seed) {
     return new Session(
         cluster,
-        RunRecording.begin(recordings, cluster),
+        RunRecording.start(recordings, cluster),
         DrillSession.of(cluster, drill, seed),
         null);
   }
@@ -103,26 +112,26 @@ final class Session implements AutoCloseable {
       @Nullable Drill drill,
       long seed,
       Path data,
-      @Nullable InitialCondition from,
+      @Nullable ClusterCheckpoint from,
       boolean dropped) {
     Cluster cluster = clusters.apply(config.withDataDirectory(data));
     return new Session(
         cluster,
-        RunRecording.begin(recordings, cluster),
+        RunRecording.start(recordings, cluster),
         drill == null ? null : DrillSession.of(cluster, drill, seed),
-        new Led(new LedExercise(cluster), data, from, dropped));
+        new ExerciseState(new InstructorLedExercise(cluster), data, from, dropped));
   }
 
   /** The cluster as the user of the first window may see it. */
-  Cluster seen() {
+  Cluster visibleCluster() {
     if (led != null) {
-      return led.exercise().instructors();
+      return led.exercise().instructorCluster();
     }
     return drill == null ? cluster : new TraineeCluster(cluster);
   }
 
   /** Whether this is the user's own cluster, rather than a drill, exercise or demonstration. */
-  boolean isUsersOwn() {
+  boolean isUserCluster() {
     return drill == null && led == null && demo == null && !(cluster instanceof JoinedExercise);
   }
 
@@ -144,7 +153,7 @@ final class Session implements AutoCloseable {
    * The recording that the user may rewind. A drill's recording is withheld because it contains the
    * answers.
    */
-  RunRecording recordingSeen() {
+  RunRecording visibleRecording() {
     return isTrainee() ? RunRecording.NONE : recording;
   }
 
@@ -165,7 +174,7 @@ final class Session implements AutoCloseable {
    * Lets trainees on other machines join this exercise. If that fails, the exercise continues
    * without them.
    */
-  void offerAt(Path file) {
+  void listenAt(Path file) {
     try {
       socket = new ExerciseSocket(file, Objects.requireNonNull(led).exercise(), drill);
     } catch (IOException e) {
@@ -177,7 +186,7 @@ final class Session implements AutoCloseable {
     return demo;
   }
 
-  @Nullable Led led() {
+  @Nullable ExerciseState led() {
     return led;
   }
 
@@ -198,12 +207,12 @@ final class Session implements AutoCloseable {
     store.close();
     recording.close();
     if (led != null) {
-      remove(Objects.requireNonNull(led).data());
+      deleteDirectory(Objects.requireNonNull(led).data());
     }
   }
 
   /** Removes a directory that no cluster has open. */
-  static void remove(Path data) {
+  static void deleteDirectory(Path data) {
     try {
       DataDirectory.removeTemporary(data);
     } catch (IOException e) {

@@ -3,9 +3,9 @@ package io.lifeboat.console.bootstrap;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
-import io.lifeboat.console.application.training.drill.DrillDesk;
-import io.lifeboat.console.application.training.instructor.LedExercise;
-import io.lifeboat.console.ui.policy.ChosenFiles;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
+import io.lifeboat.console.ui.policy.NativeFilePicker;
 import io.lifeboat.console.ui.shell.StageDialogs;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,8 +35,8 @@ final class TraineeWindow {
    * @param keeps receives the trainee's preferences at the end
    */
   TraineeWindow(
-      LedExercise exercise,
-      DrillDesk drills,
+      InstructorLedExercise exercise,
+      DrillController drills,
       Preferences preferences,
       Path policies,
       ComparisonRunner runs,
@@ -44,7 +44,7 @@ final class TraineeWindow {
     this.preferences = preferences.withTourSeen(true);
     this.keeps = keeps;
     StageDialogs dialogs = new StageDialogs();
-    Cluster seen = exercise.trainees();
+    Cluster seen = exercise.traineeCluster();
     console =
         new CompositionRoot(
             seen,
@@ -52,11 +52,11 @@ final class TraineeWindow {
             dialogs,
             this.preferences,
             policies,
-            new ChosenFiles(),
+            new NativeFilePicker(),
             runs,
             RunRecording.NONE);
     dialogs.setOwner(stage, console.i18n());
-    console.window().setLed(drills);
+    console.window().setInstructorLed(drills);
     stage.getIcons().setAll(WindowIcons.load());
     stage.setOnCloseRequest(
         e -> {
@@ -105,8 +105,8 @@ final class TraineeWindow {
     }
   }
 
-  void hold(boolean on) {
-    console.window().hold(on);
+  void setPaused(boolean on) {
+    console.window().setBlocked(on);
   }
 
   /** Closes the window permanently. */

@@ -18,7 +18,7 @@ import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.Range;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.drill.DrillFinder;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
 import io.lifeboat.console.cli.recording.RecordingFile;
@@ -123,8 +123,8 @@ final class ConsoleCommands extends BaseCommand {
   }
 
   @Override
-  protected int run() throws UserMistakeException, BadScenarioException {
-    Logging.verbosity(verbose);
+  protected int run() throws UserErrorException, BadScenarioException {
+    Logging.applyVerbosity(verbose);
     return open(
         new ConsoleOptions(
             cluster(),
@@ -140,7 +140,7 @@ final class ConsoleCommands extends BaseCommand {
             null));
   }
 
-  private ClusterConfig cluster() throws UserMistakeException, BadScenarioException {
+  private ClusterConfig cluster() throws UserErrorException, BadScenarioException {
     int heartbeat =
         heartbeatMs == null
             ? electionTimeoutMs / TIMEOUT_BY_HEARTBEAT
@@ -183,15 +183,15 @@ final class ConsoleCommands extends BaseCommand {
     }
 
     @Override
-    protected int run() throws UserMistakeException, BadScenarioException {
-      Logging.verbosity(verbose);
+    protected int run() throws UserErrorException, BadScenarioException {
+      Logging.applyVerbosity(verbose);
       if (file != null && DrillFinder.isDrill(file)) {
         return open(
             DrillFinder.beginning(DrillFinder.load(file), anySeed(), false, language, theme));
       }
       ConsoleOptions options =
           new ConsoleOptions(new ConsoleCommands(context).cluster(), language, theme);
-      return open(file == null ? options : options.opening(RecordingFile.toOpen(file)));
+      return open(file == null ? options : options.withFile(RecordingFile.findForReplay(file)));
     }
   }
 }

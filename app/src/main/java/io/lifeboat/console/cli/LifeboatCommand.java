@@ -13,11 +13,11 @@ import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Mistakes;
 import io.lifeboat.console.cli.common.OptionValues;
+import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Terminal;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import io.lifeboat.console.cli.installation.Versions;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
@@ -67,31 +67,31 @@ public final class LifeboatCommand {
     CommandContext context = new CommandContext(terminal, messages, opener, clusters, limits);
     CommandLine line = new ConsoleCommands(context).commandLine();
     line.getCommandSpec().versionProvider(Versions::lines);
-    List<String> complete = opening(arguments);
+    List<String> complete = withImplicitOpen(arguments);
     Subcommands.addTo(line, context, complete);
     line.setOut(terminal.out());
     line.setErr(terminal.err());
     line.setParameterExceptionHandler(
-        (e, args) -> Mistakes.print(terminal, messages, e, Subcommands.names()));
-    line.setExecutionExceptionHandler((e, command, parsed) -> failed(messages, e));
+        (e, args) -> UserErrorPrinter.print(terminal, messages, e, Subcommands.names()));
+    line.setExecutionExceptionHandler((e, command, parsed) -> reportFailure(messages, e));
     line.setExecutionStrategy(
         parsed -> {
           Integer helped = CommandLine.executeHelpRequest(parsed);
           if (helped != null) {
             return helped;
           }
-          Mistakes.refuseMisplaced(parsed, messages);
+          UserErrorPrinter.rejectMisplacedOptions(parsed, messages);
           return new CommandLine.RunLast().execute(parsed);
         });
-    return terminal.delivered(line.execute(complete.toArray(String[]::new)), messages);
+    return terminal.finalExitCode(line.execute(complete.toArray(String[]::new)), messages);
   }
 
   /** A file that is dropped on the program, or opened with it, arrives without a command. */
-  private static List<String> opening(List<String> arguments) {
+  private static List<String> withImplicitOpen(List<String> arguments) {
     if (arguments.isEmpty()
         || arguments.getFirst().startsWith("-")
         || Subcommands.names().contains(arguments.getFirst())
-        || !GivenPath.isFile(arguments.getFirst())) {
+        || !PathArgument.isFile(arguments.getFirst())) {
       return arguments;
     }
     List<String> opening = new ArrayList<>(arguments);
@@ -99,10 +99,10 @@ public final class LifeboatCommand {
     return opening;
   }
 
-  private int failed(Messages messages, Exception e) {
+  private int reportFailure(Messages messages, Exception e) {
     return switch (e) {
-      case UserMistakeException mistake -> {
-        Mistakes.print(terminal, messages.format(mistake.text()));
+      case UserErrorException mistake -> {
+        UserErrorPrinter.print(terminal, messages.format(mistake.text()));
         yield ExitCode.USAGE;
       }
       case BadScenarioException bad -> {
@@ -112,12 +112,12 @@ public final class LifeboatCommand {
         yield ExitCode.USAGE;
       }
       case InvalidPathException path -> {
-        Mistakes.print(
-            terminal, messages.get(CliMsg.MISTAKE_NO_PATH, PlainLine.start(path.getInput())));
+        UserErrorPrinter.print(
+            terminal, messages.get(CliMsg.MISTAKE_NO_PATH, PlainLine.abbreviate(path.getInput())));
         yield ExitCode.USAGE;
       }
       default -> {
-        Mistakes.print(terminal, messages.get(CliMsg.UNEXPECTED, e.toString()));
+        UserErrorPrinter.print(terminal, messages.get(CliMsg.UNEXPECTED, e.toString()));
         log.error("An error of this program, not of its user", e);
         yield ExitCode.UNEXPECTED;
       }

@@ -23,7 +23,7 @@ class GraphicsCardTest {
     Files.createDirectories(file.getParent());
     Files.createFile(file);
 
-    assertThat(GraphicsCard.isIn(devices)).isTrue();
+    assertThat(GraphicsCard.isPresentIn(devices)).isTrue();
   }
 
   @Test
@@ -31,6 +31,6 @@ class GraphicsCardTest {
     Files.createDirectories(devices.resolve("dri"));
     Files.createFile(devices.resolve("dri/card0"));
 
-    assertThat(GraphicsCard.isIn(devices)).isFalse();
+    assertThat(GraphicsCard.isPresentIn(devices)).isFalse();
   }
 }

@@ -109,7 +109,7 @@ class LogFilesTest {
       context.getLogger("io.lifeboat").warn("console {}", i);
     }
 
-    assertThat(LogFiles.keepIn(directory, context(), FILE_BYTES)).isNull();
+    assertThat(LogFiles.start(directory, context(), FILE_BYTES)).isNull();
     assertThat(Files.readString(directory.resolve("console.log"))).contains("console 1");
     assertThat(Files.readString(directory.resolve("console-2.log"))).contains("console 2");
     opened.removeFirst().close();
@@ -123,7 +123,7 @@ class LogFilesTest {
   }
 
   private LogFiles keep(LoggerContext context) throws IOException {
-    LogFiles files = LogFiles.keepIn(directory, context, FILE_BYTES);
+    LogFiles files = LogFiles.start(directory, context, FILE_BYTES);
     opened.add(files);
     return files;
   }

@@ -57,11 +57,11 @@ public final class VisitedConsole {
       Function<ClusterConfig, Cluster> clusters, ClusterConfig config, Path folder)
       throws IOException {
     PreferencesStore settings = new PreferencesStore(folder.resolve("preferences.json"));
-    settings.save(Preferences.standard(Locale.ENGLISH).withTourSeen(true));
+    settings.save(Preferences.defaults(Locale.ENGLISH).withTourSeen(true));
     return new VisitedConsole(
         folder,
         new ConsoleApplication(
-            new ConsoleApplication.Beginning(clusters, config, null, 0, false),
+            new ConsoleApplication.StartupOptions(clusters, config, null, 0, false),
             settings,
             (scenario, run, variant) -> {
               throw new IllegalStateException("nothing is compared here");

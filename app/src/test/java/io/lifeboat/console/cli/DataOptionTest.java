@@ -107,7 +107,7 @@ class DataOptionTest {
 
     assertThat(first.code()).as(first.output()).isZero();
     assertThat(second.code()).as(second.output()).isZero();
-    assertThat(StoredCluster.in(data))
+    assertThat(StoredCluster.read(data))
         .contains(new StoredCluster(1, Algorithm.RAFT, ToleranceLevel.HIGH));
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.hunt.PlanGenerator;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.console.OpenFileRules;
-import io.lifeboat.console.application.scenario.ShippedScenarios;
+import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.state.headline.SentenceCheck;
 import io.lifeboat.console.cli.common.ExitCode;
 import java.io.IOException;
@@ -50,7 +50,7 @@ class EveryScenarioPlayedTest {
   @Test
   @Tag("slow")
   void everyScenarioHolds() throws IOException {
-    assertAllHold(run(ShippedScenarios.NAMES));
+    assertAllHold(run(BuiltInScenarios.NAMES));
     assertSentencesAreTrue();
   }
 
@@ -58,7 +58,7 @@ class EveryScenarioPlayedTest {
   @Test
   @Tag("slow")
   void narrationIsAccurateForPaxosRuns() throws IOException {
-    run(ShippedScenarios.NAMES, "--algorithm", "paxos");
+    run(BuiltInScenarios.NAMES, "--algorithm", "paxos");
     assertSentencesAreTrue();
   }
 
@@ -70,7 +70,8 @@ class EveryScenarioPlayedTest {
     List<String> files = new ArrayList<>();
     for (long seed = FIRST_DRAWN_SEED; seed < FIRST_DRAWN_SEED + DRAWN; seed++) {
       Path file = folder.resolve("seed-" + seed + ".json");
-      files.add(Files.writeString(file, generator.draw(seed).toJson("drawn", Map.of())).toString());
+      files.add(
+          Files.writeString(file, generator.generate(seed).toJson("drawn", Map.of())).toString());
     }
     run(files);
     assertSentencesAreTrue();

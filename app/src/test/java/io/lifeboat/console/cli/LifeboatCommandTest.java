@@ -14,8 +14,8 @@ import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.security.AuditFile;
 import io.lifeboat.cluster.security.Identity;
 import io.lifeboat.cluster.security.IdentityFiles;
-import io.lifeboat.console.application.policy.ShippedPolicies;
-import io.lifeboat.console.application.scenario.ShippedScenarios;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
@@ -83,7 +83,7 @@ class LifeboatCommandTest {
         .isEqualTo(
             ClusterConfig.defaults(config.seed())
                 .withTolerance(ToleranceLevel.MEDIUM)
-                .withPolicy(ShippedPolicies.source("conservative", PolicyLanguage.LUA)));
+                .withPolicy(BuiltInPolicies.source("conservative", PolicyLanguage.LUA)));
     assertThat(opened.getFirst().theme()).isNull();
     assertThat(err.toString()).isEmpty();
   }
@@ -106,9 +106,9 @@ class LifeboatCommandTest {
   void renewsCertificatesOfStoppedCluster() throws IOException {
     assertThat(execute("renew-certificates", directory.toString())).isEqualTo(2);
     IdentityFiles files = IdentityFiles.in(directory);
-    Identity before = files.open("n1", 1, Instant.now());
+    Identity before = files.loadOrRenew("n1", 1, Instant.now());
     assertThat(execute("renew-certificates", directory.toString())).isZero();
-    assertThat(files.open("n1", 1, Instant.now())).isNotEqualTo(before);
+    assertThat(files.loadOrRenew("n1", 1, Instant.now())).isNotEqualTo(before);
   }
 
   @Test
@@ -159,7 +159,7 @@ class LifeboatCommandTest {
                     .withFlushOnCommit(true)
                     .withSegmentKb(64)
                     .withTolerance(ToleranceLevel.HIGH)
-                    .withPolicy(ShippedPolicies.source("cost-first", PolicyLanguage.PYTHON)),
+                    .withPolicy(BuiltInPolicies.source("cost-first", PolicyLanguage.PYTHON)),
                 Language.CHINESE,
                 ThemeChoice.DARK));
   }
@@ -575,8 +575,8 @@ class LifeboatCommandTest {
 
   @Test
   void everyShippedScenarioIsValidShortAndListed() throws Exception {
-    for (String name : ShippedScenarios.NAMES) {
-      var shipped = ShippedScenarios.shipped(name);
+    for (String name : BuiltInScenarios.NAMES) {
+      var shipped = BuiltInScenarios.load(name);
 
       assertThat(shipped.name()).isEqualTo(name);
       assertThat(shipped.description()).containsKeys("en", "zh");
@@ -589,7 +589,7 @@ class LifeboatCommandTest {
     try (Stream<Path> files =
         Files.list(sources.resolve(Path.of("io", "lifeboat", "assets", "scenarios")))) {
       assertThat(files.map(file -> file.getFileName().toString().replace(".json", "")))
-          .containsExactlyInAnyOrderElementsOf(ShippedScenarios.NAMES);
+          .containsExactlyInAnyOrderElementsOf(BuiltInScenarios.NAMES);
     }
   }
 

@@ -15,8 +15,8 @@ import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.training.drill.DrillFiles;
 import io.lifeboat.console.application.training.drill.DrillHistory;
-import io.lifeboat.console.application.training.instructor.InitialCondition;
-import io.lifeboat.console.application.training.instructor.InitialConditions;
+import io.lifeboat.console.application.training.instructor.CheckpointStore;
+import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
 import io.lifeboat.console.cli.common.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -120,19 +120,19 @@ class ReleasedFilesTest {
     Path config = directory.resolve("user/config/lifeboat");
     Path data = directory.resolve("user/data/lifeboat");
 
-    PreferencesStore.Loaded preferences =
+    PreferencesStore.LoadResult preferences =
         new PreferencesStore(config.resolve("preferences.json")).load(Locale.CHINESE);
     assertThat(preferences.problem()).isNull();
     assertThat(preferences.preferences().window()).isNotNull();
 
-    DrillHistory.Loaded drills = new DrillHistory(data.resolve("drill-history.jsonl")).load();
+    DrillHistory.LoadResult drills = new DrillHistory(data.resolve("drill-history.jsonl")).load();
     assertThat(drills.done()).hasSize(2);
     assertThat(drills.unreadable()).isZero();
     assertThat(new DrillFiles(data.resolve("drills")).all()).hasSize(1);
 
-    InitialConditions checkpoints = new InitialConditions(data.resolve("initial-conditions"));
+    CheckpointStore checkpoints = new CheckpointStore(data.resolve("initial-conditions"));
     assertThat(checkpoints.list().unreadable()).isEmpty();
-    InitialCondition checkpoint = checkpoints.list().conditions().getFirst();
+    ClusterCheckpoint checkpoint = checkpoints.list().conditions().getFirst();
     Path restored = directory.resolve("restored");
     checkpoints.restore(checkpoint, restored);
     assertThat(restored.resolve("n5")).isNotEmptyDirectory();

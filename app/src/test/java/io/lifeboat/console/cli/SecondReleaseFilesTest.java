@@ -11,8 +11,8 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.Released;
-import io.lifeboat.console.application.training.instructor.InitialCondition;
-import io.lifeboat.console.application.training.instructor.InitialConditions;
+import io.lifeboat.console.application.training.instructor.CheckpointStore;
+import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,9 +73,9 @@ class SecondReleaseFilesTest {
 
   @Test
   void checkpointIsRestored() throws IOException {
-    InitialConditions checkpoints =
-        new InitialConditions(directory.resolve("user/data/lifeboat/initial-conditions"));
-    InitialCondition checkpoint = checkpoints.list().conditions().getFirst();
+    CheckpointStore checkpoints =
+        new CheckpointStore(directory.resolve("user/data/lifeboat/initial-conditions"));
+    ClusterCheckpoint checkpoint = checkpoints.list().conditions().getFirst();
 
     checkpoints.restore(checkpoint, directory.resolve("restored"));
 

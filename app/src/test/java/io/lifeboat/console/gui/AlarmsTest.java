@@ -68,7 +68,7 @@ class AlarmsTest extends GuiTest {
     await("both alarms", () -> line(AlarmKind.QUORUM_LOST).isPresent());
     await("one more", () -> textOf("banner-more").contains("more alarm"));
     pastTheGrace();
-    AlarmKey highest = state().shownAlarms().banner().orElseThrow().key();
+    AlarmKey highest = state().visibleAlarms().banner().orElseThrow().key();
     assertThat(highest.kind().priority()).isEqualTo(AlarmPriority.CRITICAL);
 
     press(KeyCode.A);
@@ -127,15 +127,15 @@ class AlarmsTest extends GuiTest {
     loseTwo();
     cluster.submit(new KillNode(NodeId.of(3), 0));
     cluster.calm(3);
-    await("two alarms", () -> state().alarms().unacknowledged() >= 2);
+    await("two alarms", () -> state().alarms().unacknowledgedCount() >= 2);
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("acknowledge all");
     press(KeyCode.ENTER);
 
-    await("none waits", () -> state().alarms().unacknowledged() == 0);
+    await("none waits", () -> state().alarms().unacknowledgedCount() == 0);
     click("show-alarms");
-    await("all listed", () -> rows() == state().shownAlarms().active().size());
+    await("all listed", () -> rows() == state().visibleAlarms().active().size());
     assertThat(find("acknowledge-all").isDisabled()).isTrue();
   }
 
@@ -174,7 +174,7 @@ class AlarmsTest extends GuiTest {
 
   private boolean isWaiting(AlarmKey key) {
     return state().alarms().active().stream()
-        .anyMatch(l -> l.key().equals(key) && l.state().wantsAcknowledgement());
+        .anyMatch(l -> l.key().equals(key) && l.state().needsAcknowledgement());
   }
 
   private Optional<AlarmLine> line(AlarmKind kind) {

@@ -244,7 +244,7 @@ class ConsoleWindowTest extends GuiTest {
 
   @Test
   void shortcutFocusesFilterAndNarrowsList() throws Exception {
-    int all = state().occurrences().size();
+    int all = state().events().size();
     type("/");
     type("leader");
     await(
@@ -336,7 +336,7 @@ class ConsoleWindowTest extends GuiTest {
     awaitLeader(NodeId.of(2));
     awaitFrames();
     int folded = onFx(() -> rows().size());
-    assertThat(folded).isLessThan(state().occurrences().size() / 2);
+    assertThat(folded).isLessThan(state().events().size() / 2);
     onFx(
         () -> {
           ListView<?> list = (ListView<?>) find("occurrence-list");
@@ -422,7 +422,7 @@ class ConsoleWindowTest extends GuiTest {
           console()
               .window()
               .layout()
-              .choosePanels(
+              .selectPanels(
                   Map.of(
                       "centre",
                       "links",
@@ -434,7 +434,7 @@ class ConsoleWindowTest extends GuiTest {
                       "shown"));
           return null;
         });
-    assertThat(console().window().layout().chosenPanels())
+    assertThat(console().window().layout().selectedPanels())
         .containsEntry("centre", "links")
         .containsEntry("dock", "safety");
   }

@@ -14,7 +14,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
-import io.lifeboat.console.application.policy.ShippedPolicies;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.theme.Theme;
@@ -114,7 +114,7 @@ class DegradationShotsTest extends GuiTest {
         new EmbeddedCluster(
             ClusterConfig.defaults(7)
                 .withTolerance(ToleranceLevel.MEDIUM)
-                .withPolicy(ShippedPolicies.find("conservative").orElseThrow()));
+                .withPolicy(BuiltInPolicies.find("conservative").orElseThrow()));
     open(real, 1440, 900);
     await("a leader that is ready", () -> state().service().leaderReady());
     click("show-degradation");

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFiles;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import io.lifeboat.console.application.training.drill.DrillSession;
@@ -19,7 +19,7 @@ import io.lifeboat.console.application.training.drill.PlayedSession;
 import io.lifeboat.console.ui.drill.DrillPane;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Theme;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,13 +41,13 @@ class DrillViewsTest extends GuiTest {
   private final PlayedCluster cluster = new PlayedCluster(() -> nanos.get() / 1_000);
   private final List<String> opened = new ArrayList<>();
   private final I18n i18n = new I18n(Language.ENGLISH);
-  private DrillDesk desk;
+  private DrillController desk;
   private DrillPane pane;
   private DrillSession session;
 
   private void openPane(int width, int height) throws Exception {
     desk =
-        DrillDesk.of(
+        DrillController.of(
             (drill, seed) -> {
               opened.add(drill.id() + " " + seed);
               session = PlayedSession.of(cluster, drill, seed, nanos::get);
@@ -59,7 +59,7 @@ class DrillViewsTest extends GuiTest {
             FxThread::later);
     openAlone(
         () -> {
-          pane = new DrillPane(desk, i18n, new Look(Theme.LIGHT, 1));
+          pane = new DrillPane(desk, i18n, new Appearance(Theme.LIGHT, 1));
           return pane;
         },
         width,
@@ -242,7 +242,7 @@ class DrillViewsTest extends GuiTest {
     until("it is saved", () -> textOf("drill-editor-note").equals("Saved as mine.drill.json."));
     press(KeyCode.ESCAPE);
     click("drill-page-catalogue");
-    until("it is in the list", () -> desk.offers().getLast().drill().id().equals("mine"));
+    until("it is in the list", () -> desk.entries().getLast().drill().id().equals("mine"));
   }
 
   @Test

@@ -24,7 +24,7 @@ class ErrorDialogTest {
                 () -> {
                   StageDialogs dialogs = new StageDialogs();
                   dialogs.setOwner(null, new I18n(Language.CHINESE));
-                  dialogs.error("LB-001", "headline", "detail", () -> closed.complete(true));
+                  dialogs.showError("LB-001", "headline", "detail", () -> closed.complete(true));
                   DialogPane pane =
                       (DialogPane) Window.getWindows().getLast().getScene().lookup("#error-dialog");
                   Button button = (Button) pane.lookupButton(pane.getButtonTypes().getFirst());

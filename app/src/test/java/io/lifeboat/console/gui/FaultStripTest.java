@@ -48,7 +48,7 @@ class FaultStripTest extends GuiTest {
   @Test
   void eachButtonPicksHealthyTarget() {
     click("quick-slow-link");
-    await("the slow link", () -> !state().links().link(N1, N5).isWhole());
+    await("the slow link", () -> !state().links().link(N1, N5).isHealthy());
     click("quick-damage-data");
     await("another node", () -> isThere("chip-damage-n4") && describe("n4").contains("damaged"));
     click("quick-overload");

@@ -81,12 +81,12 @@ abstract class GuiTest {
     shownCluster = cluster;
     FxToolkit.registerPrimaryStage();
     Preferences preferences =
-        Preferences.standard(Locale.ENGLISH)
+        Preferences.defaults(Locale.ENGLISH)
             .withTheme(ThemeChoice.LIGHT)
             .withReduceMotion(false)
             .withTourSeen(!firstStart)
-            .withDeck("dock", firstStart ? "timeline" : "occurrences")
-            .withDeck("more-node", firstStart ? "hidden" : "shown");
+            .withSelectedTab("dock", firstStart ? "timeline" : "occurrences")
+            .withSelectedTab("more-node", firstStart ? "hidden" : "shown");
     onFx(
         () -> {
           root =
@@ -160,7 +160,7 @@ abstract class GuiTest {
           () -> {
             root.close(
                 stage,
-                Preferences.standard(Locale.ENGLISH),
+                Preferences.defaults(Locale.ENGLISH),
                 kept -> {
                   shownCluster.close();
                   root.store().close();

@@ -21,7 +21,7 @@ class LiveScrubTest extends GuiTest {
   @BeforeEach
   void openOnARecordedCluster() throws Exception {
     cluster = new ScriptedCluster(5, true);
-    recording = RunRecording.begin(new Recordings(folder.resolve("recordings")), cluster);
+    recording = RunRecording.start(new Recordings(folder.resolve("recordings")), cluster);
     open(cluster, 1440, 900);
     awaitLeader(N1);
     await("a card for each node", () -> isThere("node-n5"));
@@ -45,7 +45,7 @@ class LiveScrubTest extends GuiTest {
     assertThat(state().service().leader()).isEqualTo(N2);
 
     cluster.submit(new KillNode(NodeId.of(3), 0));
-    await("it goes on", () -> state().commands().isEmpty() || !state().occurrences().isEmpty());
+    await("it goes on", () -> state().commands().isEmpty() || !state().events().isEmpty());
     assertThat(describe("n1")).contains("Leader");
 
     press(KeyCode.END);

@@ -204,7 +204,7 @@ class LogsTest extends GuiTest {
     press(KeyCode.ENTER);
 
     await("the logs", () -> isThere("log-canvas"));
-    assertThat(console().window().layout().chosenPanels()).containsEntry("centre", "logs");
+    assertThat(console().window().layout().selectedPanels()).containsEntry("centre", "logs");
   }
 
   @Test

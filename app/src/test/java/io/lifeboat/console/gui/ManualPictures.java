@@ -7,7 +7,7 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.ToleranceLevel;
-import io.lifeboat.console.application.policy.ShippedPolicies;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.bootstrap.VisitedConsole;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class ManualPictures extends GuiTest {
   private static final ClusterConfig FIVE =
       ClusterConfig.defaults(7)
           .withTolerance(ToleranceLevel.MEDIUM)
-          .withPolicy(ShippedPolicies.source(ShippedPolicies.NAMES.getFirst(), PolicyLanguage.LUA));
+          .withPolicy(BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA));
   private static final Duration FRAME = Duration.ofMillis(100);
   private static final long LARGEST_ANIMATION_BYTES = 2_000_000;
 

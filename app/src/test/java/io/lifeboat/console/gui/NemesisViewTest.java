@@ -145,7 +145,7 @@ class NemesisViewTest extends GuiTest {
     click("ledger-heal-all");
     await("healed", () -> cluster.asked().contains(new HealAll("end of class")));
     await("unlocked by itself", () -> cluster.asked().contains(new RearmFaults()));
-    await("nothing is locked", () -> !isThere("ledger-blocked") && !state().faultsBlocked());
+    await("nothing is locked", () -> !isThere("ledger-blocked") && !state().areFaultsLocked());
   }
 
   @Test

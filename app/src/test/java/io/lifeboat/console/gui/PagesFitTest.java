@@ -10,10 +10,10 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillFiles;
 import io.lifeboat.console.application.training.drill.DrillHistory;
-import io.lifeboat.console.application.training.drill.ShippedDrills;
 import io.lifeboat.console.bootstrap.RunRecording;
 import io.lifeboat.console.ui.frame.Page;
 import io.lifeboat.console.ui.fx.FxThread;
@@ -135,18 +135,18 @@ class PagesFitTest extends GuiTest {
     assertThat(
             onFx(
                 () ->
-                    ShippedDrills.NAMES.stream()
+                    BuiltInDrills.NAMES.stream()
                         .filter(id -> !isInSight("drill-offer-" + id))
                         .toList()))
         .isEmpty();
   }
 
   private void openWithAllPages(ScriptedCluster cluster, int width, int height) throws Exception {
-    recording = RunRecording.begin(new Recordings(folder.resolve("recordings")), cluster);
+    recording = RunRecording.start(new Recordings(folder.resolve("recordings")), cluster);
     open(cluster, width, height);
     awaitLeader(N1);
-    DrillDesk desk =
-        DrillDesk.of(
+    DrillController desk =
+        DrillController.of(
             (drill, seed) -> {},
             new DrillFiles(folder.resolve("drills")),
             new DrillHistory(folder.resolve("history")),

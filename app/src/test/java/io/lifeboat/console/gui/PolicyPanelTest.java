@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicySource;
+import io.lifeboat.console.application.policy.ActivePolicyInfo;
 import io.lifeboat.console.application.policy.Draft;
 import io.lifeboat.console.application.policy.HealthSample;
 import io.lifeboat.console.application.policy.Measurements;
-import io.lifeboat.console.application.policy.PolicyDesk;
-import io.lifeboat.console.application.policy.PolicyInForce;
+import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.policy.ScriptLanguage;
 import io.lifeboat.console.application.policy.TimedHealth;
 import io.lifeboat.console.application.text.Language;
@@ -34,13 +34,13 @@ class PolicyPanelTest extends GuiTest {
   private final List<PolicySource> activated = new ArrayList<>();
   private final List<TimedHealth> recorded = new ArrayList<>();
   private final I18n i18n = new I18n(Language.ENGLISH);
-  private volatile Optional<PolicyInForce> active = Optional.empty();
-  private PolicyDesk desk;
+  private volatile Optional<ActivePolicyInfo> active = Optional.empty();
+  private PolicyController desk;
   private AnimationTimer timer;
 
   @BeforeEach
   void openThePanel() throws Exception {
-    activateByFact(Draft.shipped("conservative", ScriptLanguage.LUA), "alice");
+    activateByFact(Draft.builtIn("conservative", ScriptLanguage.LUA), "alice");
     for (int i = 0; i < 100; i++) {
       HealthSample sample = i % 40 == 39 ? HealthSample.WITHOUT_QUORUM : HealthSample.HEALTHY;
       recorded.add(new TimedHealth(i * 1_000_000L, sample.health()));
@@ -60,7 +60,7 @@ class PolicyPanelTest extends GuiTest {
     openAlone(
         () -> {
           desk =
-              PolicyDesk.of(
+              PolicyController.of(
                   FxThread::later,
                   folder.resolve("policies.json"),
                   measurements,
@@ -71,7 +71,7 @@ class PolicyPanelTest extends GuiTest {
               new AnimationTimer() {
                 @Override
                 public void handle(long now) {
-                  desk.follow();
+                  desk.recordActivePolicy();
                   panel.show();
                 }
               };
@@ -88,14 +88,15 @@ class PolicyPanelTest extends GuiTest {
     onFx(
         () -> {
           timer.stop();
-          desk.keep();
+          desk.saveDraft();
           return null;
         });
     desk.close();
   }
 
   private void activateByFact(Draft draft, String by) {
-    active = Optional.of(new PolicyInForce(draft.source(), AT.plusSeconds(activated.size()), by));
+    active =
+        Optional.of(new ActivePolicyInfo(draft.source(), AT.plusSeconds(activated.size()), by));
   }
 
   private void chinese(Theme theme) throws Exception {
@@ -125,13 +126,13 @@ class PolicyPanelTest extends GuiTest {
 
     click("policy-activate");
     click("activation-confirm");
-    assertThat(activated).containsExactly(Draft.shipped("cost-first", ScriptLanguage.LUA).source());
+    assertThat(activated).containsExactly(Draft.builtIn("cost-first", ScriptLanguage.LUA).source());
     await("the text again", () -> isThere("policy-code"));
   }
 
   @Test
   void comparesAndRollsBackToEarlierVersion() throws Exception {
-    activateByFact(Draft.shipped("cost-first", ScriptLanguage.LUA), "bob");
+    activateByFact(Draft.builtIn("cost-first", ScriptLanguage.LUA), "bob");
     click("policy-page-versions");
     await("both", () -> ((ListView<?>) find("versions")).getItems().size() == 2);
     onFx(
@@ -154,7 +155,7 @@ class PolicyPanelTest extends GuiTest {
     await("known", () -> textOf("activation-summary").startsWith("It differs"));
     click("activation-confirm");
     assertThat(activated)
-        .containsExactly(Draft.shipped("conservative", ScriptLanguage.LUA).source());
+        .containsExactly(Draft.builtIn("conservative", ScriptLanguage.LUA).source());
   }
 
   @Test

@@ -57,7 +57,7 @@ class PresentationTest extends GuiTest {
     assertThat(onFx(() -> stage().isFullScreen())).isTrue();
     assertThat(console().look().theme()).isEqualTo(Theme.LIGHT_CONTRAST);
     assertThat(console().look().textScale()).isEqualTo(1.5);
-    assertThat(console().look().ordinaryTextScale()).isEqualTo(scale);
+    assertThat(console().look().normalTextScale()).isEqualTo(scale);
 
     press(KeyCode.ESCAPE);
     await("the side again", () -> isThere("side") && isThere("deck-dock"));
@@ -143,7 +143,7 @@ class PresentationTest extends GuiTest {
     press(KeyCode.K);
     await("n3 killed", () -> cluster.asked().contains(new KillNode(NodeId.of(3), 0)));
     press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.H);
-    await("all healed", () -> state().faults().isEmpty() && !state().faultsBlocked());
+    await("all healed", () -> state().faults().isEmpty() && !state().areFaultsLocked());
     press(KeyCode.DIGIT4);
     press(KeyCode.K);
     await("n4 killed", () -> cluster.asked().contains(new KillNode(NodeId.of(4), 0)));
@@ -190,7 +190,8 @@ class PresentationTest extends GuiTest {
     await(
         "n1 started again",
         () ->
-            state().nodes().getFirst().status() == NodeStatus.RUNNING && !state().faultsBlocked());
+            state().nodes().getFirst().status() == NodeStatus.RUNNING
+                && !state().areFaultsLocked());
   }
 
   @Test
@@ -216,12 +217,12 @@ class PresentationTest extends GuiTest {
     awaitLeader(N1);
     Phrase words = new Phrase("One part.", "一个部分。");
     Demo.Part part =
-        new Demo.Part(words, "cluster", List.of(), Demo.Until.NOTHING, 0, 600_000, null);
+        new Demo.Part(words, "cluster", List.of(), Demo.Condition.NOTHING, 0, 600_000, null);
     onFx(
         () -> {
           console()
               .window()
-              .demonstrate(new Demo("one", words, 1, List.of(part), Algorithm.RAFT), () -> {});
+              .startDemo(new Demo("one", words, 1, List.of(part), Algorithm.RAFT), () -> {});
           return null;
         });
     await("its part", () -> textOf("caption-title").equals("One part."));

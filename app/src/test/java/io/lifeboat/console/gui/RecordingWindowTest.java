@@ -11,7 +11,7 @@ import io.lifeboat.console.application.recording.replay.RecordedRuns;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.bootstrap.RecordingWindows;
-import io.lifeboat.console.bootstrap.RecordingWindows.Opened;
+import io.lifeboat.console.bootstrap.RecordingWindows.OpenWindow;
 import java.nio.file.Path;
 import java.util.Locale;
 import javafx.geometry.Bounds;
@@ -28,7 +28,7 @@ import org.testfx.api.FxToolkit;
 /** A recording in the console's window: played, scrubbed, jumped in, marked, never commanded. */
 class RecordingWindowTest extends GuiTest {
   private RecordingWindows windows;
-  private Opened opened;
+  private OpenWindow opened;
   private Path file;
   private long end;
 
@@ -38,7 +38,7 @@ class RecordingWindowTest extends GuiTest {
     end = facts.getLast().atMicros();
     file = RecordedRuns.write(folder.resolve("night-shift.lifeboat"), facts);
     FxToolkit.registerPrimaryStage();
-    Preferences preferences = Preferences.standard(Locale.ENGLISH).withTheme(ThemeChoice.LIGHT);
+    Preferences preferences = Preferences.defaults(Locale.ENGLISH).withTheme(ThemeChoice.LIGHT);
     onFx(
         () -> {
           io.lifeboat.console.ui.theme.Fonts.load();
@@ -51,8 +51,8 @@ class RecordingWindowTest extends GuiTest {
           windows.open(file, preferences);
           return null;
         });
-    await("the window", () -> !windows.opened().isEmpty());
-    opened = windows.opened().getFirst();
+    await("the window", () -> !windows.openWindows().isEmpty());
+    opened = windows.openWindows().getFirst();
     onFx(
         () -> {
           opened.stage().setX(0);
@@ -127,13 +127,13 @@ class RecordingWindowTest extends GuiTest {
   @Test
   void playsAndPausesByKeyAndButton() {
     type("]");
-    await("twice as fast", () -> opened.player().standing().speed().factor() == 2);
+    await("twice as fast", () -> opened.player().status().speed().factor() == 2);
     press(KeyCode.SPACE);
     await("it plays", () -> moment() > 200_000);
     press(KeyCode.SPACE);
-    await("it pauses", () -> !opened.player().standing().playing());
+    await("it pauses", () -> !opened.player().status().playing());
     click("replay-play");
-    await("it plays on", () -> opened.player().standing().playing());
+    await("it plays on", () -> opened.player().status().playing());
   }
 
   @Test
@@ -145,7 +145,7 @@ class RecordingWindowTest extends GuiTest {
     hoverAt("replay-track", 0.03, 0.7);
     clickHere();
     await("the old leader", () -> describe("n1").contains("Leader"));
-    await("the occurrences of then", () -> opened.player().latest().occurrences().size() < 16);
+    await("the occurrences of then", () -> opened.player().latest().events().size() < 16);
     assertThat(textOf("replay-position")).matches("\\+00:0\\d\\.\\d{3} of \\+00:5\\d\\.\\d{3}");
   }
 
@@ -266,7 +266,7 @@ class RecordingWindowTest extends GuiTest {
     assertThat(folder.resolve(doomed)).doesNotExist();
 
     click("recording-open");
-    await("another window", () -> windows.opened().size() == 2);
+    await("another window", () -> windows.openWindows().size() == 2);
   }
 
   @SuppressWarnings("unchecked")
@@ -275,7 +275,7 @@ class RecordingWindowTest extends GuiTest {
   }
 
   private long moment() {
-    return opened.player().standing().atMicros();
+    return opened.player().status().atMicros();
   }
 
   private void at(long micros) {

@@ -17,7 +17,7 @@ class RefusedStartTest extends GuiTest {
         700);
 
     await("the message", () -> said.contains("LB-002 The data directory cannot be used."));
-    assertThat(console().isRefused()).isTrue();
+    assertThat(console().hasStartFailed()).isTrue();
   }
 
   @Test

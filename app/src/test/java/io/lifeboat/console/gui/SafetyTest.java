@@ -2,9 +2,9 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.checker.linearizability.JudgedOperations;
-import io.lifeboat.cluster.checker.linearizability.JudgingLimits;
+import io.lifeboat.cluster.checker.linearizability.CheckLimits;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityChecker;
+import io.lifeboat.cluster.checker.linearizability.LinearizabilityFacts;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.ClientAction;
@@ -58,13 +58,13 @@ class SafetyTest extends GuiTest {
   @Test
   void drawsNonLinearizableOperations() throws Exception {
     cluster.tell(
-        JudgedOperations.asFact(
-            LinearizabilityChecker.judge(
+        LinearizabilityFacts.asFact(
+            LinearizabilityChecker.check(
                 List.of(
                     operation("c1", ClientAction.WRITE, "v17", null, 1_000_000),
                     operation("c2", ClientAction.WRITE, "v18", null, 2_000_000),
                     operation("c3", ClientAction.READ, null, "v17", 3_000_000)),
-                JudgingLimits.STANDARD),
+                CheckLimits.STANDARD),
             0,
             false,
             4_000_000));

@@ -29,12 +29,12 @@ final class ScriptedFiles implements FilePicker {
   }
 
   @Override
-  public Optional<Path> openAny(Window owner, String kind, String suffix) {
+  public Optional<Path> openWithExtension(Window owner, String kind, String suffix) {
     return Optional.ofNullable(next);
   }
 
   @Override
-  public Optional<Path> saveAny(Window owner, String kind, String suffix, String name) {
+  public Optional<Path> saveWithExtension(Window owner, String kind, String suffix, String name) {
     suggested = name;
     return Optional.ofNullable(next);
   }

@@ -6,7 +6,7 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeStep;
-import io.lifeboat.console.bootstrap.SmokeVisit;
+import io.lifeboat.console.bootstrap.SmokeTestRunner;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,8 +24,8 @@ class SmokeVisitTest extends GuiTest {
     open(cluster, 1000, 700);
     onFx(
         () -> {
-          new SmokeVisit(told::add, Duration.ofMinutes(1))
-              .opened(console(), stage(), () -> quit.set(true));
+          new SmokeTestRunner(told::add, Duration.ofMinutes(1))
+              .onOpened(console(), stage(), () -> quit.set(true));
           return null;
         });
 

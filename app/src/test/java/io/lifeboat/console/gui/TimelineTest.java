@@ -105,7 +105,7 @@ class TimelineTest extends GuiTest {
 
   @Test
   void remembersSelectedPanel() {
-    assertThat(console().window().layout().chosenPanels()).containsEntry("dock", "timeline");
+    assertThat(console().window().layout().selectedPanels()).containsEntry("dock", "timeline");
   }
 
   @Test

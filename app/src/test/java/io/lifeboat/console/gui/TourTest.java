@@ -91,7 +91,7 @@ class TourTest extends GuiTest {
     await("done", () -> step().startsWith("8 of"));
     click("tour-next");
     assertThat(isThere("tour-callout")).isFalse();
-    assertThat(onFx(() -> console().window().isTourSeen())).isTrue();
+    assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
   }
 
   @Test
@@ -122,7 +122,7 @@ class TourTest extends GuiTest {
     firstStart(1440, 900);
     press(KeyCode.ESCAPE);
     assertThat(isThere("tour-callout")).isFalse();
-    assertThat(onFx(() -> console().window().isTourSeen())).isTrue();
+    assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
 
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));

@@ -17,7 +17,7 @@ final class AppliedTerms {
   private static final int TERMS = 256;
 
   private final NodeMap<Progress> nodes;
-  private final IndexBook<Applied> byTerm;
+  private final BoundedIndexMap<AppliedRange> byTerm;
 
   /**
    * How far a node has come since its start.
@@ -29,42 +29,42 @@ final class AppliedTerms {
   /** A report that an entry was applied. */
   private record Witness(long index, NodeId node, long sequence) {}
 
-  private record Applied(long term, Witness first, Witness last) {
-    Applied plus(Applied other) {
-      return new Applied(
+  private record AppliedRange(long term, Witness first, Witness last) {
+    AppliedRange plus(AppliedRange other) {
+      return new AppliedRange(
           term,
           other.first.index < first.index ? other.first : first,
           other.last.index > last.index ? other.last : last);
     }
 
     /** Terms never decrease along a log (Raft §5.3). */
-    boolean conflictsWith(Applied other) {
+    boolean conflictsWith(AppliedRange other) {
       return (other.term < term && other.last.index >= first.index)
           || (other.term > term && other.first.index <= last.index);
     }
   }
 
-  private AppliedTerms(NodeMap<Progress> nodes, IndexBook<Applied> byTerm) {
+  private AppliedTerms(NodeMap<Progress> nodes, BoundedIndexMap<AppliedRange> byTerm) {
     this.nodes = nodes;
     this.byTerm = byTerm;
   }
 
   static AppliedTerms none() {
-    return new AppliedTerms(NodeMap.empty(), IndexBook.ofCapacity(TERMS));
+    return new AppliedTerms(NodeMap.empty(), BoundedIndexMap.ofCapacity(TERMS));
   }
 
-  AppliedTerms restarted(NodeId node) {
+  AppliedTerms withRestart(NodeId node) {
     return new AppliedTerms(nodes.without(node), byTerm);
   }
 
-  AppliedTerms applied(NodeId node, long index) {
+  AppliedTerms withAppliedIndex(NodeId node, long index) {
     return new AppliedTerms(nodes.with(node, new Progress(index, progress(node).compared)), byTerm);
   }
 
   /** The first entries that this node has applied and another one has applied differently. */
-  @Nullable Contradiction conflict(Fact.LogShape shape, long sequence) {
-    for (Applied run : newRuns(shape, sequence)) {
-      for (Applied other : byTerm.descending(run::conflictsWith)) {
+  @Nullable Contradiction findConflict(Fact.LogShape shape, long sequence) {
+    for (AppliedRange run : newRuns(shape, sequence)) {
+      for (AppliedRange other : byTerm.descendingValues(run::conflictsWith)) {
         Witness witness = other.term < run.term ? other.last : other.first;
         long from = Math.max(run.first.index, other.first.index);
         long to = Math.min(run.last.index, other.last.index);
@@ -80,10 +80,10 @@ final class AppliedTerms {
   }
 
   AppliedTerms plus(Fact.LogShape shape, long sequence) {
-    IndexBook<Applied> book = byTerm;
+    BoundedIndexMap<AppliedRange> book = byTerm;
     Progress progress = progress(shape.node());
-    for (Applied run : newRuns(shape, sequence)) {
-      Applied known = book.get(run.term);
+    for (AppliedRange run : newRuns(shape, sequence)) {
+      AppliedRange known = book.get(run.term);
       book = book.with(run.term, known == null ? run : known.plus(run));
       progress = new Progress(progress.applied, Math.max(progress.compared, run.last.index));
     }
@@ -91,15 +91,15 @@ final class AppliedTerms {
   }
 
   /** The entries in this log that the node has applied since its last report, by term. */
-  private List<Applied> newRuns(Fact.LogShape shape, long sequence) {
+  private List<AppliedRange> newRuns(Fact.LogShape shape, long sequence) {
     Progress progress = progress(shape.node());
-    List<Applied> found = new ArrayList<>();
+    List<AppliedRange> found = new ArrayList<>();
     long to = Math.min(progress.applied, shape.lastIndex());
     for (TermRun run : shape.runs().reversed()) {
       long from = Math.max(run.fromIndex(), progress.compared + 1);
       if (from <= to) {
         found.add(
-            new Applied(
+            new AppliedRange(
                 run.term(),
                 new Witness(from, shape.node(), sequence),
                 new Witness(to, shape.node(), sequence)));

@@ -47,16 +47,16 @@ public final class AvailabilityTracker {
   public long unavailableMs(long fromMicros, long toMicros) {
     long sum = 0;
     for (Interval interval : intervals) {
-      sum += interval.within(fromMicros, toMicros);
+      sum += interval.overlapMicros(fromMicros, toMicros);
     }
     if (openSince != null) {
-      sum += new Interval(openSince, Long.MAX_VALUE).within(fromMicros, toMicros);
+      sum += new Interval(openSince, Long.MAX_VALUE).overlapMicros(fromMicros, toMicros);
     }
     return Math.round(sum / (double) MICROS_PER_MS);
   }
 
   private record Interval(long fromMicros, long toMicros) {
-    long within(long from, long to) {
+    long overlapMicros(long from, long to) {
       return Math.max(0, Math.min(to, toMicros) - Math.max(from, fromMicros));
     }
   }

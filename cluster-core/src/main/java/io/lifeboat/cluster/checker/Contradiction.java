@@ -11,21 +11,21 @@ public sealed interface Contradiction {
   List<Long> sequences();
 
   /** One English sentence that describes it, without the facts. */
-  String words();
+  String describe();
 
   /** Two nodes led one term. */
   record TwoLeaders(long term, NodeId one, NodeId other, List<Long> sequences)
       implements Contradiction {
     @Override
-    public String words() {
+    public String describe() {
       return "Term "
           + term
           + " had two leaders: "
           + one
-          + factAt(sequences, 0)
+          + formatFactReference(sequences, 0)
           + " and "
           + other
-          + factAt(sequences, 1)
+          + formatFactReference(sequences, 1)
           + ".";
     }
   }
@@ -35,15 +35,15 @@ public sealed interface Contradiction {
       NodeId leader, long term, long lastIndex, long nowLastIndex, List<Long> sequences)
       implements Contradiction {
     @Override
-    public String words() {
+    public String describe() {
       return "The log of "
           + leader
           + " ended at index "
           + lastIndex
-          + factAt(sequences, 0)
+          + formatFactReference(sequences, 0)
           + " and then at "
           + nowLastIndex
-          + factAt(sequences, 1)
+          + formatFactReference(sequences, 1)
           + " while it led term "
           + term
           + ".";
@@ -55,17 +55,17 @@ public sealed interface Contradiction {
       NodeId leader, long term, long index, long was, long now, List<Long> sequences)
       implements Contradiction {
     @Override
-    public String words() {
+    public String describe() {
       return "The entry at index "
           + index
           + " in the log of "
           + leader
           + " was of term "
           + was
-          + factAt(sequences, 0)
+          + formatFactReference(sequences, 0)
           + " and then of term "
           + now
-          + factAt(sequences, 1)
+          + formatFactReference(sequences, 1)
           + " while it led term "
           + term
           + ".";
@@ -90,13 +90,13 @@ public sealed interface Contradiction {
       List<Long> sequences)
       implements Contradiction {
     @Override
-    public String words() {
+    public String describe() {
       return "The logs of "
           + one
-          + factAt(sequences, 0)
+          + formatFactReference(sequences, 0)
           + " and "
           + other
-          + factAt(sequences, 1)
+          + formatFactReference(sequences, 1)
           + " both have an entry of term "
           + sharedTerm
           + " at index "
@@ -116,17 +116,17 @@ public sealed interface Contradiction {
       NodeId one, NodeId other, long fromIndex, long toIndex, List<Long> sequences)
       implements Contradiction {
     @Override
-    public String words() {
+    public String describe() {
       return "The committed entries from index "
           + fromIndex
           + " to "
           + toIndex
           + " differ in the journals of "
           + one
-          + factAt(sequences, 0)
+          + formatFactReference(sequences, 0)
           + " and "
           + other
-          + factAt(sequences, 1)
+          + formatFactReference(sequences, 1)
           + ".";
     }
   }
@@ -147,20 +147,20 @@ public sealed interface Contradiction {
       List<Long> sequences)
       implements Contradiction {
     @Override
-    public String words() {
+    public String describe() {
       return "The entry at index "
           + index
           + " was committed in term "
           + term
           + " by "
           + committedBy
-          + factAt(sequences, 0)
+          + formatFactReference(sequences, 0)
           + ", but "
           + leader
           + ", the leader of term "
           + leaderTerm
           + (found == null ? ", does not have it" : ", has one of term " + found + " there")
-          + factAt(sequences, 1)
+          + formatFactReference(sequences, 1)
           + ".";
     }
   }
@@ -175,24 +175,24 @@ public sealed interface Contradiction {
       List<Long> sequences)
       implements Contradiction {
     @Override
-    public String words() {
+    public String describe() {
       return "After index "
           + index
           + " the digests differ: "
           + one
           + " has "
           + digestOfOne
-          + factAt(sequences, 0)
+          + formatFactReference(sequences, 0)
           + ", "
           + other
           + " has "
           + digestOfOther
-          + factAt(sequences, 1)
+          + formatFactReference(sequences, 1)
           + ".";
     }
   }
 
-  private static String factAt(List<Long> sequences, int place) {
+  private static String formatFactReference(List<Long> sequences, int place) {
     return " (fact " + sequences.get(place) + ")";
   }
 }

@@ -64,7 +64,7 @@ public final class DigestAgreement {
         latest.remove(removed.node());
       }
       case Fact.ReplicaDigest digest -> compare(digest);
-      case Fact.ReplicasDiffer differ -> differs(differ);
+      case Fact.ReplicasDiffer differ -> recordDifference(differ);
       case Fact.ReplicasAgree agree -> agreed = agree;
       default -> {
         // Other facts do not concern the state of a replica.
@@ -76,7 +76,7 @@ public final class DigestAgreement {
    * Records a difference between digests that were recomputed from memory. The incremental digests
    * may miss such an error.
    */
-  private void differs(Fact.ReplicasDiffer differ) {
+  private void recordDifference(Fact.ReplicasDiffer differ) {
     if (difference == null && differ.groups().size() > 1) {
       DigestGroup one = differ.groups().getFirst();
       DigestGroup other = differ.groups().get(1);
@@ -106,18 +106,23 @@ public final class DigestAgreement {
 
   public CheckResult result() {
     if (difference != null) {
-      return new CheckResult(NAME, Verdict.BROKEN, difference.words());
+      return new CheckResult(NAME, Verdict.BROKEN, difference.describe());
     }
     Long index = commonIndex();
     if (index == null) {
-      return new CheckResult(NAME, Verdict.NOT_KNOWN, "No common index: " + positions() + ".");
+      return new CheckResult(
+          NAME, Verdict.NOT_KNOWN, "No common index: " + describePositions() + ".");
     }
     return new CheckResult(
         NAME,
         Verdict.HOLDS,
         members.size() <= 1
             ? "There is one replica, at index " + index + "."
-            : running.size() + " replicas have the same digest at index " + index + absent() + ".");
+            : running.size()
+                + " replicas have the same digest at index "
+                + index
+                + describeAbsentNodes()
+                + ".");
   }
 
   /** The last index that every running replica reported, or null when there is none. */
@@ -145,7 +150,7 @@ public final class DigestAgreement {
     return latest.values().stream().allMatch(digest -> digest.index() <= index);
   }
 
-  private String positions() {
+  private String describePositions() {
     if (running.isEmpty()) {
       return "no replica is running";
     }
@@ -156,10 +161,10 @@ public final class DigestAgreement {
                   return node + (digest == null ? " reported none" : " is at " + digest.index());
                 })
             .collect(Collectors.joining(", "))
-        + absent();
+        + describeAbsentNodes();
   }
 
-  private String absent() {
+  private String describeAbsentNodes() {
     TreeSet<NodeId> absent = new TreeSet<>(members);
     absent.removeAll(running);
     return absent.isEmpty()
@@ -177,7 +182,7 @@ public final class DigestAgreement {
   public record Agreement(@Nullable Boolean agree, @Nullable Long index) {}
 
   private record Difference(Fact.ReplicaDigest one, Fact.ReplicaDigest other) {
-    String words() {
+    String describe() {
       return "At index "
           + one.index()
           + " the digests differ: "

@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
  * contains an entry of that term, because then it was certainly made after the election. Immutable.
  */
 final class LeaderAppendOnly {
-  private final Leading leading;
-  private final NodeMap<Own> own;
+  private final LeaderTerms leading;
+  private final NodeMap<LeaderLog> own;
   private final SafetyFinding finding;
 
   /**
    * The last report of a leader about its own log in a term. Parts are null until they were
    * reported.
    */
-  private record Own(long term, @Nullable Last last, @Nullable Shape shape) {}
+  private record LeaderLog(long term, @Nullable LastIndexReport last, @Nullable LogTerms shape) {}
 
-  private record Last(long index, long sequence) {}
+  private record LastIndexReport(long index, long sequence) {}
 
-  private LeaderAppendOnly(Leading leading, NodeMap<Own> own, SafetyFinding finding) {
+  private LeaderAppendOnly(LeaderTerms leading, NodeMap<LeaderLog> own, SafetyFinding finding) {
     this.leading = leading;
     this.own = own;
     this.finding = finding;
@@ -34,42 +34,42 @@ final class LeaderAppendOnly {
 
   static LeaderAppendOnly start() {
     return new LeaderAppendOnly(
-        Leading.none(), NodeMap.empty(), SafetyFinding.none(SafetyProperty.LEADER_APPEND_ONLY));
+        LeaderTerms.none(), NodeMap.empty(), SafetyFinding.none(SafetyProperty.LEADER_APPEND_ONLY));
   }
 
   LeaderAppendOnly next(FactRecord record) {
     return switch (record.fact()) {
-      case Fact.NodeLevels f -> levels(f, record);
-      case Fact.LogShape f -> shape(new Shape(f, record.sequence()), record);
+      case Fact.NodeLevels f -> onLevels(f, record);
+      case Fact.LogShape f -> onLogShape(new LogTerms(f, record.sequence()), record);
       case Fact.FactsDropped f ->
-          new LeaderAppendOnly(Leading.none(), NodeMap.empty(), finding.withMissing(f.count()));
+          new LeaderAppendOnly(LeaderTerms.none(), NodeMap.empty(), finding.withMissing(f.count()));
       default -> {
-        Leading next = leading.next(record.fact());
+        LeaderTerms next = leading.next(record.fact());
         yield next == leading ? this : new LeaderAppendOnly(next, own, finding);
       }
     };
   }
 
-  private Own own(NodeId node, long term) {
-    Own known = own.get(node);
-    return known != null && known.term == term ? known : new Own(term, null, null);
+  private LeaderLog leaderLog(NodeId node, long term) {
+    LeaderLog known = own.get(node);
+    return known != null && known.term == term ? known : new LeaderLog(term, null, null);
   }
 
-  private LeaderAppendOnly levels(Fact.NodeLevels f, FactRecord record) {
+  private LeaderAppendOnly onLevels(Fact.NodeLevels f, FactRecord record) {
     Long term = leading.termOf(f.node());
     if (term == null || term != f.term()) {
       return this;
     }
-    Own before = own(f.node(), term);
-    Last last = new Last(f.lastLogIndex(), record.sequence());
-    NodeMap<Own> next = own.with(f.node(), new Own(term, last, before.shape));
+    LeaderLog before = leaderLog(f.node(), term);
+    LastIndexReport last = new LastIndexReport(f.lastLogIndex(), record.sequence());
+    NodeMap<LeaderLog> next = own.with(f.node(), new LeaderLog(term, last, before.shape));
     if (before.last == null) {
       return new LeaderAppendOnly(leading, next, finding);
     }
     if (last.index >= before.last.index) {
-      return new LeaderAppendOnly(leading, next, finding.confirmed(term, term));
+      return new LeaderAppendOnly(leading, next, finding.withConfirmedRange(term, term));
     }
-    return broken(
+    return withViolation(
         next,
         record,
         new Contradiction.ShorterLog(
@@ -80,29 +80,30 @@ final class LeaderAppendOnly {
             List.of(before.last.sequence, record.sequence())));
   }
 
-  private LeaderAppendOnly shape(Shape shape, FactRecord record) {
+  private LeaderAppendOnly onLogShape(LogTerms shape, FactRecord record) {
     Long term = leading.termOf(shape.node());
     if (term == null || !shape.hasTerm(term)) {
       return this;
     }
-    Own known = own(shape.node(), term);
-    NodeMap<Own> next = own.with(shape.node(), new Own(term, known.last, shape));
-    Shape before = known.shape;
+    LeaderLog known = leaderLog(shape.node(), term);
+    NodeMap<LeaderLog> next = own.with(shape.node(), new LeaderLog(term, known.last, shape));
+    LogTerms before = known.shape;
     if (before == null) {
       return new LeaderAppendOnly(leading, next, finding);
     }
     List<Long> sequences = List.of(before.sequence(), record.sequence());
-    if (shape.last() < before.last()) {
-      return broken(
+    if (shape.lastIndex() < before.lastIndex()) {
+      return withViolation(
           next,
           record,
-          new Contradiction.ShorterLog(shape.node(), term, before.last(), shape.last(), sequences));
+          new Contradiction.ShorterLog(
+              shape.node(), term, before.lastIndex(), shape.lastIndex(), sequences));
     }
-    Long rewritten = before.differs(shape, before.last());
+    Long rewritten = before.lastDifference(shape, before.lastIndex());
     if (rewritten == null) {
-      return new LeaderAppendOnly(leading, next, finding.confirmed(term, term));
+      return new LeaderAppendOnly(leading, next, finding.withConfirmedRange(term, term));
     }
-    return broken(
+    return withViolation(
         next,
         record,
         new Contradiction.RewrittenLog(
@@ -114,8 +115,9 @@ final class LeaderAppendOnly {
             sequences));
   }
 
-  private LeaderAppendOnly broken(NodeMap<Own> next, FactRecord record, Contradiction what) {
-    return new LeaderAppendOnly(leading, next, finding.contradicted(what, record.atMicros()));
+  private LeaderAppendOnly withViolation(
+      NodeMap<LeaderLog> next, FactRecord record, Contradiction what) {
+    return new LeaderAppendOnly(leading, next, finding.withViolation(what, record.atMicros()));
   }
 
   SafetyFinding finding() {

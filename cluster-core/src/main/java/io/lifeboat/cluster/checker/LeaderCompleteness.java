@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class LeaderCompleteness {
   static final int TERMS = 1_024;
 
-  private final Leading leading;
-  private final IndexBook<Term> terms;
+  private final LeaderTerms leading;
+  private final BoundedIndexMap<Term> terms;
   private final SafetyFinding finding;
 
   /**
@@ -39,14 +39,14 @@ final class LeaderCompleteness {
       long readySequence,
       long committed,
       long committedSequence,
-      @Nullable Shape shape,
+      @Nullable LogTerms shape,
       boolean confirmed) {
 
-    static Term led(long term, NodeId leader) {
+    static Term of(long term, NodeId leader) {
       return new Term(term, leader, 0, 0, 0, 0, null, false);
     }
 
-    Term ready(long index, long sequence) {
+    Term withReadyIndex(long index, long sequence) {
       return new Term(term, leader, index, sequence, index, sequence, shape, confirmed);
     }
 
@@ -54,7 +54,7 @@ final class LeaderCompleteness {
       return new Term(term, leader, readyIndex, readySequence, index, sequence, shape, confirmed);
     }
 
-    Term described(Shape next) {
+    Term withShape(LogTerms next) {
       return new Term(
           term, leader, readyIndex, readySequence, committed, committedSequence, next, confirmed);
     }
@@ -69,7 +69,8 @@ final class LeaderCompleteness {
     }
   }
 
-  private LeaderCompleteness(Leading leading, IndexBook<Term> terms, SafetyFinding finding) {
+  private LeaderCompleteness(
+      LeaderTerms leading, BoundedIndexMap<Term> terms, SafetyFinding finding) {
     this.leading = leading;
     this.terms = terms;
     this.finding = finding;
@@ -77,20 +78,20 @@ final class LeaderCompleteness {
 
   static LeaderCompleteness start() {
     return new LeaderCompleteness(
-        Leading.none(),
-        IndexBook.ofCapacity(TERMS),
+        LeaderTerms.none(),
+        BoundedIndexMap.ofCapacity(TERMS),
         SafetyFinding.none(SafetyProperty.LEADER_COMPLETENESS));
   }
 
   LeaderCompleteness next(FactRecord record) {
     return switch (record.fact()) {
-      case Fact.LeaderReady f -> ready(f, record);
-      case Fact.NodeLevels f -> levels(f, record);
-      case Fact.LogShape f -> shape(new Shape(f, record.sequence()), record);
+      case Fact.LeaderReady f -> onLeaderReady(f, record);
+      case Fact.NodeLevels f -> onLevels(f, record);
+      case Fact.LogShape f -> onLogShape(new LogTerms(f, record.sequence()), record);
       case Fact.FactsDropped f ->
-          new LeaderCompleteness(Leading.none(), terms, finding.withMissing(f.count()));
+          new LeaderCompleteness(LeaderTerms.none(), terms, finding.withMissing(f.count()));
       default -> {
-        Leading next = leading.next(record.fact());
+        LeaderTerms next = leading.next(record.fact());
         yield next == leading ? this : new LeaderCompleteness(next, terms, finding);
       }
     };
@@ -100,21 +101,21 @@ final class LeaderCompleteness {
   private @Nullable Term term(long term, NodeId leader) {
     Term known = terms.get(term);
     if (known == null) {
-      return Term.led(term, leader);
+      return Term.of(term, leader);
     }
     return known.leader.equals(leader) ? known : null;
   }
 
-  private LeaderCompleteness ready(Fact.LeaderReady f, FactRecord record) {
+  private LeaderCompleteness onLeaderReady(Fact.LeaderReady f, FactRecord record) {
     Term known = term(f.term(), f.node());
     if (known == null || known.isReady() || f.index() <= 0) {
       return this;
     }
-    Term ready = known.ready(f.index(), record.sequence());
-    return with(ready).lookingBack(ready, record).lookingAhead(ready, record);
+    Term ready = known.withReadyIndex(f.index(), record.sequence());
+    return with(ready).checkEarlierTerms(ready, record).checkLaterTerms(ready, record);
   }
 
-  private LeaderCompleteness levels(Fact.NodeLevels f, FactRecord record) {
+  private LeaderCompleteness onLevels(Fact.NodeLevels f, FactRecord record) {
     Long led = leading.termOf(f.node());
     if (led == null || led != f.term()) {
       return this;
@@ -129,10 +130,10 @@ final class LeaderCompleteness {
       return this;
     }
     Term next = known.committed(f.commitIndex(), record.sequence());
-    return with(next).lookingAhead(next, record);
+    return with(next).checkLaterTerms(next, record);
   }
 
-  private LeaderCompleteness shape(Shape shape, FactRecord record) {
+  private LeaderCompleteness onLogShape(LogTerms shape, FactRecord record) {
     Long led = leading.termOf(shape.node());
     if (led == null || !shape.hasTerm(led)) {
       return this;
@@ -141,8 +142,8 @@ final class LeaderCompleteness {
     if (known == null) {
       return this;
     }
-    Term next = known.described(shape);
-    return with(next).lookingBack(next, record);
+    Term next = known.withShape(shape);
+    return with(next).checkEarlierTerms(next, record);
   }
 
   private LeaderCompleteness with(Term term) {
@@ -150,26 +151,26 @@ final class LeaderCompleteness {
   }
 
   /** Compares what was committed in earlier terms with this leader's log. */
-  private LeaderCompleteness lookingBack(Term leader, FactRecord record) {
+  private LeaderCompleteness checkEarlierTerms(Term leader, FactRecord record) {
     LeaderCompleteness result = this;
     // Nothing that is known of this leader can confirm or contradict a lower commit index.
     long lowest =
         Math.min(
             leader.isReady() ? leader.readyIndex : Long.MAX_VALUE,
-            leader.shape == null ? Long.MAX_VALUE : leader.shape.firstKnown());
+            leader.shape == null ? Long.MAX_VALUE : leader.shape.firstKnownIndex());
     for (Term earlier :
-        terms.descending(each -> each.committed >= lowest && each.term < leader.term)) {
+        terms.descendingValues(each -> each.committed >= lowest && each.term < leader.term)) {
       result = result.compare(earlier, leader, record);
     }
     return result;
   }
 
   /** Compares what is committed in this term with the logs of later leaders. */
-  private LeaderCompleteness lookingAhead(Term earlier, FactRecord record) {
+  private LeaderCompleteness checkLaterTerms(Term earlier, FactRecord record) {
     LeaderCompleteness result = this;
-    for (Term later = terms.below(Long.MAX_VALUE);
+    for (Term later = terms.lowerValue(Long.MAX_VALUE);
         later != null && later.term > earlier.term;
-        later = terms.below(later.term)) {
+        later = terms.lowerValue(later.term)) {
       result = result.compare(earlier, later, record);
     }
     return result;
@@ -180,18 +181,18 @@ final class LeaderCompleteness {
       return this;
     }
     if (later.isReady() && earlier.committed >= later.readyIndex) {
-      return broken(earlier, later, later.readySequence, null, record);
+      return withViolation(earlier, later, later.readySequence, null, record);
     }
-    Shape shape = later.shape;
-    if (shape == null || earlier.committed < shape.firstKnown()) {
+    LogTerms shape = later.shape;
+    if (shape == null || earlier.committed < shape.firstKnownIndex()) {
       return this;
     }
-    if (earlier.committed > shape.last()) {
-      return broken(earlier, later, shape.sequence(), null, record);
+    if (earlier.committed > shape.lastIndex()) {
+      return withViolation(earlier, later, shape.sequence(), null, record);
     }
     long found = shape.termAt(earlier.committed);
     if (found != earlier.term) {
-      return broken(earlier, later, shape.sequence(), found, record);
+      return withViolation(earlier, later, shape.sequence(), found, record);
     }
     Term current = terms.get(later.term);
     return current == null || current.confirmed
@@ -199,15 +200,15 @@ final class LeaderCompleteness {
         : new LeaderCompleteness(
             leading,
             terms.with(later.term, current.asConfirmed()),
-            finding.confirmed(later.term, later.term));
+            finding.withConfirmedRange(later.term, later.term));
   }
 
-  private LeaderCompleteness broken(
+  private LeaderCompleteness withViolation(
       Term earlier, Term later, long sequence, @Nullable Long found, FactRecord record) {
     return new LeaderCompleteness(
         leading,
         terms,
-        finding.contradicted(
+        finding.withViolation(
             new Contradiction.MissingEntry(
                 later.leader,
                 later.term,

@@ -15,12 +15,12 @@ public final class LeaderPerTerm {
   /** How many terms are kept. Leaders of older terms are not compared. */
   static final int TERMS = 4_096;
 
-  private final IndexBook<Claim> leaders;
+  private final BoundedIndexMap<Claim> leaders;
   private final SafetyFinding finding;
 
   private record Claim(NodeId node, long sequence) {}
 
-  private LeaderPerTerm(IndexBook<Claim> leaders, SafetyFinding finding) {
+  private LeaderPerTerm(BoundedIndexMap<Claim> leaders, SafetyFinding finding) {
     this.leaders = leaders;
     this.finding = finding;
   }
@@ -28,28 +28,30 @@ public final class LeaderPerTerm {
   /** The state before any fact. */
   public static LeaderPerTerm start() {
     return new LeaderPerTerm(
-        IndexBook.ofCapacity(TERMS), SafetyFinding.none(SafetyProperty.ELECTION_SAFETY));
+        BoundedIndexMap.ofCapacity(TERMS), SafetyFinding.none(SafetyProperty.ELECTION_SAFETY));
   }
 
   /** The state after another fact; the same object when the fact does not concern leaders. */
   public LeaderPerTerm next(FactRecord record) {
     return switch (record.fact()) {
-      case Fact.LeaderElected elected -> claim(record, elected.node(), elected.term());
-      case Fact.LeaderReady ready -> claim(record, ready.node(), ready.term());
-      case Fact.FirstWriteAcknowledged first -> claim(record, first.leader(), first.term());
+      case Fact.LeaderElected elected -> withClaim(record, elected.node(), elected.term());
+      case Fact.LeaderReady ready -> withClaim(record, ready.node(), ready.term());
+      case Fact.FirstWriteAcknowledged first -> withClaim(record, first.leader(), first.term());
       case Fact.RoleChanged changed when changed.role() == Role.LEADER ->
-          claim(record, changed.node(), changed.term());
+          withClaim(record, changed.node(), changed.term());
       case Fact.FactsDropped missing ->
           new LeaderPerTerm(leaders, finding.withMissing(missing.count()));
       default -> this;
     };
   }
 
-  private LeaderPerTerm claim(FactRecord record, NodeId node, long term) {
+  private LeaderPerTerm withClaim(FactRecord record, NodeId node, long term) {
     Claim first = leaders.get(term);
     if (first == null) {
-      IndexBook<Claim> next = leaders.with(term, new Claim(node, record.sequence()));
-      return next == leaders ? this : new LeaderPerTerm(next, finding.confirmed(term, term));
+      BoundedIndexMap<Claim> next = leaders.with(term, new Claim(node, record.sequence()));
+      return next == leaders
+          ? this
+          : new LeaderPerTerm(next, finding.withConfirmedRange(term, term));
     }
     if (first.node.equals(node)) {
       return this;
@@ -57,7 +59,7 @@ public final class LeaderPerTerm {
     Contradiction two =
         new Contradiction.TwoLeaders(
             term, first.node, node, List.of(first.sequence, record.sequence()));
-    return new LeaderPerTerm(leaders, finding.contradicted(two, record.atMicros()));
+    return new LeaderPerTerm(leaders, finding.withViolation(two, record.atMicros()));
   }
 
   public SafetyFinding finding() {

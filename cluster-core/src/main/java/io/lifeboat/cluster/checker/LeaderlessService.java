@@ -27,7 +27,7 @@ public final class LeaderlessService {
           inVain + figures.failed() + figures.notKnown());
     }
 
-    public long all() {
+    public long total() {
       return answered + refused + inVain;
     }
   }

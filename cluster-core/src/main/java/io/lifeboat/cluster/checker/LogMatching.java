@@ -13,11 +13,11 @@ import java.util.List;
  * in the reports, contents by the digests of committed blocks. Immutable.
  */
 final class LogMatching {
-  private final NodeMap<Shape> shapes;
-  private final Blocks blocks;
+  private final NodeMap<LogTerms> shapes;
+  private final BlockReports blocks;
   private final SafetyFinding finding;
 
-  private LogMatching(NodeMap<Shape> shapes, Blocks blocks, SafetyFinding finding) {
+  private LogMatching(NodeMap<LogTerms> shapes, BlockReports blocks, SafetyFinding finding) {
     this.shapes = shapes;
     this.blocks = blocks;
     this.finding = finding;
@@ -25,29 +25,29 @@ final class LogMatching {
 
   /** Paxos reports blocks of decrees without terms, so the same comparison checks its property. */
   static LogMatching start(SafetyProperty property) {
-    return new LogMatching(NodeMap.empty(), Blocks.none(), SafetyFinding.none(property));
+    return new LogMatching(NodeMap.empty(), BlockReports.none(), SafetyFinding.none(property));
   }
 
   LogMatching next(FactRecord record) {
     return switch (record.fact()) {
-      case Fact.LogShape f -> shape(new Shape(f, record.sequence()), record);
-      case Fact.LogBlock f -> block(f, record);
+      case Fact.LogShape f -> onLogShape(new LogTerms(f, record.sequence()), record);
+      case Fact.LogBlock f -> onLogBlock(f, record);
       case Fact.FactsDropped f -> new LogMatching(shapes, blocks, finding.withMissing(f.count()));
       default -> this;
     };
   }
 
-  private LogMatching shape(Shape shape, FactRecord record) {
+  private LogMatching onLogShape(LogTerms shape, FactRecord record) {
     SafetyFinding found = finding;
-    for (Shape other : shapes.values()) {
-      Shape.Comparison comparison = other.compare(shape);
+    for (LogTerms other : shapes.values()) {
+      LogTerms.Comparison comparison = other.compare(shape);
       if (comparison == null) {
         continue;
       }
       Long differ = comparison.differ();
       if (differ != null) {
         found =
-            found.contradicted(
+            found.withViolation(
                 new Contradiction.DifferentPrefixes(
                     other.node(),
                     shape.node(),
@@ -59,14 +59,14 @@ final class LogMatching {
                     List.of(other.sequence(), record.sequence())),
                 record.atMicros());
       } else if (!other.node().equals(shape.node())) {
-        found = found.confirmed(comparison.agree(), comparison.agree());
+        found = found.withConfirmedRange(comparison.agree(), comparison.agree());
       }
     }
     return new LogMatching(shapes.with(shape.node(), shape), blocks, found);
   }
 
-  private LogMatching block(Fact.LogBlock block, FactRecord record) {
-    Blocks.Told first = blocks.first(block);
+  private LogMatching onLogBlock(Fact.LogBlock block, FactRecord record) {
+    BlockReports.Report first = blocks.firstReport(block);
     if (first == null) {
       return new LogMatching(shapes, blocks.plus(block, record.sequence()), finding);
     }
@@ -77,12 +77,13 @@ final class LogMatching {
     if (first.block().digest().equals(block.digest())) {
       return first.block().node().equals(block.node())
           ? this
-          : new LogMatching(shapes, blocks, finding.confirmed(block.fromIndex(), block.toIndex()));
+          : new LogMatching(
+              shapes, blocks, finding.withConfirmedRange(block.fromIndex(), block.toIndex()));
     }
     return new LogMatching(
         shapes,
         blocks,
-        finding.contradicted(
+        finding.withViolation(
             new Contradiction.DifferentEntries(
                 first.block().node(),
                 block.node(),

@@ -16,11 +16,11 @@ public final class OperationCounter {
               totals.refused + period.refused(),
               totals.failed + period.failed(),
               totals.notKnown + period.notKnown(),
-              totals.onlyRefusedMs + (isOnlyRefused(period) ? period.periodMs() : 0));
+              totals.onlyRefusedMs + (hasOnlyRefusals(period) ? period.periodMs() : 0));
     }
   }
 
-  private static boolean isOnlyRefused(Fact.ClientOperations period) {
+  private static boolean hasOnlyRefusals(Fact.ClientOperations period) {
     return period.refused() > 0 && period.acknowledgedReads() + period.acknowledgedWrites() == 0;
   }
 

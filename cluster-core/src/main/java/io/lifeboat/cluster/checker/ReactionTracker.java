@@ -30,11 +30,11 @@ public final class ReactionTracker {
       detectedAt = record.atMicros();
     }
     switch (record.fact()) {
-      case Fact.FirstWriteAcknowledged _ -> writtenAt = first(writtenAt, record);
+      case Fact.FirstWriteAcknowledged _ -> writtenAt = firstTimestamp(writtenAt, record);
       case Fact.ServiceUnavailable _ -> isDown = true;
       case Fact.ServiceAvailable _ -> {
         isDown = false;
-        availableAt = first(availableAt, record);
+        availableAt = firstTimestamp(availableAt, record);
       }
       default -> {
         // Other facts do not concern the recovery.
@@ -42,7 +42,7 @@ public final class ReactionTracker {
     }
   }
 
-  private static Long first(@Nullable Long before, FactRecord record) {
+  private static Long firstTimestamp(@Nullable Long before, FactRecord record) {
     return before == null ? Long.valueOf(record.atMicros()) : before;
   }
 
@@ -59,14 +59,15 @@ public final class ReactionTracker {
   }
 
   public Reaction reaction() {
-    return new Reaction(after(detectedAt), isDown ? null : after(later(writtenAt, availableAt)));
+    return new Reaction(
+        msSinceFault(detectedAt), isDown ? null : msSinceFault(laterOf(writtenAt, availableAt)));
   }
 
-  private @Nullable Double after(@Nullable Long at) {
+  private @Nullable Double msSinceFault(@Nullable Long at) {
     return faultAt == null || at == null ? null : Double.valueOf((at - faultAt) / MICROS_PER_MS);
   }
 
-  private static @Nullable Long later(@Nullable Long one, @Nullable Long other) {
+  private static @Nullable Long laterOf(@Nullable Long one, @Nullable Long other) {
     if (one == null || other == null) {
       return one == null ? other : one;
     }

@@ -46,7 +46,7 @@ public final class SafetyChecker {
     return new SafetyChecker(
         LeaderPerTerm.start(),
         LeaderAppendOnly.start(),
-        LogMatching.start(SafetyProperty.LOG_MATCHING.in(algorithm)),
+        LogMatching.start(SafetyProperty.LOG_MATCHING.forAlgorithm(algorithm)),
         LeaderCompleteness.start(),
         StateMachineSafety.start());
   }

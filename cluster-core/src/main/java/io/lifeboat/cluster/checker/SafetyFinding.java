@@ -29,7 +29,7 @@ public record SafetyFinding(
     return new SafetyFinding(property, 0, 0, 0, 0, null, null);
   }
 
-  SafetyFinding confirmed(long lowest, long highest) {
+  SafetyFinding withConfirmedRange(long lowest, long highest) {
     return new SafetyFinding(
         property,
         compared + 1,
@@ -46,7 +46,7 @@ public record SafetyFinding(
   }
 
   /** Keeps the first violation. */
-  SafetyFinding contradicted(Contradiction what, long atMicros) {
+  SafetyFinding withViolation(Contradiction what, long atMicros) {
     return contradiction != null
         ? this
         : new SafetyFinding(property, compared, from, to, missing, what, atMicros);
@@ -65,15 +65,15 @@ public record SafetyFinding(
   }
 
   /** The evidence in one or two English sentences. */
-  public String words() {
+  public String describe() {
     if (contradiction != null) {
-      return contradiction.words();
+      return contradiction.describe();
     }
     String gap = missing > 0 ? " But " + missing + " facts are missing." : "";
-    return (compared == 0 ? nothing() : seen()) + gap;
+    return (compared == 0 ? describeMissingEvidence() : describeEvidence()) + gap;
   }
 
-  private String nothing() {
+  private String describeMissingEvidence() {
     return switch (property) {
       case ELECTION_SAFETY -> "No leader was observed.";
       case LEADER_APPEND_ONLY -> "No leader's log was looked at twice.";
@@ -85,7 +85,7 @@ public record SafetyFinding(
     };
   }
 
-  private String seen() {
+  private String describeEvidence() {
     return switch (property) {
       case ELECTION_SAFETY ->
           compared == 1
@@ -100,7 +100,7 @@ public record SafetyFinding(
           "In "
               + compared
               + " looks at the log of a leader, in "
-              + terms()
+              + formatTerms()
               + ", it had all that it had before.";
       case LOG_MATCHING ->
           compared
@@ -111,7 +111,7 @@ public record SafetyFinding(
           (compared == 1
                   ? "The log of the leader of "
                   : "The logs of " + compared + " leaders, of ")
-              + terms()
+              + formatTerms()
               + ", had what was known to be committed before.";
       case ONE_DECREE_PER_SLOT ->
           compared + " comparisons of two nodes, up to slot " + to + ", found the same decrees.";
@@ -120,11 +120,11 @@ public record SafetyFinding(
     };
   }
 
-  private String terms() {
+  private String formatTerms() {
     return from == to ? "term " + to : "terms " + from + " to " + to;
   }
 
   public CheckResult asCheck() {
-    return new CheckResult(property.checkName(), verdict(), words());
+    return new CheckResult(property.checkName(), verdict(), describe());
   }
 }

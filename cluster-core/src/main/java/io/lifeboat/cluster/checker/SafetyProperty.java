@@ -37,7 +37,7 @@ public enum SafetyProperty {
   }
 
   /** This property if the algorithm has it, or else the one that takes its place. */
-  public SafetyProperty in(Algorithm algorithm) {
+  public SafetyProperty forAlgorithm(Algorithm algorithm) {
     return switch (algorithm) {
       case RAFT -> this == ONE_DECREE_PER_SLOT ? LOG_MATCHING : this;
       case PAXOS -> this == STATE_MACHINE_SAFETY ? this : ONE_DECREE_PER_SLOT;

@@ -15,15 +15,18 @@ import java.util.List;
 final class StateMachineSafety {
   static final int INDICES = 8_192;
 
-  private final IndexBook<Told> digests;
-  private final Blocks blocks;
+  private final BoundedIndexMap<DigestReport> digests;
+  private final BlockReports blocks;
   private final AppliedTerms terms;
   private final SafetyFinding finding;
 
-  private record Told(NodeId node, String digest, long sequence) {}
+  private record DigestReport(NodeId node, String digest, long sequence) {}
 
   private StateMachineSafety(
-      IndexBook<Told> digests, Blocks blocks, AppliedTerms terms, SafetyFinding finding) {
+      BoundedIndexMap<DigestReport> digests,
+      BlockReports blocks,
+      AppliedTerms terms,
+      SafetyFinding finding) {
     this.digests = digests;
     this.blocks = blocks;
     this.terms = terms;
@@ -32,19 +35,19 @@ final class StateMachineSafety {
 
   static StateMachineSafety start() {
     return new StateMachineSafety(
-        IndexBook.ofCapacity(INDICES),
-        Blocks.none(),
+        BoundedIndexMap.ofCapacity(INDICES),
+        BlockReports.none(),
         AppliedTerms.none(),
         SafetyFinding.none(SafetyProperty.STATE_MACHINE_SAFETY));
   }
 
   StateMachineSafety next(FactRecord record) {
     return switch (record.fact()) {
-      case Fact.ReplicaDigest f -> digest(f, record);
-      case Fact.LogBlock f -> block(f, record);
-      case Fact.NodeStarted f -> with(terms.restarted(f.node()));
-      case Fact.NodeLevels f -> with(terms.applied(f.node(), f.appliedIndex()));
-      case Fact.LogShape f -> shape(f, record);
+      case Fact.ReplicaDigest f -> onDigest(f, record);
+      case Fact.LogBlock f -> onLogBlock(f, record);
+      case Fact.NodeStarted f -> with(terms.withRestart(f.node()));
+      case Fact.NodeLevels f -> with(terms.withAppliedIndex(f.node(), f.appliedIndex()));
+      case Fact.LogShape f -> onLogShape(f, record);
       case Fact.FactsDropped f ->
           new StateMachineSafety(digests, blocks, terms, finding.withMissing(f.count()));
       default -> this;
@@ -55,19 +58,21 @@ final class StateMachineSafety {
     return new StateMachineSafety(digests, blocks, next, finding);
   }
 
-  private StateMachineSafety shape(Fact.LogShape shape, FactRecord record) {
-    Contradiction conflict = terms.conflict(shape, record.sequence());
-    return conflict == null ? with(terms.plus(shape, record.sequence())) : broken(record, conflict);
+  private StateMachineSafety onLogShape(Fact.LogShape shape, FactRecord record) {
+    Contradiction conflict = terms.findConflict(shape, record.sequence());
+    return conflict == null
+        ? with(terms.plus(shape, record.sequence()))
+        : withViolation(record, conflict);
   }
 
-  private StateMachineSafety digest(Fact.ReplicaDigest f, FactRecord record) {
-    Told first = digests.get(f.index());
+  private StateMachineSafety onDigest(Fact.ReplicaDigest f, FactRecord record) {
+    DigestReport first = digests.get(f.index());
     if (first == null) {
-      Told told = new Told(f.node(), f.digest(), record.sequence());
+      DigestReport told = new DigestReport(f.node(), f.digest(), record.sequence());
       return new StateMachineSafety(digests.with(f.index(), told), blocks, terms, finding);
     }
     if (!first.digest.equals(f.digest())) {
-      return broken(
+      return withViolation(
           record,
           new Contradiction.DifferentStates(
               first.node,
@@ -79,11 +84,12 @@ final class StateMachineSafety {
     }
     return first.node.equals(f.node())
         ? this
-        : new StateMachineSafety(digests, blocks, terms, finding.confirmed(f.index(), f.index()));
+        : new StateMachineSafety(
+            digests, blocks, terms, finding.withConfirmedRange(f.index(), f.index()));
   }
 
-  private StateMachineSafety block(Fact.LogBlock block, FactRecord record) {
-    Blocks.Told first = blocks.first(block);
+  private StateMachineSafety onLogBlock(Fact.LogBlock block, FactRecord record) {
+    BlockReports.Report first = blocks.firstReport(block);
     if (first == null) {
       return new StateMachineSafety(digests, blocks.plus(block, record.sequence()), terms, finding);
     }
@@ -91,9 +97,9 @@ final class StateMachineSafety {
       return first.block().node().equals(block.node())
           ? this
           : new StateMachineSafety(
-              digests, blocks, terms, finding.confirmed(block.toIndex(), block.toIndex()));
+              digests, blocks, terms, finding.withConfirmedRange(block.toIndex(), block.toIndex()));
     }
-    return broken(
+    return withViolation(
         record,
         new Contradiction.DifferentEntries(
             first.block().node(),
@@ -103,9 +109,9 @@ final class StateMachineSafety {
             List.of(first.sequence(), record.sequence())));
   }
 
-  private StateMachineSafety broken(FactRecord record, Contradiction what) {
+  private StateMachineSafety withViolation(FactRecord record, Contradiction what) {
     return new StateMachineSafety(
-        digests, blocks, terms, finding.contradicted(what, record.atMicros()));
+        digests, blocks, terms, finding.withViolation(what, record.atMicros()));
   }
 
   SafetyFinding finding() {

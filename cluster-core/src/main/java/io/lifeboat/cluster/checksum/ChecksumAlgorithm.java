@@ -44,7 +44,7 @@ public enum ChecksumAlgorithm implements Checksum {
     public byte[] of(byte[] data) {
       Adler32 adler = new Adler32();
       adler.update(data);
-      return bytes((int) adler.getValue());
+      return toBytes((int) adler.getValue());
     }
   },
 
@@ -54,7 +54,7 @@ public enum ChecksumAlgorithm implements Checksum {
     public byte[] of(byte[] data) {
       CRC32 crc = new CRC32();
       crc.update(data);
-      return bytes((int) crc.getValue());
+      return toBytes((int) crc.getValue());
     }
   },
 
@@ -64,7 +64,7 @@ public enum ChecksumAlgorithm implements Checksum {
     public byte[] of(byte[] data) {
       CRC32C crc = new CRC32C();
       crc.update(data);
-      return bytes((int) crc.getValue());
+      return toBytes((int) crc.getValue());
     }
   },
 
@@ -116,7 +116,7 @@ public enum ChecksumAlgorithm implements Checksum {
     return all;
   }
 
-  private static byte[] bytes(int value) {
+  private static byte[] toBytes(int value) {
     return ByteBuffer.allocate(Integer.BYTES).putInt(value).array();
   }
 }

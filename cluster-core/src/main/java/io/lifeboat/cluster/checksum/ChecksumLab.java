@@ -62,8 +62,8 @@ public final class ChecksumLab {
     int burst = kind == ErrorKind.BURST ? Math.min(burstBits, input.length * Byte.SIZE) : 0;
     ChecksumAlgorithm[] algorithms = ChecksumAlgorithm.values();
     long[] missed = new long[algorithms.length];
-    long counted = count(new ErrorModel(input, kind, burst, others, seed), trials, missed);
-    double[] speeds = speeds(algorithms, roundNanos);
+    long counted = countMisses(new ErrorModel(input, kind, burst, others, seed), trials, missed);
+    double[] speeds = measureSpeeds(algorithms, roundNanos);
     List<LabReport.Row> rows = new ArrayList<>();
     for (int i = 0; i < algorithms.length; i++) {
       ChecksumAlgorithm algorithm = algorithms[i];
@@ -74,7 +74,7 @@ public final class ChecksumLab {
               algorithm.bits(),
               missed[i],
               counted == 0 ? 0 : missed[i] / (double) counted,
-              Theory.of(algorithm, kind, burst, input, others),
+              TheoreticalMissRate.of(algorithm, kind, burst, input, others),
               speeds[i]));
     }
     return new LabReport(kind, burst, input.length, trials, counted, seed, rows);
@@ -86,7 +86,7 @@ public final class ChecksumLab {
    * @param missed the counts, in the order of the algorithms
    * @return how many errors changed anything
    */
-  long count(ErrorModel errors, long trials, long[] missed) {
+  long countMisses(ErrorModel errors, long trials, long[] missed) {
     ChecksumAlgorithm[] algorithms = ChecksumAlgorithm.values();
     byte[][] sound = new byte[algorithms.length][];
     for (int i = 0; i < algorithms.length; i++) {
@@ -112,7 +112,7 @@ public final class ChecksumLab {
    * The best of several rounds. All algorithms run in every round, so that they are measured under
    * the same conditions.
    */
-  private double[] speeds(ChecksumAlgorithm[] algorithms, long roundNanos) {
+  private double[] measureSpeeds(ChecksumAlgorithm[] algorithms, long roundNanos) {
     byte[] block = new byte[BLOCK];
     for (int at = 0; at < BLOCK; at += input.length) {
       System.arraycopy(input, 0, block, at, Math.min(input.length, BLOCK - at));
@@ -120,13 +120,13 @@ public final class ChecksumLab {
     double[] best = new double[algorithms.length];
     for (int round = 0; round < ROUNDS; round++) {
       for (int i = 0; i < algorithms.length; i++) {
-        best[i] = Math.max(best[i], speed(algorithms[i], block, roundNanos));
+        best[i] = Math.max(best[i], measureSpeed(algorithms[i], block, roundNanos));
       }
     }
     return best;
   }
 
-  private static double speed(ChecksumAlgorithm algorithm, byte[] block, long roundNanos) {
+  private static double measureSpeed(ChecksumAlgorithm algorithm, byte[] block, long roundNanos) {
     long bytes = 0;
     long began = System.nanoTime();
     long now = began;

@@ -79,7 +79,7 @@ public record DigestVerdict(List<DigestGroup> groups, @Nullable DigestGroup majo
    * A replica that is not suspected: one from the majority, or any if all reported digests are
    * equal. Null when it is not known.
    */
-  public @Nullable NodeId trusted() {
+  public @Nullable NodeId trustedReplica() {
     if (majority != null) {
       return majority.nodes().getFirst();
     }

@@ -40,15 +40,15 @@ final class ErrorModel {
     byte[] data = original.clone();
     switch (kind) {
       case ONE_BIT -> flip(data, random.nextInt(bits()));
-      case TWO_BITS -> twoBits(data);
-      case BURST -> burst(data);
+      case TWO_BITS -> flipTwoBits(data);
+      case BURST -> flipBurst(data);
       case SWAPPED_BYTES -> swap(data, 1);
       case SWAPPED_BLOCKS -> swap(data, blockBytes(data.length));
       case ZEROED_PAGE -> {
-        return zeroed(original, random.nextInt(pages(original.length)));
+        return withZeroedPage(original, random.nextInt(pageCount(original.length)));
       }
       case MISDIRECTED_WRITE -> {
-        return misdirected();
+        return misdirectedWrite();
       }
     }
     return data;
@@ -71,14 +71,14 @@ final class ErrorModel {
     data[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
   }
 
-  private void twoBits(byte[] data) {
+  private void flipTwoBits(byte[] data) {
     int first = random.nextInt(bits());
     int second = random.nextInt(bits() - 1);
     flip(data, first);
     flip(data, second < first ? second : second + 1);
   }
 
-  private void burst(byte[] data) {
+  private void flipBurst(byte[] data) {
     int length = Math.min(burstBits, bits());
     int from = random.nextInt(bits() - length + 1);
     for (int i = 0; i < length; i++) {
@@ -101,27 +101,27 @@ final class ErrorModel {
     System.arraycopy(kept, 0, data, high, length);
   }
 
-  private static byte[] zeroed(byte[] original, int page) {
+  private static byte[] withZeroedPage(byte[] original, int page) {
     byte[] data = original.clone();
     int length = pageBytes(data.length);
     Arrays.fill(data, page * length, (page + 1) * length, (byte) 0);
     return data;
   }
 
-  private static int pages(int length) {
+  private static int pageCount(int length) {
     return length / pageBytes(length);
   }
 
-  private byte[] misdirected() {
+  private byte[] misdirectedWrite() {
     if (others.isEmpty()) {
       byte[] data = new byte[original.length];
       random.nextBytes(data);
       return data;
     }
-    return overwritten(original, others.get(random.nextInt(others.size())));
+    return overwrite(original, others.get(random.nextInt(others.size())));
   }
 
-  private static byte[] overwritten(byte[] original, byte[] other) {
+  private static byte[] overwrite(byte[] original, byte[] other) {
     byte[] data = original.clone();
     System.arraycopy(other, 0, data, 0, Math.min(other.length, data.length));
     return data;
@@ -131,13 +131,15 @@ final class ErrorModel {
    * Every error of this kind that changes the bytes, each with equal probability; empty when there
    * are too many to count.
    */
-  static List<byte[]> all(byte[] original, ErrorKind kind, List<byte[]> others) {
+  static List<byte[]> allErrors(byte[] original, ErrorKind kind, List<byte[]> others) {
     Stream<byte[]> all = Stream.empty();
     if (kind == ErrorKind.ZEROED_PAGE && original.length <= FEW_BYTES) {
-      all = IntStream.range(0, pages(original.length)).mapToObj(page -> zeroed(original, page));
+      all =
+          IntStream.range(0, pageCount(original.length))
+              .mapToObj(page -> withZeroedPage(original, page));
     } else if (kind == ErrorKind.MISDIRECTED_WRITE
         && (long) others.size() * original.length <= FEW_BYTES) {
-      all = others.stream().map(other -> overwritten(original, other));
+      all = others.stream().map(other -> overwrite(original, other));
     }
     return all.filter(data -> !Arrays.equals(data, original)).toList();
   }

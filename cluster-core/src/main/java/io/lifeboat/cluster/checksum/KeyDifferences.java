@@ -40,11 +40,11 @@ public record KeyDifferences(List<KeyDifference> differences, long compared) {
     Versioned one = here.get(key);
     Versioned other = there.get(key);
     if (!Objects.equals(one, other)) {
-      found.add(new KeyDifference(key, words(one), words(other)));
+      found.add(new KeyDifference(key, formatEntry(one), formatEntry(other)));
     }
   }
 
-  private static @Nullable String words(@Nullable Versioned entry) {
+  private static @Nullable String formatEntry(@Nullable Versioned entry) {
     if (entry == null) {
       return null;
     }

@@ -35,6 +35,6 @@ public record LabReport(
       int bits,
       long missed,
       double measuredRate,
-      Theory theory,
+      TheoreticalMissRate theory,
       double gbPerSecond) {}
 }

@@ -12,7 +12,7 @@ import io.lifeboat.cluster.keyvalue.MarkedState;
 public record ReplicaTree(long index, HashedState state, MerkleTree tree, long digestError) {
 
   public static ReplicaTree of(MarkedState marked) {
-    HashedState state = marked.hashed();
+    HashedState state = marked.toHashedState();
     return new ReplicaTree(
         marked.index(), state, MerkleTree.of(state.leaves()), marked.digestError(state));
   }

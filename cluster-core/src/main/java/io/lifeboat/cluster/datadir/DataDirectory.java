@@ -93,14 +93,14 @@ public final class DataDirectory implements AutoCloseable {
     try {
       if (root == null) {
         removeAbandoned();
-        root = newTemporary();
+        root = createTemporary();
       } else {
         root = root.toAbsolutePath().normalize();
         Files.createDirectories(root);
       }
       root = root.toRealPath();
       if (!HELD.add(root)) {
-        throw inUse(root);
+        throw inUseException(root);
       }
       try {
         return lock(root, named == null, nodes, algorithm);
@@ -123,7 +123,7 @@ public final class DataDirectory implements AutoCloseable {
     try {
       FileLock lock = channel.tryLock();
       if (lock == null) {
-        throw inUse(root);
+        throw inUseException(root);
       }
       checkOwner(root, nodes, algorithm);
       return new DataDirectory(root, temporary, channel);
@@ -133,7 +133,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private static DataDirectoryException inUse(Path root) {
+  private static DataDirectoryException inUseException(Path root) {
     return new DataDirectoryException(
         "the data directory "
             + root
@@ -172,7 +172,7 @@ public final class DataDirectory implements AutoCloseable {
    * A new file for the history of this run, in the folder {@value #HISTORY}. The last {@value
    * #HISTORIES_KEPT} files of earlier runs are kept.
    */
-  public Path newHistory() throws IOException {
+  public Path newHistoryFile() throws IOException {
     Path folder = Files.createDirectories(root.resolve(HISTORY));
     try (Stream<Path> files = Files.list(folder)) {
       List<Path> all = files.sorted(Comparator.reverseOrder()).toList();
@@ -180,7 +180,7 @@ public final class DataDirectory implements AutoCloseable {
           all.stream().filter(DataDirectory::isHistory).skip(HISTORIES_KEPT).toList();
       for (Path old : earlier) {
         // Keeps a history that has notes next to it, because the user still needs it.
-        if (all.stream().noneMatch(other -> isNextTo(other, old))) {
+        if (all.stream().noneMatch(other -> isCompanionFile(other, old))) {
           Files.deleteIfExists(old);
         }
       }
@@ -191,7 +191,7 @@ public final class DataDirectory implements AutoCloseable {
     return folder.resolve("run-" + name + ".jsonl");
   }
 
-  static Optional<Path> lastHistory(Path root) throws IOException {
+  static Optional<Path> lastHistoryFile(Path root) throws IOException {
     Path folder = root.resolve(HISTORY);
     try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
       return files.filter(DataDirectory::isHistory).max(Comparator.naturalOrder());
@@ -202,13 +202,13 @@ public final class DataDirectory implements AutoCloseable {
     return HISTORY_NAME.matcher(String.valueOf(file.getFileName())).matches();
   }
 
-  private static boolean isNextTo(Path other, Path history) {
+  private static boolean isCompanionFile(Path other, Path history) {
     return String.valueOf(other.getFileName()).startsWith(history.getFileName() + ".");
   }
 
   /** The members of the cluster: those in the stored list, or these when there is none. */
   public List<NodeId> members(List<NodeId> atFirst) throws IOException {
-    String noted = note(root).getProperty(MEMBERS);
+    String noted = loadProperties(root).getProperty(MEMBERS);
     if (noted == null) {
       return atFirst;
     }
@@ -221,16 +221,16 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Stores the list of members. */
-  public void noteMembers(List<NodeId> members) throws IOException {
-    Properties properties = note(root);
+  public void storeMembers(List<NodeId> members) throws IOException {
+    Properties properties = loadProperties(root);
     properties.setProperty(
         MEMBERS, members.stream().map(NodeId::value).collect(Collectors.joining(",")));
     store(root, properties);
   }
 
   /** Stores the tolerance level for the next start. */
-  public void noteTolerance(ToleranceLevel level) throws IOException {
-    Properties properties = note(root);
+  public void storeTolerance(ToleranceLevel level) throws IOException {
+    Properties properties = loadProperties(root);
     properties.setProperty(StoredCluster.TOLERANCE, level.name().toLowerCase(Locale.ROOT));
     store(root, properties);
   }
@@ -257,7 +257,7 @@ public final class DataDirectory implements AutoCloseable {
     deleteRecursively(of(node));
   }
 
-  static Properties note(Path root) throws IOException {
+  static Properties loadProperties(Path root) throws IOException {
     Properties properties = new Properties();
     Path note = root.resolve(NOTE);
     if (Files.exists(note)) {
@@ -287,7 +287,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   private static void checkOwner(Path root, int nodes, Algorithm algorithm) throws IOException {
-    Properties properties = note(root);
+    Properties properties = loadProperties(root);
     if (!properties.isEmpty()) {
       String ran = properties.getProperty(StoredCluster.ALGORITHM, Algorithm.RAFT.word()).strip();
       if (!ran.equalsIgnoreCase(algorithm.word())) {
@@ -325,20 +325,20 @@ public final class DataDirectory implements AutoCloseable {
   private static synchronized void removeAbandoned() throws IOException {
     Path parent = Path.of(System.getProperty("java.io.tmpdir"));
     try (Stream<Path> found = Files.list(parent)) {
-      for (Path path : found.filter(DataDirectory::looksTemporary).toList()) {
+      for (Path path : found.filter(DataDirectory::isTemporaryDirectory).toList()) {
         removeIfAbandoned(path);
       }
     }
   }
 
-  private static boolean looksTemporary(Path path) {
+  private static boolean isTemporaryDirectory(Path path) {
     return path.getFileName().toString().startsWith(TEMPORARY_PREFIX) && Files.isDirectory(path);
   }
 
   private static void removeIfAbandoned(Path path) {
     Path lockFile = path.resolve(LOCK);
     try {
-      if (!Files.getOwner(path).equals(Files.getOwner(ownFolder()))
+      if (!Files.getOwner(path).equals(Files.getOwner(homeDirectory()))
           || HELD.contains(path.toRealPath())) {
         return;
       }
@@ -355,7 +355,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private static Path ownFolder() {
+  private static Path homeDirectory() {
     return Path.of(System.getProperty("user.home"));
   }
 
@@ -363,7 +363,7 @@ public final class DataDirectory implements AutoCloseable {
    * Keeps a temporary directory when it is closed. The caller removes it with {@link
    * #removeTemporary}; if this process ends first, the next start does.
    */
-  public void leave() {
+  public void keepOnClose() {
     isLeft = true;
     temporary = false;
   }
@@ -396,13 +396,13 @@ public final class DataDirectory implements AutoCloseable {
    * Creates a temporary directory for files that must exist before a cluster opens it. The caller
    * removes it with {@link #removeTemporary}; if this process ends first, the next start does.
    */
-  public static Path newTemporary() throws IOException {
+  public static Path createTemporary() throws IOException {
     Path directory = Files.createTempDirectory(TEMPORARY_PREFIX);
     TemporaryClaims.claim(directory);
     return directory;
   }
 
-  /** Removes a directory that was left or came from {@link #newTemporary}. */
+  /** Removes a directory that was left or came from {@link #createTemporary}. */
   public static void removeTemporary(Path directory) throws IOException {
     deleteRecursively(directory);
     TemporaryClaims.release(directory);
@@ -419,7 +419,7 @@ public final class DataDirectory implements AutoCloseable {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
               throws IOException {
-            try (var _ = FileLease.toRemoveFrom(file.resolveSibling("."))) {
+            try (var _ = FileLease.acquireForRemoval(file.resolveSibling("."))) {
               Files.deleteIfExists(file);
             }
             return FileVisitResult.CONTINUE;

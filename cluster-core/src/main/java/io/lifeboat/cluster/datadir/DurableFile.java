@@ -31,7 +31,7 @@ public final class DurableFile {
       }
       channel.force(true);
     }
-    try (var _ = FileLease.toRemoveFrom(file.resolveSibling("."))) {
+    try (var _ = FileLease.acquireForRemoval(file.resolveSibling("."))) {
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
     if (DIRECTORIES_CAN_BE_FLUSHED) {

@@ -36,19 +36,19 @@ public final class FileLease implements AutoCloseable {
   }
 
   /** Take this before the file is opened, and close it afterwards. */
-  public static FileLease toOpen(Path file) {
+  public static FileLease acquireForOpen(Path file) {
     return new FileLease(file.toAbsolutePath().resolve("..").normalize(), false);
   }
 
   /** Reads a whole file under a lease. */
   public static byte[] readAllBytes(Path file) throws IOException {
-    try (var _ = toOpen(file)) {
+    try (var _ = acquireForOpen(file)) {
       return Files.readAllBytes(file);
     }
   }
 
   /** Waits until no other thread has a file of this directory open. */
-  public static FileLease toRemoveFrom(Path directory) {
+  public static FileLease acquireForRemoval(Path directory) {
     return new FileLease(directory.toAbsolutePath().normalize(), true);
   }
 

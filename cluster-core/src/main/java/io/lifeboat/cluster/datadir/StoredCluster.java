@@ -28,34 +28,34 @@ public record StoredCluster(int nodes, Algorithm algorithm, ToleranceLevel toler
       Pattern.compile("\"kind\":\"tolerance-changed\",\"level\":\"(NONE|LOW|MEDIUM|HIGH)\"");
 
   /** Reads a directory without changing it; empty if no cluster has used it. */
-  public static Optional<StoredCluster> in(Path root) throws IOException {
-    Properties note = DataDirectory.note(root);
+  public static Optional<StoredCluster> read(Path root) throws IOException {
+    Properties note = DataDirectory.loadProperties(root);
     if (note.isEmpty()) {
       return Optional.empty();
     }
     String nodes = note.getProperty(NODES, "").strip();
     if (!nodes.matches("[1-9]")) {
-      throw unknown(root, NODES, nodes);
+      throw invalidValue(root, NODES, nodes);
     }
     String level = note.getProperty(TOLERANCE);
     return Optional.of(
         new StoredCluster(
             Integer.parseInt(nodes),
-            named(Algorithm.values(), root, ALGORITHM, note.getProperty(ALGORITHM, "raft")),
+            parseEnum(Algorithm.values(), root, ALGORITHM, note.getProperty(ALGORITHM, "raft")),
             level == null
-                ? levelOfOlder(root)
-                : named(ToleranceLevel.values(), root, TOLERANCE, level)));
+                ? legacyToleranceLevel(root)
+                : parseEnum(ToleranceLevel.values(), root, TOLERANCE, level)));
   }
 
-  private static <E extends Enum<E>> E named(E[] all, Path root, String key, String word)
+  private static <E extends Enum<E>> E parseEnum(E[] all, Path root, String key, String word)
       throws DataDirectoryException {
     return Stream.of(all)
         .filter(each -> each.name().equalsIgnoreCase(word.strip()))
         .findFirst()
-        .orElseThrow(() -> unknown(root, key, word));
+        .orElseThrow(() -> invalidValue(root, key, word));
   }
 
-  private static DataDirectoryException unknown(Path root, String key, String word) {
+  private static DataDirectoryException invalidValue(Path root, String key, String word) {
     return new DataDirectoryException(
         root.resolve(DataDirectory.NOTE) + " has an impossible value: " + key + "=" + word);
   }
@@ -64,12 +64,12 @@ public record StoredCluster(int nodes, Algorithm algorithm, ToleranceLevel toler
    * Older versions did not store the level, and lowered it without notice. So keys mean High,
    * whatever the last run had.
    */
-  private static ToleranceLevel levelOfOlder(Path root) throws IOException {
+  private static ToleranceLevel legacyToleranceLevel(Path root) throws IOException {
     if (Files.isDirectory(root.resolve("identities"))) {
       return ToleranceLevel.HIGH;
     }
     ToleranceLevel level = ToleranceLevel.MEDIUM;
-    Optional<Path> history = DataDirectory.lastHistory(root);
+    Optional<Path> history = DataDirectory.lastHistoryFile(root);
     if (history.isPresent()) {
       // The pattern is ASCII, and this charset accepts a history that ends inside a character.
       try (BufferedReader in =

@@ -21,7 +21,7 @@ public final class BuiltInPolicy {
   private BuiltInPolicy() {}
 
   /** All requests are served in full. */
-  public static PolicyTable everything() {
+  public static PolicyTable fullServiceTable() {
     Map<RequestClass, Treatment> treatments = new LinkedHashMap<>();
     RequestClass.values().forEach(request -> treatments.put(request, Treatment.FULL));
     return new PolicyTable(treatments);

@@ -44,7 +44,7 @@ public record DecisionTable(Map<RequestClass, Decision> decisions) {
   }
 
   /** Replaces the cause for some classes. */
-  DecisionTable attributed(TreatmentCause cause, BiPredicate<RequestClass, Treatment> to) {
+  DecisionTable withCause(TreatmentCause cause, BiPredicate<RequestClass, Treatment> to) {
     Map<RequestClass, Decision> next = new LinkedHashMap<>();
     decisions.forEach(
         (request, before) ->
@@ -61,7 +61,7 @@ public record DecisionTable(Map<RequestClass, Decision> decisions) {
    *
    * @param change maps a class and its current handling to the new handling
    */
-  DecisionTable changed(
+  DecisionTable withTreatments(
       TreatmentCause cause, BiFunction<RequestClass, Treatment, Treatment> change) {
     Map<RequestClass, Decision> next = new LinkedHashMap<>();
     decisions.forEach(

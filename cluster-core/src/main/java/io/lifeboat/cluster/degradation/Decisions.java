@@ -14,16 +14,16 @@ public final class Decisions {
   private Decisions() {}
 
   /** The result without a policy: only what operators chose and forced. */
-  public static DecisionTable byHand(
+  public static DecisionTable decideWithoutPolicy(
       @Nullable ServiceLevel level, Map<DegradeSwitch, SwitchPosition> positions) {
     return DegradeSwitches.force(
-        chosen(DecisionTable.of(BuiltInPolicy.everything()), level), positions);
+        applyChosenLevel(DecisionTable.of(BuiltInPolicy.fullServiceTable()), level), positions);
   }
 
-  private static DecisionTable chosen(DecisionTable table, @Nullable ServiceLevel level) {
+  private static DecisionTable applyChosenLevel(DecisionTable table, @Nullable ServiceLevel level) {
     return level == null
         ? table
-        : table.changed(
+        : table.withTreatments(
             TreatmentCause.LEVEL, (request, now) -> ServiceLevels.treatment(level, request));
   }
 
@@ -37,10 +37,10 @@ public final class Decisions {
       @Nullable ServiceLevel level,
       Map<DegradeSwitch, SwitchPosition> positions,
       Health health) {
-    DecisionTable table = chosen(DecisionTable.of(policy), level);
+    DecisionTable table = applyChosenLevel(DecisionTable.of(policy), level);
     // The floor applies before the switches, so that writes refused for lack of a quorum can be
     // queued, and again after them, because no switch may override it.
-    table = DegradeSwitches.force(Floor.under(table, health), positions);
-    return Floor.under(table, health);
+    table = DegradeSwitches.force(SafetyFloor.applyTo(table, health), positions);
+    return SafetyFloor.applyTo(table, health);
   }
 }

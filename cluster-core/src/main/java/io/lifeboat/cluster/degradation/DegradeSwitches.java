@@ -27,16 +27,19 @@ public final class DegradeSwitches {
           switch (positions.getOrDefault(each, SwitchPosition.AUTO)) {
             case AUTO -> next;
             case FORCED_ON ->
-                next.changed(TreatmentCause.SWITCH, (request, now) -> on(each, request, now));
+                next.withTreatments(
+                    TreatmentCause.SWITCH, (request, now) -> treatmentWhenOn(each, request, now));
             case FORCED_OFF ->
-                next.changed(TreatmentCause.SWITCH, (request, now) -> off(each, request, now));
+                next.withTreatments(
+                    TreatmentCause.SWITCH, (request, now) -> treatmentWhenOff(each, request, now));
           };
     }
     return next;
   }
 
-  private static Treatment on(DegradeSwitch name, RequestClass request, Treatment now) {
-    if (!touches(name, request)) {
+  private static Treatment treatmentWhenOn(
+      DegradeSwitch name, RequestClass request, Treatment now) {
+    if (!isApplicable(name, request)) {
       return now;
     }
     return switch (name) {
@@ -47,8 +50,9 @@ public final class DegradeSwitches {
     };
   }
 
-  private static Treatment off(DegradeSwitch name, RequestClass request, Treatment now) {
-    if (!touches(name, request)) {
+  private static Treatment treatmentWhenOff(
+      DegradeSwitch name, RequestClass request, Treatment now) {
+    if (!isApplicable(name, request)) {
       return now;
     }
     return switch (name) {
@@ -59,7 +63,7 @@ public final class DegradeSwitches {
     };
   }
 
-  private static boolean touches(DegradeSwitch name, RequestClass request) {
+  private static boolean isApplicable(DegradeSwitch name, RequestClass request) {
     if (request.kind() == RequestKind.ADMIN) {
       return false;
     }
@@ -74,14 +78,14 @@ public final class DegradeSwitches {
   }
 
   /** The switches that are on according to a table, whatever produced it. */
-  public static Set<DegradeSwitch> in(DecisionTable table) {
+  public static Set<DegradeSwitch> activeSwitches(DecisionTable table) {
     Set<DegradeSwitch> on = EnumSet.noneOf(DegradeSwitch.class);
     for (DegradeSwitch each : DegradeSwitch.values()) {
       boolean some = false;
       boolean all = true;
       for (RequestClass request : RequestClass.values()) {
-        if (touches(each, request)) {
-          boolean is = isWhatItGives(each, table.treatment(request));
+        if (isApplicable(each, request)) {
+          boolean is = isEffectOf(each, table.treatment(request));
           some |= is;
           all &= is;
         }
@@ -96,7 +100,7 @@ public final class DegradeSwitches {
     return on;
   }
 
-  private static boolean isWhatItGives(DegradeSwitch name, Treatment treatment) {
+  private static boolean isEffectOf(DegradeSwitch name, Treatment treatment) {
     return switch (name) {
       case STALE_READS -> treatment == Treatment.STALE_READ;
       case SHED_BATCH, SHED_NORMAL, PAUSE_SCANS -> treatment == Treatment.SHED;

@@ -46,7 +46,7 @@ public record GatewayRules(DecisionTable table, Set<RequestClass> yielding) {
   }
 
   /** The decision for an arriving request. A class that yields is admitted first. */
-  public Decision atEntry(RequestClass request) {
+  public Decision admissionDecision(RequestClass request) {
     Decision decision = table.decision(request);
     return yielding.contains(request) ? new Decision(Treatment.FULL, decision.cause()) : decision;
   }

@@ -48,7 +48,7 @@ public final class Hysteresis {
   private Treatment next(RequestClass request, Treatment want, long nowMicros) {
     Treatment now = inForce.getOrDefault(request, want);
     if (want.compareTo(now) >= 0) {
-      forget(request);
+      reset(request);
       return want;
     }
     long since = betterSince.computeIfAbsent(request, r -> nowMicros);
@@ -56,11 +56,11 @@ public final class Hysteresis {
     if (nowMicros - since < calmMicros) {
       return now;
     }
-    forget(request);
+    reset(request);
     return by;
   }
 
-  private void forget(RequestClass request) {
+  private void reset(RequestClass request) {
     betterSince.remove(request);
     betterBy.remove(request);
   }

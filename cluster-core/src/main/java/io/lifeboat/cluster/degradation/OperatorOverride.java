@@ -18,7 +18,7 @@ public interface OperatorOverride {
   @Nullable Long untilMillis();
 
   /** Whether it has expired. */
-  default boolean isOver(long nowMillis) {
+  default boolean isExpired(long nowMillis) {
     Long until = untilMillis();
     return until != null && nowMillis >= until;
   }

@@ -22,14 +22,14 @@ public final class ServiceLevels {
     }
     return switch (level) {
       case NORMAL -> Treatment.FULL;
-      case REDUCED -> reduced(request);
-      case READ_ONLY -> readOnly(request);
-      case EMERGENCY -> emergency(request);
+      case REDUCED -> reducedTreatment(request);
+      case READ_ONLY -> readOnlyTreatment(request);
+      case EMERGENCY -> emergencyTreatment(request);
       case MAINTENANCE -> Treatment.SHED;
     };
   }
 
-  private static Treatment reduced(RequestClass request) {
+  private static Treatment reducedTreatment(RequestClass request) {
     return switch (request.priority()) {
       case CRITICAL -> Treatment.FULL;
       case NORMAL ->
@@ -42,7 +42,7 @@ public final class ServiceLevels {
     };
   }
 
-  private static Treatment readOnly(RequestClass request) {
+  private static Treatment readOnlyTreatment(RequestClass request) {
     return switch (request.kind()) {
       case WRITE -> Treatment.READ_ONLY;
       case LINEARIZABLE_READ, SCAN -> Treatment.STALE_READ;
@@ -50,7 +50,7 @@ public final class ServiceLevels {
     };
   }
 
-  private static Treatment emergency(RequestClass request) {
+  private static Treatment emergencyTreatment(RequestClass request) {
     if (request.priority() != RequestPriority.CRITICAL || request.kind() == RequestKind.SCAN) {
       return Treatment.SHED;
     }

@@ -14,7 +14,7 @@ public final class Setting<T extends OperatorOverride> {
   private @Nullable T local;
 
   /** Sets the value for this gateway only. */
-  public synchronized void turnHere(T here) {
+  public synchronized void setLocally(T here) {
     local = here;
   }
 
@@ -24,7 +24,7 @@ public final class Setting<T extends OperatorOverride> {
    * @param known null when it was never set
    * @return the local value that this replaces, or null
    */
-  public synchronized @Nullable T learn(@Nullable T known) {
+  public synchronized @Nullable T updateReplicated(@Nullable T known) {
     replicated = known;
     T here = local;
     if (known == null || here == null || here.sinceMillis() > known.sinceMillis()) {
@@ -40,9 +40,9 @@ public final class Setting<T extends OperatorOverride> {
   }
 
   /** The value that applies; null when there is none or it has expired. */
-  public synchronized @Nullable T inForce(long nowMillis) {
+  public synchronized @Nullable T effectiveValue(long nowMillis) {
     T now = current();
-    return now == null || now.isOver(nowMillis) ? null : now;
+    return now == null || now.isExpired(nowMillis) ? null : now;
   }
 
   /** Whether this gateway applies a value that is not replicated yet. */
@@ -51,7 +51,7 @@ public final class Setting<T extends OperatorOverride> {
   }
 
   /** The value that must still be replicated, or null. */
-  public synchronized @Nullable T toReplicate() {
+  public synchronized @Nullable T unreplicatedValue() {
     return local;
   }
 }

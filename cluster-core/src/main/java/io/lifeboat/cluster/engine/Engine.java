@@ -3,7 +3,7 @@ package io.lifeboat.cluster.engine;
 import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.network.ClusterNetwork;
-import io.lifeboat.cluster.network.MessageSorter;
+import io.lifeboat.cluster.network.MessageClassifier;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,11 +17,17 @@ import java.util.concurrent.CompletableFuture;
 public interface Engine extends CommandSupport {
   /** An optional ability of an engine's nodes. */
   enum Capability {
-    /** They are {@link MembershipLife}s. A node is rebuilt by removing it and adding it again. */
+    /**
+     * They are {@link ReconfigurableNodeProcess}s. A node is rebuilt by removing it and adding it
+     * again.
+     */
     MEMBERSHIP,
-    /** They are {@link JournalLife}s. Single records can be inspected and repaired. */
+    /** They are {@link JournaledNodeProcess}s. Single records can be inspected and repaired. */
     JOURNAL,
-    /** They are {@link StateCopyLife}s. A node is rebuilt from a copy of another node's state. */
+    /**
+     * They are {@link StateCopyingNodeProcess}s. A node is rebuilt from a copy of another node's
+     * state.
+     */
     STATE_COPY
   }
 
@@ -42,7 +48,7 @@ public interface Engine extends CommandSupport {
   boolean has(Capability capability);
 
   /** Recognises the engine's messages, so that faults can select them by kind. */
-  MessageSorter messageSorter();
+  MessageClassifier messageClassifier();
 
   EngineFiles files();
 
@@ -54,10 +60,10 @@ public interface Engine extends CommandSupport {
   EngineClient connect(ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs);
 
   /** Opens a node whose files have been checked and prepared. It blocks. */
-  NodeLife open(NodeSetup setup) throws IOException;
+  NodeProcess open(NodeSetup setup) throws IOException;
 
   /** Stops a node that this engine has opened. The future completes when its files are released. */
-  default CompletableFuture<Void> stop(NodeLife life, Path directory) {
+  default CompletableFuture<Void> stop(NodeProcess life, Path directory) {
     return life.discard();
   }
 

@@ -2,10 +2,10 @@ package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.journal.ChecksumWriter;
 import io.lifeboat.cluster.journal.Damage;
 import io.lifeboat.cluster.journal.ScanOptions;
-import io.lifeboat.cluster.journal.ScanProgress;
-import io.lifeboat.cluster.journal.Sealing;
+import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ScanResult;
 import java.io.IOException;
@@ -26,10 +26,10 @@ public interface EngineFiles {
   record RunningNode(
       NodeId node,
       Path directory,
-      NodeLife life,
+      NodeProcess life,
       boolean tookPart,
-      Supplier<ScanProgress> progress,
-      Sealing.Permit permit,
+      Supplier<ScanProgressListener> progress,
+      ChecksumWriter.WriteGuard permit,
       LongConsumer pause) {}
 
   /** Whether only this engine writes a file with such a path. */
@@ -66,7 +66,7 @@ public interface EngineFiles {
       throws IOException;
 
   /** Whether {@link #prepare} silently drops the damage in files that were not scanned. */
-  default boolean dropsDamage() {
+  default boolean isDamageDiscarded() {
     return false;
   }
 

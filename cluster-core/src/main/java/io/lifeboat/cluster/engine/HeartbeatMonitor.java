@@ -17,7 +17,7 @@ public final class HeartbeatMonitor {
   private final NodeId self;
   private final double expectedMs;
   private final LongSupplier nowMicros;
-  private final Map<NodeId, PhiAccrual> heard = new ConcurrentHashMap<>();
+  private final Map<NodeId, PhiAccrualDetector> heard = new ConcurrentHashMap<>();
   private volatile @Nullable NodeId lastLeader;
 
   public HeartbeatMonitor(NodeId self, int heartbeatMs, LongSupplier nowMicros) {
@@ -27,26 +27,26 @@ public final class HeartbeatMonitor {
   }
 
   /** Records that a request from this leader was accepted. */
-  public void heardLeader(NodeId leader) {
+  public void onLeaderMessage(NodeId leader) {
     double now = nowMs();
     if (!leader.equals(lastLeader)) {
       // The leader is new, so the silence before does not count.
-      of(leader).begin(now);
+      detectorFor(leader).start(now);
       lastLeader = leader;
     }
-    of(leader).onHeartbeat(now);
+    detectorFor(leader).onHeartbeat(now);
   }
 
   /** A member answered an append request. */
-  public void heardFollower(NodeId follower) {
-    of(follower).onHeartbeat(nowMs());
+  public void onFollowerResponse(NodeId follower) {
+    detectorFor(follower).onHeartbeat(nowMs());
   }
 
   /** Switches to monitoring all members instead of a leader, because this node now leads. */
-  public void leads() {
+  public void onElected() {
     lastLeader = null;
     double now = nowMs();
-    heard.values().forEach(each -> each.begin(now));
+    heard.values().forEach(each -> each.start(now));
   }
 
   public List<LinkSuspicion> suspicions(Collection<NodeId> members, boolean leading) {
@@ -58,17 +58,17 @@ public final class HeartbeatMonitor {
   }
 
   private LinkSuspicion suspicion(NodeId member, double now) {
-    PhiAccrual detector = of(member);
+    PhiAccrualDetector detector = detectorFor(member);
     double phi = Math.round(detector.phi(now) * 100) / 100.0;
-    return new LinkSuspicion(self, member, Math.round(detector.silentMs(now)), phi);
+    return new LinkSuspicion(self, member, Math.round(detector.silenceMs(now)), phi);
   }
 
-  private PhiAccrual of(NodeId other) {
+  private PhiAccrualDetector detectorFor(NodeId other) {
     return heard.computeIfAbsent(
         other,
         node -> {
-          PhiAccrual detector = new PhiAccrual(expectedMs, expectedMs / 2);
-          detector.begin(nowMs());
+          PhiAccrualDetector detector = new PhiAccrualDetector(expectedMs, expectedMs / 2);
+          detector.start(nowMs());
           return detector;
         });
   }

@@ -6,14 +6,14 @@ import io.lifeboat.cluster.model.NodeId;
 public interface LeaderListener {
 
   /** The node was elected in this term. */
-  void elected(NodeId node, long term);
+  void onElected(NodeId node, long term);
 
   /** The node committed its first entry of this term, so it can serve clients. */
-  void ready(NodeId node, long term);
+  void onReady(NodeId node, long term);
 
   /** The node no longer leads this term. */
-  void lost(NodeId node, long term);
+  void onLeadershipLost(NodeId node, long term);
 
   /** The node has found a damaged record, and cannot lead until it is repaired. */
-  default void withheldRecord(NodeId node) {}
+  default void onRecordWithheld(NodeId node) {}
 }

@@ -19,23 +19,23 @@ public final class LocalReads {
   private LocalReads() {}
 
   /** The handler for each of these requests, by type. Call the handlers on the node's thread. */
-  public static Map<String, Function<byte[], byte[]>> of(ReplicaProbe probe) {
+  public static Map<String, Function<byte[], byte[]>> handlers(ReplicaProbe probe) {
     return Map.of(
-        READ, key -> answer(key, probe::get),
-        SCAN, key -> answer(key, probe::scan));
+        READ, key -> handleRead(key, probe::get),
+        SCAN, key -> handleRead(key, probe::scan));
   }
 
-  private static byte[] answer(byte[] key, Replica replica) {
+  private static byte[] handleRead(byte[] key, Replica replica) {
     try {
-      return KeyValueCodec.result(replica.holds(KeyValueCodec.decodeKey(key)));
+      return KeyValueCodec.encodeResult(replica.get(KeyValueCodec.decodeKey(key)));
     } catch (ChangedInMemoryException e) {
       LOG.debug("This replica does not answer", e);
-      return KeyValueCodec.refused();
+      return KeyValueCodec.encodeRefusal();
     }
   }
 
   @FunctionalInterface
   private interface Replica {
-    @Nullable Versioned holds(String key);
+    @Nullable Versioned get(String key);
   }
 }

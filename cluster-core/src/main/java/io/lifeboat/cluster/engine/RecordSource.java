@@ -5,7 +5,7 @@ import io.lifeboat.cluster.journal.AcknowledgedState;
 /** A node in this process that reports the records it writes, so that checksums can be stored. */
 public interface RecordSource {
   /** The records that were written or replaced since the last call. Callable from any thread. */
-  AcknowledgedState.News newRecords();
+  AcknowledgedState.PendingRange newRecords();
 
   /** Sets the listener that runs on the node's thread whenever there may be {@link #newRecords}. */
   void onNewRecords(Runnable listener);

@@ -20,7 +20,7 @@ record ClientOperationCounts(List<Tally> recent, @Nullable Tally atLoss) {
 
   record Tally(long atMicros, Fact.ClientTally counts) {}
 
-  ClientOperationCounts and(Tally next) {
+  ClientOperationCounts plus(Tally next) {
     List<Tally> last = new ArrayList<>(recent);
     if (last.size() == KEPT) {
       last.removeFirst();
@@ -30,7 +30,7 @@ record ClientOperationCounts(List<Tally> recent, @Nullable Tally atLoss) {
   }
 
   /** Starts a new gap, because another leader was lost. */
-  ClientOperationCounts forgetLoss() {
+  ClientOperationCounts withoutLoss() {
     return new ClientOperationCounts(recent, null);
   }
 

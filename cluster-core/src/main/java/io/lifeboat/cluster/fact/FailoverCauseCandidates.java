@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Commands and faults that may make a leader step down a little later, although no fact proves the
  * connection. The latest one that fits a loss counts as its cause. Immutable.
  */
-record FailoverCauseCandidates(List<Suspect> list) {
+record FailoverCauseCandidates(List<Candidate> list) {
   private static final int KEPT = 64;
   private static final String CERTIFICATES = "certificates";
 
@@ -37,98 +37,102 @@ record FailoverCauseCandidates(List<Suspect> list) {
    * @param once whether it can cause only one loss
    * @param endedMicros when its effect ended, or null while it lasts
    */
-  private record Suspect(
+  private record Candidate(
       String key,
       FailoverCause cause,
       @Nullable NodeId target,
       boolean once,
       @Nullable Long endedMicros) {
 
-    boolean fits(NodeId leader, long at, long settleMicros) {
+    boolean matches(NodeId leader, long at, long settleMicros) {
       return (target == null || target.equals(leader))
           && (endedMicros == null || at - endedMicros <= settleMicros);
     }
 
-    Suspect ended(long at) {
-      return new Suspect(key, cause, target, once, endedMicros == null ? at : endedMicros);
+    Candidate withEndTime(long at) {
+      return new Candidate(key, cause, target, once, endedMicros == null ? at : endedMicros);
     }
   }
 
   /** The candidates after another fact; the same object when the fact does not matter. */
   FailoverCauseCandidates next(FactRecord record) {
     return switch (record.fact()) {
-      case Fact.CommandRequested f -> requested(f.id().value(), f.command());
+      case Fact.CommandRequested f -> onCommandRequested(f.id().value(), f.command());
       case Fact.CommandCompleted f ->
           f.outcome() instanceof Outcome.Fail
-              ? cleared(f.id().value())
-              : ended(f.id().value(), record.atMicros());
+              ? without(f.id().value())
+              : withEnded(f.id().value(), record.atMicros());
       case Fact.FaultChanged f when f.fault() == FaultKind.SPLIT_VOTE ->
-          changed(f, FailoverCause.SPLIT_VOTE, record.atMicros());
+          onFaultChanged(f, FailoverCause.SPLIT_VOTE, record.atMicros());
       case Fact.FaultChanged f when f.fault() == FaultKind.FLAP_LEADER ->
-          changed(f, FailoverCause.FLAP, record.atMicros());
-      case Fact.FaultChanged f -> changed(f, FailoverCause.OTHER_FAULT, record.atMicros());
+          onFaultChanged(f, FailoverCause.FLAP, record.atMicros());
+      case Fact.FaultChanged f -> onFaultChanged(f, FailoverCause.OTHER_FAULT, record.atMicros());
       case Fact.Certificates f ->
           f.refused().isEmpty()
-              ? ended(CERTIFICATES, record.atMicros())
-              : cleared(CERTIFICATES).begun(CERTIFICATES, FailoverCause.CERTIFICATE, null, false);
-      case Fact.DamageFound f -> begun(logOf(f.node()), FailoverCause.DAMAGE, f.node(), true);
+              ? withEnded(CERTIFICATES, record.atMicros())
+              : without(CERTIFICATES)
+                  .withStarted(CERTIFICATES, FailoverCause.CERTIFICATE, null, false);
+      case Fact.DamageFound f ->
+          withStarted(logKey(f.node()), FailoverCause.DAMAGE, f.node(), true);
       case Fact.RepairChanged f when f.repair() == RepairKind.REBUILD ->
           f.phase() == RepairPhase.STARTED
-              ? cleared(rebuildOf(f.node()))
-                  .begun(rebuildOf(f.node()), FailoverCause.REMOVE, f.node(), true)
-              : ended(rebuildOf(f.node()), record.atMicros());
+              ? without(rebuildKey(f.node()))
+                  .withStarted(rebuildKey(f.node()), FailoverCause.REMOVE, f.node(), true)
+              : withEnded(rebuildKey(f.node()), record.atMicros());
       // A node is restarted without a command when its full disk has space again.
       case Fact.DiskSpace f ->
           f.freeBytes() < f.neededBytes()
-              ? cleared(diskOf(f.node()))
-              : begun(diskOf(f.node()), FailoverCause.RESTART, f.node(), false);
-      case Fact.RecordWithheld f -> begun(logOf(f.node()), FailoverCause.DAMAGE, f.node(), true);
-      case Fact.NodeStarting f -> cleared(diskOf(f.node())).cleared(logOf(f.node()));
+              ? without(diskKey(f.node()))
+              : withStarted(diskKey(f.node()), FailoverCause.RESTART, f.node(), false);
+      case Fact.RecordWithheld f ->
+          withStarted(logKey(f.node()), FailoverCause.DAMAGE, f.node(), true);
+      case Fact.NodeStarting f -> without(diskKey(f.node())).without(logKey(f.node()));
       default -> this;
     };
   }
 
-  private static String logOf(NodeId node) {
+  private static String logKey(NodeId node) {
     return "log of " + node;
   }
 
-  private static String rebuildOf(NodeId node) {
+  private static String rebuildKey(NodeId node) {
     return "rebuild of " + node;
   }
 
-  private static String diskOf(NodeId node) {
+  private static String diskKey(NodeId node) {
     return "disk of " + node;
   }
 
-  private FailoverCauseCandidates requested(String key, Command command) {
+  private FailoverCauseCandidates onCommandRequested(String key, Command command) {
     return switch (command) {
-      case RestartNode(NodeId node, long _) -> begun(key, FailoverCause.RESTART, node, true);
-      case RollingRestart _ -> begun(key, FailoverCause.RESTART, null, false);
-      case RemoveNode(NodeId node) -> begun(key, FailoverCause.REMOVE, node, true);
-      case ReplaceNode(NodeId node, NodeId _) -> begun(key, FailoverCause.REMOVE, node, true);
-      case StepDown(NodeId node) -> begun(key, FailoverCause.STEP_DOWN, node, true);
-      case StopNode(NodeId node) -> begun(key, FailoverCause.STOP, node, true);
-      case TransferLeadership _ -> begun(key, FailoverCause.TRANSFER, null, true);
-      case ForceElection _ -> begun(key, FailoverCause.FORCED_ELECTION, null, true);
+      case RestartNode(NodeId node, long _) -> withStarted(key, FailoverCause.RESTART, node, true);
+      case RollingRestart _ -> withStarted(key, FailoverCause.RESTART, null, false);
+      case RemoveNode(NodeId node) -> withStarted(key, FailoverCause.REMOVE, node, true);
+      case ReplaceNode(NodeId node, NodeId _) -> withStarted(key, FailoverCause.REMOVE, node, true);
+      case StepDown(NodeId node) -> withStarted(key, FailoverCause.STEP_DOWN, node, true);
+      case StopNode(NodeId node) -> withStarted(key, FailoverCause.STOP, node, true);
+      case TransferLeadership _ -> withStarted(key, FailoverCause.TRANSFER, null, true);
+      case ForceElection _ -> withStarted(key, FailoverCause.FORCED_ELECTION, null, true);
       default -> this;
     };
   }
 
-  private FailoverCauseCandidates changed(Fact.FaultChanged f, FailoverCause cause, long at) {
+  private FailoverCauseCandidates onFaultChanged(
+      Fact.FaultChanged f, FailoverCause cause, long at) {
     return switch (f.phase()) {
-      case INJECTING, RUNNING, VERIFIED, REVERTING -> begun(f.id(), cause, null, false);
-      case COMPLETED -> ended(f.id(), at);
-      case FAILED -> cleared(f.id());
+      case INJECTING, RUNNING, VERIFIED, REVERTING -> withStarted(f.id(), cause, null, false);
+      case COMPLETED -> withEnded(f.id(), at);
+      case FAILED -> without(f.id());
     };
   }
 
-  private FailoverCauseCandidates begun(
+  private FailoverCauseCandidates withStarted(
       String key, FailoverCause cause, @Nullable NodeId target, boolean once) {
-    if (of(key) != null) {
+    if (findCause(key) != null) {
       return this;
     }
-    List<Suspect> next = new ArrayList<>(list);
-    next.add(new Suspect(key, cause, target, once, null));
+    List<Candidate> next = new ArrayList<>(list);
+    next.add(new Candidate(key, cause, target, once, null));
     if (next.size() > KEPT) {
       next.remove(
           next.stream().filter(one -> one.endedMicros != null).findFirst().orElse(next.getFirst()));
@@ -136,33 +140,33 @@ record FailoverCauseCandidates(List<Suspect> list) {
     return new FailoverCauseCandidates(List.copyOf(next));
   }
 
-  private FailoverCauseCandidates ended(String key, long at) {
-    return of(key) == null
+  private FailoverCauseCandidates withEnded(String key, long at) {
+    return findCause(key) == null
         ? this
         : new FailoverCauseCandidates(
-            list.stream().map(one -> one.key.equals(key) ? one.ended(at) : one).toList());
+            list.stream().map(one -> one.key.equals(key) ? one.withEndTime(at) : one).toList());
   }
 
   /** Removes a command that had no effect. */
-  private FailoverCauseCandidates cleared(String key) {
-    return of(key) == null
+  private FailoverCauseCandidates without(String key) {
+    return findCause(key) == null
         ? this
         : new FailoverCauseCandidates(list.stream().filter(one -> !one.key.equals(key)).toList());
   }
 
   /** The candidates after one of them caused a loss. */
-  FailoverCauseCandidates spent(FailoverCause cause) {
-    List<Suspect> left = new ArrayList<>(list);
+  FailoverCauseCandidates consume(FailoverCause cause) {
+    List<Candidate> left = new ArrayList<>(list);
     return left.removeIf(one -> one.once && one.cause == cause)
         ? new FailoverCauseCandidates(List.copyOf(left))
         : this;
   }
 
   /** The latest candidate that fits. A fault with no known way to a loss comes last. */
-  @Nullable FailoverCause of(NodeId leader, long at, long settleMicros) {
+  @Nullable FailoverCause findCause(NodeId leader, long at, long settleMicros) {
     FailoverCause other = null;
-    for (Suspect suspect : list.reversed()) {
-      if (suspect.fits(leader, at, settleMicros)) {
+    for (Candidate suspect : list.reversed()) {
+      if (suspect.matches(leader, at, settleMicros)) {
         if (suspect.cause != FailoverCause.OTHER_FAULT) {
           return suspect.cause;
         }
@@ -173,8 +177,8 @@ record FailoverCauseCandidates(List<Suspect> list) {
   }
 
   /** The cause that this command stands for when it stops a process, or null. */
-  @Nullable FailoverCause of(String key) {
-    for (Suspect suspect : list) {
+  @Nullable FailoverCause findCause(String key) {
+    for (Candidate suspect : list) {
       if (suspect.key.equals(key)) {
         return suspect.cause;
       }

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.command.OperatorCommand.StopNode;
 import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.ClientOperationCounts.Tally;
-import io.lifeboat.cluster.fact.LeaderLossContext.CuttingFault;
+import io.lifeboat.cluster.fact.LeaderLossContext.LinkCutFault;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.FaultKind;
@@ -101,7 +101,7 @@ public final class FailoverTracker {
     long at = record.atMicros();
     if (record.fact() instanceof Fact.Level) {
       return switch (record.fact()) {
-        case Fact.ClientTally counts -> tallied(new Tally(at, counts));
+        case Fact.ClientTally counts -> onTally(new Tally(at, counts));
         case Fact.Certificates _ -> with(suspects.next(record));
         default -> this;
       };
@@ -109,7 +109,7 @@ public final class FailoverTracker {
     boolean stale = loss != null && loss.isStale(at, scene.settleMicros());
     FailoverTracker before = stale ? withdraw() : this;
     return leadership.resting
-        ? before.rest(record.fact())
+        ? before.trackDuringCheckpoint(record.fact())
         : before.with(suspects.next(record)).fold(record, at);
   }
 
@@ -117,56 +117,62 @@ public final class FailoverTracker {
    * Tracks a fact while all nodes are restarted to save a checkpoint. No leader counts as lost
    * then.
    */
-  private FailoverTracker rest(Fact fact) {
+  private FailoverTracker trackDuringCheckpoint(Fact fact) {
     return switch (fact) {
-      case Fact.NodeStopped f -> with(scene.down(f.node())).leads(leadership.without(f.node()));
-      case Fact.NodeKilled f -> with(scene.down(f.node())).leads(leadership.without(f.node()));
-      case Fact.NodeStarted f -> with(scene.up(f.node()));
-      case Fact.SteppedDown f -> leads(leadership.without(f.node()));
+      case Fact.NodeStopped f ->
+          with(scene.down(f.node())).closeFailovers(leadership.without(f.node()));
+      case Fact.NodeKilled f ->
+          with(scene.down(f.node())).closeFailovers(leadership.without(f.node()));
+      case Fact.NodeStarted f -> with(scene.withNodeUp(f.node()));
+      case Fact.SteppedDown f -> closeFailovers(leadership.without(f.node()));
       case Fact.LeaderElected f when f.term() > leadership.term ->
-          with(scene.withoutAskers()).leads(new Leadership(f.node(), f.term(), false, true));
+          with(scene.withoutCandidates())
+              .closeFailovers(new Leadership(f.node(), f.term(), false, true));
       case Fact.LeaderReady f when f.node().equals(leadership.leader) ->
-          leads(new Leadership(f.node(), f.term(), true, true));
+          closeFailovers(new Leadership(f.node(), f.term(), true, true));
       case Fact.CommandRequested f when f.command() instanceof Housekeeping(boolean begins) ->
-          leads(leadership.resting(begins));
+          closeFailovers(leadership.resting(begins));
       default -> this;
     };
   }
 
   /** Closes the failovers so far, because later facts do not belong to them. */
-  private FailoverTracker leads(Leadership next) {
+  private FailoverTracker closeFailovers(Leadership next) {
     return new FailoverTracker(
-        scene, suspects, tallies.forgetLoss(), next, failovers(), null, null);
+        scene, suspects, tallies.withoutLoss(), next, failovers(), null, null);
   }
 
   private FailoverTracker fold(FactRecord record, long at) {
     return switch (record.fact()) {
       case Fact.Level _ -> this;
       case Fact.ClusterStarting f -> with(LeaderLossContext.of(f.nodes(), f.electionTimeoutMs()));
-      case Fact.ConfigurationChanged f -> with(scene.configured(f.index(), f.members()));
-      case Fact.NodeKilled f -> processLost(f.node(), FailoverCause.KILL, at);
-      case Fact.NodeStopped f -> processLost(f.node(), whyStopped(record.cause()), at);
-      case Fact.NodeRemoved f -> processLost(f.node(), FailoverCause.REMOVE, at);
-      case Fact.NodeFrozen f -> processLost(f.node(), FailoverCause.FREEZE, at);
-      case Fact.NodeStarted f -> with(scene.up(f.node())).reconsider(at);
-      case Fact.NodeUnfrozen f -> with(scene.up(f.node())).reconsider(at);
+      case Fact.ConfigurationChanged f -> with(scene.withConfiguration(f.index(), f.members()));
+      case Fact.NodeKilled f -> onProcessLost(f.node(), FailoverCause.KILL, at);
+      case Fact.NodeStopped f -> onProcessLost(f.node(), stopCause(record.cause()), at);
+      case Fact.NodeRemoved f -> onProcessLost(f.node(), FailoverCause.REMOVE, at);
+      case Fact.NodeFrozen f -> onProcessLost(f.node(), FailoverCause.FREEZE, at);
+      case Fact.NodeStarted f -> with(scene.withNodeUp(f.node())).withdrawIfRecovered(at);
+      case Fact.NodeUnfrozen f -> with(scene.withNodeUp(f.node())).withdrawIfRecovered(at);
       case Fact.NodeAnswering f ->
-          f.answers() ? with(scene.up(f.node())).reconsider(at) : with(scene.down(f.node()));
+          f.answers()
+              ? with(scene.withNodeUp(f.node())).withdrawIfRecovered(at)
+              : with(scene.down(f.node()));
       case Fact.LinkCut f -> {
         FailoverTracker cut = with(scene.cut(new Link(f.from(), f.to())));
-        yield scene.isInjectedBy(record.cause()) ? cut.reconsiderCut(at) : cut;
+        yield scene.isInjectedBy(record.cause()) ? cut.checkQuorumAfterCut(at) : cut;
       }
-      case Fact.LinkHealed f -> with(scene.heal(new Link(f.from(), f.to()))).reconsider(at);
+      case Fact.LinkHealed f ->
+          with(scene.withLinkHealed(new Link(f.from(), f.to()))).withdrawIfRecovered(at);
       case Fact.LinkDisturbed f -> with(scene.disturbed(f, at));
-      case Fact.FaultChanged f -> faultChanged(f, record.cause(), at);
-      case Fact.LeaderElected f -> elected(f.node(), f.term(), at);
-      case Fact.LeaderReady f -> ready(f.node(), f.term(), at);
-      case Fact.SteppedDown f -> steppedDown(f.node(), f.term(), at);
-      case Fact.MessageSent f -> asked(f.from(), f.message(), at);
-      case Fact.FirstWriteAcknowledged f -> acknowledged(f.term(), at);
-      case Fact.OperationsNotKnown f -> notKnown(f, at);
-      case Fact.CommandRequested f -> requested(f.id(), f.command(), at);
-      case Fact.CommandCompleted f -> completed(f.id(), f.outcome(), at);
+      case Fact.FaultChanged f -> onFaultChanged(f, record.cause(), at);
+      case Fact.LeaderElected f -> onLeaderElected(f.node(), f.term(), at);
+      case Fact.LeaderReady f -> onLeaderReady(f.node(), f.term(), at);
+      case Fact.SteppedDown f -> onSteppedDown(f.node(), f.term(), at);
+      case Fact.MessageSent f -> onMessageSent(f.from(), f.message(), at);
+      case Fact.FirstWriteAcknowledged f -> onFirstWriteAcknowledged(f.term(), at);
+      case Fact.OperationsNotKnown f -> onUnknownOperations(f, at);
+      case Fact.CommandRequested f -> onCommandRequested(f.id(), f.command(), at);
+      case Fact.CommandCompleted f -> onCommandCompleted(f.id(), f.outcome(), at);
       case Fact.ClusterStopped _,
           Fact.FactsDropped _,
           Fact.MachinePaused _,
@@ -217,49 +223,49 @@ public final class FailoverTracker {
 
   // How a leader is lost
 
-  private FailoverCause whyStopped(@Nullable CommandId command) {
-    FailoverCause cause = command == null ? null : suspects.of(command.value());
+  private FailoverCause stopCause(@Nullable CommandId command) {
+    FailoverCause cause = command == null ? null : suspects.findCause(command.value());
     return cause == null ? FailoverCause.STOP : cause;
   }
 
-  private FailoverTracker processLost(NodeId node, FailoverCause cause, long at) {
+  private FailoverTracker onProcessLost(NodeId node, FailoverCause cause, long at) {
     FailoverTracker after = with(scene.down(node));
     if (!node.equals(leadership.leader)) {
-      return cause == FailoverCause.REMOVE ? after : after.followerLost(cause, scene, at);
+      return cause == FailoverCause.REMOVE ? after : after.onFollowerLost(cause, scene, at);
     }
     boolean freeze = cause == FailoverCause.FREEZE;
     if (loss != null && !isWithdrawn() && !loss.isTransfer()) {
-      return freeze ? after : after.with(loss.markedIrrevocable());
+      return freeze ? after : after.with(loss.asIrrevocable());
     }
     LeaderLoss begun = after.newLoss(null, at);
-    return after.begin(cause, at, null, freeze ? begun : begun.markedIrrevocable());
+    return after.startFailover(cause, at, null, freeze ? begun : begun.asIrrevocable());
   }
 
   /**
    * Starts a failover as soon as the leader loses a follower that its majority needs, without
    * waiting for it to step down.
    */
-  private FailoverTracker followerLost(FailoverCause cause, LeaderLossContext before, long at) {
+  private FailoverTracker onFollowerLost(FailoverCause cause, LeaderLossContext before, long at) {
     NodeId leader = leadership.leader;
     boolean alreadyLost = loss != null && !isWithdrawn() && !loss.isTransfer();
     return leader == null
             || alreadyLost
-            || !before.reachesQuorum(leader)
-            || scene.reachesQuorum(leader)
+            || !before.canReachQuorum(leader)
+            || scene.canReachQuorum(leader)
         ? this
-        : begin(cause, at, null, newLoss(null, at));
+        : startFailover(cause, at, null, newLoss(null, at));
   }
 
-  private FailoverTracker faultChanged(Fact.FaultChanged f, @Nullable CommandId cause, long at) {
-    FailoverCause cuts = cuts(f.fault());
+  private FailoverTracker onFaultChanged(Fact.FaultChanged f, @Nullable CommandId cause, long at) {
+    FailoverCause cuts = linkCutCause(f.fault());
     if (cuts != null && (f.phase() == FaultPhase.INJECTING || f.phase() == FaultPhase.RUNNING)) {
-      FailoverTracker after = with(scene.injected(new CuttingFault(cuts, cause)));
-      return f.phase() == FaultPhase.RUNNING ? after.reconsiderCut(at) : after;
+      FailoverTracker after = with(scene.withFault(new LinkCutFault(cuts, cause)));
+      return f.phase() == FaultPhase.RUNNING ? after.checkQuorumAfterCut(at) : after;
     }
-    return reconsider(at);
+    return withdrawIfRecovered(at);
   }
 
-  private static @Nullable FailoverCause cuts(FaultKind fault) {
+  private static @Nullable FailoverCause linkCutCause(FaultKind fault) {
     return switch (fault) {
       case ISOLATE -> FailoverCause.ISOLATE;
       case PARTITION, BRIDGE, MAJORITIES_RING -> FailoverCause.PARTITION;
@@ -289,22 +295,22 @@ public final class FailoverTracker {
   }
 
   /** Starts a failover when the new fault leaves the leader without a majority. */
-  private FailoverTracker reconsiderCut(long at) {
+  private FailoverTracker checkQuorumAfterCut(long at) {
     NodeId leader = leadership.leader;
     boolean alreadyLost = loss != null && !isWithdrawn() && !loss.isTransfer();
-    if (leader == null || alreadyLost || scene.fault() == null || scene.reachesQuorum(leader)) {
+    if (leader == null || alreadyLost || scene.fault() == null || scene.canReachQuorum(leader)) {
       return this;
     }
-    return begin(scene.fault().kind(), at, null, newLoss(null, at));
+    return startFailover(scene.fault().kind(), at, null, newLoss(null, at));
   }
 
   /**
    * Starts a failover when a leader is asked to hand over, or to stop, which starts with a
    * handover.
    */
-  private FailoverTracker requested(CommandId id, Command command, long at) {
+  private FailoverTracker onCommandRequested(CommandId id, Command command, long at) {
     if (command instanceof Housekeeping(boolean begins)) {
-      return begins ? leads(leadership.resting(true)) : this;
+      return begins ? closeFailovers(leadership.resting(true)) : this;
     }
     boolean mayLose =
         leadership.leader != null && leadership.ready && (loss == null || isWithdrawn());
@@ -313,42 +319,42 @@ public final class FailoverTracker {
     }
     return switch (command) {
       case TransferLeadership(NodeId to) when !to.equals(leadership.leader) ->
-          begin(FailoverCause.TRANSFER, at, null, newLoss(id, at));
+          startFailover(FailoverCause.TRANSFER, at, null, newLoss(id, at));
       case StopNode(NodeId node) when node.equals(leadership.leader) ->
-          begin(FailoverCause.STOP, at, null, newLoss(id, at));
+          startFailover(FailoverCause.STOP, at, null, newLoss(id, at));
       case RestartNode(NodeId node, long _) when node.equals(leadership.leader) ->
-          begin(FailoverCause.RESTART, at, null, newLoss(id, at));
+          startFailover(FailoverCause.RESTART, at, null, newLoss(id, at));
       default -> this;
     };
   }
 
-  private FailoverTracker completed(CommandId id, Outcome outcome, long at) {
+  private FailoverTracker onCommandCompleted(CommandId id, Outcome outcome, long at) {
     if (loss == null || !id.equals(loss.transfer()) || loss.irrevocable()) {
       return this;
     }
     return switch (outcome) {
       case Outcome.Ok _ -> this;
       case Outcome.Fail _ -> withdraw();
-      case Outcome.Info _ -> with(loss.healed(at));
+      case Outcome.Info _ -> with(loss.withHealedAt(at));
     };
   }
 
-  private FailoverTracker steppedDown(NodeId node, long term, long at) {
+  private FailoverTracker onSteppedDown(NodeId node, long term, long at) {
     if (!node.equals(leadership.leader) || term != leadership.term) {
       return this;
     }
     if (loss != null) {
-      return with(loss.markedIrrevocable());
+      return with(loss.asIrrevocable());
     }
-    return leadership.ready ? gaveWay(node, true, at) : this;
+    return leadership.ready ? startUnexpectedFailover(node, true, at) : this;
   }
 
   /**
    * Starts a failover that no earlier fact announced. It starts when the leader stepped down, if
    * that was requested, or else when the other nodes first noticed.
    */
-  private FailoverTracker gaveWay(NodeId leader, boolean stepped, long at) {
-    FailoverCause suspect = suspects.of(leader, at, scene.settleMicros());
+  private FailoverTracker startUnexpectedFailover(NodeId leader, boolean stepped, long at) {
+    FailoverCause suspect = suspects.findCause(leader, at, scene.settleMicros());
     FailoverCause cause =
         suspect != null && suspect != FailoverCause.OTHER_FAULT
             ? suspect
@@ -360,18 +366,18 @@ public final class FailoverTracker {
             && (cause == FailoverCause.STEP_DOWN
                 || cause == FailoverCause.SPLIT_VOTE
                 || cause == FailoverCause.FLAP);
-    LeaderLoss lost = newLoss(null, at).markedIrrevocable();
-    FailoverTracker after = with(suspects.spent(cause));
+    LeaderLoss lost = newLoss(null, at).asIrrevocable();
+    FailoverTracker after = with(suspects.consume(cause));
     return atOnce
-        ? after.begin(cause, at, null, lost)
-        : after.begin(cause, scene.noticedAt(at), 0.0, lost);
+        ? after.startFailover(cause, at, null, lost)
+        : after.startFailover(cause, scene.detectionTime(at), 0.0, lost);
   }
 
   private LeaderLoss newLoss(@Nullable CommandId transfer, long at) {
-    return new LeaderLoss(transfer, false, null, scene.askersAt(at));
+    return new LeaderLoss(transfer, false, null, scene.candidatesAt(at));
   }
 
-  private FailoverTracker begin(
+  private FailoverTracker startFailover(
       FailoverCause cause, long at, @Nullable Double detectedMs, LeaderLoss lost) {
     // A loss that is still open is dropped: it was withdrawn, or it was a transfer that this loss
     // superseded.
@@ -382,7 +388,7 @@ public final class FailoverTracker {
             number, cause, Objects.requireNonNull(leadership.leader), leadership.term, at);
     Failover known = detectedMs == null ? begun : begun.withDetected(detectedMs);
     return new FailoverTracker(
-            scene, suspects, tallies.forgetLoss(), leadership, before, known, lost)
+            scene, suspects, tallies.withoutLoss(), leadership, before, known, lost)
         .measureGap();
   }
 
@@ -392,12 +398,12 @@ public final class FailoverTracker {
    * Withdraws the loss if the leader runs and has regained its majority before another node was
    * elected.
    */
-  private FailoverTracker reconsider(long at) {
+  private FailoverTracker withdrawIfRecovered(long at) {
     if (loss == null || loss.irrevocable() || loss.isTransfer() || isWithdrawn()) {
       return this;
     }
     NodeId leader = Objects.requireNonNull(leadership.leader);
-    return scene.reachesQuorum(leader) ? with(loss.healed(at)) : this;
+    return scene.canReachQuorum(leader) ? with(loss.withHealedAt(at)) : this;
   }
 
   /** Whether the latest failover was withdrawn. */
@@ -411,7 +417,7 @@ public final class FailoverTracker {
 
   // The next leader
 
-  private FailoverTracker asked(NodeId from, MessageKind message, long at) {
+  private FailoverTracker onMessageSent(NodeId from, MessageKind message, long at) {
     boolean asksForVotes = message == MessageKind.POLL || message == MessageKind.VOTE;
     if (!asksForVotes || from.equals(leadership.leader)) {
       return this;
@@ -424,26 +430,27 @@ public final class FailoverTracker {
                 open -> open.withDetected(msSince(open, at))));
   }
 
-  private FailoverTracker elected(NodeId node, long term, long at) {
+  private FailoverTracker onLeaderElected(NodeId node, long term, long at) {
     if (term <= leadership.term) {
       return this;
     }
     if (loss == null && leadership.leader != null && leadership.ready) {
-      return gaveWay(leadership.leader, false, at).elected(node, term, at);
+      return startUnexpectedFailover(leadership.leader, false, at).onLeaderElected(node, term, at);
     }
     Failover now =
         latest(
             open -> loss != null || isAwaitingReady(open),
             open -> open.withElected(node, term, msSince(open, at)));
     Leadership next = new Leadership(node, term, false, false);
-    return new FailoverTracker(scene.withoutAskers(), suspects, tallies, next, earlier, now, null);
+    return new FailoverTracker(
+        scene.withoutCandidates(), suspects, tallies, next, earlier, now, null);
   }
 
   private boolean isAwaitingReady(Failover open) {
     return open.leader() != null && !leadership.ready;
   }
 
-  private FailoverTracker ready(NodeId node, long term, long at) {
+  private FailoverTracker onLeaderReady(NodeId node, long term, long at) {
     if (term != leadership.term || !node.equals(leadership.leader) || leadership.ready) {
       return this;
     }
@@ -455,7 +462,7 @@ public final class FailoverTracker {
         scene, suspects, tallies, new Leadership(node, term, true, false), earlier, now, loss);
   }
 
-  private FailoverTracker acknowledged(long term, long at) {
+  private FailoverTracker onFirstWriteAcknowledged(long term, long at) {
     return with(
         latest(
             open -> open.firstClientSuccessMs() == null && term > open.lostTerm(),
@@ -473,8 +480,8 @@ public final class FailoverTracker {
 
   // Client operations
 
-  private FailoverTracker tallied(Tally tally) {
-    return with(tallies.and(tally), latest).measureGap();
+  private FailoverTracker onTally(Tally tally) {
+    return with(tallies.plus(tally), latest).measureGap();
   }
 
   /** Until the new leader serves a client, the gap extends to the latest counts. */
@@ -488,9 +495,10 @@ public final class FailoverTracker {
     return with(next, open.withGap(next.gap(notKnown)));
   }
 
-  private FailoverTracker notKnown(Fact.OperationsNotKnown f, long at) {
+  private FailoverTracker onUnknownOperations(Fact.OperationsNotKnown f, long at) {
     List<Failover> all =
-        Unanswered.assigned(latest == null ? earlier : append(earlier, latest), f, at);
+        UnansweredOperations.assignToFailovers(
+            latest == null ? earlier : append(earlier, latest), f, at);
     return latest == null
         ? new FailoverTracker(scene, suspects, tallies, leadership, all, null, loss)
         : new FailoverTracker(

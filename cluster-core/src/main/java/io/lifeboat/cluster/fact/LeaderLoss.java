@@ -24,11 +24,11 @@ record LeaderLoss(
     return transfer != null;
   }
 
-  LeaderLoss markedIrrevocable() {
+  LeaderLoss asIrrevocable() {
     return new LeaderLoss(transfer, true, null, askedBefore);
   }
 
-  LeaderLoss healed(long at) {
+  LeaderLoss withHealedAt(long at) {
     return new LeaderLoss(transfer, irrevocable, at, askedBefore);
   }
 

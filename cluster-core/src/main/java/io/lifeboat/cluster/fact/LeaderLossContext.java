@@ -35,8 +35,8 @@ record LeaderLossContext(
     Set<NodeId> down,
     Set<Link> cut,
     Map<Link, Long> disturbed,
-    NodeMap<Asking> asking,
-    @Nullable CuttingFault fault) {
+    NodeMap<CampaignPeriod> asking,
+    @Nullable LinkCutFault fault) {
   private static final long UNTOLD_TIMEOUT_MICROS = 500_000;
   private static final long NOT_ENDED = Long.MAX_VALUE;
 
@@ -50,10 +50,10 @@ record LeaderLossContext(
       new LeaderLossContext(
           Set.of(), 0, UNTOLD_TIMEOUT_MICROS, Set.of(), Set.of(), Map.of(), NodeMap.empty(), null);
 
-  record CuttingFault(FailoverCause kind, @Nullable CommandId command) {}
+  record LinkCutFault(FailoverCause kind, @Nullable CommandId command) {}
 
   /** A period in which a node kept asking for votes without a long pause. */
-  record Asking(long sinceMicros, long lastMicros) {}
+  record CampaignPeriod(long sinceMicros, long lastMicros) {}
 
   static LeaderLossContext of(Collection<NodeId> members, int electionTimeoutMs) {
     return new LeaderLossContext(
@@ -74,7 +74,7 @@ record LeaderLossContext(
   /**
    * Whether this member runs and can communicate with enough running members in both directions.
    */
-  boolean reachesQuorum(NodeId node) {
+  boolean canReachQuorum(NodeId node) {
     if (members.isEmpty()) {
       return true;
     }
@@ -100,17 +100,17 @@ record LeaderLossContext(
   }
 
   /** When the nodes that are still asking for votes, and could be elected, first asked. */
-  long noticedAt(long now) {
+  long detectionTime(long now) {
     long first = Long.MAX_VALUE;
-    for (NodeId asker : askersAt(now)) {
-      if (reachesQuorum(asker)) {
+    for (NodeId asker : candidatesAt(now)) {
+      if (canReachQuorum(asker)) {
         first = Math.min(first, Objects.requireNonNull(asking.get(asker)).sinceMicros);
       }
     }
     return first == Long.MAX_VALUE ? now : first;
   }
 
-  Set<NodeId> askersAt(long now) {
+  Set<NodeId> candidatesAt(long now) {
     NodeSet askers = NodeSet.NONE;
     for (NodeId node : asking.keySet()) {
       if (now - Objects.requireNonNull(asking.get(node)).lastMicros <= settleMicros()) {
@@ -121,20 +121,20 @@ record LeaderLossContext(
   }
 
   LeaderLossContext asking(NodeId node, long at) {
-    Asking before = asking.get(node);
+    CampaignPeriod before = asking.get(node);
     long since =
         before != null && at - before.lastMicros <= settleMicros() ? before.sinceMicros : at;
-    NodeMap<Asking> next = asking.with(node, new Asking(since, at));
+    NodeMap<CampaignPeriod> next = asking.with(node, new CampaignPeriod(since, at));
     return new LeaderLossContext(
         members, configuredIndex, timeoutMicros, down, cut, disturbed, next, fault);
   }
 
-  LeaderLossContext withoutAskers() {
+  LeaderLossContext withoutCandidates() {
     return new LeaderLossContext(
         members, configuredIndex, timeoutMicros, down, cut, disturbed, NodeMap.empty(), fault);
   }
 
-  LeaderLossContext injected(CuttingFault next) {
+  LeaderLossContext withFault(LinkCutFault next) {
     return new LeaderLossContext(
         members, configuredIndex, timeoutMicros, down, cut, disturbed, asking, next);
   }
@@ -143,7 +143,7 @@ record LeaderLossContext(
     return withDown(plus(down, node));
   }
 
-  LeaderLossContext up(NodeId node) {
+  LeaderLossContext withNodeUp(NodeId node) {
     return withDown(minus(down, node));
   }
 
@@ -156,7 +156,7 @@ record LeaderLossContext(
     return withCut(plus(cut, link));
   }
 
-  LeaderLossContext heal(Link link) {
+  LeaderLossContext withLinkHealed(Link link) {
     return withCut(minus(cut, link));
   }
 
@@ -190,7 +190,7 @@ record LeaderLossContext(
   }
 
   /** Applies a newer configuration. */
-  LeaderLossContext configured(long index, List<Member> configuration) {
+  LeaderLossContext withConfiguration(long index, List<Member> configuration) {
     if (index < configuredIndex) {
       return this;
     }

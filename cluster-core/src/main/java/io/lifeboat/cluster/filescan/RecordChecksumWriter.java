@@ -5,7 +5,7 @@ import io.lifeboat.cluster.journal.AcknowledgedState;
 import io.lifeboat.cluster.journal.RecordChecksums;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
@@ -31,38 +31,39 @@ public final class RecordChecksumWriter implements AutoCloseable {
   private static final long EVERY_MS = 250;
 
   private final ClusterContext context;
-  private final Map<NodeId, Kept> kept = new HashMap<>();
+  private final Map<NodeId, NodeChecksums> kept = new HashMap<>();
   private final AtomicBoolean planned = new AtomicBoolean();
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("record-marks").daemon(true).factory());
 
-  private record Kept(RecordSource life, RecordChecksums marks) {}
+  private record NodeChecksums(RecordSource life, RecordChecksums marks) {}
 
   public RecordChecksumWriter(ClusterContext context) {
     this.context = context;
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     var _ =
-        thread.scheduleWithFixedDelay(this::writeNew, EVERY_MS, EVERY_MS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+            this::writeNewChecksums, EVERY_MS, EVERY_MS, TimeUnit.MILLISECONDS);
   }
 
-  private void writeSoon() {
+  private void scheduleWrite() {
     if (planned.compareAndSet(false, true)) {
       try {
-        var _ = thread.schedule(this::writeNew, SOON_MS, TimeUnit.MILLISECONDS);
+        var _ = thread.schedule(this::writeNewChecksums, SOON_MS, TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException closed) {
         LOG.trace("No checksums are stored after the end", closed);
       }
     }
   }
 
-  private void writeNew() {
+  private void writeNewChecksums() {
     planned.set(false);
     try {
-      letGo();
-      for (NodeSlot slot : context.slots()) {
+      removeStoppedNodes();
+      for (NodeHandle slot : context.nodeHandles()) {
         if (slot.life instanceof RecordSource life) {
-          note(slot.node, life);
+          writeChecksums(slot.node, life);
         }
       }
     } catch (RuntimeException e) {
@@ -71,7 +72,7 @@ public final class RecordChecksumWriter implements AutoCloseable {
   }
 
   /** Removes the entries of stopped processes. */
-  private void letGo() {
+  private void removeStoppedNodes() {
     kept.entrySet()
         .removeIf(
             one ->
@@ -81,16 +82,16 @@ public final class RecordChecksumWriter implements AutoCloseable {
                     .isEmpty());
   }
 
-  private void note(NodeId node, RecordSource life) {
+  private void writeChecksums(NodeId node, RecordSource life) {
     try {
-      Kept now = kept.get(node);
+      NodeChecksums now = kept.get(node);
       if (now == null) {
-        now = new Kept(life, RecordChecksums.open(node, context.data.of(node)));
+        now = new NodeChecksums(life, RecordChecksums.open(node, context.data.of(node)));
         kept.put(node, now);
-        life.onNewRecords(this::writeSoon);
+        life.onNewRecords(this::scheduleWrite);
       }
-      AcknowledgedState.News news = life.newRecords();
-      now.marks.note(news.changedFrom(), news.upTo());
+      AcknowledgedState.PendingRange news = life.newRecords();
+      now.marks.storeUpTo(news.changedFrom(), news.upTo());
     } catch (NoSuchFileException ended) {
       LOG.debug("The files of {} are gone", node, ended);
     } catch (IOException e) {

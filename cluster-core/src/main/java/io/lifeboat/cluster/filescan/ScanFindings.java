@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.journal.ScanProgress;
+import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -44,7 +44,7 @@ public final class ScanFindings {
   }
 
   /** Reports the progress of a scan a few times a second. */
-  ScanProgress progress(NodeId node, ScanOccasion occasion) {
+  ScanProgressListener progress(NodeId node, ScanOccasion occasion) {
     long[] toldMicros = {context.facts.nowMicros()};
     return (bytes, ofBytes, records) -> {
       long now = context.facts.nowMicros();
@@ -56,7 +56,7 @@ public final class ScanFindings {
   }
 
   /** Stores and reports the result of a scan. */
-  void tell(NodeId node, ScanOccasion occasion, ScanResult scan, @Nullable CommandId cause) {
+  void publish(NodeId node, ScanOccasion occasion, ScanResult scan, @Nullable CommandId cause) {
     int from = Math.max(0, scan.segments().size() - SEGMENTS_TOLD);
     context.facts.offer(
         node.value(),
@@ -74,10 +74,10 @@ public final class ScanFindings {
             Math.round(scan.durationMs() * 1_000),
             scan.segments().subList(from, scan.segments().size())));
     if (scan.verdict() != ScanVerdict.DAMAGED) {
-      forget(node);
+      clearDamage(node);
       return;
     }
-    copies.damaged(node);
+    copies.markFilesDamaged(node);
     Damage before = known.get(node);
     if (before != null && before.scan.findings().containsAll(scan.findings())) {
       return;
@@ -90,7 +90,7 @@ public final class ScanFindings {
         new Fact.DamageFound(
             node,
             occasion,
-            worstFirst(scan.findings()).stream().limit(FINDINGS_TOLD).toList(),
+            sortBySeverity(scan.findings()).stream().limit(FINDINGS_TOLD).toList(),
             scan.totalFindings()));
   }
 
@@ -100,30 +100,30 @@ public final class ScanFindings {
   }
 
   /** Forgets the damage of a node, because its files are sound or were replaced. */
-  public void forget(NodeId node) {
+  public void clearDamage(NodeId node) {
     known.remove(node);
-    copies.filesSound(node);
+    copies.markFilesIntact(node);
   }
 
   /** Why a node with these files is not started, in one sentence. */
-  public static Phrase reason(ScanResult scan) {
+  public static Phrase refusalReason(ScanResult scan) {
     if (scan.findings().isEmpty()) {
       return Explanation.FILES_DAMAGED.of();
     }
-    Phrase first = words(worstFirst(scan.findings()).getFirst());
+    Phrase first = describe(sortBySeverity(scan.findings()).getFirst());
     return scan.totalFindings() > 1
         ? Explanation.FILES_LEFT_WITH_FINDINGS.of(first, scan.totalFindings())
         : Explanation.FILES_LEFT.of(first);
   }
 
-  static List<Finding> worstFirst(List<Finding> findings) {
+  static List<Finding> sortBySeverity(List<Finding> findings) {
     return findings.stream()
         .sorted(Comparator.comparing((Finding each) -> each.kind().weight()).reversed())
         .toList();
   }
 
   /** One finding, as part of a sentence. */
-  public static Phrase words(Finding finding) {
+  public static Phrase describe(Finding finding) {
     if (finding.kind() == FindingKind.CHANGED_VALUE) {
       return Explanation.CHANGED_VALUE.of(finding.file());
     }

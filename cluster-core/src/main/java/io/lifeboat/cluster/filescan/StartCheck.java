@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
@@ -36,22 +36,23 @@ public final class StartCheck {
    * @throws DamagedFilesException when they are damaged and the switch is on; the files stay
    *     unchanged
    */
-  public void beforeStart(NodeSlot slot, @Nullable CommandId cause) throws IOException {
+  public void beforeStart(NodeHandle slot, @Nullable CommandId cause) throws IOException {
     NodeId node = slot.node;
     Path directory = context.data.of(node);
     EngineFiles files = context.engine.files();
-    NodeSlot.Wipe wipe = slot.takeWipe();
+    NodeHandle.WipeRequest wipe = slot.takeWipe();
     if (wipe != null) {
       files.wipe(node, directory, wipe.stopped());
     }
     boolean scanning = isOn.test(SwitchName.SCAN_BEFORE_START);
     if (scanning) {
       ScanOptions options =
-          ScanOptions.stopped().withProgress(scans.progress(node, ScanOccasion.BEFORE_START));
+          ScanOptions.forStoppedNode()
+              .withProgress(scans.progress(node, ScanOccasion.BEFORE_START));
       ScanResult scan = files.scanStopped(node, directory, options, slot.tookPart);
-      scans.tell(node, ScanOccasion.BEFORE_START, scan, cause);
+      scans.publish(node, ScanOccasion.BEFORE_START, scan, cause);
       if (scan.verdict() == ScanVerdict.DAMAGED) {
-        throw new DamagedFilesException(ScanFindings.reason(scan));
+        throw new DamagedFilesException(ScanFindings.refusalReason(scan));
       }
     }
     files.prepare(node, directory, context.config, scanning);

@@ -43,10 +43,10 @@ final class Breaker {
   private volatile long openedMillis;
   private volatile long askedMillis;
 
-  private static final class CameToNothing extends RuntimeException {
+  private static final class FailedCallException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private CameToNothing() {
+    private FailedCallException() {
       super("no answer", null, false, false);
     }
   }
@@ -84,11 +84,11 @@ final class Breaker {
   }
 
   /**
-   * Asks whether a request may be sent now. If so, {@link #ended} must follow.
+   * Asks whether a request may be sent now. If so, {@link #recordResult} must follow.
    *
-   * @return a pass for {@link #ended}, or {@link #REFUSED}
+   * @return a pass for {@link #recordResult}, or {@link #REFUSED}
    */
-  int letThrough() {
+  int tryAcquirePermit() {
     askedMillis = clock.millis();
     return breaker.tryAcquirePermission() ? changes.get() : REFUSED;
   }
@@ -97,7 +97,7 @@ final class Breaker {
    * Closes the breaker when no request has arrived for a whole window, because its figures are then
    * out of date. Call it regularly.
    */
-  void forgetWhenIdle() {
+  void resetIfIdle() {
     long idleMillis = clock.millis() - Math.max(askedMillis, openedMillis);
     if (state() != BreakerState.CLOSED && idleMillis > TimeUnit.SECONDS.toMillis(WINDOW_S)) {
       breaker.transitionToClosedState();
@@ -108,9 +108,9 @@ final class Breaker {
    * Reports how an allowed request ended. A request that was sent before the last change of state
    * does not count.
    *
-   * @param pass what {@link #letThrough} returned
+   * @param pass what {@link #tryAcquirePermit} returned
    */
-  void ended(int pass, OperationResult result, long nanos) {
+  void recordResult(int pass, OperationResult result, long nanos) {
     if (pass != changes.get()) {
       return;
     }
@@ -118,10 +118,10 @@ final class Breaker {
       case OperationResult.Ok _, OperationResult.Stale _ ->
           breaker.onSuccess(nanos, TimeUnit.NANOSECONDS);
       case OperationResult.NotKnown _ ->
-          breaker.onError(nanos, TimeUnit.NANOSECONDS, new CameToNothing());
+          breaker.onError(nanos, TimeUnit.NANOSECONDS, new FailedCallException());
       case OperationResult.Fail fail -> {
         if (fail.reason() == OperationResult.Reason.NO_LEADER) {
-          breaker.onError(nanos, TimeUnit.NANOSECONDS, new CameToNothing());
+          breaker.onError(nanos, TimeUnit.NANOSECONDS, new FailedCallException());
         } else {
           // This result says nothing about the cluster's health: the request was not sent, or it
           // was answered.
@@ -138,8 +138,8 @@ final class Breaker {
     return new BreakerView(
         state,
         metrics.getNumberOfBufferedCalls(),
-        known(metrics.getFailureRate()),
-        known(metrics.getSlowCallRate()),
+        rateOrNull(metrics.getFailureRate()),
+        rateOrNull(metrics.getSlowCallRate()),
         TimeUnit.SECONDS.toMillis(WINDOW_S),
         MINIMUM_CALLS,
         state == BreakerState.OPEN
@@ -148,7 +148,7 @@ final class Breaker {
   }
 
   /** Converts the library's −1, which means too few calls, to null. */
-  private static @Nullable Double known(float percent) {
+  private static @Nullable Double rateOrNull(float percent) {
     return percent < 0 ? null : Double.valueOf(percent);
   }
 

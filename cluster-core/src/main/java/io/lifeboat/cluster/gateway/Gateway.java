@@ -51,13 +51,13 @@ public final class Gateway {
   private long lastReportMicros;
   private boolean idleReported;
 
-  private final Serving serving;
+  private final Backends serving;
   private final Breaker breaker;
   private final WaitingRequests holding;
-  private final ClassCounts counts = new ClassCounts();
+  private final RequestClassCounters counts = new RequestClassCounters();
   private final RecentRequests recent = new RecentRequests();
   private volatile GatewayRules rules =
-      GatewayRules.strict(DecisionTable.of(BuiltInPolicy.everything()));
+      GatewayRules.strict(DecisionTable.of(BuiltInPolicy.fullServiceTable()));
   private volatile boolean limited;
   private volatile boolean prioritizes;
   private boolean quietReported;
@@ -95,7 +95,7 @@ public final class Gateway {
   }
 
   /** The destination of admitted requests. */
-  private record Serving(Sessions direct, Dispatch limited, StaleReads replicas) {}
+  private record Backends(Sessions direct, RequestDispatcher limited, StaleReads replicas) {}
 
   /**
    * @param replicas for reads that may be stale
@@ -125,13 +125,13 @@ public final class Gateway {
     this.breaker =
         new Breaker(clocks.wall(), view -> facts.offer(OBSERVER, new Fact.BreakerChanged(view)));
     this.holding = new WaitingRequests(WaitingRequests.PATIENCE_MS, clocks.nanos());
-    Sessions direct = measuring(sessions);
-    StaleReads stale = read -> Answers.of(() -> replicas.read(read));
+    Sessions direct = withLatencyMeasurement(sessions);
+    StaleReads stale = read -> SafeCalls.call(() -> replicas.read(read));
     this.serving =
-        new Serving(
+        new Backends(
             direct,
-            new Dispatch(
-                direct, stale, this::isStaleNow, timer, timeoutMs, breaker, clocks.nanos()),
+            new RequestDispatcher(
+                direct, stale, this::shouldServeStale, timer, timeoutMs, breaker, clocks.nanos()),
             stale);
     this.facts = facts;
     this.timeoutMs = timeoutMs;
@@ -142,29 +142,29 @@ public final class Gateway {
    * Wraps the sessions to measure the cluster's latency for policies, excluding the time that
    * requests wait here.
    */
-  private Sessions measuring(Sessions sessions) {
+  private Sessions withLatencyMeasurement(Sessions sessions) {
     return (operation, limitMs) -> {
       long startMicros = facts.nowMicros();
-      return Answers.of(() -> sessions.submit(operation, limitMs))
-          .whenComplete((result, error) -> answered(result, startMicros));
+      return SafeCalls.call(() -> sessions.submit(operation, limitMs))
+          .whenComplete((result, error) -> recordResponse(result, startMicros));
     };
   }
 
-  private synchronized void answered(OperationResult result, long startMicros) {
+  private synchronized void recordResponse(OperationResult result, long startMicros) {
     if (startMicros >= leaderSinceMicros) {
       long now = facts.nowMicros();
-      recent.ended(result, now - startMicros, now);
+      recent.recordResult(result, now - startMicros, now);
     }
   }
 
   /** Discards earlier results, because they say nothing about the new leader. */
-  public synchronized void leaderIsReady() {
+  public synchronized void onLeaderReady() {
     leaderSinceMicros = facts.nowMicros();
     recent.clear();
   }
 
   /** Changes how each class of requests is handled. Requests that were already sent continue. */
-  public void decide(GatewayRules next) {
+  public void setRules(GatewayRules next) {
     rules = next;
     holding.release(next, this::serve);
   }
@@ -174,14 +174,14 @@ public final class Gateway {
    *
    * @param limits queue by priority, bulkhead and breaker
    */
-  public void arm(boolean limits, boolean retries) {
-    serving.limited.arm(limits, retries);
+  public void configureLimits(boolean limits, boolean retries) {
+    serving.limited.configure(limits, retries);
     limited = limits || retries;
     prioritizes = limits;
   }
 
   /** Whether requests wait here in the order of their priority. */
-  public boolean prioritizes() {
+  public boolean isPrioritizing() {
     return prioritizes;
   }
 
@@ -203,18 +203,18 @@ public final class Gateway {
   public CompletableFuture<OperationResult> submit(RequestClass request, Operation operation) {
     long startMicros = facts.nowMicros();
     GatewayRules now = rules;
-    Decision decision = now.atEntry(request);
+    Decision decision = now.admissionDecision(request);
     long servedTerm;
     synchronized (this) {
       servedTerm = acknowledgedTerm;
       OperationResult.Fail refusal = refusal(decision, operation);
       if (refusal != null) {
         refused++;
-        counts.ended(request, refusal, 0);
+        counts.recordResult(request, refusal, 0);
         return CompletableFuture.completedFuture(refusal);
       }
       if (now.table().treatment(request) == Treatment.QUEUED) {
-        counts.queued(request);
+        counts.recordQueued(request);
       }
       inFlight++;
       if (unservedSinceMicros < 0) {
@@ -229,7 +229,7 @@ public final class Gateway {
             ? holding.hold(request, operation)
             : serve(request, operation);
     return answer.whenComplete(
-        (result, error) -> ended(request, operation, startMicros, servedTerm, result));
+        (result, error) -> onCompleted(request, operation, startMicros, servedTerm, result));
   }
 
   private static OperationResult.@Nullable Fail refusal(Decision decision, Operation operation) {
@@ -243,27 +243,27 @@ public final class Gateway {
     };
   }
 
-  private boolean isStaleNow(RequestClass request) {
-    return rules.atEntry(request).treatment() == Treatment.STALE_READ;
+  private boolean shouldServeStale(RequestClass request) {
+    return rules.admissionDecision(request).treatment() == Treatment.STALE_READ;
   }
 
   /** Serves a request in full or by a replica. */
   private CompletableFuture<OperationResult> serve(RequestClass request, Operation operation) {
     GatewayRules now = rules;
     if (now.needsSpareCapacity(request)) {
-      return serveIfSpare(request, operation, now.table().decision(request));
+      return serveIfSpareCapacity(request, operation, now.table().decision(request));
     }
-    boolean stale = request.kind() == RequestKind.LOCAL_READ || isStaleNow(request);
+    boolean stale = request.kind() == RequestKind.LOCAL_READ || shouldServeStale(request);
     if (stale && !operation.isWrite()) {
       return serving.replicas.read(operation);
     }
     return limited
-        ? serving.limited.carry(request, operation)
+        ? serving.limited.submit(request, operation)
         : serving.direct.submit(operation, timeoutMs);
   }
 
   /** Serves a request in full if there is spare capacity, and otherwise as the policy decided. */
-  private CompletableFuture<OperationResult> serveIfSpare(
+  private CompletableFuture<OperationResult> serveIfSpareCapacity(
       RequestClass request, Operation operation, Decision decision) {
     if (request.kind() == RequestKind.LOCAL_READ) {
       return serving.limited.hasSpareCapacity()
@@ -272,7 +272,7 @@ public final class Gateway {
     }
     return serving
         .limited
-        .carryIfSpare(request, operation)
+        .submitIfSpareCapacity(request, operation)
         .thenCompose(
             result ->
                 result instanceof OperationResult.Fail fail && isRefusal(fail)
@@ -297,7 +297,7 @@ public final class Gateway {
     };
   }
 
-  private synchronized void ended(
+  private synchronized void onCompleted(
       RequestClass request,
       Operation operation,
       long startMicros,
@@ -305,10 +305,10 @@ public final class Gateway {
       OperationResult result) {
     inFlight--;
     long now = facts.nowMicros();
-    counts.ended(request, result, now - startMicros);
+    counts.recordResult(request, result, now - startMicros);
     switch (result) {
-      case OperationResult.Ok ok -> acknowledged(operation, startMicros, ok);
-      case OperationResult.Stale _ -> answered(startMicros);
+      case OperationResult.Ok ok -> onAcknowledged(operation, startMicros, ok);
+      case OperationResult.Stale _ -> recordResponse(startMicros);
       case OperationResult.Fail fail -> {
         if (isRefusal(fail)) {
           refused++;
@@ -318,18 +318,18 @@ public final class Gateway {
       }
       case OperationResult.NotKnown unknown -> {
         notKnown++;
-        unanswered.merge(servedTerm, new Unanswered(1, startMicros, startMicros), Unanswered::and);
+        unanswered.merge(servedTerm, new Unanswered(1, startMicros, startMicros), Unanswered::plus);
       }
     }
     boolean served =
         result instanceof OperationResult.Ok || result instanceof OperationResult.Stale;
     if (inFlight == 0 && !served) {
-      nobodyAsks();
+      onIdle();
     }
   }
 
   /** Stops counting unavailable time while there are no requests. */
-  private void nobodyAsks() {
+  private void onIdle() {
     if (unavailableSinceMicros >= 0) {
       askedInVainMicros += facts.nowMicros() - askingSinceMicros;
       askingSinceMicros = -1;
@@ -337,26 +337,26 @@ public final class Gateway {
     unservedSinceMicros = -1;
   }
 
-  private void acknowledged(Operation operation, long startMicros, OperationResult.Ok ok) {
+  private void onAcknowledged(Operation operation, long startMicros, OperationResult.Ok ok) {
     if (operation.isWrite()) {
       if (ok.term() > acknowledgedTerm) {
         acknowledgedTerm = ok.term();
-        tally();
+        reportTally();
         facts.offer(OBSERVER, new Fact.FirstWriteAcknowledged(ok.leader(), ok.term()));
       }
       acknowledgedWrites++;
-      answered(startMicros, facts.nowMicros());
+      recordResponse(startMicros, facts.nowMicros());
     } else {
-      answered(startMicros);
+      recordResponse(startMicros);
     }
   }
 
-  private void answered(long startMicros) {
+  private void recordResponse(long startMicros) {
     acknowledgedReads++;
-    answered(startMicros, facts.nowMicros());
+    recordResponse(startMicros, facts.nowMicros());
   }
 
-  private void answered(long startMicros, long now) {
+  private void recordResponse(long startMicros, long now) {
     latencies.recordValue(Math.clamp(now - startMicros, 1, HIGHEST_MICROS));
     if (unavailableSinceMicros >= 0) {
       long inVain = askedInVainMicros + (askingSinceMicros < 0 ? 0 : now - askingSinceMicros);
@@ -381,8 +381,8 @@ public final class Gateway {
   }
 
   /** The figures of each priority since the start. */
-  public synchronized List<PriorityFigures> priorities() {
-    return counts.soFar(this::waiting);
+  public synchronized List<PriorityFigures> priorityFigures() {
+    return counts.cumulativeFigures(this::waitingCount);
   }
 
   /**
@@ -392,24 +392,24 @@ public final class Gateway {
   public int queueDepth() {
     int depth = 0;
     for (RequestPriority priority : RequestPriority.values()) {
-      depth += serving.limited.waiting(priority);
+      depth += serving.limited.queueDepth(priority);
     }
     return depth;
   }
 
   /** How many admitted requests have no answer yet. */
-  int underWay() {
+  int inFlightCount() {
     return serving.limited.inFlight();
   }
 
-  private int waiting(RequestPriority priority) {
-    return holding.waiting(priority) + serving.limited.waiting(priority);
+  private int waitingCount(RequestPriority priority) {
+    return holding.queueDepth(priority) + serving.limited.queueDepth(priority);
   }
 
   /** How the cluster answered in the last seconds, under the current leader. */
-  public synchronized Recent recent() {
+  public synchronized RecentResults recentResults() {
     RecentRequests.Figures figures = recent.figures(facts.nowMicros());
-    return new Recent(figures.p99Millis(), figures.errorRate(), figures.samples());
+    return new RecentResults(figures.p99Millis(), figures.errorRate(), figures.samples());
   }
 
   /**
@@ -418,7 +418,7 @@ public final class Gateway {
    * @param p99Millis 99th percentile of the latencies; 0 without answers
    * @param errorRate share of requests that failed or got no answer, 0 to 1
    */
-  public record Recent(double p99Millis, double errorRate, long samples) {}
+  public record RecentResults(double p99Millis, double errorRate, long samples) {}
 
   /** Checks whether requests are still acknowledged. Call it every few tens of milliseconds. */
   public synchronized void checkAvailability() {
@@ -433,11 +433,11 @@ public final class Gateway {
   }
 
   /** Reports how all operations ended so far, for a count that starts or ends at this moment. */
-  public synchronized void tally() {
-    facts.offer(OBSERVER, soFar());
+  public synchronized void reportTally() {
+    facts.offer(OBSERVER, currentTally());
   }
 
-  private Fact.ClientTally soFar() {
+  private Fact.ClientTally currentTally() {
     return new Fact.ClientTally(
         earlierPeriods.acknowledged() + acknowledgedReads + acknowledgedWrites,
         earlierPeriods.refused() + refused,
@@ -475,7 +475,7 @@ public final class Gateway {
             interval.getTotalCount() == 0 ? 0 : interval.getValueAtPercentile(50),
             interval.getTotalCount() == 0 ? 0 : interval.getValueAtPercentile(99),
             interval.getTotalCount() == 0 ? 0 : interval.getMaxValue()));
-    earlierPeriods = soFar();
+    earlierPeriods = currentTally();
     facts.offer(OBSERVER, earlierPeriods);
     unanswered.values().forEach(group -> facts.offer(OBSERVER, group.asFact()));
     unanswered.clear();
@@ -489,14 +489,14 @@ public final class Gateway {
   /** The gateway's own figures, while limits are enabled. */
   private void reportLimits(long periodMs) {
     List<ClassFigures> classes = counts.drain();
-    List<PriorityFigures> priorities = counts.drainPriorities(this::waiting);
+    List<PriorityFigures> priorities = counts.drainPriorities(this::waitingCount);
     boolean quiet = classes.isEmpty() && quietReported;
     if (!limited || quiet) {
       return;
     }
     quietReported = classes.isEmpty();
     RetryBudget budget = serving.limited.budget();
-    long retried = budget.taken() - retriesTold;
+    long retried = budget.retryCount() - retriesTold;
     retriesTold += retried;
     facts.offer(
         OBSERVER,
@@ -506,14 +506,14 @@ public final class Gateway {
             priorities,
             breaker.view(),
             serving.limited.inFlight(),
-            Dispatch.IN_FLIGHT,
+            RequestDispatcher.IN_FLIGHT,
             retried,
-            budget.left()));
+            budget.remaining()));
   }
 
   /** Operations without an answer that started under one leader, or while there was none. */
   private record Unanswered(long count, long firstStartedMicros, long lastStartedMicros) {
-    Unanswered and(Unanswered other) {
+    Unanswered plus(Unanswered other) {
       return new Unanswered(
           count + other.count,
           Math.min(firstStartedMicros, other.firstStartedMicros),

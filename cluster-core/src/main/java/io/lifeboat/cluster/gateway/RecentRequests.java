@@ -34,7 +34,7 @@ final class RecentRequests {
    */
   record Figures(double p99Millis, double errorRate, long samples) {}
 
-  void ended(OperationResult result, long micros, long nowMicros) {
+  void recordResult(OperationResult result, long micros, long nowMicros) {
     Slice slice = slice(nowMicros);
     switch (result) {
       case OperationResult.Ok _, OperationResult.Stale _ ->
@@ -55,11 +55,11 @@ final class RecentRequests {
       last = new Slice(number);
       slices.addLast(last);
     }
-    forget(number);
+    dropOldSlices(number);
     return last;
   }
 
-  private void forget(long number) {
+  private void dropOldSlices(long number) {
     Slice first = slices.peekFirst();
     while (first != null && first.number <= number - SLICES) {
       slices.removeFirst();
@@ -68,7 +68,7 @@ final class RecentRequests {
   }
 
   Figures figures(long nowMicros) {
-    forget(nowMicros / SLICE_MICROS);
+    dropOldSlices(nowMicros / SLICE_MICROS);
     Histogram all = new Histogram(1, HIGHEST_MICROS, 2);
     long inVain = 0;
     for (Slice slice : slices) {

@@ -60,14 +60,14 @@ public final class RequestQueue<T> {
         return request;
       }
     }
-    of(priority).addLast(new Waiting<>(request, deadlineNanos));
+    queueFor(priority).addLast(new Waiting<>(request, deadlineNanos));
     size++;
     return without;
   }
 
   private @Nullable T evictFor(RequestPriority priority) {
     for (int i = BY_IMPORTANCE.length - 1; i > priority.ordinal(); i--) {
-      Waiting<T> newest = of(BY_IMPORTANCE[i]).pollLast();
+      Waiting<T> newest = queueFor(BY_IMPORTANCE[i]).pollLast();
       if (newest != null) {
         size--;
         return newest.request;
@@ -79,7 +79,7 @@ public final class RequestQueue<T> {
   /** Removes the next request, or returns null when the queue is empty. */
   public @Nullable T poll() {
     for (RequestPriority each : BY_IMPORTANCE) {
-      Waiting<T> next = of(each).pollFirst();
+      Waiting<T> next = queueFor(each).pollFirst();
       if (next != null) {
         size--;
         return next.request;
@@ -89,19 +89,19 @@ public final class RequestQueue<T> {
   }
 
   /** Removes all requests that reached their time limit, the most important first. */
-  public List<T> expired(long nowNanos) {
-    return takeOut(one -> one.deadlineNanos - nowNanos <= 0);
+  public List<T> removeExpired(long nowNanos) {
+    return removeMatchingEntries(one -> one.deadlineNanos - nowNanos <= 0);
   }
 
   /** Removes all requests that meet this condition, the most important first. */
-  public List<T> takeAll(Predicate<T> which) {
-    return takeOut(one -> which.test(one.request));
+  public List<T> removeMatching(Predicate<T> which) {
+    return removeMatchingEntries(one -> which.test(one.request));
   }
 
-  private List<T> takeOut(Predicate<Waiting<T>> which) {
+  private List<T> removeMatchingEntries(Predicate<Waiting<T>> which) {
     List<T> out = new ArrayList<>();
     for (RequestPriority each : BY_IMPORTANCE) {
-      of(each)
+      queueFor(each)
           .removeIf(
               one -> {
                 boolean is = which.test(one);
@@ -117,7 +117,7 @@ public final class RequestQueue<T> {
 
   /** The number of queued requests of this priority. */
   public int depth(RequestPriority priority) {
-    return of(priority).size();
+    return queueFor(priority).size();
   }
 
   /** The number of all queued requests. */
@@ -125,7 +125,7 @@ public final class RequestQueue<T> {
     return size;
   }
 
-  private Deque<Waiting<T>> of(RequestPriority priority) {
+  private Deque<Waiting<T>> queueFor(RequestPriority priority) {
     return Objects.requireNonNull(waiting.get(priority));
   }
 }

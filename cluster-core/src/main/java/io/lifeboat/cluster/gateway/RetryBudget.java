@@ -33,7 +33,7 @@ final class RetryBudget {
     this.filledNanos = nanos.getAsLong();
   }
 
-  private void fill() {
+  private void refill() {
     long earned = (nanos.getAsLong() - filledNanos) / NANOS_PER_TENTH;
     if (earned > 0) {
       filledNanos += earned * NANOS_PER_TENTH;
@@ -42,14 +42,14 @@ final class RetryBudget {
   }
 
   /** Credits the budget for a new request. */
-  synchronized void came() {
-    fill();
+  synchronized void onNewRequest() {
+    refill();
     tenths = Math.min(MOST, tenths + 1);
   }
 
   /** Takes one retry from the budget; false when none is left. */
-  synchronized boolean take() {
-    fill();
+  synchronized boolean tryAcquire() {
+    refill();
     if (tenths < TENTHS) {
       return false;
     }
@@ -59,13 +59,13 @@ final class RetryBudget {
   }
 
   /** How many retries are left. */
-  synchronized int left() {
-    fill();
+  synchronized int remaining() {
+    refill();
     return tenths / TENTHS;
   }
 
   /** How many retries were taken since the start. */
-  synchronized long taken() {
+  synchronized long retryCount() {
     return taken;
   }
 }

@@ -19,7 +19,8 @@ final class WaitingRequests {
   static final int CAPACITY = 256;
   static final long PATIENCE_MS = 3_000;
 
-  private final RequestQueue<Held> queue = new RequestQueue<>(CAPACITY, Gateway.CRITICAL_RESERVE);
+  private final RequestQueue<HeldRequest> queue =
+      new RequestQueue<>(CAPACITY, Gateway.CRITICAL_RESERVE);
   private final long patienceNanos;
   private final LongSupplier nanos;
   private volatile boolean closed;
@@ -33,7 +34,7 @@ final class WaitingRequests {
     this.nanos = nanos;
   }
 
-  private record Held(
+  private record HeldRequest(
       RequestClass request, Operation operation, CompletableFuture<OperationResult> result) {
     void fail(Reason reason, Decision decision) {
       result.complete(new OperationResult.Fail(reason, decision.cause()));
@@ -42,9 +43,9 @@ final class WaitingRequests {
 
   CompletableFuture<OperationResult> hold(RequestClass request, Operation operation) {
     CompletableFuture<OperationResult> result = new CompletableFuture<>();
-    Held held = new Held(request, operation, result);
+    HeldRequest held = new HeldRequest(request, operation, result);
     long deadline = nanos.getAsLong() + patienceNanos;
-    Held without;
+    HeldRequest without;
     synchronized (queue) {
       without = closed ? held : queue.offer(request.priority(), held, deadline);
     }
@@ -62,15 +63,17 @@ final class WaitingRequests {
   void release(
       GatewayRules rules,
       BiFunction<RequestClass, Operation, CompletableFuture<OperationResult>> serve) {
-    List<Held> over;
-    List<Held> next;
+    List<HeldRequest> over;
+    List<HeldRequest> next;
     synchronized (queue) {
-      over = queue.expired(nanos.getAsLong());
-      next = queue.takeAll(held -> rules.atEntry(held.request).treatment() != Treatment.QUEUED);
+      over = queue.removeExpired(nanos.getAsLong());
+      next =
+          queue.removeMatching(
+              held -> rules.admissionDecision(held.request).treatment() != Treatment.QUEUED);
     }
-    over.forEach(held -> held.fail(Reason.QUEUED_TOO_LONG, rules.atEntry(held.request)));
-    for (Held held : next) {
-      Decision decision = rules.atEntry(held.request);
+    over.forEach(held -> held.fail(Reason.QUEUED_TOO_LONG, rules.admissionDecision(held.request)));
+    for (HeldRequest held : next) {
+      Decision decision = rules.admissionDecision(held.request);
       switch (decision.treatment()) {
         case FULL, STALE_READ ->
             serve
@@ -85,14 +88,14 @@ final class WaitingRequests {
   /** Ends all waiting requests. */
   void close() {
     closed = true;
-    List<Held> left;
+    List<HeldRequest> left;
     synchronized (queue) {
-      left = queue.takeAll(held -> true);
+      left = queue.removeMatching(held -> true);
     }
     left.forEach(held -> held.result.complete(new OperationResult.Fail(Reason.CLOSED)));
   }
 
-  int waiting(RequestPriority priority) {
+  int queueDepth(RequestPriority priority) {
     synchronized (queue) {
       return queue.depth(priority);
     }

@@ -29,10 +29,10 @@ public final class FactJson {
   /** The longest line that can be a fact. */
   static final int MAX_LINE_CHARS = 4 * 1024 * 1024;
 
-  private static final JsonMapper MAPPER = build();
+  private static final JsonMapper MAPPER = createMapper();
 
   /** Made on first use: it examines every kind of fact, and most starts only write facts. */
-  private static final class Reading {
+  private static final class ReaderHolder {
     static final ObjectReader FACTS = MAPPER.readerFor(FactRecord.class);
   }
 
@@ -55,7 +55,7 @@ public final class FactJson {
   /** Reads one line of UTF-8 without decoding it to a string first. */
   static FactRecord fromBytes(byte[] bytes, int from, int length) {
     try {
-      FactRecord fact = Reading.FACTS.readValue(bytes, from, length);
+      FactRecord fact = ReaderHolder.FACTS.readValue(bytes, from, length);
       if (fact != null) {
         return fact;
       }
@@ -91,28 +91,28 @@ public final class FactJson {
   public static JsonMapper with(Class<?>... messages) {
     JsonMapper.Builder builder = MAPPER.rebuild();
     for (Class<?> type : messages) {
-      builder.registerSubtypes(kinds(type));
+      builder.registerSubtypes(recordTypes(type));
     }
     return builder.build();
   }
 
-  private static JsonMapper build() {
+  private static JsonMapper createMapper() {
     return JsonMappers.strict(MAX_LINE_CHARS)
         .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-        .addMixIn(NemesisCommand.PartitionNodes.class, PartitionInOrder.class)
+        .addMixIn(NemesisCommand.PartitionNodes.class, PartitionMixin.class)
         .addModule(PhraseJson.module())
-        .registerSubtypes(kinds(Fact.class))
-        .registerSubtypes(kinds(Command.class))
-        .registerSubtypes(kinds(Outcome.class))
+        .registerSubtypes(recordTypes(Fact.class))
+        .registerSubtypes(recordTypes(Command.class))
+        .registerSubtypes(recordTypes(Outcome.class))
         .build();
   }
 
   /** All records of a sealed interface, at any depth. */
-  static Collection<Class<?>> kinds(Class<?> sealed) {
+  static Collection<Class<?>> recordTypes(Class<?> sealed) {
     List<Class<?>> found = new ArrayList<>();
     for (Class<?> permitted : sealed.getPermittedSubclasses()) {
       if (permitted.isInterface()) {
-        found.addAll(kinds(permitted));
+        found.addAll(recordTypes(permitted));
       } else {
         found.add(permitted);
       }
@@ -121,15 +121,15 @@ public final class FactJson {
   }
 
   /** Serializes the groups of a partition in a fixed order, because sets have none. */
-  interface PartitionInOrder {
-    @JsonSerialize(converter = InOrder.class)
+  interface PartitionMixin {
+    @JsonSerialize(converter = SortingConverter.class)
     Set<NodeId> groupA();
 
-    @JsonSerialize(converter = InOrder.class)
+    @JsonSerialize(converter = SortingConverter.class)
     Set<NodeId> groupB();
   }
 
-  static final class InOrder extends StdConverter<Set<NodeId>, List<NodeId>> {
+  static final class SortingConverter extends StdConverter<Set<NodeId>, List<NodeId>> {
     @Override
     public List<NodeId> convert(Set<NodeId> nodes) {
       return nodes.stream().sorted().toList();

@@ -32,7 +32,7 @@ public final class HistoryTape implements Closeable {
     this.name = name;
     this.file = file;
     byte[] first = read(0, MAX_HEADER_BYTES);
-    int start = TextFile.markLength(first);
+    int start = TextFile.bomLength(first);
     int end = indexOfBreak(first, start);
     if (end >= 0 && !isUtf8(first, start, end)) {
       throw damaged(1, 1, FileError.LINE_NOT_UTF_8.of());
@@ -107,7 +107,7 @@ public final class HistoryTape implements Closeable {
     int wanted = most;
     while (true) {
       byte[] bytes = read(from, wanted);
-      int end = lastBreak(bytes);
+      int end = lastLineBreak(bytes);
       if (end >= 0) {
         return end + 1 == bytes.length ? bytes : Arrays.copyOf(bytes, end + 1);
       }
@@ -115,7 +115,7 @@ public final class HistoryTape implements Closeable {
         throw damaged(line, LONGEST_LINE, FileError.LINE_TOO_LONG.of());
       }
       if (bytes.length < wanted) {
-        return closing(bytes);
+        return terminateClosingLine(bytes);
       }
 
       wanted *= 2;
@@ -125,9 +125,9 @@ public final class HistoryTape implements Closeable {
   /**
    * Adds the missing line break to a closing line. Any other incomplete line may still be growing.
    */
-  private static byte[] closing(byte[] rest) {
+  private static byte[] terminateClosingLine(byte[] rest) {
     if (rest.length > MAX_HEADER_BYTES
-        || !HistoryText.isClosing(new String(rest, StandardCharsets.UTF_8))) {
+        || !HistoryText.isClosingLine(new String(rest, StandardCharsets.UTF_8))) {
       return new byte[0];
     }
     byte[] whole = Arrays.copyOf(rest, rest.length + 1);
@@ -246,7 +246,7 @@ public final class HistoryTape implements Closeable {
     return -1;
   }
 
-  private static int lastBreak(byte[] bytes) {
+  private static int lastLineBreak(byte[] bytes) {
     for (int i = bytes.length - 1; i >= 0; i--) {
       if (bytes[i] == '\n') {
         return i;

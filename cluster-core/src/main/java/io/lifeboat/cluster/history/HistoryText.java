@@ -42,14 +42,14 @@ final class HistoryText {
     try {
       ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
       int got = channel.read(head, 0);
-      Charset saved = got < 4 ? null : TextFile.utf16(head.array());
+      Charset saved = got < 4 ? null : TextFile.detectUtf16(head.array());
       String start = new String(head.array(), saved == null ? StandardCharsets.ISO_8859_1 : saved);
       boolean onlyReturns = ONLY_RETURNS.matcher(start).lookingAt();
       if (saved == null && !onlyReturns) {
         return channel;
       }
       try (channel) {
-        return copied(channel, saved, onlyReturns);
+        return copyAsUtf8(channel, saved, onlyReturns);
       }
     } catch (IOException e) {
       channel.close();
@@ -60,8 +60,8 @@ final class HistoryText {
   /**
    * @param utf16 the encoding, or null to copy the bytes
    */
-  private static FileChannel copied(FileChannel from, @Nullable Charset utf16, boolean onlyReturns)
-      throws IOException {
+  private static FileChannel copyAsUtf8(
+      FileChannel from, @Nullable Charset utf16, boolean onlyReturns) throws IOException {
     FileChannel copy =
         FileChannel.open(
             Files.createTempFile("lifeboat-converted-", ".jsonl"),
@@ -96,7 +96,7 @@ final class HistoryText {
   }
 
   /** Whether the rest of a file is its closing line without the line break. */
-  static boolean isClosing(String rest) {
+  static boolean isClosingLine(String rest) {
     return CLOSING.matcher(rest).matches();
   }
 }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Events are lost last. If the disk is too slow, levels and client operations are dropped from
  * the queue first, and the gap is noted in the file. If space is short, they are left out, see
- * {@link HistorySpace}. At {@code maxBytes}, writing stops, because a replay needs the oldest
+ * {@link HistorySpaceBudget}. At {@code maxBytes}, writing stops, because a replay needs the oldest
  * facts.
  */
 public final class HistoryWriter implements FactListener, AutoCloseable {
@@ -65,7 +65,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   private volatile Consumer<HistoryNote> shortageListener = note -> {};
 
   // Used only by the writer's thread after its start.
-  private final HistorySpace space;
+  private final HistorySpaceBudget space;
   private long bytes;
   private long written;
   private long lastSequence;
@@ -82,10 +82,10 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
     this.file = file;
     this.out = out;
     this.cleaned = cleaned;
-    this.space = new HistorySpace(maxBytes, this::freeBytes);
+    this.space = new HistorySpaceBudget(maxBytes, this::freeBytes);
     this.queueCapacity = queueCapacity;
     this.queue = new ArrayBlockingQueue<>(queueCapacity);
-    write(line(FactJson.write(new HistoryHeader(HistoryHeader.VERSION, clock.instant()))));
+    write(encodeLine(FactJson.write(new HistoryHeader(HistoryHeader.VERSION, clock.instant()))));
     this.thread = new Thread(this::run, "history-writer");
     this.thread.setDaemon(true);
   }
@@ -139,18 +139,18 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
       return;
     }
     lastOffered = record.sequence();
-    boolean isEvent = !HistorySpace.mayBeLeftOut(record.fact());
+    boolean isEvent = !HistorySpaceBudget.isOptional(record.fact());
     boolean hasRoom = isEvent || queue.size() < queueCapacity / 4 * 3;
     if (!hasRoom || !queue.offer(record)) {
       dropped.incrementAndGet();
     }
-    if (isFilling() || (!urgent && isEvent)) {
+    if (isBatchReady() || (!urgent && isEvent)) {
       urgent = true;
       LockSupport.unpark(thread);
     }
   }
 
-  private boolean isFilling() {
+  private boolean isBatchReady() {
     return queue.size() >= Math.min(BATCH, queueCapacity / 2);
   }
 
@@ -200,7 +200,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
       List<FactRecord> batch = new ArrayList<>(BATCH);
       while (true) {
         boolean last = closing;
-        take(batch);
+        takeBatch(batch);
         if (batch.isEmpty() && last) {
           break;
         }
@@ -219,11 +219,11 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
     }
   }
 
-  private void take(List<FactRecord> batch) throws InterruptedException {
+  private void takeBatch(List<FactRecord> batch) throws InterruptedException {
     if (!closing && !urgent) {
       LockSupport.parkNanos(LEVELS_NANOS);
     }
-    if (!closing && !isFilling()) {
+    if (!closing && !isBatchReady()) {
       LockSupport.parkNanos(GATHERING_NANOS);
     }
     if (Thread.interrupted()) {
@@ -252,26 +252,26 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   }
 
   private void append(ByteArrayOutputStream text, FactRecord record, long missing) {
-    boolean leftOut = space.leavesOut(record.fact());
-    byte[] note = missing > 0 ? note(HistoryNote.Kind.FACTS_MISSING, missing) : NOTHING;
-    byte[] line = leftOut ? NOTHING : line(cleaned.apply(FactJson.toLine(record)));
-    if (!space.allows(bytes + note.length + line.length)) {
+    boolean leftOut = space.shouldOmit(record.fact());
+    byte[] note = missing > 0 ? encodeNote(HistoryNote.Kind.FACTS_MISSING, missing) : NOTHING;
+    byte[] line = leftOut ? NOTHING : encodeLine(cleaned.apply(FactJson.toLine(record)));
+    if (!space.canGrowTo(bytes + note.length + line.length)) {
       full = true;
-      announce(text, HistoryNote.Kind.FULL);
+      reportShortage(text, HistoryNote.Kind.FULL);
       return;
     }
     append(text, note);
     append(text, line);
     written += leftOut ? 0 : 1;
-    HistoryNote.Kind shortage = space.grewTo(bytes);
+    HistoryNote.Kind shortage = space.updateSize(bytes);
     if (shortage != null) {
-      announce(text, shortage);
+      reportShortage(text, shortage);
     }
   }
 
-  private void announce(ByteArrayOutputStream text, HistoryNote.Kind shortage) {
+  private void reportShortage(ByteArrayOutputStream text, HistoryNote.Kind shortage) {
     HistoryNote note = new HistoryNote(shortage, bytes);
-    append(text, line(FactJson.write(note)));
+    append(text, encodeLine(FactJson.write(note)));
     LOG.warn("history {} is short of space: {}", file.getFileName(), note);
     shortageListener.accept(note);
   }
@@ -299,9 +299,9 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   private void writeEnd() throws IOException {
     long missing = missingBefore(lastOffered + 1);
     if (missing > 0 && !full) {
-      write(note(HistoryNote.Kind.FACTS_MISSING, missing));
+      write(encodeNote(HistoryNote.Kind.FACTS_MISSING, missing));
     }
-    write(note(HistoryNote.Kind.CLOSED, written));
+    write(encodeNote(HistoryNote.Kind.CLOSED, written));
   }
 
   private void write(byte[] line) throws IOException {
@@ -309,11 +309,11 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
     bytes += line.length;
   }
 
-  private static byte[] note(HistoryNote.Kind kind, long count) {
-    return line(FactJson.write(new HistoryNote(kind, count)));
+  private static byte[] encodeNote(HistoryNote.Kind kind, long count) {
+    return encodeLine(FactJson.write(new HistoryNote(kind, count)));
   }
 
-  private static byte[] line(String text) {
+  private static byte[] encodeLine(String text) {
     return (text + "\n").getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -98,16 +98,16 @@ public final class ParsedAhead {
               (bytes, from, to, number) -> {
                 lines.add(new Line(tape.parse(bytes, from, to, number), number));
                 if (lines.size() == BATCH) {
-                  give(null, null);
+                  publishBatch(null, null);
                 }
               });
-      give(torn, null);
+      publishBatch(torn, null);
     } catch (IOException | RuntimeException e) {
-      give(null, e);
+      publishBatch(null, e);
     }
   }
 
-  private void give(@Nullable Boolean torn, @Nullable Exception failure) {
+  private void publishBatch(@Nullable Boolean torn, @Nullable Exception failure) {
     Batch batch = new Batch(lines, torn, failure);
     lines = new ArrayList<>(BATCH);
     try {

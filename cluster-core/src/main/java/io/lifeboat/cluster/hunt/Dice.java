@@ -26,7 +26,7 @@ final class Dice {
     return items.get(random.nextInt(items.size()));
   }
 
-  <T> T weighted(List<T> items, ToIntFunction<T> weight) {
+  <T> T pickWeighted(List<T> items, ToIntFunction<T> weight) {
     int left = random.nextInt(items.stream().mapToInt(weight).sum());
     for (T item : items) {
       left -= weight.applyAsInt(item);
@@ -38,11 +38,11 @@ final class Dice {
   }
 
   /** This many different items, or all if there are fewer. */
-  <T> List<T> several(List<T> items, int count, ToIntFunction<T> weight) {
+  <T> List<T> pickDistinct(List<T> items, int count, ToIntFunction<T> weight) {
     List<T> left = new ArrayList<>(items);
     List<T> chosen = new ArrayList<>();
     while (chosen.size() < count && !left.isEmpty()) {
-      chosen.add(weighted(left, weight));
+      chosen.add(pickWeighted(left, weight));
       left.remove(chosen.getLast());
     }
     return chosen;

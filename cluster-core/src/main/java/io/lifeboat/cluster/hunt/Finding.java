@@ -28,18 +28,18 @@ public record Finding(
   }
 
   /** Returns a copy with the plan and the recording of a run that reproduced it. */
-  Finding shownBy(Trial trial) {
+  Finding withTrial(Trial trial) {
     return new Finding(
         trial.plan(),
         first,
-        trial.like(first).orElse(symptom),
+        trial.findMatchingSymptom(first).orElse(symptom),
         drawnSteps,
         trial.recording(),
         0,
         0);
   }
 
-  Finding counted(int times, int of) {
+  Finding withReproductionCount(int times, int of) {
     return new Finding(plan, first, symptom, drawnSteps, recording, times, of);
   }
 }

@@ -20,7 +20,7 @@ public final class Guards {
   }
 
   /** The name in files and on the command line. */
-  public static String word(SwitchName guard) {
-    return Json.word(guard);
+  public static String externalName(SwitchName guard) {
+    return Json.externalName(guard);
   }
 }

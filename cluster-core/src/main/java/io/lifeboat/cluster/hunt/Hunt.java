@@ -103,7 +103,7 @@ public final class Hunt {
       HuntSettings settings,
       Function<ClusterConfig, ? extends AuditedCluster> clusters,
       RunLimits limits,
-      StackTraces traces,
+      StackTraceCollector traces,
       Path folder,
       HuntListener listener) {
     ScenarioRunner runner =
@@ -116,7 +116,7 @@ public final class Hunt {
         listener,
         new TrialRunner(runner, traces, folder),
         most,
-        Headroom.ofThisMachine(),
+        CpuHeadroom.ofThisMachine(),
         System::nanoTime);
   }
 
@@ -135,7 +135,7 @@ public final class Hunt {
    */
   public void run() throws IOException, InterruptedException {
     try (TrialPool pool = new TrialPool(runner, mostAtOnce, headroom)) {
-      while (mayDraw() || !pool.isEmpty() || !failed.isEmpty()) {
+      while (canGeneratePlan() || !pool.isEmpty() || !failed.isEmpty()) {
         Trial urgent = failed.stream().min(Comparator.comparingInt(Hunt::rank)).orElse(null);
         // A suspicion waits for the other runs that may have caused it.
         if (urgent != null && (pool.isEmpty() || !urgent.symptoms().isEmpty())) {
@@ -143,12 +143,12 @@ public final class Hunt {
           examine(pool, urgent);
           continue;
         }
-        if (urgent == null && mayDraw() && pool.hasRoom()) {
-          Plan plan = generator.draw(settings.seed() + drawn++).without(settings.off());
+        if (urgent == null && canGeneratePlan() && pool.hasCapacity()) {
+          Plan plan = generator.generate(settings.seed() + drawn++).without(settings.off());
           drawing.add(plan);
           pool.start(plan, false, UNLIMITED_MS);
         }
-        next(pool);
+        awaitNextTrial(pool);
       }
     }
   }
@@ -160,7 +160,7 @@ public final class Hunt {
         : trial.symptoms().getFirst().kind().ordinal();
   }
 
-  private boolean mayDraw() {
+  private boolean canGeneratePlan() {
     Integer most = settings.runs();
     return hasTime() && (most == null || drawn < most);
   }
@@ -171,41 +171,41 @@ public final class Hunt {
   }
 
   /** Waits a moment for a run to end. A drawn one is counted, and any other is returned. */
-  private @Nullable Trial next(TrialPool pool) throws IOException, InterruptedException {
+  private @Nullable Trial awaitNextTrial(TrialPool pool) throws IOException, InterruptedException {
     Trial trial = pool.next(TICK_MS);
-    atOnce = pool.running();
+    atOnce = pool.runningCount();
     if (trial != null && drawing.remove(trial.plan())) {
-      count(trial);
+      recordTrial(trial);
       trial = null;
     }
-    listener.progressed(progress());
+    listener.onProgress(progress());
     return trial;
   }
 
-  private void count(Trial trial) throws IOException {
+  private void recordTrial(Trial trial) throws IOException {
     runs++;
     String doubt = trial.doubt();
     if (doubt != null) {
       undecided++;
-      listener.undecided(trial.plan().seed(), doubt);
+      listener.onUndecided(trial.plan().seed(), doubt);
     }
-    Symptom fresh = fresh(trial.symptoms());
+    Symptom fresh = firstNewSymptom(trial.symptoms());
     if (fresh != null) {
       // It is written at once, so that an interruption does not lose it.
       announce(Finding.of(trial, fresh));
       failed.add(trial.with(fresh));
     } else if (!trial.symptoms().isEmpty()) {
       repeats++;
-      listener.foundAgain(Finding.of(trial, trial.symptoms().getFirst()));
+      listener.onFoundAgain(Finding.of(trial, trial.symptoms().getFirst()));
       discard(trial);
-    } else if (fresh(trial.suspicions()) != null) {
+    } else if (firstNewSymptom(trial.suspicions()) != null) {
       failed.add(trial);
     } else {
       discard(trial);
     }
   }
 
-  private @Nullable Symptom fresh(List<Symptom> symptoms) {
+  private @Nullable Symptom firstNewSymptom(List<Symptom> symptoms) {
     return symptoms.stream()
         .filter(each -> !settled.contains(each.signature()))
         .findFirst()
@@ -215,15 +215,15 @@ public final class Hunt {
   private void announce(Finding finding) throws IOException {
     settled.add(finding.first().signature());
     findings++;
-    listener.found(finding);
+    listener.onFound(finding);
   }
 
   private void examine(TrialPool pool, Trial trial) throws IOException, InterruptedException {
     if (!trial.symptoms().isEmpty()) {
-      new Case(pool, trial, trial.symptoms().getFirst(), false).solve();
+      new Investigation(pool, trial, trial.symptoms().getFirst(), false).investigate();
       return;
     }
-    Symptom suspicion = fresh(trial.suspicions());
+    Symptom suspicion = firstNewSymptom(trial.suspicions());
     if (suspicion == null) {
       discard(trial);
       return;
@@ -234,27 +234,27 @@ public final class Hunt {
         failed.stream()
             .flatMap(other -> other.suspicions().stream())
             .noneMatch(suspicion::reproduces);
-    Trial alone = batch(pool, List.of(trial.plan()), false, true, UNLIMITED_MS).getFirst();
-    if (alone.like(suspicion).isPresent() || last) {
-      Trial culprit = alone.like(suspicion).isPresent() ? alone : trial;
+    Trial alone = runBatch(pool, List.of(trial.plan()), false, true, UNLIMITED_MS).getFirst();
+    if (alone.findMatchingSymptom(suspicion).isPresent() || last) {
+      Trial culprit = alone.findMatchingSymptom(suspicion).isPresent() ? alone : trial;
       announce(Finding.of(culprit, suspicion));
-      new Case(pool, culprit, suspicion, true).solve();
+      new Investigation(pool, culprit, suspicion, true).investigate();
     }
     discard(alone);
     discard(trial);
   }
 
   /** Runs the plans, and returns their trials in the order in which they ended. */
-  private List<Trial> batch(
+  private List<Trial> runBatch(
       TrialPool pool, List<Plan> plans, boolean whole, boolean alone, long limitMs)
       throws IOException, InterruptedException {
     Deque<Plan> waiting = new ArrayDeque<>(plans);
     List<Trial> trials = new ArrayList<>();
     while (trials.size() < plans.size()) {
-      if (!waiting.isEmpty() && (alone ? pool.isEmpty() : pool.hasRoom())) {
+      if (!waiting.isEmpty() && (alone ? pool.isEmpty() : pool.hasCapacity())) {
         pool.start(waiting.removeFirst(), whole, limitMs);
       }
-      Trial trial = next(pool);
+      Trial trial = awaitNextTrial(pool);
       if (trial != null) {
         extraRuns++;
         trials.add(trial);
@@ -271,7 +271,7 @@ public final class Hunt {
   }
 
   /** The work on one finding. */
-  private final class Case implements Shrinker.Oracle {
+  private final class Investigation implements Shrinker.Oracle {
     private final TrialPool pool;
     private final Trial first;
     private final Symptom sought;
@@ -286,7 +286,7 @@ public final class Hunt {
     /**
      * @param alone whether the symptom can only be attributed while no other cluster runs
      */
-    Case(TrialPool pool, Trial first, Symptom sought, boolean alone) {
+    Investigation(TrialPool pool, Trial first, Symptom sought, boolean alone) {
       this.pool = pool;
       this.first = first;
       this.sought = sought;
@@ -296,7 +296,7 @@ public final class Hunt {
       trials.add(first);
     }
 
-    void solve() throws IOException, InterruptedException {
+    void investigate() throws IOException, InterruptedException {
       Plan smallest = Shrinker.shrink(first.plan(), first.idleSteps(), this);
       int reproduced = reproduce(smallest);
       // A fault that depends on timing survives many a candidate that would have shown it.
@@ -305,7 +305,7 @@ public final class Hunt {
         Plan smaller = Shrinker.shrink(smallest, Set.of(), this);
         reproduced = smaller.equals(smallest) ? reproduced : reproduce(smaller);
       }
-      listener.finished(finding.counted(reproduced, REPRODUCTIONS));
+      listener.onFinished(finding.withReproductionCount(reproduced, REPRODUCTIONS));
       // A finding that hardly reproduces gets one more chance with the next run that shows it.
       if (reproduced * 2 < REPRODUCTIONS && retried.add(sought.signature())) {
         settled.remove(sought.signature());
@@ -318,23 +318,23 @@ public final class Hunt {
     }
 
     private int reproduce(Plan plan) throws IOException, InterruptedException {
-      List<Trial> shown = showing(Collections.nCopies(REPRODUCTIONS, plan), true);
+      List<Trial> shown = findReproducingTrials(Collections.nCopies(REPRODUCTIONS, plan), true);
       if (!shown.isEmpty()) {
-        finding = finding.shownBy(shown.getFirst());
+        finding = finding.withTrial(shown.getFirst());
       }
       return shown.size();
     }
 
-    private List<Trial> showing(List<Plan> plans, boolean whole)
+    private List<Trial> findReproducingTrials(List<Plan> plans, boolean whole)
         throws IOException, InterruptedException {
       List<Trial> ended =
-          batch(pool, plans, whole, alone, whole ? UNLIMITED_MS : provenInMs + GRACE_MS);
+          runBatch(pool, plans, whole, alone, whole ? UNLIMITED_MS : provenInMs + GRACE_MS);
       trials.addAll(ended);
-      return ended.stream().filter(trial -> trial.like(sought).isPresent()).toList();
+      return ended.stream().filter(trial -> trial.findMatchingSymptom(sought).isPresent()).toList();
     }
 
     @Override
-    public List<Plan> failing(List<Plan> candidates) throws IOException, InterruptedException {
+    public List<Plan> findFailing(List<Plan> candidates) throws IOException, InterruptedException {
       if (!hasTime() || extraRuns - extraRunsBefore >= MOST_SHRINKING_RUNS) {
         return List.of();
       }
@@ -344,7 +344,7 @@ public final class Hunt {
       List<Plan> plans = new ArrayList<>();
       Collections.nCopies(Math.max(tries, spare), candidates).forEach(plans::addAll);
       Set<Plan> failing = new HashSet<>();
-      for (Trial trial : showing(plans, false)) {
+      for (Trial trial : findReproducingTrials(plans, false)) {
         proofs.put(trial.plan(), trial);
         failing.add(trial.plan());
       }
@@ -352,11 +352,11 @@ public final class Hunt {
     }
 
     @Override
-    public void improved(Plan plan) throws IOException {
+    public void onImproved(Plan plan) throws IOException {
       Trial proof = Objects.requireNonNull(proofs.get(plan));
       provenInMs = proof.elapsedMs();
-      finding = finding.shownBy(proof);
-      listener.shrank(finding);
+      finding = finding.withTrial(proof);
+      listener.onShrunk(finding);
     }
   }
 }

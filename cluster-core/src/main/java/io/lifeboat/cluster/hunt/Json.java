@@ -20,7 +20,7 @@ final class Json {
     return fields;
   }
 
-  static String word(Enum<?> constant) {
+  static String externalName(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
@@ -32,7 +32,7 @@ final class Json {
               .collect(Collectors.joining(", ", "{", "}"));
       case List<?> items ->
           items.stream().map(Json::of).collect(Collectors.joining(", ", "[", "]"));
-      case Enum<?> constant -> of(word(constant));
+      case Enum<?> constant -> of(externalName(constant));
       case String text -> JsonMappers.ONE_LINE.writeValueAsString(text);
       default -> value.toString();
     };

@@ -11,7 +11,8 @@ import java.util.function.Consumer;
  * @param weight how often it is drawn, relative to the other moves of its family
  * @param causes the events that tend to follow, at which a later fault can aim
  */
-record Move(String word, Family family, int weight, List<EventKind> causes, Consumer<Draft> draw) {
+record Move(
+    String word, Family family, int weight, List<EventKind> causes, Consumer<PlanDraft> draw) {
   /** A run uses the moves of a few families only. */
   enum Family {
     MEMBERS(22),

@@ -63,51 +63,60 @@ final class Moves {
 
   private static List<Move> all() {
     List<Move> moves = new ArrayList<>();
-    nodes(moves);
-    links(moves);
-    data(moves);
-    service(moves);
+    addNodeMoves(moves);
+    addLinkMoves(moves);
+    addDataMoves(moves);
+    addServiceMoves(moves);
     return List.copyOf(moves);
   }
 
-  private static void nodes(List<Move> moves) {
+  private static void addNodeMoves(List<Move> moves) {
     moves.add(new Move("add-node", MEMBERS, 1, JOIN, Moves::add));
     moves.add(new Move("remove-node", MEMBERS, 5, CHANGE, Moves::remove));
     moves.add(new Move("replace-node", MEMBERS, 5, JOIN, Moves::replace));
-    moves.add(lasting("kill", CRASHES, 4, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)));
-    moves.add(lasting("freeze", CRASHES, 2, ELECTION));
+    moves.add(
+        timedTargetedMove(
+            "kill", CRASHES, 4, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)));
+    moves.add(timedTargetedMove("freeze", CRASHES, 2, ELECTION));
     moves.add(
         new Move(
             "restart",
             CRASHES,
             2,
             List.of(EventKind.NODE_STARTED),
-            d -> d.step("restart", TARGET, d.target(), "pauseMs", d.ms(0, 200))));
-    moves.add(bare("rolling-restart", CRASHES, 1, ELECTION));
+            d -> d.addStep("restart", TARGET, d.pickTarget(), "pauseMs", d.randomMs(0, 200))));
+    moves.add(simpleMove("rolling-restart", CRASHES, 1, ELECTION));
     moves.add(
         new Move(
-            "step-down", ELECTIONS, 2, ELECTION, d -> d.step("step-down", TARGET, d.leader())));
+            "step-down", ELECTIONS, 2, ELECTION, d -> d.addStep("step-down", TARGET, d.leader())));
     for (String word : List.of("force-election", "transfer-leadership")) {
-      moves.add(new Move(word, ELECTIONS, 3, ELECTION, d -> d.step(word, TARGET, d.follower())));
+      moves.add(
+          new Move(word, ELECTIONS, 3, ELECTION, d -> d.addStep(word, TARGET, d.pickFollower())));
     }
-    moves.add(timed("split-vote", ELECTIONS, ELECTION));
+    moves.add(timedMove("split-vote", ELECTIONS, ELECTION));
     moves.add(
         new Move(
             "flap-leader",
             ELECTIONS,
             1,
             ELECTION,
-            d -> d.step("flap-leader", "periodMs", 200 + d.ms(0, 200), DURATION, d.duration())));
+            d ->
+                d.addStep(
+                    "flap-leader",
+                    "periodMs",
+                    200 + d.randomMs(0, 200),
+                    DURATION,
+                    d.randomDuration())));
     for (Hazard hazard : Hazard.values()) {
-      moves.add(hazard(hazard));
+      moves.add(hazardMove(hazard));
     }
-    moves.add(bare("renew-certificates", SURROUNDINGS, 1, NOTHING));
+    moves.add(simpleMove("renew-certificates", SURROUNDINGS, 1, NOTHING));
   }
 
-  private static void links(List<Move> moves) {
-    moves.add(lasting("isolate", PARTITIONS, 2, ELECTION));
-    moves.add(lasting("bridge", PARTITIONS, 1, ELECTION));
-    moves.add(timed("majorities-ring", PARTITIONS, ELECTION));
+  private static void addLinkMoves(List<Move> moves) {
+    moves.add(timedTargetedMove("isolate", PARTITIONS, 2, ELECTION));
+    moves.add(timedTargetedMove("bridge", PARTITIONS, 1, ELECTION));
+    moves.add(timedMove("majorities-ring", PARTITIONS, ELECTION));
     moves.add(new Move("partition", PARTITIONS, 3, ELECTION, Moves::partition));
     moves.add(
         new Move(
@@ -116,16 +125,19 @@ final class Moves {
             1,
             NOTHING,
             d -> {
-              d.step("heal-all");
-              d.step("rearm");
+              d.addStep("heal-all");
+              d.addStep("rearm");
             }));
-    moves.add(new Move("cut-links", MESSAGES, 8, ELECTION, d -> byKind(d, "cut-links")));
-    moves.add(new Move("hold-messages", MESSAGES, 3, ELECTION, d -> byKind(d, "hold-messages")));
+    moves.add(
+        new Move("cut-links", MESSAGES, 8, ELECTION, d -> addMessageKindFault(d, "cut-links")));
+    moves.add(
+        new Move(
+            "hold-messages", MESSAGES, 3, ELECTION, d -> addMessageKindFault(d, "hold-messages")));
     moves.add(new Move("disturb-links", MESSAGES, 2, NOTHING, Moves::disturb));
     moves.add(new Move("catch-message", MESSAGES, 1, NOTHING, Moves::catchMessage));
   }
 
-  private static void data(List<Move> moves) {
+  private static void addDataMoves(List<Move> moves) {
     moves.add(
         new Move(
             "damage-files",
@@ -139,218 +151,240 @@ final class Moves {
             COMPACTION,
             1,
             List.of(EventKind.LOG_COMPACTED, EventKind.SNAPSHOT_SENT),
-            d -> d.step("compact", TARGET, d.dice.chance(50) ? "all" : d.target())));
+            d -> d.addStep("compact", TARGET, d.dice.chance(50) ? "all" : d.pickTarget())));
     moves.add(
         new Move(
             "rebuild",
             REPAIRS,
             4,
             REPAIR,
-            d -> d.step("rebuild", TARGET, d.dice.chance(60) ? d.follower() : d.target())));
-    moves.add(aimed("scrub", REPAIRS, 1, NOTHING));
-    moves.add(bare("compare", REPAIRS, 1, NOTHING));
+            d ->
+                d.addStep(
+                    "rebuild", TARGET, d.dice.chance(60) ? d.pickFollower() : d.pickTarget())));
+    moves.add(targetedMove("scrub", REPAIRS, 1, NOTHING));
+    moves.add(simpleMove("compare", REPAIRS, 1, NOTHING));
     moves.add(new Move("repair-records", REPAIRS, 1, NOTHING, Moves::repairRecords));
-    moves.add(aimed("change-state", MEMORY, 2, REPAIR));
-    moves.add(aimed("apply-wrongly", MEMORY, 1, REPAIR));
-    moves.add(bare("back-up", BACKUPS, 1, NOTHING));
-    moves.add(onBackup("verify-backup", 1, NOTHING));
-    moves.add(onBackup("restore", 6, List.of(EventKind.RESTORE_STARTED)));
+    moves.add(targetedMove("change-state", MEMORY, 2, REPAIR));
+    moves.add(targetedMove("apply-wrongly", MEMORY, 1, REPAIR));
+    moves.add(simpleMove("back-up", BACKUPS, 1, NOTHING));
+    moves.add(backupMove("verify-backup", 1, NOTHING));
+    moves.add(backupMove("restore", 6, List.of(EventKind.RESTORE_STARTED)));
   }
 
-  private static void service(List<Move> moves) {
+  private static void addServiceMoves(List<Move> moves) {
     moves.add(
-        load(
+        loadMove(
             "load-burst",
             d ->
-                d.step(
+                d.addStep(
                     "load-burst",
                     "operationsPerSecond",
                     d.dice.between(100, 400),
                     DURATION,
-                    d.ms(50, 200))));
+                    d.randomMs(50, 200))));
     moves.add(
-        load(
+        loadMove(
             "hot-key",
-            d -> d.step("hot-key", "percent", d.dice.between(50, 100), DURATION, d.duration())));
+            d ->
+                d.addStep(
+                    "hot-key", "percent", d.dice.between(50, 100), DURATION, d.randomDuration())));
     moves.add(
-        load(
+        loadMove(
             "slow-client",
-            d -> d.step("slow-client", "delayMs", d.ms(10, 100), DURATION, d.duration())));
+            d ->
+                d.addStep(
+                    "slow-client", "delayMs", d.randomMs(10, 100), DURATION, d.randomDuration())));
     moves.add(
-        load(
+        loadMove(
             "workload",
             d ->
-                d.step(
+                d.addStep(
                     "workload",
                     "enabled",
                     d.dice.chance(60),
                     "writePercent",
                     d.dice.between(10, 100))));
-    moves.add(load("client-write", Moves::write));
-    moves.add(load("client-read", d -> d.step("client-read", "key", key(d))));
-    moves.add(load("local-read", d -> d.step("local-read", "node", d.follower(), "key", key(d))));
+    moves.add(loadMove("client-write", Moves::write));
+    moves.add(loadMove("client-read", d -> d.addStep("client-read", "key", key(d))));
+    moves.add(
+        loadMove(
+            "local-read", d -> d.addStep("local-read", "node", d.pickFollower(), "key", key(d))));
     List<SwitchName> free =
         Stream.of(SwitchName.values()).filter(name -> !Guards.includes(name)).toList();
     moves.add(
-        setting(
-            "switch", d -> d.step("switch", "name", d.dice.oneOf(free), "on", d.dice.chance(70))));
+        settingMove(
+            "switch",
+            d -> d.addStep("switch", "name", d.dice.oneOf(free), "on", d.dice.chance(70))));
     moves.add(
-        setting(
+        settingMove(
             "set-tolerance",
-            d -> d.step("set-tolerance", "level", d.dice.oneOf(List.of("low", "medium", "high")))));
+            d ->
+                d.addStep(
+                    "set-tolerance", "level", d.dice.oneOf(List.of("low", "medium", "high")))));
     moves.add(
-        setting(
+        settingMove(
             "force-switch",
             d ->
-                d.step(
+                d.addStep(
                     "force-switch",
                     "name",
                     d.dice.oneOf(List.of(DegradeSwitch.values())),
                     "position",
                     d.dice.chance(75) ? "forced-on" : "forced-off",
                     DURATION,
-                    d.duration())));
+                    d.randomDuration())));
     moves.add(
-        setting(
+        settingMove(
             "choose-level",
             d ->
-                d.step(
+                d.addStep(
                     "choose-level",
                     "level",
                     d.dice.oneOf(List.of(ServiceLevel.values())),
                     DURATION,
-                    d.duration())));
+                    d.randomDuration())));
   }
 
   // Shapes that several moves share
 
-  private static Move bare(String word, Move.Family family, int weight, List<EventKind> causes) {
-    return new Move(word, family, weight, causes, d -> d.step(word));
+  private static Move simpleMove(
+      String word, Move.Family family, int weight, List<EventKind> causes) {
+    return new Move(word, family, weight, causes, d -> d.addStep(word));
   }
 
-  private static Move aimed(String word, Move.Family family, int weight, List<EventKind> causes) {
-    return new Move(word, family, weight, causes, d -> d.step(word, TARGET, d.target()));
+  private static Move targetedMove(
+      String word, Move.Family family, int weight, List<EventKind> causes) {
+    return new Move(word, family, weight, causes, d -> d.addStep(word, TARGET, d.pickTarget()));
   }
 
-  private static Move timed(String word, Move.Family family, List<EventKind> causes) {
-    return new Move(word, family, 1, causes, d -> d.step(word, DURATION, d.duration()));
+  private static Move timedMove(String word, Move.Family family, List<EventKind> causes) {
+    return new Move(word, family, 1, causes, d -> d.addStep(word, DURATION, d.randomDuration()));
   }
 
-  private static Move lasting(String word, Move.Family family, int weight, List<EventKind> causes) {
+  private static Move timedTargetedMove(
+      String word, Move.Family family, int weight, List<EventKind> causes) {
     return new Move(
         word,
         family,
         weight,
         causes,
-        d -> d.step(word, TARGET, d.target(), DURATION, d.duration()));
+        d -> d.addStep(word, TARGET, d.pickTarget(), DURATION, d.randomDuration()));
   }
 
-  private static Move load(String word, Consumer<Draft> draw) {
+  private static Move loadMove(String word, Consumer<PlanDraft> draw) {
     return new Move(word, LOAD, 1, NOTHING, draw);
   }
 
-  private static Move setting(String word, Consumer<Draft> draw) {
+  private static Move settingMove(String word, Consumer<PlanDraft> draw) {
     return new Move(word, SWITCHES, 1, NOTHING, draw);
   }
 
-  private static Move hazard(Hazard hazard) {
+  private static Move hazardMove(Hazard hazard) {
     return hazard == Hazard.EXPIRE_CERTIFICATE
         ? new Move(
             hazard.word(),
             SURROUNDINGS,
             1,
             ELECTION,
-            d -> d.step(hazard.word(), TARGET, d.target(), "seconds", 0, DURATION, d.duration()))
-        : lasting(hazard.word(), SURROUNDINGS, 1, ELECTION);
+            d ->
+                d.addStep(
+                    hazard.word(),
+                    TARGET,
+                    d.pickTarget(),
+                    "seconds",
+                    0,
+                    DURATION,
+                    d.randomDuration()))
+        : timedTargetedMove(hazard.word(), SURROUNDINGS, 1, ELECTION);
   }
 
-  private static Move onBackup(String word, int weight, List<EventKind> causes) {
+  private static Move backupMove(String word, int weight, List<EventKind> causes) {
     return new Move(
         word,
         BACKUPS,
         weight,
         causes,
         d -> {
-          d.step("back-up");
-          d.pass(100, 300);
+          d.addStep("back-up");
+          d.advanceTime(100, 300);
           d.await(EventKind.STEPS_ENDED);
-          d.step(word, "backup", "latest");
+          d.addStep(word, "backup", "latest");
         });
   }
 
   // Members
 
-  static void add(Draft d) {
+  static void add(PlanDraft d) {
     if (d.canAdd()) {
-      d.finishCommands();
-      d.step("add-node", "node", d.added());
+      d.awaitCommands();
+      d.addStep("add-node", "node", d.addMember());
     }
   }
 
-  private static void remove(Draft d) {
+  private static void remove(PlanDraft d) {
     if (d.canRemove()) {
-      d.finishCommands();
-      d.step("remove-node", TARGET, d.removed());
+      d.awaitCommands();
+      d.addStep("remove-node", TARGET, d.removeMember());
     } else {
       replace(d);
     }
   }
 
-  private static void replace(Draft d) {
+  private static void replace(PlanDraft d) {
     if (d.canAdd()) {
-      d.finishCommands();
-      d.step("replace-node", "node", d.replaced(), "with", d.added());
+      d.awaitCommands();
+      d.addStep("replace-node", "node", d.removeMemberToReplace(), "with", d.addMember());
     }
   }
 
   // Links
 
-  private static void partition(Draft d) {
-    Object one = d.dice.chance(50) ? List.of("minority") : List.of(d.target(), "follower");
+  private static void partition(PlanDraft d) {
+    Object one = d.dice.chance(50) ? List.of("minority") : List.of(d.pickTarget(), "follower");
     List<String> other = d.dice.chance(50) ? List.of("rest") : List.of("rest", "client");
-    d.step("partition", "groups", List.of(one, other), DURATION, d.duration());
+    d.addStep("partition", "groups", List.of(one, other), DURATION, d.randomDuration());
   }
 
-  private static void byKind(Draft d, String word) {
+  private static void addMessageKindFault(PlanDraft d, String word) {
     List<MessageKind> kinds =
         d.dice.chance(85)
-            ? d.dice.weighted(PARTS, part -> part.contains(MessageKind.HEARTBEAT) ? 10 : 1)
-            : d.dice.several(List.of(MessageKind.values()), d.dice.between(1, 5), _ -> 1);
+            ? d.dice.pickWeighted(PARTS, part -> part.contains(MessageKind.HEARTBEAT) ? 10 : 1)
+            : d.dice.pickDistinct(List.of(MessageKind.values()), d.dice.between(1, 5), _ -> 1);
     if (kinds.equals(List.of(MessageKind.CLIENT))) {
-      d.step(word, "from", d.target(), "to", "client", DURATION, d.duration());
+      d.addStep(word, "from", d.pickTarget(), "to", "client", DURATION, d.randomDuration());
     } else if (d.dice.chance(75)) {
-      d.step(word, "from", "all", "kinds", kinds, DURATION, d.duration());
+      d.addStep(word, "from", "all", "kinds", kinds, DURATION, d.randomDuration());
     } else {
-      d.step(
+      d.addStep(
           word,
           "from",
-          d.target(),
+          d.pickTarget(),
           "both",
           d.dice.chance(50),
           "kinds",
           kinds,
           DURATION,
-          d.duration());
+          d.randomDuration());
     }
   }
 
-  private static void disturb(Draft d) {
+  private static void disturb(PlanDraft d) {
     String effect =
         d.dice.oneOf(List.of("lossPercent", "duplicatePercent", "reorderPercent", "delayMs"));
-    int amount = effect.equals("delayMs") ? d.ms(10, 100) : d.dice.between(10, 60);
-    d.step(
+    int amount = effect.equals("delayMs") ? d.randomMs(10, 100) : d.dice.between(10, 60);
+    d.addStep(
         "disturb-links",
         "from",
-        d.dice.chance(50) ? "all" : d.target(),
+        d.dice.chance(50) ? "all" : d.pickTarget(),
         effect,
         amount,
         DURATION,
-        d.duration());
+        d.randomDuration());
   }
 
-  private static void catchMessage(Draft d) {
-    List<String> ends = d.pair();
-    d.step(
+  private static void catchMessage(PlanDraft d) {
+    List<String> ends = d.pickPair();
+    d.addStep(
         "catch-message",
         "from",
         ends.getFirst(),
@@ -361,39 +395,39 @@ final class Moves {
         "action",
         d.dice.oneOf(List.of("drop", "hold", "duplicate")),
         DURATION,
-        d.duration());
+        d.randomDuration());
   }
 
   // Data
 
   /** Damage matters only when the files are read again: by their node, or for another one. */
-  private static void damage(Draft d) {
-    String node = d.dice.chance(55) ? d.leader() : d.follower();
+  private static void damage(PlanDraft d) {
+    String node = d.dice.chance(55) ? d.leader() : d.pickFollower();
     FileDamage damage =
-        d.dice.weighted(
+        d.dice.pickWeighted(
             List.of(FileDamage.values()),
             kind -> kind == FileDamage.FLIP_BITS || kind == FileDamage.MISDIRECT_RECORD ? 5 : 1);
-    d.step("damage-files", TARGET, node, "damage", damage);
-    d.pass(10, 60);
+    d.addStep("damage-files", TARGET, node, "damage", damage);
+    d.advanceTime(10, 60);
     if (d.dice.chance(25)) {
-      d.step("kill", TARGET, node, DURATION, d.ms(30, 150));
+      d.addStep("kill", TARGET, node, DURATION, d.randomMs(30, 150));
     } else if (node.equals(d.leader()) && d.dice.chance(70)) {
-      d.step("rebuild", TARGET, d.follower());
+      d.addStep("rebuild", TARGET, d.pickFollower());
     }
   }
 
-  private static void repairRecords(Draft d) {
-    String node = d.follower();
-    d.step("kill", TARGET, node, DURATION, d.ms(200, 300));
-    d.pass(50, 100);
-    d.step("repair-records", TARGET, node);
+  private static void repairRecords(PlanDraft d) {
+    String node = d.pickFollower();
+    d.addStep("kill", TARGET, node, DURATION, d.randomMs(200, 300));
+    d.advanceTime(50, 100);
+    d.addStep("repair-records", TARGET, node);
   }
 
-  static void write(Draft d) {
-    d.step("client-write", "key", key(d), "value", "step " + (d.steps().size() + 1));
+  static void write(PlanDraft d) {
+    d.addStep("client-write", "key", key(d), "value", "step " + (d.steps().size() + 1));
   }
 
-  private static String key(Draft d) {
+  private static String key(PlanDraft d) {
     return d.dice.oneOf(List.of("a", "b"));
   }
 }

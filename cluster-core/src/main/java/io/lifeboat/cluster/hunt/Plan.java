@@ -47,29 +47,29 @@ public record Plan(
 
   /** The number of steps in the file. */
   public int size() {
-    return written().size();
+    return allSteps().size();
   }
 
   /** The steps of the file: the drawn ones, and those that switch guards off. */
-  List<DrawnStep> written() {
-    List<DrawnStep> written = new ArrayList<>(switchedOff(0));
+  List<DrawnStep> allSteps() {
+    List<DrawnStep> written = new ArrayList<>(disableGuardSteps(0));
     for (DrawnStep step : steps) {
       written.add(step);
       if (step.word().equals("set-tolerance")) {
         // A tolerance level switches all guards on.
-        written.addAll(switchedOff(step.atMs()));
+        written.addAll(disableGuardSteps(step.atMs()));
       }
     }
     return written;
   }
 
-  private List<DrawnStep> switchedOff(long atMs) {
+  private List<DrawnStep> disableGuardSteps(long atMs) {
     return off.stream()
         .sorted()
         .map(
             guard ->
                 new DrawnStep(
-                    0, atMs, "switch", Json.fields("name", Json.word(guard), "on", false)))
+                    0, atMs, "switch", Json.fields("name", Json.externalName(guard), "on", false)))
         .toList();
   }
 
@@ -80,22 +80,22 @@ public record Plan(
    */
   public String toJson(String name, Map<String, String> description) {
     List<String> lines = new ArrayList<>();
-    lines.add(field("name", name));
+    lines.add(formatField("name", name));
     if (!description.isEmpty()) {
-      lines.add(field("description", description));
+      lines.add(formatField("description", description));
     }
-    cluster.forEach((key, value) -> lines.add(field(key, value)));
+    cluster.forEach((key, value) -> lines.add(formatField(key, value)));
     long lastMs = steps.stream().mapToLong(DrawnStep::endMs).max().orElse(0);
-    lines.add(field("durationMs", lastMs + TAIL_MS));
-    lines.add(list("steps", stepFields()));
-    lines.add(list("checks", checks));
+    lines.add(formatField("durationMs", lastMs + TAIL_MS));
+    lines.add(formatList("steps", stepFields()));
+    lines.add(formatList("checks", checks));
     return "{\n" + String.join(",\n", lines) + "\n}\n";
   }
 
   private List<Map<String, Object>> stepFields() {
     List<Map<String, Object>> all = new ArrayList<>();
     Map<Object, Integer> numbers = new HashMap<>();
-    for (DrawnStep step : written()) {
+    for (DrawnStep step : allSteps()) {
       Map<String, Object> fields = Json.fields("atMs", step.atMs(), "do", step.word());
       fields.putAll(step.fields());
       fields.computeIfPresent(DrawnStep.REVERTED, (_, id) -> numbers.getOrDefault(id, 0));
@@ -105,11 +105,11 @@ public record Plan(
     return all;
   }
 
-  private static String field(String name, Object value) {
+  private static String formatField(String name, Object value) {
     return "  \"" + name + "\": " + Json.of(value);
   }
 
-  private static String list(String name, List<Map<String, Object>> items) {
+  private static String formatList(String name, List<Map<String, Object>> items) {
     return items.stream()
         .map(item -> "\n    " + Json.of(item))
         .collect(Collectors.joining(",", "  \"" + name + "\": [", "\n  ]"));
@@ -122,7 +122,7 @@ public record Plan(
    */
   public Scenario scenario() {
     try {
-      return parsed();
+      return parseScenario();
     } catch (BadScenarioException e) {
       throw new IllegalStateException("The plan of seed " + seed + " is no scenario", e);
     }
@@ -131,14 +131,14 @@ public record Plan(
   /** Whether the file can be read. A step may name a node or a step that was dropped. */
   boolean isValid() {
     try {
-      parsed();
+      parseScenario();
       return true;
     } catch (BadScenarioException e) {
       return false;
     }
   }
 
-  private Scenario parsed() throws BadScenarioException {
+  private Scenario parseScenario() throws BadScenarioException {
     return ScenarioParser.parse("hunt.json", toJson("hunt", Map.of()));
   }
 }

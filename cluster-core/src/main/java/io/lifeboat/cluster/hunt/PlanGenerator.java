@@ -53,43 +53,44 @@ public final class PlanGenerator {
   }
 
   /** The plan of this seed, with all guards on. */
-  public Plan draw(long seed) {
+  public Plan generate(long seed) {
     Dice dice = new Dice(seed);
     int size = nodes == null ? dice.oneOf(List.of(3, 3, 3, 3, 3, 4, 4, 5)) : nodes;
-    List<Move> swarm = swarm(dice, size);
+    List<Move> swarm = pickMoves(dice, size);
     Set<Move.Family> families = swarm.stream().map(Move::family).collect(Collectors.toSet());
     boolean damages =
         families.contains(Move.Family.DAMAGE) || families.contains(Move.Family.MEMORY);
-    Map<String, Object> cluster = cluster(dice, size, families);
-    Draft draft = new Draft(dice, size, damages, timeoutMs);
+    Map<String, Object> cluster = clusterSettings(dice, size, families);
+    PlanDraft draft = new PlanDraft(dice, size, damages, timeoutMs);
     boolean repairsEarly = damages && dice.chance(40);
     if (repairsEarly) {
       repairAutomatically(draft);
     }
-    episodes(draft, swarm);
-    draft.step("heal-all");
-    draft.step("start", TARGET, "all-stopped");
+    addOutages(draft, swarm);
+    draft.addStep("heal-all");
+    draft.addStep("start", TARGET, "all-stopped");
     if (damages && (!repairsEarly || families.contains(Move.Family.SWITCHES))) {
       repairAutomatically(draft);
     }
     List<DrawnStep> steps = draft.steps().stream().map(this::withLimit).toList();
-    return runnable(new Plan(seed, cluster, steps, checks(steps), Set.of()));
+    return toRunnablePlan(new Plan(seed, cluster, steps, checks(steps), Set.of()));
   }
 
-  private static void repairAutomatically(Draft draft) {
-    draft.step("switch", "name", "auto-repair", "on", true);
+  private static void repairAutomatically(PlanDraft draft) {
+    draft.addStep("switch", "name", "auto-repair", "on", true);
   }
 
   /** Some moves of one to three families. */
-  private List<Move> swarm(Dice dice, int size) {
+  private List<Move> pickMoves(Dice dice, int size) {
     List<Move> offered =
         offers.computeIfAbsent(
             size, _ -> Moves.ALL.stream().filter(move -> isOffered(move, size)).toList());
     List<Move.Family> families = offered.stream().map(Move::family).distinct().toList();
     List<Move> swarm = new ArrayList<>();
-    for (Move.Family family : dice.several(families, dice.between(1, 3), Move.Family::weight)) {
+    for (Move.Family family :
+        dice.pickDistinct(families, dice.between(1, 3), Move.Family::weight)) {
       List<Move> moves = offered.stream().filter(move -> move.family() == family).toList();
-      swarm.addAll(dice.several(moves, dice.between(1, moves.size()), Move::weight));
+      swarm.addAll(dice.pickDistinct(moves, dice.between(1, moves.size()), Move::weight));
     }
     // A certificate that is issued by a wrong clock stays invalid after the clock is corrected.
     if (swarm.stream().anyMatch(move -> move.word().equals("skew-clock"))) {
@@ -98,11 +99,11 @@ public final class PlanGenerator {
     return swarm;
   }
 
-  private Map<String, Object> cluster(Dice dice, int size, Set<Move.Family> families) {
+  private Map<String, Object> clusterSettings(Dice dice, int size, Set<Move.Family> families) {
     // Large values fill a segment in a second, so that logs are compacted and snapshots are sent.
     boolean compacts = families.contains(Move.Family.COMPACTION) || dice.chance(10);
     int valueBytes = !compacts ? 16 : algorithm == Algorithm.RAFT ? 4_096 : 32_768;
-    Map<String, Object> cluster = basics(size);
+    Map<String, Object> cluster = baseSettings(size);
     cluster.put("segmentKb", 64);
     cluster.put(
         "tolerance",
@@ -122,7 +123,7 @@ public final class PlanGenerator {
     return cluster;
   }
 
-  private Map<String, Object> basics(int size) {
+  private Map<String, Object> baseSettings(int size) {
     return Json.fields(
         "nodes", size,
         "algorithm", algorithm,
@@ -132,65 +133,66 @@ public final class PlanGenerator {
 
   // Steps
 
-  private static void episodes(Draft draft, List<Move> swarm) {
+  private static void addOutages(PlanDraft draft, List<Move> swarm) {
     Dice dice = draft.dice;
     int size = Math.min(3, draft.size());
-    List<Absence.Way> ways = dice.several(List.of(Absence.Way.values()), 2, Absence.Way::weight);
+    List<NodeOutage.Cause> ways =
+        dice.pickDistinct(List.of(NodeOutage.Cause.values()), 2, NodeOutage.Cause::weight);
     for (int left = dice.between(3, 4); left > 0; left--) {
       if (dice.chance(75)) {
-        Absence.draw(
+        NodeOutage.draw(
             draft,
-            dice.weighted(ways, Absence.Way::weight),
-            () -> moves(draft, swarm, dice.chance(70) ? 1 : 2));
+            dice.pickWeighted(ways, NodeOutage.Cause::weight),
+            () -> addMoves(draft, swarm, dice.chance(70) ? 1 : 2));
       } else {
         if (dice.chance(50)) {
           draft.knownLeader();
         }
-        moves(draft, swarm, dice.between(1, 4));
+        addMoves(draft, swarm, dice.between(1, 4));
         draft.forgetLeader();
       }
-      draft.pass(50, 150);
+      draft.advanceTime(50, 150);
       if (left > 1 && draft.size() < size) {
         // Few faults are possible in a cluster that has dwindled.
         Moves.add(draft);
       }
       // Some faults vanish with the next one, and the next episode needs a working cluster.
       if (left > 1 && dice.chance(85) && !endsWith(draft, "start")) {
-        draft.step("await-recovery");
+        draft.addStep("await-recovery");
       }
     }
   }
 
-  private static boolean endsWith(Draft draft, String word) {
+  private static boolean endsWith(PlanDraft draft, String word) {
     return !draft.steps().isEmpty() && draft.steps().getLast().word().equals(word);
   }
 
-  private static void moves(Draft draft, List<Move> swarm, int count) {
+  private static void addMoves(PlanDraft draft, List<Move> swarm, int count) {
     Dice dice = draft.dice;
     List<Move.Family> families = swarm.stream().map(Move::family).distinct().toList();
     for (int i = 0; i < count; i++) {
       if (i > 0) {
-        draft.pass(0, 150);
+        draft.advanceTime(0, 150);
       }
       Move.Family family = dice.oneOf(families);
       Move move =
-          dice.weighted(
+          dice.pickWeighted(
               swarm.stream().filter(each -> each.family() == family).toList(), Move::weight);
       move.draw().accept(draft);
       if (!move.causes().isEmpty() && dice.chance(25)) {
-        strike(draft, dice.oneOf(move.causes()));
+        addFaultOnEvent(draft, dice.oneOf(move.causes()));
       }
     }
   }
 
   /** A fault at an event, in a window that a drawn time would almost never hit. */
-  private static void strike(Draft draft, EventKind event) {
+  private static void addFaultOnEvent(PlanDraft draft, EventKind event) {
     draft.await(event);
     if (event == EventKind.RESTORE_STARTED && draft.dice.chance(40)) {
       Moves.write(draft);
     } else {
       String word = draft.dice.oneOf(List.of("kill", "kill", "isolate", "freeze"));
-      draft.step(word, TARGET, draft.target(), DURATION, draft.ms(10, 400));
+      draft.addStep(word, TARGET, draft.pickTarget(), DURATION, draft.randomMs(10, 400));
     }
   }
 
@@ -214,7 +216,7 @@ public final class PlanGenerator {
     boolean statesDiffer = appliesWrongly || words.contains("change-state");
     List<String> names = new ArrayList<>();
     Stream.of(SafetyProperty.values())
-        .map(property -> property.in(algorithm))
+        .map(property -> property.forAlgorithm(algorithm))
         .distinct()
         .filter(property -> !statesDiffer || property != SafetyProperty.STATE_MACHINE_SAFETY)
         .forEach(property -> names.add(property.checkName()));
@@ -233,15 +235,17 @@ public final class PlanGenerator {
   // What this cluster offers
 
   private boolean isOffered(Move move, int size) {
-    Draft sample = new Draft(new Dice(0), size, false, timeoutMs);
+    PlanDraft sample = new PlanDraft(new Dice(0), size, false, timeoutMs);
     move.draw().accept(sample);
     List<Map<String, Object>> anyCheck = List.of(Json.fields("name", Check.Recovers.NAME));
-    return runnable(new Plan(0, basics(size), sample.steps(), anyCheck, Set.of())).steps().stream()
+    return toRunnablePlan(new Plan(0, baseSettings(size), sample.steps(), anyCheck, Set.of()))
+        .steps()
+        .stream()
         .anyMatch(step -> step.word().equals(move.word()));
   }
 
   /** The plan without the steps that make no sense for its size, or that are not offered. */
-  private Plan runnable(Plan plan) {
+  private Plan toRunnablePlan(Plan plan) {
     if (isRunnable(plan)) {
       return plan;
     }

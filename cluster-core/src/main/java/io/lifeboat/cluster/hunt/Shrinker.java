@@ -21,10 +21,10 @@ final class Shrinker {
   /** Runs candidates. */
   interface Oracle {
     /** The candidates that show the fault; none when there is no time left to try them. */
-    List<Plan> failing(List<Plan> candidates) throws IOException, InterruptedException;
+    List<Plan> findFailing(List<Plan> candidates) throws IOException, InterruptedException;
 
-    /** This plan is the smallest so far. It is one that {@link #failing} returned. */
-    void improved(Plan plan) throws IOException;
+    /** This plan is the smallest so far. It is one that {@link #findFailing} returned. */
+    void onImproved(Plan plan) throws IOException;
   }
 
   private final Oracle oracle;
@@ -46,25 +46,25 @@ final class Shrinker {
   }
 
   private Plan shrink(Set<Integer> idleSteps) throws IOException, InterruptedException {
-    dropStart(idleSteps);
+    dropLeadingSteps(idleSteps);
     for (int size = best.steps().size() / 4;
         size > 1;
         size = Math.min(size / 2, best.steps().size() / 4)) {
-      drop(chunks(size));
+      tryDropping(chunks(size));
     }
     boolean smaller = true;
     while (smaller) {
-      smaller = drop(chunks(1)) || drop(neighbours());
+      smaller = tryDropping(chunks(1)) || tryDropping(faultAndEndPairs());
     }
     Plan brisk = withoutIdleTime(best);
     if (!brisk.equals(best)) {
-      adopt(oracle.failing(List.of(brisk)));
+      adoptSmallest(oracle.findFailing(List.of(brisk)));
     }
     return best;
   }
 
   /** A run ends at its fault, so the cause is usually in the last steps that ran. */
-  private void dropStart(Set<Integer> idleSteps) throws IOException, InterruptedException {
+  private void dropLeadingSteps(Set<Integer> idleSteps) throws IOException, InterruptedException {
     List<DrawnStep> active = without(idleSteps).steps();
     List<Plan> candidates = new ArrayList<>();
     for (int kept = 4; kept < active.size(); kept += Math.max(3, kept / 2)) {
@@ -73,7 +73,7 @@ final class Shrinker {
     if (active.size() < best.steps().size()) {
       candidates.add(best.withSteps(active));
     }
-    adopt(oracle.failing(candidates.stream().filter(Plan::isValid).toList()));
+    adoptSmallest(oracle.findFailing(candidates.stream().filter(Plan::isValid).toList()));
   }
 
   private List<Set<Integer>> chunks(int size) {
@@ -86,21 +86,21 @@ final class Shrinker {
   }
 
   /** A fault and the step that ends it can only go together. Such steps have the same target. */
-  private List<Set<Integer>> neighbours() {
+  private List<Set<Integer>> faultAndEndPairs() {
     List<Set<Integer>> pairs = new ArrayList<>();
     List<DrawnStep> steps = best.steps();
     for (int i = 0; i < steps.size(); i++) {
       DrawnStep fault = steps.get(i);
       steps.stream()
           .skip(i + 1L)
-          .filter(later -> ends(later, fault))
+          .filter(later -> isEndOfFault(later, fault))
           .findFirst()
           .ifPresent(end -> pairs.add(Set.of(fault.id(), end.id())));
     }
     return pairs;
   }
 
-  private static boolean ends(DrawnStep later, DrawnStep fault) {
+  private static boolean isEndOfFault(DrawnStep later, DrawnStep fault) {
     return switch (later.word()) {
       case "start" -> fault.word().equals("kill") || fault.word().equals("stop");
       case "rejoin" -> fault.word().equals("isolate");
@@ -111,9 +111,9 @@ final class Shrinker {
   }
 
   /** Tries the plan without each group, then without several that were each dispensable. */
-  private boolean drop(List<Set<Integer>> groups) throws IOException, InterruptedException {
+  private boolean tryDropping(List<Set<Integer>> groups) throws IOException, InterruptedException {
     List<Plan> failing =
-        oracle.failing(groups.stream().map(this::without).filter(Plan::isValid).toList());
+        oracle.findFailing(groups.stream().map(this::without).filter(Plan::isValid).toList());
     if (failing.isEmpty()) {
       return false;
     }
@@ -127,15 +127,15 @@ final class Shrinker {
         combined.add(without(dropped));
       }
     }
-    adopt(failing);
-    adopt(oracle.failing(combined));
+    adoptSmallest(failing);
+    adoptSmallest(oracle.findFailing(combined));
     return true;
   }
 
-  private void adopt(List<Plan> failing) throws IOException {
+  private void adoptSmallest(List<Plan> failing) throws IOException {
     if (!failing.isEmpty()) {
       best = failing.stream().min(Comparator.comparingInt(Plan::size)).orElseThrow();
-      oracle.improved(best);
+      oracle.onImproved(best);
     }
   }
 

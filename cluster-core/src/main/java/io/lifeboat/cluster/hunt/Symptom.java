@@ -3,7 +3,7 @@ package io.lifeboat.cluster.hunt;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.scenario.Check;
-import io.lifeboat.cluster.scenario.Recovery;
+import io.lifeboat.cluster.scenario.RecoveryResult;
 import io.lifeboat.cluster.scenario.RunResult;
 import io.lifeboat.cluster.scenario.StepReport;
 import java.util.ArrayList;
@@ -44,14 +44,14 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
   /** The symptoms that a run's result shows, with the gravest first. */
   static List<Symptom> of(RunResult result) {
     List<Symptom> symptoms = new ArrayList<>();
-    promises(result).stream()
+    guaranteeChecks(result).stream()
         .filter(
             check -> check.verdict() == Verdict.BROKEN && !check.name().equals(Check.Recovers.NAME))
         .findFirst()
         .ifPresent(
             check -> symptoms.add(new Symptom(Kind.SAFETY, check.name(), "", check.evidence())));
     result.recoveries().stream()
-        .filter(Recovery::breaksPromise)
+        .filter(RecoveryResult::isViolation)
         .findFirst()
         .ifPresent(
             failed ->
@@ -59,7 +59,7 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
                     new Symptom(
                         Kind.RECOVERY,
                         Check.Recovers.NAME,
-                        Json.word(failed.reached()),
+                        Json.externalName(failed.reached()),
                         failed.evidence())));
     // A run that ended at a broken check did not wait for its commands.
     if (symptoms.isEmpty() && !isOverloaded(result) && !result.unanswered().isEmpty()) {
@@ -70,7 +70,7 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
   }
 
   /** The checks without the one of the steps: drawn steps may well be refused or left out. */
-  static List<CheckResult> promises(RunResult result) {
+  static List<CheckResult> guaranteeChecks(RunResult result) {
     return result.report().checks().stream()
         .filter(check -> !check.name().equals(STEPS_CARRIED_OUT))
         .toList();

@@ -24,7 +24,7 @@ record Trial(
     long elapsedMs,
     @Nullable Path recording) {
 
-  static Trial givenUp(Plan plan) {
+  static Trial timedOut(Plan plan) {
     return new Trial(plan, List.of(), List.of(), "It took too long.", Set.of(), 0, null);
   }
 
@@ -34,7 +34,7 @@ record Trial(
   }
 
   /** Its symptom that reproduces this one, if there is one. */
-  Optional<Symptom> like(Symptom sought) {
+  Optional<Symptom> findMatchingSymptom(Symptom sought) {
     return symptoms.stream().filter(symptom -> symptom.reproduces(sought)).findFirst();
   }
 }

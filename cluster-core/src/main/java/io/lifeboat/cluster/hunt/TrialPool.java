@@ -57,7 +57,7 @@ final class TrialPool implements AutoCloseable {
   }
 
   /** Whether a run may start now. The answer is meant for one run. */
-  boolean hasRoom() {
+  boolean hasCapacity() {
     return running < most && (running < LEAST || headroom.getAsBoolean());
   }
 
@@ -65,12 +65,12 @@ final class TrialPool implements AutoCloseable {
     return running == 0;
   }
 
-  int running() {
+  int runningCount() {
     return running;
   }
 
   /**
-   * Starts a run. Call it only while the pool {@linkplain #hasRoom has room}.
+   * Starts a run. Call it only while the pool {@linkplain #hasCapacity has room}.
    *
    * @param limitMs after this time the run is given up, and has no symptoms
    */
@@ -86,7 +86,7 @@ final class TrialPool implements AutoCloseable {
       return runner.run(plan, whole);
     } catch (InterruptedException e) {
       thread.interrupt();
-      return Trial.givenUp(plan);
+      return Trial.timedOut(plan);
     } finally {
       alarm.cancel(false);
     }

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 /** Runs plans on real clusters, and records them. Several threads may use it at once. */
 final class TrialRunner implements TrialPool.Runner {
   private final ScenarioRunner runner;
-  private final StackTraces traces;
+  private final StackTraceCollector traces;
   private final Path folder;
 
   /**
    * @param folder for the recordings
    */
-  TrialRunner(ScenarioRunner runner, StackTraces traces, Path folder) {
+  TrialRunner(ScenarioRunner runner, StackTraceCollector traces, Path folder) {
     this.runner = runner;
     this.traces = traces;
     this.folder = folder;
@@ -37,35 +37,35 @@ final class TrialRunner implements TrialPool.Runner {
     Path recording = Files.createTempFile(folder, "run-", ".part");
     long beganNanos = System.nanoTime();
     RunResult result;
-    StackTraces.Watch watch = traces.watch();
+    StackTraceCollector.Capture watch = traces.startCapture();
     try (watch;
         HistoryWriter history = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES)) {
-      result = runner.examine(scenario, scenario.config(plan.seed()), history, !whole);
+      result = runner.runWithDetails(scenario, scenario.config(plan.seed()), history, !whole);
     } catch (InterruptedException e) {
       Files.deleteIfExists(recording);
       throw e;
     }
     List<Symptom> symptoms = new ArrayList<>(Symptom.of(result));
-    symptoms.addAll(watch.certain());
-    boolean kept = !symptoms.isEmpty() || !watch.uncertain().isEmpty();
+    symptoms.addAll(watch.attributedTraces());
+    boolean kept = !symptoms.isEmpty() || !watch.ambiguousTraces().isEmpty();
     if (!kept) {
       Files.delete(recording);
     }
     return new Trial(
         plan,
         symptoms,
-        watch.uncertain(),
-        symptoms.isEmpty() ? doubt(result) : null,
+        watch.ambiguousTraces(),
+        symptoms.isEmpty() ? inconclusiveReason(result) : null,
         idleSteps(plan, result),
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos),
         kept ? recording : null);
   }
 
-  private static @Nullable String doubt(RunResult result) {
+  private static @Nullable String inconclusiveReason(RunResult result) {
     String obstacle = result.report().obstacle();
     return obstacle != null
         ? obstacle
-        : Symptom.promises(result).stream()
+        : Symptom.guaranteeChecks(result).stream()
             .filter(check -> check.verdict() != Verdict.HOLDS)
             .map(check -> check.name() + ": " + check.evidence())
             .findFirst()
@@ -73,7 +73,7 @@ final class TrialRunner implements TrialPool.Runner {
   }
 
   private static Set<Integer> idleSteps(Plan plan, RunResult result) {
-    List<DrawnStep> written = plan.written();
+    List<DrawnStep> written = plan.allSteps();
     Set<Integer> idle = new HashSet<>();
     for (StepReport step : result.report().steps()) {
       boolean leftOut =

@@ -55,9 +55,9 @@ public final class AcknowledgedState implements AutoCloseable {
    * @param term null when none was stored yet
    * @param vote the engine's vote in that term; null for none
    */
-  public record Said(long acknowledged, @Nullable Long term, @Nullable NodeId vote) {
+  public record State(long acknowledged, @Nullable Long term, @Nullable NodeId vote) {
     /** Whether the engine has the same term and vote. */
-    public boolean sameTerm(Said other) {
+    public boolean hasSameTermAndVote(State other) {
       return Objects.equals(term, other.term) && Objects.equals(vote, other.vote);
     }
   }
@@ -65,7 +65,8 @@ public final class AcknowledgedState implements AutoCloseable {
   private AcknowledgedState(FileChannel channel) throws IOException {
     this.bytes =
         channel.map(FileChannel.MapMode.READ_WRITE, 0, (long) PLACES * PLACE, arena).asByteBuffer();
-    long[] newest = Objects.requireNonNullElse(newest(bytes), new long[] {0, 0, NO_TERM, 0});
+    long[] newest =
+        Objects.requireNonNullElse(readNewestSlot(bytes), new long[] {0, 0, NO_TERM, 0});
     this.sequence = newest[0];
     this.acknowledged = newest[1];
     this.term = newest[2];
@@ -97,21 +98,21 @@ public final class AcknowledgedState implements AutoCloseable {
    *
    * @throws MarkDamagedException when both slots are damaged
    */
-  public static Optional<Said> read(NodeId node, Path directory) throws IOException {
+  public static Optional<State> read(NodeId node, Path directory) throws IOException {
     ByteBuffer bytes;
     try {
       bytes = ByteBuffer.wrap(FileLease.readAllBytes(file(node, directory)));
     } catch (NoSuchFileException never) {
       return Optional.empty();
     }
-    long[] newest = bytes.capacity() < PLACES * PLACE ? null : newest(bytes);
+    long[] newest = bytes.capacity() < PLACES * PLACE ? null : readNewestSlot(bytes);
     if (newest == null) {
       if (isEmpty(bytes)) {
         return Optional.empty();
       }
       throw new MarkDamagedException(file(node, directory));
     }
-    return Optional.of(said(newest[1], newest[2], newest[3]));
+    return Optional.of(state(newest[1], newest[2], newest[3]));
   }
 
   private static boolean isEmpty(ByteBuffer bytes) {
@@ -124,7 +125,7 @@ public final class AcknowledgedState implements AutoCloseable {
   }
 
   /** Sequence, index, term and vote of the slot that was written last; null when none is valid. */
-  private static long @Nullable [] newest(ByteBuffer bytes) {
+  private static long @Nullable [] readNewestSlot(ByteBuffer bytes) {
     long[] newest = null;
     for (int at = 0; at < PLACES * PLACE; at += PLACE) {
       byte[] content = new byte[CONTENT - Integer.BYTES];
@@ -147,23 +148,25 @@ public final class AcknowledgedState implements AutoCloseable {
    *
    * @param lastIndex the end of its log, which may have been truncated since the last call
    */
-  public synchronized void acknowledges(long index, long lastIndex) {
-    keep(Math.min(Math.max(acknowledged, index), lastIndex), term, vote);
+  public synchronized void recordAcknowledged(long index, long lastIndex) {
+    persist(Math.min(Math.max(acknowledged, index), lastIndex), term, vote);
   }
 
   /** The node is about to send entries up to this index, or counts them as its own. */
-  public synchronized void has(long lastIndex) {
-    keep(Math.max(acknowledged, lastIndex), term, vote);
+  public synchronized void recordAppended(long lastIndex) {
+    persist(Math.max(acknowledged, lastIndex), term, vote);
   }
 
   /** Entries from this index on may have been replaced. */
-  public synchronized void mayHaveChanged(long from) {
+  public synchronized void invalidateFrom(long from) {
     changedFrom = Math.min(changedFrom, from);
     newsListener.run();
   }
 
-  /** Sets the listener that runs whenever there may be {@link #news}. It must not wait. */
-  public synchronized void onNews(Runnable listener) {
+  /**
+   * Sets the listener that runs whenever there may be {@link #takePendingRange}. It must not wait.
+   */
+  public synchronized void onChecksumsPending(Runnable listener) {
     newsListener = listener;
   }
 
@@ -173,37 +176,37 @@ public final class AcknowledgedState implements AutoCloseable {
    * @param changedFrom the first record that may have been replaced since the last call
    * @param upTo the last complete record
    */
-  public record News(long changedFrom, long upTo) {}
+  public record PendingRange(long changedFrom, long upTo) {}
 
   /** The new and replaced records since the last call. */
-  public synchronized News news() {
-    News news = new News(changedFrom, acknowledged);
+  public synchronized PendingRange takePendingRange() {
+    PendingRange news = new PendingRange(changedFrom, acknowledged);
     changedFrom = Long.MAX_VALUE;
     return news;
   }
 
   /** Entries after this index are about to be removed, because a new leader requires it. */
-  public synchronized void gives(long lastKept) {
-    mayHaveChanged(lastKept + 1);
-    keep(Math.min(acknowledged, lastKept), term, vote);
+  public synchronized void recordTruncation(long lastKept) {
+    invalidateFrom(lastKept + 1);
+    persist(Math.min(acknowledged, lastKept), term, vote);
   }
 
   /** The engine is in this term and has this vote. */
-  public synchronized void isIn(long engineTerm, @Nullable NodeId votedFor) {
-    keep(acknowledged, engineTerm, votedFor == null ? 0 : votedFor.number());
+  public synchronized void recordTermAndVote(long engineTerm, @Nullable NodeId votedFor) {
+    persist(acknowledged, engineTerm, votedFor == null ? 0 : votedFor.number());
   }
 
   /** The current state. */
-  public synchronized Said said() {
-    return said(acknowledged, term, vote);
+  public synchronized State state() {
+    return state(acknowledged, term, vote);
   }
 
-  private static Said said(long acknowledged, long term, long vote) {
-    return new Said(
+  private static State state(long acknowledged, long term, long vote) {
+    return new State(
         acknowledged, term == NO_TERM ? null : term, vote == 0 ? null : NodeId.of((int) vote));
   }
 
-  private void keep(long index, long inTerm, long votedFor) {
+  private void persist(long index, long inTerm, long votedFor) {
     if (closed || (sequence > 0 && index == acknowledged && inTerm == term && votedFor == vote)) {
       return;
     }

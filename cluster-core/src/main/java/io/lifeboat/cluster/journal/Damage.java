@@ -37,7 +37,7 @@ public record Damage(
   }
 
   /** Reads the file again and compares it with the damage. */
-  public boolean isThere() throws IOException {
+  public boolean isPresentOnDisk() throws IOException {
     return FileHash.of(FileCorruptor.read(file, offset, length)).equals(after);
   }
 }

@@ -32,7 +32,7 @@ public final class FileCorruptor {
   }
 
   /** The bytes of a snapshot to damage. */
-  public enum SnapshotPlace {
+  public enum SnapshotRegion {
     HEADER,
     CONTENT
   }
@@ -42,10 +42,11 @@ public final class FileCorruptor {
    *
    * @param bits the number of different bits
    */
-  public static Damage flip(Path directory, Choice choice, int bits, long seed) throws IOException {
+  public static Damage flipBits(Path directory, Choice choice, int bits, long seed)
+      throws IOException {
     Random random = new Random(seed);
-    RecordPlaces.Place place = choose(directory, choice, random);
-    return flip(
+    RecordLocations.Location place = choose(directory, choice, random);
+    return flipBits(
         Damage.Kind.FLIPPED_BITS,
         place.file(),
         place.index(),
@@ -57,7 +58,7 @@ public final class FileCorruptor {
 
   /** Fills the end of the last record with zeros, as after an incomplete write. */
   public static Damage tearTail(Path directory, long seed) throws IOException {
-    RecordPlaces.Place last = places(directory).getLast();
+    RecordLocations.Location last = recordLocations(directory).getLast();
     return tear(
         last.file(), last.index(), last.contentOffset(), last.contentBytes(), new Random(seed));
   }
@@ -77,12 +78,12 @@ public final class FileCorruptor {
 
   /** Writes zeros over a page of 4 KiB that holds records. */
   public static Damage zeroPage(Path directory, Choice choice, long seed) throws IOException {
-    List<RecordPlaces.Place> places = places(directory);
-    RecordPlaces.Place place = choose(places, choice, new Random(seed));
+    List<RecordLocations.Location> places = recordLocations(directory);
+    RecordLocations.Location place = choose(places, choice, new Random(seed));
     long from = Math.max(SegmentHeader.BYTES, place.offset() / PAGE * PAGE);
     long to = Math.min(place.offset() / PAGE * PAGE + PAGE, Files.size(place.file()));
     long first = place.index();
-    for (RecordPlaces.Place other : places) {
+    for (RecordLocations.Location other : places) {
       if (other.file().equals(place.file()) && other.offset() + other.bytes() > from) {
         first = other.index();
         break;
@@ -93,11 +94,11 @@ public final class FileCorruptor {
   }
 
   /** Writes the bytes of one record over another, as in a misdirected disk write. */
-  public static Damage misdirect(Path directory, long from, long over) throws IOException {
-    List<RecordPlaces.Place> places = places(directory);
+  public static Damage misdirectWrite(Path directory, long from, long over) throws IOException {
+    List<RecordLocations.Location> places = recordLocations(directory);
     Random unused = new Random(0);
-    RecordPlaces.Place source = choose(places, Choice.record(from), unused);
-    RecordPlaces.Place target = choose(places, Choice.record(over), unused);
+    RecordLocations.Location source = choose(places, Choice.record(from), unused);
+    RecordLocations.Location target = choose(places, Choice.record(over), unused);
     byte[] bytes = read(source.file(), source.offset(), source.bytes());
     long room = Files.size(target.file()) - target.offset();
     return overwrite(
@@ -109,17 +110,18 @@ public final class FileCorruptor {
   }
 
   /** Flips a bit in the newest complete snapshot. */
-  public static Damage damageSnapshot(Path directory, SnapshotPlace where, long seed)
+  public static Damage damageSnapshot(Path directory, SnapshotRegion where, long seed)
       throws IOException {
-    List<NodeFiles.Numbered> snapshots = NodeFiles.list(directory).snapshots();
-    for (NodeFiles.Numbered snapshot : snapshots.reversed()) {
-      SideFiles.SnapshotHeader header = SideFiles.SnapshotHeader.read(snapshot.file());
+    List<NodeFiles.NumberedFile> snapshots = NodeFiles.list(directory).snapshots();
+    for (NodeFiles.NumberedFile snapshot : snapshots.reversed()) {
+      AuxiliaryFileChecker.SnapshotHeader header =
+          AuxiliaryFileChecker.SnapshotHeader.read(snapshot.file());
       if (header != null && header.complete()) {
-        int begin = SideFiles.SnapshotHeader.BYTES + Integer.BYTES;
+        int begin = AuxiliaryFileChecker.SnapshotHeader.BYTES + Integer.BYTES;
         // Leaves out the time in the header, because it has no effect.
-        return where == SnapshotPlace.HEADER
-            ? flip(Damage.Kind.SNAPSHOT, snapshot.file(), null, 0, 8, 1, new Random(seed))
-            : flip(
+        return where == SnapshotRegion.HEADER
+            ? flipBits(Damage.Kind.SNAPSHOT, snapshot.file(), null, 0, 8, 1, new Random(seed))
+            : flipBits(
                 Damage.Kind.SNAPSHOT,
                 snapshot.file(),
                 null,
@@ -134,13 +136,13 @@ public final class FileCorruptor {
 
   /** Flips a bit in a field of a segment's header that the engine reads. */
   public static Damage damageHeader(Path directory, long seed) throws IOException {
-    List<NodeFiles.Numbered> segments = NodeFiles.list(directory).segments();
+    List<NodeFiles.NumberedFile> segments = NodeFiles.list(directory).segments();
     if (segments.isEmpty()) {
       throw new IOException("there is no segment in " + directory);
     }
     Random random = new Random(seed);
     Path file = segments.get(random.nextInt(segments.size())).file();
-    return flip(Damage.Kind.SEGMENT_HEADER, file, null, 0, SegmentHeader.USED_BYTES, 1, random);
+    return flipBits(Damage.Kind.SEGMENT_HEADER, file, null, 0, SegmentHeader.USED_BYTES, 1, random);
   }
 
   /** Flips a bit of the term or the vote in the engine's file, which has no checksum. */
@@ -148,9 +150,9 @@ public final class FileCorruptor {
     TermFiles kept = TermFiles.read(NodeFiles.list(directory));
     String vote = kept.vote();
     int used = vote == null ? Long.BYTES + 1 : Long.BYTES + 1 + Short.BYTES + vote.length();
-    return flip(
+    return flipBits(
         Damage.Kind.ENGINE_VOTE,
-        NodeFiles.list(directory).meta(),
+        NodeFiles.list(directory).metaFile(),
         null,
         0,
         used,
@@ -160,30 +162,31 @@ public final class FileCorruptor {
 
   /** Flips a bit in Lifeboat's own file with the vote. */
   public static Damage damageOwnVote(Path directory, long seed) throws IOException {
-    Path file = NodeFiles.list(directory).promise();
-    return flip(Damage.Kind.OWN_VOTE, file, null, 0, (int) Files.size(file), 1, new Random(seed));
+    Path file = NodeFiles.list(directory).promiseFile();
+    return flipBits(
+        Damage.Kind.OWN_VOTE, file, null, 0, (int) Files.size(file), 1, new Random(seed));
   }
 
-  private static List<RecordPlaces.Place> places(Path directory) throws IOException {
-    List<RecordPlaces.Place> places = RecordPlaces.of(directory);
+  private static List<RecordLocations.Location> recordLocations(Path directory) throws IOException {
+    List<RecordLocations.Location> places = RecordLocations.of(directory);
     if (places.isEmpty()) {
       throw new IOException("there is no record in " + directory);
     }
     return places;
   }
 
-  private static RecordPlaces.Place choose(Path directory, Choice choice, Random random)
+  private static RecordLocations.Location choose(Path directory, Choice choice, Random random)
       throws IOException {
-    return choose(places(directory), choice, random);
+    return choose(recordLocations(directory), choice, random);
   }
 
-  private static RecordPlaces.Place choose(
-      List<RecordPlaces.Place> places, Choice choice, Random random) throws IOException {
+  private static RecordLocations.Location choose(
+      List<RecordLocations.Location> places, Choice choice, Random random) throws IOException {
     Long index = choice.index();
     if (index == null) {
       return places.get(random.nextInt(places.size()));
     }
-    for (RecordPlaces.Place place : places) {
+    for (RecordLocations.Location place : places) {
       if (place.index() == index) {
         return place;
       }
@@ -192,7 +195,7 @@ public final class FileCorruptor {
   }
 
   /** Flips different bits in a range of a file. */
-  public static Damage flip(
+  public static Damage flipBits(
       Damage.Kind kind,
       Path file,
       @Nullable Long index,
@@ -226,7 +229,7 @@ public final class FileCorruptor {
     for (int i = 0; i < bytes.length; i++) {
       changed += Integer.bitCount((before[i] ^ bytes[i]) & 0xFF);
     }
-    try (var _ = FileLease.toOpen(file);
+    try (var _ = FileLease.acquireForOpen(file);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       ByteBuffer rest = ByteBuffer.wrap(bytes);
       while (rest.hasRemaining()) {
@@ -242,7 +245,7 @@ public final class FileCorruptor {
   public static byte[] read(Path file, long offset, long length) throws IOException {
     byte[] bytes = new byte[Math.toIntExact(length)];
     ByteBuffer into = ByteBuffer.wrap(bytes);
-    try (var _ = FileLease.toOpen(file);
+    try (var _ = FileLease.acquireForOpen(file);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       while (into.hasRemaining()) {
         if (channel.read(into, offset + into.position()) < 0) {

@@ -16,14 +16,14 @@ import java.util.HexFormat;
 final class FileHash {
   private FileHash() {}
 
-  static Seals.Whole of(Path file) throws IOException {
+  static StoredChecksums.FileChecksum of(Path file) throws IOException {
     MessageDigest digest = sha256();
     long bytes;
-    try (var _ = FileLease.toOpen(file);
+    try (var _ = FileLease.acquireForOpen(file);
         InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
       bytes = in.transferTo(OutputStream.nullOutputStream());
     }
-    return new Seals.Whole(
+    return new StoredChecksums.FileChecksum(
         file.getFileName().toString(), bytes, HexFormat.of().formatHex(digest.digest()));
   }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Scans a node's files for damage without modifying them. It checks the CRC32 of every record, the
  * segment headers, that the segments are contiguous, and that a snapshot covers any entries missing
- * at the start. Data that the engine leaves unprotected is checked against {@link Seals}.
+ * at the start. Data that the engine leaves unprotected is checked against {@link StoredChecksums}.
  *
  * <p>Run it before the engine opens the files. The engine mistakes a wrong checksum for the end of
  * the log and silently deletes all later segments.
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class JournalScanner {
   private final NodeFiles files;
   private final ScanOptions options;
-  private final Findings findings;
-  private final @Nullable Seals seals;
+  private final FindingCollector findings;
+  private final @Nullable StoredChecksums seals;
   private final List<SegmentSummary> summaries = new ArrayList<>();
-  private final List<Seals.Segment> sealable = new ArrayList<>();
+  private final List<StoredChecksums.Segment> sealable = new ArrayList<>();
   private final long began = System.nanoTime();
   private long ofBytes;
   private long bytesBefore;
@@ -37,18 +37,22 @@ public final class JournalScanner {
   private long nextIndex;
   private long readable = -1;
   private @Nullable Long lastTerm;
-  private @Nullable SideFiles side;
+  private @Nullable AuxiliaryFileChecker side;
 
   private JournalScanner(NodeFiles files, ScanOptions options) throws IOException {
     this.files = files;
     this.options = options;
-    this.findings = new Findings(options.maxFindings());
-    Optional<Seals> read;
+    this.findings = new FindingCollector(options.maxFindings());
+    Optional<StoredChecksums> read;
     try {
-      read = Seals.read(files.directory());
-    } catch (SealsDamagedException e) {
+      read = StoredChecksums.read(files.directory());
+    } catch (ChecksumFileDamagedException e) {
       findings.add(
-          FilePart.SEALS, FindingKind.BAD_SEALS, Seals.NAME, String.valueOf(e.getMessage()), "");
+          FilePart.SEALS,
+          FindingKind.BAD_SEALS,
+          StoredChecksums.NAME,
+          String.valueOf(e.getMessage()),
+          "");
       read = Optional.empty();
     }
     this.seals = read.orElse(null);
@@ -60,8 +64,8 @@ public final class JournalScanner {
   }
 
   /** Scans the files and returns the checksums to store as well. */
-  static JournalScanner scanned(Path directory, ScanOptions options, List<ScanResult> result)
-      throws IOException {
+  static JournalScanner scanWithChecksums(
+      Path directory, ScanOptions options, List<ScanResult> result) throws IOException {
     JournalScanner scanner = new JournalScanner(NodeFiles.list(directory), options);
     result.add(scanner.run());
     return scanner;
@@ -70,12 +74,12 @@ public final class JournalScanner {
   private ScanResult run() throws IOException {
     boolean hasJournal = !files.segments().isEmpty();
     if (hasJournal) {
-      journal();
+      scanJournal();
     } else if (seals != null && !seals.segments().isEmpty()) {
-      missingSegments(seals);
+      reportMissingSegments(seals);
     }
     if (hasJournal || findings.total() > 0 || !files.snapshots().isEmpty()) {
-      this.side = new SideFiles(files, seals, findings, options.running());
+      this.side = new AuxiliaryFileChecker(files, seals, findings, options.running());
       side.check(lastTerm, sound > 0);
       long covered = side.snapshotIndex();
       if (firstIndex > 1 && covered < firstIndex - 1) {
@@ -106,25 +110,25 @@ public final class JournalScanner {
         findings.total());
   }
 
-  private void journal() throws IOException {
-    List<SegmentPiece> pieces = new ArrayList<>();
-    for (NodeFiles.Numbered file : files.segments()) {
+  private void scanJournal() throws IOException {
+    List<SegmentInfo> pieces = new ArrayList<>();
+    for (NodeFiles.NumberedFile file : files.segments()) {
       ofBytes += Files.size(file.file());
     }
-    for (NodeFiles.Numbered file : files.segments()) {
-      pieces.add(SegmentPiece.read(file, seals));
+    for (NodeFiles.NumberedFile file : files.segments()) {
+      pieces.add(SegmentInfo.read(file, seals));
     }
     for (int i = 0; i < pieces.size() && nextIndex <= options.upTo(); i++) {
-      segment(pieces.get(i), i + 1 < pieces.size() ? pieces.get(i + 1) : null, i == 0);
+      scanSegment(pieces.get(i), i + 1 < pieces.size() ? pieces.get(i + 1) : null, i == 0);
     }
     if (seals != null) {
-      missingSegments(seals);
+      reportMissingSegments(seals);
       String lastFile = pieces.getLast().name();
       // A node that has just started does not know its full commit index yet, and is scanned only
       // up to the index that it knows.
-      long must = Math.min(seals.known(), options.upTo());
+      long must = Math.min(seals.lastCoveredIndex(), options.upTo());
       if (nextIndex - 1 < must && summaries.getLast().damaged() == 0) {
-        damageFrom(nextIndex);
+        markDamagedFrom(nextIndex);
         findings.addInLog(
             FindingKind.MISSING_TAIL,
             lastFile,
@@ -132,94 +136,96 @@ public final class JournalScanner {
             summaries.getLast().bytes(),
             0,
             "last index " + (nextIndex - 1),
-            "last index " + seals.known(),
+            "last index " + seals.lastCoveredIndex(),
             sound);
-      } else if (seals.stopped() && nextIndex - 1 > seals.known() && seals.known() > 0) {
+      } else if (seals.stopped()
+          && nextIndex - 1 > seals.lastCoveredIndex()
+          && seals.lastCoveredIndex() > 0) {
         findings.addInLog(
             FindingKind.CHANGED_SINCE_SEALED,
             lastFile,
-            seals.known() + 1,
+            seals.lastCoveredIndex() + 1,
             0,
             0,
             "last index " + (nextIndex - 1),
-            "last index " + seals.known(),
+            "last index " + seals.lastCoveredIndex(),
             sound);
       }
     }
   }
 
-  private void segment(SegmentPiece piece, @Nullable SegmentPiece next, boolean isFirst)
+  private void scanSegment(SegmentInfo piece, @Nullable SegmentInfo next, boolean isFirst)
       throws IOException {
-    long first = piece.first(isFirst ? 0 : nextIndex);
-    long following = next == null ? 0 : next.firstAsKnown();
-    long known = seals == null ? 0 : seals.known();
+    long first = piece.firstIndexOr(isFirst ? 0 : nextIndex);
+    long following = next == null ? 0 : next.plausibleFirstIndex();
+    long known = seals == null ? 0 : seals.lastCoveredIndex();
     if (options.running() && options.upTo() < Long.MAX_VALUE) {
       known = Math.max(known, options.upTo());
     }
     long exactEnd = seals == null ? 0 : seals.lastIndex();
-    Seals.Segment seal = piece.sealThatHolds();
-    try (SegmentBytes bytes = new SegmentBytes(piece.file(), options.longestEntry())) {
-      SegmentWalk walk =
-          new SegmentWalk(
+    StoredChecksums.Segment seal = piece.matchingChecksums();
+    try (MappedSegment bytes = new MappedSegment(piece.file(), options.longestEntry())) {
+      SegmentScanner walk =
+          new SegmentScanner(
               bytes,
-              new SegmentWalk.Bounds(first, following, known, exactEnd, piece.isCut()),
+              new SegmentScanner.Bounds(first, following, known, exactEnd, piece.isTruncated()),
               seal == null ? 0 : seal.upTo(),
               options);
-      walk.walk();
+      walk.scan();
       if (isFirst) {
         firstIndex = first;
       }
-      header(piece, first);
-      spots(piece, walk);
-      compare(piece, seal, walk);
-      ends(piece, walk, next);
+      checkHeader(piece, first);
+      reportDamagedRegions(piece, walk);
+      verifyStoredChecksums(piece, seal, walk);
+      checkSegmentEnd(piece, walk, next);
       summaries.add(
           new SegmentSummary(
               piece.name(),
               first,
               walk.nextIndex() - 1,
-              walk.sound(),
+              walk.intactRecordCount(),
               walk.end(),
-              walk.spots().size()));
+              walk.damagedRegions().size()));
       sealable.add(
-          new Seals.Segment(
-              piece.name(), first, walk.nextIndex() - 1, piece.checksum(), walk.chain()));
-      checked += walk.checked();
-      sound += walk.sound();
+          new StoredChecksums.Segment(
+              piece.name(), first, walk.nextIndex() - 1, piece.checksum(), walk.chainedChecksum()));
+      checked += walk.checkedBytes();
+      sound += walk.intactRecordCount();
       nextIndex = walk.nextIndex();
       Long term = walk.lastTerm();
       lastTerm = term == null ? lastTerm : term;
       bytesBefore += bytes.size();
     }
     // The listener may pause, which would delay a compaction while the file is open.
-    options.progress().scanned(bytesBefore, ofBytes, sound);
+    options.progress().onProgress(bytesBefore, ofBytes, sound);
   }
 
-  private void damageFrom(long index) {
+  private void markDamagedFrom(long index) {
     if (readable < 0) {
       readable = index - 1;
     }
   }
 
-  private void header(SegmentPiece piece, long first) {
-    if (piece.isBad()) {
-      damageFrom(first);
+  private void checkHeader(SegmentInfo piece, long first) {
+    if (piece.hasBadHeader()) {
+      markDamagedFrom(first);
       findings.addInLog(
           FindingKind.BAD_SEGMENT_HEADER,
           piece.name(),
           null,
           0,
           SegmentHeader.BYTES,
-          piece.words(),
-          piece.expected(),
+          piece.describeHeader(),
+          piece.describeExpectedHeader(),
           sound);
     }
   }
 
-  private void spots(SegmentPiece piece, SegmentWalk walk) {
-    for (SegmentWalk.Spot spot : walk.spots()) {
+  private void reportDamagedRegions(SegmentInfo piece, SegmentScanner walk) {
+    for (SegmentScanner.DamagedRegion spot : walk.damagedRegions()) {
       if (spot.index() != null) {
-        damageFrom(spot.index());
+        markDamagedFrom(spot.index());
       }
       findings.addInLog(
           spot.torn() ? FindingKind.TORN_TAIL : FindingKind.CORRUPT_RECORD,
@@ -237,13 +243,14 @@ public final class JournalScanner {
    * Compares a segment with its stored checksums, because records with valid checksums can still
    * have changed.
    */
-  private void compare(SegmentPiece piece, Seals.@Nullable Segment seal, SegmentWalk walk) {
-    if (seal == null || seal.upTo() < seal.first() || !walk.spots().isEmpty()) {
+  private void verifyStoredChecksums(
+      SegmentInfo piece, StoredChecksums.@Nullable Segment seal, SegmentScanner walk) {
+    if (seal == null || seal.upTo() < seal.first() || !walk.damagedRegions().isEmpty()) {
       return;
     }
-    String chain = walk.chainAtSeal();
+    String chain = walk.chainedChecksumAtStoredIndex();
     if (chain != null && !chain.equals(seal.chain())) {
-      damageFrom(seal.first());
+      markDamagedFrom(seal.first());
       findings.addInLog(
           FindingKind.CHANGED_SINCE_SEALED,
           piece.name(),
@@ -257,12 +264,12 @@ public final class JournalScanner {
   }
 
   /** Checks that the segment has all records up to the start of the next one. */
-  private void ends(SegmentPiece piece, SegmentWalk walk, @Nullable SegmentPiece next) {
+  private void checkSegmentEnd(SegmentInfo piece, SegmentScanner walk, @Nullable SegmentInfo next) {
     if (walk.nextIndex() > options.upTo()) {
       return;
     }
     if (next == null) {
-      if (piece.isCut() && walk.spots().isEmpty() && !options.running()) {
+      if (piece.isTruncated() && walk.damagedRegions().isEmpty() && !options.running()) {
         findings.addInLog(
             FindingKind.TORN_TAIL,
             piece.name(),
@@ -270,14 +277,14 @@ public final class JournalScanner {
             piece.bytes(),
             0,
             piece.bytes() + " bytes",
-            piece.words(),
-            sound + walk.sound());
+            piece.describeHeader(),
+            sound + walk.intactRecordCount());
       }
       return;
     }
-    long following = next.firstAsKnown();
+    long following = next.plausibleFirstIndex();
     long missing = following - walk.nextIndex();
-    if (piece.isCut() && missing == 0) {
+    if (piece.isTruncated() && missing == 0) {
       findings.addInLog(
           FindingKind.BAD_SEGMENT_HEADER,
           piece.name(),
@@ -285,12 +292,13 @@ public final class JournalScanner {
           piece.bytes(),
           0,
           piece.bytes() + " bytes",
-          piece.words(),
-          sound + walk.sound());
+          piece.describeHeader(),
+          sound + walk.intactRecordCount());
     }
-    boolean explained = piece.isBad() || next.isBad() || (!walk.isIndexSure() && missing > 0);
+    boolean explained =
+        piece.hasBadHeader() || next.hasBadHeader() || (!walk.isIndexCertain() && missing > 0);
     if (missing != 0 && !explained) {
-      damageFrom(Math.min(walk.nextIndex(), following));
+      markDamagedFrom(Math.min(walk.nextIndex(), following));
       findings.addInLog(
           FindingKind.MISSING_SEGMENT,
           next.name(),
@@ -299,12 +307,12 @@ public final class JournalScanner {
           0,
           "first index " + following,
           "first index " + walk.nextIndex(),
-          sound + walk.sound());
+          sound + walk.intactRecordCount());
     }
   }
 
-  private void missingSegments(Seals sealed) {
-    for (Seals.Segment segment : sealed.segments()) {
+  private void reportMissingSegments(StoredChecksums sealed) {
+    for (StoredChecksums.Segment segment : sealed.segments()) {
       boolean isThere =
           files.segments().stream().anyMatch(file -> file.name().equals(segment.file()));
       if (sealed.stopped() && !isThere) {
@@ -323,7 +331,7 @@ public final class JournalScanner {
 
   // Checksums to store
 
-  List<Seals.Segment> sealable() {
+  List<StoredChecksums.Segment> checksumsToStore() {
     return sealable;
   }
 
@@ -331,7 +339,7 @@ public final class JournalScanner {
     return files;
   }
 
-  @Nullable Seals seals() {
+  @Nullable StoredChecksums storedChecksums() {
     return seals;
   }
 }

@@ -45,7 +45,7 @@ public final class LastSegment {
       bytes = Arrays.copyOf(in.readNBytes(used), size);
     }
     ByteBuffer.wrap(bytes).putInt(SegmentHeader.SIZE_AT, size);
-    Sealing.forgetSegment(directory, last.file());
+    ChecksumWriter.removeSegmentChecksums(directory, last.file());
     DurableFile.replace(last.file(), bytes);
   }
 }

@@ -59,7 +59,7 @@ public record LogPrefix(long firstIndex, long snapshotIndex) {
 
   private static ByteBuffer header(Path file) throws IOException {
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
-    try (var _ = FileLease.toOpen(file);
+    try (var _ = FileLease.acquireForOpen(file);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       while (header.hasRemaining() && channel.read(header) >= 0) {
         // Reads until the header is complete or the file ends.

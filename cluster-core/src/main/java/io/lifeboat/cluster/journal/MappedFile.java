@@ -15,7 +15,7 @@ final class MappedFile implements AutoCloseable {
   private final MemorySegment bytes;
 
   MappedFile(Path file) throws IOException {
-    this.lease = FileLease.toOpen(file);
+    this.lease = FileLease.acquireForOpen(file);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       this.bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena);
     } catch (IOException | RuntimeException e) {

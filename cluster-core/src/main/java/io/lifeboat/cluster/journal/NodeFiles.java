@@ -25,15 +25,15 @@ import org.jspecify.annotations.Nullable;
 record NodeFiles(
     Path directory,
     String node,
-    List<Numbered> segments,
-    List<Numbered> snapshots,
+    List<NumberedFile> segments,
+    List<NumberedFile> snapshots,
     @Nullable Path unwritten) {
   private static final Pattern SEGMENT = Pattern.compile("(n[1-9])-([0-9]{1,18})\\.log");
   private static final Pattern SNAPSHOT = Pattern.compile("(n[1-9])-([0-9]{1,18})\\.snapshot");
   private static final Pattern OTHER = Pattern.compile("(n[1-9])\\.(meta|conf|vote)");
 
   /** A file with a number in its name: the id of a segment, or the index of a snapshot. */
-  record Numbered(Path file, long number) {
+  record NumberedFile(Path file, long number) {
     String name() {
       return file.getFileName().toString();
     }
@@ -45,8 +45,8 @@ record NodeFiles(
   }
 
   static NodeFiles list(Path directory) throws IOException {
-    List<Numbered> segments = new ArrayList<>();
-    List<Numbered> snapshots = new ArrayList<>();
+    List<NumberedFile> segments = new ArrayList<>();
+    List<NumberedFile> snapshots = new ArrayList<>();
     String node = "";
     if (Files.isDirectory(directory)) {
       try (Stream<Path> files = Files.list(directory)) {
@@ -56,10 +56,10 @@ record NodeFiles(
           Matcher snapshot = SNAPSHOT.matcher(name);
           Matcher other = OTHER.matcher(name);
           if (segment.matches()) {
-            segments.add(new Numbered(file, Long.parseLong(segment.group(2))));
+            segments.add(new NumberedFile(file, Long.parseLong(segment.group(2))));
             node = segment.group(1);
           } else if (snapshot.matches()) {
-            snapshots.add(new Numbered(file, Long.parseLong(snapshot.group(2))));
+            snapshots.add(new NumberedFile(file, Long.parseLong(snapshot.group(2))));
             node = node.isEmpty() ? snapshot.group(1) : node;
           } else if (other.matches() && node.isEmpty()) {
             node = other.group(1);
@@ -67,8 +67,8 @@ record NodeFiles(
         }
       }
     }
-    segments.sort(Comparator.comparingLong(Numbered::number));
-    snapshots.sort(Comparator.comparingLong(Numbered::number));
+    segments.sort(Comparator.comparingLong(NumberedFile::number));
+    snapshots.sort(Comparator.comparingLong(NumberedFile::number));
     boolean hasUnwritten = !segments.isEmpty() && isUnwritten(node, segments.getLast().file());
     Path unwritten = hasUnwritten ? segments.removeLast().file() : null;
     return new NodeFiles(directory, node, segments, snapshots, unwritten);
@@ -79,7 +79,7 @@ record NodeFiles(
     if (!Files.exists(segment.resolveSibling(node + ".mark"))) {
       return false;
     }
-    try (var _ = FileLease.toOpen(segment);
+    try (var _ = FileLease.acquireForOpen(segment);
         InputStream in = new BufferedInputStream(Files.newInputStream(segment))) {
       int next = in.read();
       while (next == 0) {
@@ -92,12 +92,12 @@ record NodeFiles(
   }
 
   /** The engine's file with the term and the vote. */
-  Path meta() {
+  Path metaFile() {
     return directory.resolve(node + ".meta");
   }
 
   /** Lifeboat's own file with the vote. */
-  Path promise() {
+  Path promiseFile() {
     return directory.resolve(node + ".vote");
   }
 

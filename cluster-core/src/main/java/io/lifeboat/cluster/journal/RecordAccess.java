@@ -17,17 +17,17 @@ public final class RecordAccess {
   private RecordAccess() {}
 
   /** The content of the record at this index; null when it is missing or damaged. */
-  public static @Nullable ByteBuffer content(Path directory, long index) throws IOException {
+  public static @Nullable ByteBuffer readContent(Path directory, long index) throws IOException {
     List<SegmentFile.Name> files = SegmentFile.list(directory);
     for (int i = files.size() - 1; i >= 0; i--) {
       if (files.get(i).firstIndex() <= index) {
-        return content(files.get(i), index);
+        return readContent(files.get(i), index);
       }
     }
     return null;
   }
 
-  private static @Nullable ByteBuffer content(SegmentFile.Name name, long index)
+  private static @Nullable ByteBuffer readContent(SegmentFile.Name name, long index)
       throws IOException {
     try (SegmentFile segment = SegmentFile.open(name)) {
       byte[] entry = segment.entry(index);
@@ -38,7 +38,7 @@ public final class RecordAccess {
   }
 
   /** The first index of the segment after the one with this index; 0 when it is the last. */
-  public static long nextSegment(Path directory, long index) throws IOException {
+  public static long nextSegmentFirstIndex(Path directory, long index) throws IOException {
     for (SegmentFile.Name name : SegmentFile.list(directory)) {
       if (name.firstIndex() > index) {
         return name.firstIndex();
@@ -48,16 +48,16 @@ public final class RecordAccess {
   }
 
   /** The content of the record at this position; null when it is missing or damaged. */
-  public static @Nullable ByteBuffer contentAt(Path file, long offset) throws IOException {
-    try (SegmentBytes bytes = new SegmentBytes(file, Integer.MAX_VALUE / 2)) {
-      return bytes.isSoundAt(offset)
-          ? bytes(file, offset + SegmentBytes.RECORD_HEADER, bytes.lengthAt(offset))
+  public static @Nullable ByteBuffer readContentAt(Path file, long offset) throws IOException {
+    try (MappedSegment bytes = new MappedSegment(file, Integer.MAX_VALUE / 2)) {
+      return bytes.isIntactAt(offset)
+          ? readBytes(file, offset + MappedSegment.RECORD_HEADER, bytes.lengthAt(offset))
           : null;
     }
   }
 
   /** Some bytes of a file. */
-  public static ByteBuffer bytes(Path file, long offset, int length) throws IOException {
+  public static ByteBuffer readBytes(Path file, long offset, int length) throws IOException {
     return ByteBuffer.wrap(FileCorruptor.read(file, offset, length)).asReadOnlyBuffer();
   }
 
@@ -65,7 +65,7 @@ public final class RecordAccess {
   public static @Nullable Long term(ByteBuffer content) {
     byte[] bytes = new byte[content.remaining()];
     content.duplicate().get(bytes);
-    return EntryBytes.term(bytes);
+    return EntryDecoder.term(bytes);
   }
 
   /** Returns once the bytes are on disk. No engine may have the file open. */

@@ -45,14 +45,14 @@ public final class RecordChecksums {
   private RecordChecksums(Path directory, Path file) throws IOException {
     this.directory = directory;
     this.file = file;
-    try (var _ = FileLease.toOpen(file);
+    try (var _ = FileLease.acquireForOpen(file);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      this.base = base(channel);
+      this.base = readBaseIndex(channel);
       this.next = base + Math.max(1, channel.size() / Integer.BYTES);
     }
   }
 
-  private static long base(FileChannel channel) throws IOException {
+  private static long readBaseIndex(FileChannel channel) throws IOException {
     ByteBuffer units = read(channel, 0, Integer.BYTES);
     return units.remaining() < Integer.BYTES ? 0 : Integer.toUnsignedLong(units.getInt()) * UNIT;
   }
@@ -93,22 +93,22 @@ public final class RecordChecksums {
    * @param changedFrom the first record that may have been replaced
    * @param upTo the last complete record
    */
-  public void note(long changedFrom, long upTo) throws IOException {
+  public void storeUpTo(long changedFrom, long upTo) throws IOException {
     if (changedFrom < next) {
       next = Math.max(changedFrom, base + 1);
-      letGo();
+      resetPosition();
     }
     if (next > upTo) {
       return; // the usual case, in which no file is read
     }
     Path full = follower;
     if (full != null && Files.exists(full)) {
-      letGo(); // the remaining bytes of a full file are not a record
+      resetPosition(); // the remaining bytes of a full file are not a record
     }
     while (next <= upTo) {
       SegmentFile.Bookmark from = place != null && next <= segmentEnds ? place : findSegment();
       if (from == null || !append(from, Math.min(upTo, segmentEnds))) {
-        letGo(); // compacted or not created yet; tried again next time
+        resetPosition(); // compacted or not created yet; tried again next time
         return;
       }
     }
@@ -145,28 +145,28 @@ public final class RecordChecksums {
   private SegmentFile.@Nullable Bookmark findSegment() throws IOException {
     List<SegmentFile.Name> names = SegmentFile.list(directory);
     if (!names.isEmpty()) {
-      forgetBefore(Math.min(next, names.getFirst().firstIndex()));
+      discardBefore(Math.min(next, names.getFirst().firstIndex()));
       next = Math.max(next, names.getFirst().firstIndex());
     }
     for (int i = names.size() - 1; i >= 0; i--) {
       if (names.get(i).firstIndex() <= next) {
         boolean last = i + 1 == names.size();
         segmentEnds = last ? Long.MAX_VALUE : names.get(i + 1).firstIndex() - 1;
-        follower = last ? follower(names.get(i).file()) : null;
+        follower = last ? nextSegmentFile(names.get(i).file()) : null;
         return new SegmentFile.Bookmark(names.get(i));
       }
     }
     return null;
   }
 
-  private void forgetBefore(long index) throws IOException {
+  private void discardBefore(long index) throws IOException {
     long raised = (index - 1) / UNIT * UNIT;
     if (raised <= base) {
       return;
     }
     long from = (raised + 1 - base) * Integer.BYTES;
     ByteBuffer kept;
-    try (var _ = FileLease.toOpen(file);
+    try (var _ = FileLease.acquireForOpen(file);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       kept = read(channel, from, Math.toIntExact(Math.max(0, channel.size() - from)));
     }
@@ -175,22 +175,22 @@ public final class RecordChecksums {
     try {
       DurableFile.replace(file, content.array());
     } finally {
-      try (var _ = FileLease.toOpen(file);
+      try (var _ = FileLease.acquireForOpen(file);
           FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-        base = base(channel);
+        base = readBaseIndex(channel);
       }
     }
   }
 
   /** The file that the engine creates when this one is full. */
-  private static @Nullable Path follower(Path file) {
+  private static @Nullable Path nextSegmentFile(Path file) {
     Matcher name = NUMBERED.matcher(String.valueOf(file.getFileName()));
     return name.matches()
         ? file.resolveSibling(name.group(1) + (Long.parseLong(name.group(2)) + 1) + ".log")
         : null;
   }
 
-  private void letGo() {
+  private void resetPosition() {
     place = null;
     follower = null;
   }
@@ -213,7 +213,7 @@ public final class RecordChecksums {
       for (int i = 0; i < names.size(); i++) {
         SegmentFile.Name name = names.get(i);
         long end = i + 1 < names.size() ? names.get(i + 1).firstIndex() - 1 : Long.MAX_VALUE;
-        compare(file, name, Math.min(Math.min(end, upTo), soundUpTo(name, known)), found);
+        compare(file, name, Math.min(Math.min(end, upTo), lastIntactIndex(name, known)), found);
       }
     } catch (NoSuchFileException compactedMeanwhile) {
       return List.of();
@@ -221,7 +221,7 @@ public final class RecordChecksums {
     return found;
   }
 
-  private static long soundUpTo(SegmentFile.Name name, List<Finding> known) {
+  private static long lastIntactIndex(SegmentFile.Name name, List<Finding> known) {
     String file = String.valueOf(name.file().getFileName());
     long upTo = Long.MAX_VALUE;
     for (Finding finding : known) {
@@ -238,7 +238,7 @@ public final class RecordChecksums {
       throws IOException {
     try (SegmentFile segment = SegmentFile.open(name);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      long base = base(channel);
+      long base = readBaseIndex(channel);
       for (long from = Math.max(name.firstIndex(), base + 1); from <= last; from += MOST_AT_ONCE) {
         int count = (int) Math.min(MOST_AT_ONCE, last - from + 1);
         ByteBuffer sums = read(channel, (from - base) * Integer.BYTES, count * Integer.BYTES);
@@ -256,9 +256,9 @@ public final class RecordChecksums {
                     String.valueOf(name.file().getFileName()),
                     index,
                     segment.offset(index),
-                    segment.bytes(index),
-                    SegmentWalk.hex(stored),
-                    SegmentWalk.hex(noted),
+                    segment.entrySize(index),
+                    SegmentScanner.hex(stored),
+                    SegmentScanner.hex(noted),
                     0));
           }
         }

@@ -11,21 +11,22 @@ package io.lifeboat.cluster.journal;
  * @param maxFindings how many problems are listed; all are counted
  */
 public record ScanOptions(
-    long upTo, boolean running, int longestEntry, int maxFindings, ScanProgress progress) {
+    long upTo, boolean running, int longestEntry, int maxFindings, ScanProgressListener progress) {
   private static final int LONGEST_ENTRY = 64 * 1024;
   private static final int MAX_FINDINGS = 100;
 
   /** Scans all files of a stopped node. */
-  public static ScanOptions stopped() {
-    return new ScanOptions(Long.MAX_VALUE, false, LONGEST_ENTRY, MAX_FINDINGS, ScanProgress.NONE);
+  public static ScanOptions forStoppedNode() {
+    return new ScanOptions(
+        Long.MAX_VALUE, false, LONGEST_ENTRY, MAX_FINDINGS, ScanProgressListener.NONE);
   }
 
   /** Scans the files of a running node, up to an index that is certainly written. */
   public static ScanOptions running(long upTo) {
-    return new ScanOptions(upTo, true, LONGEST_ENTRY, MAX_FINDINGS, ScanProgress.NONE);
+    return new ScanOptions(upTo, true, LONGEST_ENTRY, MAX_FINDINGS, ScanProgressListener.NONE);
   }
 
-  public ScanOptions withProgress(ScanProgress next) {
+  public ScanOptions withProgress(ScanProgressListener next) {
     return new ScanOptions(upTo, running, longestEntry, maxFindings, next);
   }
 }

@@ -97,7 +97,7 @@ public final class SegmentFile implements AutoCloseable {
   /** Reads the header. The result is empty if the engine has deleted the file meanwhile. */
   private static ByteBuffer header(Path file) throws IOException {
     ByteBuffer header = ByteBuffer.allocate(SEGMENT_HEADER);
-    try (var _ = FileLease.toOpen(file);
+    try (var _ = FileLease.acquireForOpen(file);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       while (header.hasRemaining() && channel.read(header) >= 0) {
         // Reads until the header is complete or the file ends.
@@ -127,7 +127,7 @@ public final class SegmentFile implements AutoCloseable {
   /** The size of the header and all entries. */
   static int usedBytes(Name name) throws IOException {
     try (SegmentFile segment = open(name)) {
-      segment.hopTo(Integer.MAX_VALUE);
+      segment.seekTo(Integer.MAX_VALUE);
       return segment.positions[segment.found - 1];
     }
   }
@@ -152,7 +152,7 @@ public final class SegmentFile implements AutoCloseable {
   /** The position of an entry, or of the next one after the last. */
   private long positionOf(long index) {
     int steps = (int) Math.max(0, index - firstIndex);
-    return hopTo(steps) ? positions[steps] : positions[found - 1];
+    return seekTo(steps) ? positions[steps] : positions[found - 1];
   }
 
   /** Maps a file. Confined to the calling thread. */
@@ -177,14 +177,14 @@ public final class SegmentFile implements AutoCloseable {
 
   /** The place of this entry, or of the one after the last if there are fewer. */
   Bookmark bookmark(long index) {
-    int steps = hopTo(index - firstIndex) ? (int) (index - firstIndex) : found - 1;
+    int steps = seekTo(index - firstIndex) ? (int) (index - firstIndex) : found - 1;
     return new Bookmark(name, firstIndex + steps, positions[steps]);
   }
 
   /** The bytes of an entry; null when it is missing or its checksum is wrong. */
   public byte @Nullable [] entry(long index) {
     long steps = index - firstIndex;
-    if (steps < 0 || !hopTo(steps)) {
+    if (steps < 0 || !seekTo(steps)) {
       return null;
     }
     int position = positions[(int) steps];
@@ -216,19 +216,19 @@ public final class SegmentFile implements AutoCloseable {
   /** The position of the entry at this index; 0 when there is none. */
   long offset(long index) {
     long steps = index - firstIndex;
-    if (steps < 0 || !hopTo(steps)) {
+    if (steps < 0 || !seekTo(steps)) {
       return 0;
     }
     return lengthAt(positions[(int) steps]) > 0 ? positions[(int) steps] : 0;
   }
 
   /** The size of the entry at this index, including length and checksum. */
-  long bytes(long index) {
+  long entrySize(long index) {
     long offset = offset(index);
     return offset == 0 ? 0 : ENTRY_HEADER + (long) lengthAt((int) offset);
   }
 
-  private boolean hopTo(long steps) {
+  private boolean seekTo(long steps) {
     while (found <= steps) {
       int position = positions[found - 1];
       int length = lengthAt(position);

@@ -50,17 +50,17 @@ record SegmentHeader(
   }
 
   /** Whether it contains values that are impossible for this file. */
-  boolean contradicts(long idInName, long fileBytes) {
+  boolean isInvalidFor(long idInName, long fileBytes) {
     return version != VERSION
         || id != idInName
         || index < 1
         || maxEntries < 1
         || !restIsZero
-        || (maxBytes != fileBytes && !isCutShort(fileBytes));
+        || (maxBytes != fileBytes && !isTruncated(fileBytes));
   }
 
   /** Whether the file is incomplete. Segments are created in whole KiB. */
-  boolean isCutShort(long fileBytes) {
+  boolean isTruncated(long fileBytes) {
     return fileBytes < maxBytes && fileBytes % KIB != 0;
   }
 }

@@ -27,8 +27,9 @@ public final class SnapshotFiles implements AutoCloseable {
   /** Reads the newest complete snapshot, and deletes older and unfinished ones. */
   public synchronized Optional<SnapshotImage> open() throws IOException {
     Optional<SnapshotImage> newest = Optional.empty();
-    for (NodeFiles.Numbered snapshot : NodeFiles.list(directory).snapshots().reversed()) {
-      SideFiles.SnapshotHeader header = SideFiles.SnapshotHeader.read(snapshot.file());
+    for (NodeFiles.NumberedFile snapshot : NodeFiles.list(directory).snapshots().reversed()) {
+      AuxiliaryFileChecker.SnapshotHeader header =
+          AuxiliaryFileChecker.SnapshotHeader.read(snapshot.file());
       if (header != null && header.complete()) {
         newest = Optional.of(SnapshotImage.read(snapshot.file()));
         index = snapshot.number();
@@ -40,7 +41,7 @@ public final class SnapshotFiles implements AutoCloseable {
   }
 
   /** Returns once this snapshot or a newer one would survive a power failure. */
-  public synchronized void replaceBy(SnapshotImage image) throws IOException {
+  public synchronized void replaceWith(SnapshotImage image) throws IOException {
     if (closed) {
       throw new IOException(node + " has stopped");
     }
@@ -59,7 +60,7 @@ public final class SnapshotFiles implements AutoCloseable {
   }
 
   private void deleteOthers() throws IOException {
-    try (var _ = FileLease.toRemoveFrom(directory);
+    try (var _ = FileLease.acquireForRemoval(directory);
         DirectoryStream<Path> files =
             Files.newDirectoryStream(directory, node + "-*.{snapshot,snapshot.next}")) {
       for (Path file : files) {

@@ -18,7 +18,7 @@ public final class SnapshotImage {
   private static final long TRAILER_WORD = 0x4c49_4645_424f_4154L;
 
   private static final int TRAILER_BYTES = Long.BYTES + Long.BYTES + Integer.BYTES;
-  private static final int CONTENT_AT = SideFiles.SnapshotHeader.BYTES + Integer.BYTES;
+  private static final int CONTENT_AT = AuxiliaryFileChecker.SnapshotHeader.BYTES + Integer.BYTES;
 
   private final long index;
   private final long term;
@@ -44,7 +44,7 @@ public final class SnapshotImage {
   }
 
   /** A snapshot from its content and trailer, as a leader sent them. It may be damaged. */
-  public static SnapshotImage received(long index, long timeMs, byte[] bytes) {
+  public static SnapshotImage fromReceived(long index, long timeMs, byte[] bytes) {
     return withStoredChecksum(index, timeMs, bytes, 0, Math.max(0, bytes.length - TRAILER_BYTES));
   }
 
@@ -56,7 +56,8 @@ public final class SnapshotImage {
   public static SnapshotImage read(Path file) throws IOException {
     byte[] bytes = FileLease.readAllBytes(file);
     ByteBuffer in = ByteBuffer.wrap(bytes);
-    int length = bytes.length < CONTENT_AT ? -1 : in.getInt(SideFiles.SnapshotHeader.BYTES);
+    int length =
+        bytes.length < CONTENT_AT ? -1 : in.getInt(AuxiliaryFileChecker.SnapshotHeader.BYTES);
     if (length < 0 || length > bytes.length - CONTENT_AT) {
       throw new IOException(file.getFileName() + " is too short");
     }
@@ -104,8 +105,14 @@ public final class SnapshotImage {
 
   byte[] fileBytes() {
     ByteBuffer out = ByteBuffer.allocate(CONTENT_AT + content.length + TRAILER_BYTES);
-    out.putLong(index).putLong(timeMs).putInt(SideFiles.SnapshotHeader.VERSION).put((byte) 1);
-    out.position(SideFiles.SnapshotHeader.BYTES).putInt(content.length).put(content).put(trailer());
+    out.putLong(index)
+        .putLong(timeMs)
+        .putInt(AuxiliaryFileChecker.SnapshotHeader.VERSION)
+        .put((byte) 1);
+    out.position(AuxiliaryFileChecker.SnapshotHeader.BYTES)
+        .putInt(content.length)
+        .put(content)
+        .put(trailer());
     return out.array();
   }
 
@@ -136,7 +143,7 @@ public final class SnapshotImage {
     return content;
   }
 
-  public int bytes() {
+  public int sizeInBytes() {
     return content.length;
   }
 }

@@ -43,7 +43,7 @@ record TermFiles(
     long promisedTerm = 0;
     String promised = "";
     boolean damaged = false;
-    byte[] own = bytes(files.promise());
+    byte[] own = readIfExists(files.promiseFile());
     if (own != null) {
       Matcher text = PROMISE.matcher(new String(own, StandardCharsets.ISO_8859_1));
       damaged = !text.matches() || !checksum(text.group(1)).equals(text.group(4));
@@ -52,7 +52,7 @@ record TermFiles(
         promised = text.group(3);
       }
     }
-    byte[] meta = bytes(files.meta());
+    byte[] meta = readIfExists(files.metaFile());
     if (meta == null || meta.length == 0) {
       return new TermFiles(false, false, 0, null, damaged, promisedTerm, promised);
     }
@@ -76,10 +76,10 @@ record TermFiles(
   private static String checksum(String lines) {
     CRC32C checksum = new CRC32C();
     checksum.update(lines.getBytes(StandardCharsets.ISO_8859_1));
-    return SegmentWalk.hex((int) checksum.getValue());
+    return SegmentScanner.hex((int) checksum.getValue());
   }
 
-  private static byte @Nullable [] bytes(Path file) throws IOException {
+  private static byte @Nullable [] readIfExists(Path file) throws IOException {
     try {
       return FileLease.readAllBytes(file);
     } catch (NoSuchFileException none) {
@@ -88,7 +88,7 @@ record TermFiles(
   }
 
   /** Whether both files contain different votes in the same term. */
-  boolean votesDiffer() {
+  boolean hasConflictingVotes() {
     return vote != null && term == promisedTerm && !vote.equals(promised);
   }
 
@@ -100,7 +100,7 @@ record TermFiles(
         && (knownVote == null ? vote == null : knownVote.value().equals(vote));
   }
 
-  String words() {
+  String describe() {
     return "term " + term + (vote == null ? ", no vote" : ", vote for " + vote);
   }
 }

@@ -7,7 +7,7 @@ package io.lifeboat.cluster.keyvalue;
  * @param computed the checksum of the current content
  */
 public record ChangedEntry(String key, int stored, int computed) {
-  static ChangedEntry of(String key, KeptEntry kept) {
-    return new ChangedEntry(key, kept.checksum(), KeptEntry.checksum(key, kept.entry()));
+  static ChangedEntry of(String key, ChecksummedEntry kept) {
+    return new ChangedEntry(key, kept.checksum(), ChecksummedEntry.checksum(key, kept.entry()));
   }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Entries with the digests of their parts, and the keys of each part. */
 public final class HashedState {
   private final NavigableMap<String, Versioned> entries;
-  private final LeafSums sums = new LeafSums();
+  private final LeafDigests sums = new LeafDigests();
   private final String[] keysByLeaf;
   private final List<ChangedEntry> changed = new ArrayList<>();
 
@@ -18,25 +18,25 @@ public final class HashedState {
    * For each leaf, the position of its first key in {@link #keysByLeaf}, followed by the end
    * position.
    */
-  private final int[] begin = new int[LeafSums.LEAVES + 1];
+  private final int[] begin = new int[LeafDigests.LEAVES + 1];
 
   /**
    * @param entries must not be modified afterwards
    */
-  HashedState(NavigableMap<String, KeptEntry> entries) {
-    this.entries = Maps.transformValues(entries, KeptEntry::entry);
+  HashedState(NavigableMap<String, ChecksummedEntry> entries) {
+    this.entries = Maps.transformValues(entries, ChecksummedEntry::entry);
     int[] leaf = new int[entries.size()];
     int i = 0;
     for (var each : entries.entrySet()) {
-      KeptEntry kept = each.getValue();
-      if (!kept.isAsApplied(each.getKey())) {
+      ChecksummedEntry kept = each.getValue();
+      if (!kept.isIntact(each.getKey())) {
         changed.add(ChangedEntry.of(each.getKey(), kept));
       }
       leaf[i] = sums.add(each.getKey(), kept.entry());
       begin[leaf[i] + 1]++;
       i++;
     }
-    for (int n = 0; n < LeafSums.LEAVES; n++) {
+    for (int n = 0; n < LeafDigests.LEAVES; n++) {
       begin[n + 1] += begin[n];
     }
     keysByLeaf = new String[leaf.length];
@@ -72,7 +72,7 @@ public final class HashedState {
   /**
    * The entries that were changed after they were applied. The digest includes them as they are.
    */
-  public List<ChangedEntry> changed() {
+  public List<ChangedEntry> corruptedEntries() {
     return List.copyOf(changed);
   }
 

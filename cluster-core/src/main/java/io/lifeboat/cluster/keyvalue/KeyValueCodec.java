@@ -18,11 +18,11 @@ public final class KeyValueCodec {
 
   private KeyValueCodec() {}
 
-  public static byte[] key(String key) {
+  public static byte[] encodeKey(String key) {
     return write(out -> string(out, key));
   }
 
-  public static byte[] put(String key, String value) {
+  public static byte[] encodePut(String key, String value) {
     return write(
         out -> {
           string(out, key);
@@ -30,7 +30,7 @@ public final class KeyValueCodec {
         });
   }
 
-  public static byte[] compareAndSet(String key, @Nullable String expected, String value) {
+  public static byte[] encodeCompareAndSet(String key, @Nullable String expected, String value) {
     return write(
         out -> {
           string(out, key);
@@ -39,11 +39,11 @@ public final class KeyValueCodec {
         });
   }
 
-  public static byte[] mark(long id) {
-    return key(Long.toString(id));
+  public static byte[] encodeMark(long id) {
+    return encodeKey(Long.toString(id));
   }
 
-  public static byte[] restore(RestoreStep step) {
+  public static byte[] encodeRestoreStep(RestoreStep step) {
     return write(
         out -> {
           switch (step) {
@@ -68,7 +68,7 @@ public final class KeyValueCodec {
   }
 
   /** Decodes the rest of a step whose name was read. */
-  static RestoreStep restoreStep(String name, DataInputStream in) throws IOException {
+  static RestoreStep decodeRestoreStep(String name, DataInputStream in) throws IOException {
     return switch (name) {
       case "begin" -> new RestoreStep.Begin();
       case "stage" -> new RestoreStep.Stage(in.readLong(), entries(in));
@@ -94,13 +94,14 @@ public final class KeyValueCodec {
     for (int i = 0; i < count; i++) {
       entries.add(
           new KeyValueEntry(
-              required(in), new Versioned(required(in), in.readLong(), in.readLong())));
+              readRequiredString(in),
+              new Versioned(readRequiredString(in), in.readLong(), in.readLong())));
     }
     return entries;
   }
 
   /** Encodes a result. Null means that there is no such key, or that the comparison failed. */
-  public static byte[] result(@Nullable Versioned entry) {
+  public static byte[] encodeResult(@Nullable Versioned entry) {
     if (entry == null) {
       return NOTHING.clone();
     }
@@ -114,12 +115,12 @@ public final class KeyValueCodec {
   }
 
   /** The response of a replica that does not answer because its memory was damaged. */
-  public static byte[] refused() {
+  public static byte[] encodeRefusal() {
     return new byte[] {REFUSED};
   }
 
-  /** Whether a response is {@link #refused}. */
-  public static boolean isRefused(byte[] bytes) {
+  /** Whether a response is {@link #encodeRefusal}. */
+  public static boolean isRefusal(byte[] bytes) {
     return bytes.length == 1 && bytes[0] == REFUSED;
   }
 
@@ -129,16 +130,16 @@ public final class KeyValueCodec {
       if (in.readByte() == 0) {
         return null;
       }
-      return new Versioned(required(in), in.readLong(), in.readLong());
+      return new Versioned(readRequiredString(in), in.readLong(), in.readLong());
     } catch (IOException e) {
       throw new UncheckedIOException("not a key-value result", e);
     }
   }
 
-  /** Decodes the key that {@link #key} has encoded. */
+  /** Decodes the key that {@link #encodeKey} has encoded. */
   public static String decodeKey(byte[] bytes) {
     try {
-      return required(reader(bytes));
+      return readRequiredString(reader(bytes));
     } catch (IOException e) {
       throw new UncheckedIOException("not a key", e);
     }
@@ -149,26 +150,26 @@ public final class KeyValueCodec {
    *
    * @param operation the name of one of the {@link KeyValueOperations}
    */
-  public static String words(String operation, byte[] bytes) {
+  public static String describeOperation(String operation, byte[] bytes) {
     DataInputStream in = reader(bytes);
     try {
-      String subject = required(in);
+      String subject = readRequiredString(in);
       String words = operation + " " + subject;
       if (operation.equals(KeyValueOperations.PUT.id())) {
-        return words + ", " + sizeOf(required(in));
+        return words + ", " + formatSize(readRequiredString(in));
       }
       if (operation.equals(KeyValueOperations.COMPARE_AND_SET.id())) {
         String expected = string(in);
-        String from = expected == null ? "nothing" : sizeOf(expected);
-        return words + ", from " + from + " to " + sizeOf(required(in));
+        String from = expected == null ? "nothing" : formatSize(expected);
+        return words + ", from " + from + " to " + formatSize(readRequiredString(in));
       }
       if (operation.equals(KeyValueOperations.RESTORE_CHUNK.id())) {
         String which = in.readBoolean() ? ", the first " : ", ";
-        return words + which + entryCount(in.readInt());
+        return words + which + formatEntryCount(in.readInt());
       }
       if (operation.equals(KeyValueOperations.RESTORE.id())
-          && restoreStep(subject, in) instanceof RestoreStep.Stage stage) {
-        return words + ", " + entryCount(stage.entries().size());
+          && decodeRestoreStep(subject, in) instanceof RestoreStep.Stage stage) {
+        return words + ", " + formatEntryCount(stage.entries().size());
       }
       return words;
     } catch (IOException e) {
@@ -176,11 +177,11 @@ public final class KeyValueCodec {
     }
   }
 
-  private static String entryCount(int count) {
+  private static String formatEntryCount(int count) {
     return count == 1 ? "1 entry" : count + " entries";
   }
 
-  private static String sizeOf(String value) {
+  private static String formatSize(String value) {
     int size = value.getBytes(StandardCharsets.UTF_8).length;
     return size == 1 ? "1 byte" : size + " bytes";
   }
@@ -201,7 +202,7 @@ public final class KeyValueCodec {
     return new String(bytes, StandardCharsets.UTF_8);
   }
 
-  static String required(DataInputStream in) throws IOException {
+  static String readRequiredString(DataInputStream in) throws IOException {
     String text = string(in);
     if (text == null) {
       throw new IOException("a required string is missing");

@@ -25,11 +25,11 @@ final class KeyValueService implements PrimitiveService {
   /** The version before restores were staged. */
   private static final int WITHOUT_RESTORES = 1;
 
-  private final KeyValueMachine machine;
+  private final KeyValueStateMachine machine;
   private final Serializer serializer = Serializer.using(Namespaces.BASIC);
 
   KeyValueService(ReplicaProbe probe) {
-    this.machine = new KeyValueMachine(probe);
+    this.machine = new KeyValueStateMachine(probe);
   }
 
   /**
@@ -52,7 +52,7 @@ final class KeyValueService implements PrimitiveService {
   @Override
   public void backup(BackupOutput output) {
     List<KeyValueEntry> entries = machine.entries();
-    byte[] restores = machine.restores();
+    byte[] restores = machine.encodeRestoreState();
     output.writeInt(SNAPSHOT_VERSION);
     output.writeLong(machine.lastIndex());
     output.writeInt(entries.size());

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * it.
  */
 final class KeyValueState {
-  private final NavigableMap<String, KeptEntry> entries = new ConcurrentSkipListMap<>();
+  private final NavigableMap<String, ChecksummedEntry> entries = new ConcurrentSkipListMap<>();
   private final StateDigest digest = new StateDigest();
   private final Set<String> changed = ConcurrentHashMap.newKeySet();
   private final Consumer<ChangedEntry> whenChanged;
@@ -42,8 +42,8 @@ final class KeyValueState {
    * @throws ChangedInMemoryException when the entry was changed in memory
    */
   @Nullable Versioned get(String key) {
-    KeptEntry kept = entries.get(key);
-    demand(key, isSound(key, kept));
+    ChecksummedEntry kept = entries.get(key);
+    requireIntact(key, isIntact(key, kept));
     return kept == null ? null : kept.entry();
   }
 
@@ -54,10 +54,10 @@ final class KeyValueState {
    *     still set, as on the other replicas
    */
   Versioned put(String key, String value, long index) {
-    KeptEntry before = entries.get(key);
-    boolean sound = isSound(key, before);
-    Versioned after = follow(key, before, value, index);
-    demand(key, sound);
+    ChecksummedEntry before = entries.get(key);
+    boolean sound = isIntact(key, before);
+    Versioned after = putNextRevision(key, before, value, index);
+    requireIntact(key, sound);
     return after;
   }
 
@@ -69,11 +69,12 @@ final class KeyValueState {
    */
   @Nullable Versioned compareAndSet(
       String key, @Nullable String expected, String value, long index) {
-    KeptEntry before = entries.get(key);
-    boolean sound = isSound(key, before);
+    ChecksummedEntry before = entries.get(key);
+    boolean sound = isIntact(key, before);
     String present = before == null ? null : before.entry().value();
-    Versioned after = Objects.equals(present, expected) ? follow(key, before, value, index) : null;
-    demand(key, sound);
+    Versioned after =
+        Objects.equals(present, expected) ? putNextRevision(key, before, value, index) : null;
+    requireIntact(key, sound);
     return after;
   }
 
@@ -81,13 +82,13 @@ final class KeyValueState {
    * @throws ChangedInMemoryException when the entry was changed in memory; it is still removed
    */
   @Nullable Versioned delete(String key) {
-    KeptEntry before = entries.get(key);
-    boolean sound = isSound(key, before);
+    ChecksummedEntry before = entries.get(key);
+    boolean sound = isIntact(key, before);
     if (before != null) {
       entries.remove(key);
       digest.remove(key, before.entry());
     }
-    demand(key, sound);
+    requireIntact(key, sound);
     return before == null ? null : before.entry();
   }
 
@@ -126,11 +127,11 @@ final class KeyValueState {
   Versioned scan(String prefix) {
     long count = 0;
     long newest = 0;
-    for (Map.Entry<String, KeptEntry> each : entries.tailMap(prefix, true).entrySet()) {
+    for (Map.Entry<String, ChecksummedEntry> each : entries.tailMap(prefix, true).entrySet()) {
       if (!each.getKey().startsWith(prefix)) {
         break;
       }
-      demand(each.getKey(), isSound(each.getKey(), each.getValue()));
+      requireIntact(each.getKey(), isIntact(each.getKey(), each.getValue()));
       count++;
       newest = Math.max(newest, each.getValue().entry().version());
     }
@@ -139,16 +140,16 @@ final class KeyValueState {
 
   /** The entry in memory, without verifying its checksum. Used only to inject damage. */
   @Nullable Versioned peek(String key) {
-    KeptEntry kept = entries.get(key);
+    ChecksummedEntry kept = entries.get(key);
     return kept == null ? null : kept.entry();
   }
 
   /** Changes a value in memory without updating checksum and digest. */
   void changeSilently(String key, Versioned entry) {
-    entries.computeIfPresent(key, (k, kept) -> new KeptEntry(entry, kept.checksum()));
+    entries.computeIfPresent(key, (k, kept) -> new ChecksummedEntry(entry, kept.checksum()));
   }
 
-  MarkedState marked(long index) {
+  MarkedState captureAtMark(long index) {
     return new MarkedState(index, digest.value(), entries);
   }
 
@@ -172,13 +173,13 @@ final class KeyValueState {
     }
     entries.forEach(
         (key, kept) -> {
-          demand(key, isSound(key, kept));
+          requireIntact(key, isIntact(key, kept));
           action.accept(key, kept.entry());
         });
   }
 
   /** All entries; fails as {@link #forEach} does. */
-  List<KeyValueEntry> all() {
+  List<KeyValueEntry> allEntries() {
     List<KeyValueEntry> all = new ArrayList<>();
     forEach((key, entry) -> all.add(new KeyValueEntry(key, entry)));
     return all;
@@ -189,16 +190,16 @@ final class KeyValueState {
   }
 
   /** Any key, or null when there is none. */
-  @Nullable String anyKey(Random random) {
+  @Nullable String randomKey(Random random) {
     List<String> keys = List.copyOf(entries.keySet());
     return keys.isEmpty() ? null : keys.get(random.nextInt(keys.size()));
   }
 
-  private boolean isSound(String key, @Nullable KeptEntry kept) {
+  private boolean isIntact(String key, @Nullable ChecksummedEntry kept) {
     if (!changed.isEmpty() && changed.contains(key)) {
       return false;
     }
-    if (kept == null || kept.isAsApplied(key)) {
+    if (kept == null || kept.isIntact(key)) {
       return true;
     }
     if (changed.add(key)) {
@@ -207,24 +208,25 @@ final class KeyValueState {
     return false;
   }
 
-  private static void demand(String key, boolean sound) {
+  private static void requireIntact(String key, boolean sound) {
     if (!sound) {
       throw new ChangedInMemoryException(key);
     }
   }
 
-  private Versioned follow(String key, @Nullable KeptEntry before, String value, long index) {
+  private Versioned putNextRevision(
+      String key, @Nullable ChecksummedEntry before, String value, long index) {
     Versioned after =
         new Versioned(value, index, before == null ? 1 : before.entry().revision() + 1);
     set(key, before, after);
     return after;
   }
 
-  private void set(String key, @Nullable KeptEntry before, Versioned after) {
+  private void set(String key, @Nullable ChecksummedEntry before, Versioned after) {
     if (before != null) {
       digest.remove(key, before.entry());
     }
-    entries.put(key, KeptEntry.of(key, after));
+    entries.put(key, ChecksummedEntry.of(key, after));
     digest.add(key, after);
   }
 }

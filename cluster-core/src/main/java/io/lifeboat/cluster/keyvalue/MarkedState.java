@@ -11,13 +11,14 @@ import java.util.TreeMap;
  * @param index the index of the mark
  * @param runningDigest the replica's incremental digest at that index
  */
-public record MarkedState(long index, long runningDigest, NavigableMap<String, KeptEntry> entries) {
+public record MarkedState(
+    long index, long runningDigest, NavigableMap<String, ChecksummedEntry> entries) {
   public MarkedState {
     entries = Collections.unmodifiableNavigableMap(new TreeMap<>(entries));
   }
 
   /** The digests of the parts, computed from the entries. */
-  public HashedState hashed() {
+  public HashedState toHashedState() {
     return new HashedState(entries);
   }
 

@@ -28,7 +28,7 @@ public final class ReplicaProbe implements ReplicaView {
   private long lastIndex;
   private int next;
   private int count;
-  private final StateTamper tamper = new StateTamper();
+  private final StateCorruptor tamper = new StateCorruptor();
   private final Map<Long, CompletableFuture<MarkedState>> expected = new ConcurrentHashMap<>();
   private final AtomicLong correction = new AtomicLong();
   private volatile @Nullable KeyValueState state;
@@ -39,9 +39,9 @@ public final class ReplicaProbe implements ReplicaView {
   private volatile boolean wasChanged;
 
   /** Called by the replica after it applied the command at {@code index}. */
-  public synchronized void applied(long index, long digest) {
+  public synchronized void onApplied(long index, long digest) {
     if (index <= lastIndex) {
-      forgetFrom(index);
+      discardFrom(index);
     }
     indices[next] = index;
     digests[next] = digest;
@@ -51,26 +51,26 @@ public final class ReplicaProbe implements ReplicaView {
   }
 
   /** Called when a snapshot replaced the replica's state. */
-  synchronized void restored(long index, long digest) {
+  synchronized void onRestored(long index, long digest) {
     count = 0;
     next = 0;
     lastIndex = 0;
     lastWrite = index;
     correction.set(0);
     if (index > 0) {
-      applied(index, digest);
+      onApplied(index, digest);
     }
   }
 
   /** Called by a replica's new state machine, which this probe shows from now on. */
-  void serves(KeyValueState next) {
+  void attach(KeyValueState next) {
     state = next;
-    tamper.serves(next);
+    tamper.attach(next);
   }
 
   /** Reports an entry that was changed in memory, found by the replica or by a check of a copy. */
   @Override
-  public void changed(ChangedEntry change) {
+  public void reportCorruption(ChangedEntry change) {
     Consumer<ChangedEntry> listener;
     synchronized (changes) {
       wasChanged = true;
@@ -89,7 +89,7 @@ public final class ReplicaProbe implements ReplicaView {
    * thread.
    */
   @Override
-  public void onChanged(Consumer<ChangedEntry> listener) {
+  public void onCorruption(Consumer<ChangedEntry> listener) {
     List<ChangedEntry> before;
     synchronized (changes) {
       whenChanged = listener;
@@ -103,12 +103,12 @@ public final class ReplicaProbe implements ReplicaView {
    * Whether a changed entry was found since the start. The replica then no longer answers reads.
    */
   @Override
-  public boolean wasChanged() {
+  public boolean isCorrupted() {
     return wasChanged;
   }
 
   /** Called by the replica after a command that may have changed the state. */
-  void wrote(long index) {
+  void onWrite(long index) {
     lastWrite = index;
   }
 
@@ -116,7 +116,7 @@ public final class ReplicaProbe implements ReplicaView {
    * Called by the replica when it applies a mark. It does nothing when no request waits for the
    * mark.
    */
-  void marked(long mark, Supplier<MarkedState> copy) {
+  void onMark(long mark, Supplier<MarkedState> copy) {
     CompletableFuture<MarkedState> waiting = expected.remove(mark);
     if (waiting != null) {
       waiting.complete(copy.get());
@@ -157,15 +157,15 @@ public final class ReplicaProbe implements ReplicaView {
 
   /**
    * Requests a copy of the state at a mark. Call this before the mark is submitted. The future
-   * completes on the replica's state thread, or never; then call {@link #forget}.
+   * completes on the replica's state thread, or never; then call {@link #forgetMark}.
    */
   @Override
-  public CompletableFuture<MarkedState> expect(long mark) {
+  public CompletableFuture<MarkedState> expectMark(long mark) {
     return expected.computeIfAbsent(mark, m -> new CompletableFuture<>());
   }
 
   @Override
-  public void forget(long mark) {
+  public void forgetMark(long mark) {
     expected.remove(mark);
   }
 
@@ -175,7 +175,7 @@ public final class ReplicaProbe implements ReplicaView {
    * @param error see {@link MarkedState#digestError}
    */
   @Override
-  public void correct(long error) {
+  public void correctDigest(long error) {
     correction.addAndGet(error);
   }
 
@@ -185,7 +185,7 @@ public final class ReplicaProbe implements ReplicaView {
     return lastWrite;
   }
 
-  void staging(long restore) {
+  void setStagedRestore(long restore) {
     stagedRestore = restore;
   }
 
@@ -196,7 +196,7 @@ public final class ReplicaProbe implements ReplicaView {
   }
 
   /** Injects damage into this replica's memory. */
-  public StateTamper tamper() {
+  public StateCorruptor tamper() {
     return tamper;
   }
 
@@ -239,7 +239,7 @@ public final class ReplicaProbe implements ReplicaView {
     return later;
   }
 
-  private void forgetFrom(long index) {
+  private void discardFrom(long index) {
     while (count > 0) {
       int last = Math.floorMod(next - 1, CAPACITY);
       if (indices[last] < index) {

@@ -21,20 +21,20 @@ public interface ReplicaView {
   /** The value of a key that is read regularly. The first call for another process returns null. */
   @Nullable Versioned get(String key);
 
-  boolean wasChanged();
+  boolean isCorrupted();
 
-  void changed(ChangedEntry change);
+  void reportCorruption(ChangedEntry change);
 
-  void onChanged(Consumer<ChangedEntry> listener);
+  void onCorruption(Consumer<ChangedEntry> listener);
 
-  CompletableFuture<MarkedState> expect(long mark);
+  CompletableFuture<MarkedState> expectMark(long mark);
 
   /** Completes when the replica has received all earlier calls. */
-  default CompletableFuture<?> received() {
+  default CompletableFuture<?> whenReceived() {
     return CompletableFuture.completedFuture(null);
   }
 
-  void forget(long mark);
+  void forgetMark(long mark);
 
-  void correct(long error);
+  void correctDigest(long error);
 }

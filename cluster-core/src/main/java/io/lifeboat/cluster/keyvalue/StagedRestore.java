@@ -30,7 +30,7 @@ final class StagedRestore {
     return id;
   }
 
-  void clientWrote(long index) {
+  void onClientWrite(long index) {
     lastClientWrite = id == 0 ? 0 : index;
   }
 
@@ -104,7 +104,7 @@ final class StagedRestore {
     out.writeLong(lastClientWrite);
     out.writeLong(committedId);
     out.writeLong(committedIndex);
-    KeyValueCodec.entries(out, entries.all());
+    KeyValueCodec.entries(out, entries.allEntries());
   }
 
   /** Decodes what {@link #writeTo} wrote. Snapshots of earlier versions end before this part. */

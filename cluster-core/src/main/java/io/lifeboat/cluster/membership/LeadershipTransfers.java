@@ -4,14 +4,14 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.BehindLeaderException;
-import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.network.RefusedException;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,24 +29,24 @@ public final class LeadershipTransfers {
     this.context = context;
   }
 
-  public CompletableFuture<Outcome> to(NodeSlot slot) {
-    NodeLife life = slot.life;
+  public CompletableFuture<Outcome> transferTo(NodeHandle slot) {
+    NodeProcess life = slot.life;
     if (life == null || slot.status != NodeStatus.RUNNING) {
       return Outcomes.unavailable(slot);
     }
     if (life.lastReport().role() == Role.LEADER) {
-      return Outcomes.done(FailReason.NOTHING_TO_DO, Explanation.IS_LEADER, slot.node);
+      return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.IS_LEADER, slot.node);
     }
-    if (!life.knowsLeader() && context.leader().isPresent()) {
+    if (!life.hasKnownLeader() && context.leader().isPresent()) {
       // The node would start an election at once and only disturb a leader that it cannot hear
       // from.
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.DOES_NOT_HEAR_LEADER, slot.node);
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.DOES_NOT_HEAR_LEADER, slot.node);
     }
-    NodeLife leader = context.leader().map(leading -> leading.life).orElse(null);
+    NodeProcess leader = context.leader().map(leading -> leading.life).orElse(null);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     takeOver(
-            life::takeOver,
-            life::knowsLeader,
+            life::acquireLeadership,
+            life::hasKnownLeader,
             System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS / 2))
         .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
         .whenComplete(
@@ -57,7 +57,8 @@ public final class LeadershipTransfers {
                 result.complete(new Outcome.Info(Explanation.NO_ANSWER_IN_MS.of(TIMEOUT_MS)));
               } else {
                 result.complete(
-                    failure(error, life.lastReport(), leader == null ? null : leader.lastReport()));
+                    toFailureOutcome(
+                        error, life.lastReport(), leader == null ? null : leader.lastReport()));
               }
             });
     return result;
@@ -67,8 +68,8 @@ public final class LeadershipTransfers {
    * Maps a failed transfer to an outcome. The engine gives no reason when a lagging node loses its
    * leader and finds it again. Without a refusal, the leader may have stepped down.
    */
-  static Outcome failure(Throwable error, NodeReport target, @Nullable NodeReport leader) {
-    Throwable cause = Outcomes.unwrapped(error);
+  static Outcome toFailureOutcome(Throwable error, NodeReport target, @Nullable NodeReport leader) {
+    Throwable cause = Outcomes.unwrap(error);
     if (cause instanceof BehindLeaderException) {
       return new Outcome.Fail(FailReason.BEHIND, Outcomes.reasonOf(error));
     }
@@ -96,7 +97,7 @@ public final class LeadershipTransfers {
         .thenRun(() -> {})
         .exceptionallyCompose(
             error ->
-                Outcomes.unwrapped(error) instanceof BehindLeaderException
+                Outcomes.unwrap(error) instanceof BehindLeaderException
                         && System.nanoTime() - askUntilNanos < 0
                         && knowsLeader.getAsBoolean()
                     ? takeOver(ask, knowsLeader, askUntilNanos)

@@ -4,9 +4,9 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.engine.MembershipLife;
-import io.lifeboat.cluster.engine.NoMemberException;
-import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NoSuchMemberException;
+import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -15,7 +15,7 @@ import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SupersededException;
 import io.lifeboat.cluster.text.Phrase;
@@ -46,7 +46,7 @@ public final class MembershipChanges {
   private final FaultLifecycle faults;
   private final NodeProcesses processes;
   private final BiConsumer<NodeId, CommandId> endpointAdded;
-  private final UnsettledRemovals unsettled;
+  private final PendingRemovals unsettled;
   private @Nullable Phrase underWay;
 
   /**
@@ -62,14 +62,14 @@ public final class MembershipChanges {
     this.faults = faults;
     this.processes = processes;
     this.unsettled =
-        new UnsettledRemovals(
-            this::leaderHasMember, context::run, task -> context.later(LOOK_MS, task));
+        new PendingRemovals(
+            this::leaderHasMember, context::run, task -> context.schedule(LOOK_MS, task));
   }
 
   private CompletableFuture<Boolean> leaderHasMember(NodeId node) {
     return context
         .leader()
-        .map(NodeSlot::membership)
+        .map(NodeHandle::membership)
         .map(leader -> leader.hasMember(node))
         .orElseGet(() -> CompletableFuture.failedFuture(new IOException("there is no leader")));
   }
@@ -79,13 +79,13 @@ public final class MembershipChanges {
     return underWay != null;
   }
 
-  private CompletableFuture<Outcome> busy() {
-    return Outcomes.done(
+  private CompletableFuture<Outcome> rejectAsBusy() {
+    return Outcomes.fail(
         FailReason.WRONG_STATE, Explanation.CHANGE_IN_PROGRESS, Objects.requireNonNull(underWay));
   }
 
   /** Marks the change as in progress until its outcome is known. */
-  private CompletableFuture<Outcome> during(Phrase what, CompletableFuture<Outcome> change) {
+  private CompletableFuture<Outcome> trackChange(Phrase what, CompletableFuture<Outcome> change) {
     underWay = what;
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     change.whenComplete(
@@ -103,31 +103,31 @@ public final class MembershipChanges {
 
   public CompletableFuture<Outcome> add(CommandId id, NodeId node) {
     if (underWay != null) {
-      return busy();
+      return rejectAsBusy();
     }
-    CompletableFuture<Outcome> refused = refuseToAdd(node);
-    return refused != null ? refused : during(Explanation.ADDING.of(node), join(id, node));
+    CompletableFuture<Outcome> refused = validateAdd(node);
+    return refused != null ? refused : trackChange(Explanation.ADDING.of(node), join(id, node));
   }
 
-  private @Nullable CompletableFuture<Outcome> refuseToAdd(NodeId node) {
+  private @Nullable CompletableFuture<Outcome> validateAdd(NodeId node) {
     if (node.isClient()) {
-      return Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.CLIENT_IS_NO_MEMBER);
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.CLIENT_IS_NO_MEMBER);
     }
     boolean member =
         context.find(node).filter(slot -> slot.status != NodeStatus.REMOVED).isPresent();
     if (member) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALREADY_MEMBER, node);
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_MEMBER, node);
     }
     if (isQuorumLost()) {
-      return untilMajority(FailReason.NO_LEADER, Explanation.CANNOT_ADD_WITHOUT_QUORUM);
+      return rejectWithoutMajority(FailReason.NO_LEADER, Explanation.CANNOT_ADD_WITHOUT_QUORUM);
     }
     return context.leader().isEmpty()
-        ? Outcomes.done(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_ADD, node)
+        ? Outcomes.fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_ADD, node)
         : null;
   }
 
   private CompletableFuture<Outcome> join(CommandId id, NodeId node) {
-    List<NodeId> contacts = context.running().stream().map(slot -> slot.node).toList();
+    List<NodeId> contacts = context.runningNodes().stream().map(slot -> slot.node).toList();
     try {
       context.data.checkUnused(node);
       if (!context.network.endpoints().contains(node)) {
@@ -142,12 +142,12 @@ public final class MembershipChanges {
       return CompletableFuture.completedFuture(
           new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(e)));
     }
-    NodeSlot slot = context.open(node);
+    NodeHandle slot = context.addNode(node);
     slot.added = true;
     slot.learning = true;
     CompletableFuture<Void> voting = new CompletableFuture<>();
     processes
-        .startAsLearner(slot, id, contacts, joining -> follow(joining, voting))
+        .startAsLearner(slot, id, contacts, joining -> propagateCompletion(joining, voting))
         .whenComplete(
             (started, error) -> {
               if (error != null) {
@@ -156,10 +156,11 @@ public final class MembershipChanges {
             });
     return voting
         .orTimeout(ADD_LIMIT_MS, TimeUnit.MILLISECONDS)
-        .handle((votes, error) -> added(node, error));
+        .handle((votes, error) -> completeAdd(node, error));
   }
 
-  private static void follow(CompletableFuture<Void> from, CompletableFuture<Void> to) {
+  private static void propagateCompletion(
+      CompletableFuture<Void> from, CompletableFuture<Void> to) {
     from.whenComplete(
         (done, error) -> {
           if (error == null) {
@@ -170,20 +171,20 @@ public final class MembershipChanges {
         });
   }
 
-  private Outcome added(NodeId node, @Nullable Throwable error) {
+  private Outcome completeAdd(NodeId node, @Nullable Throwable error) {
     boolean refused = error != null && wasRefused(error);
     context.run(
         () -> {
           if (refused) {
-            processes.end(context.slot(node), NodeStatus.REMOVED);
+            processes.terminate(context.nodeHandle(node), NodeStatus.REMOVED);
           }
-          note();
+          persistMembers();
         });
     if (error == null) {
       return Outcome.Ok.PLAIN;
     }
     if (refused) {
-      return Outcomes.refusedToStart(error);
+      return Outcomes.ofStartFailure(error);
     }
     return Outcomes.isTimeout(error)
         ? new Outcome.Info(Explanation.NOT_VOTING_YET.of(node, ADD_LIMIT_MS))
@@ -209,43 +210,43 @@ public final class MembershipChanges {
    */
   public CompletableFuture<Outcome> remove(CommandId id, NodeId node, Runnable whenLate) {
     if (underWay != null) {
-      return busy();
+      return rejectAsBusy();
     }
-    CompletableFuture<Outcome> refused = refuseToRemove(node);
+    CompletableFuture<Outcome> refused = validateRemove(node);
     return refused != null
         ? refused
-        : during(Explanation.REMOVING.of(node), leave(id, context.slot(node), whenLate));
+        : trackChange(Explanation.REMOVING.of(node), leave(id, context.nodeHandle(node), whenLate));
   }
 
-  private @Nullable CompletableFuture<Outcome> refuseToRemove(NodeId node) {
-    NodeSlot slot = context.slot(node);
+  private @Nullable CompletableFuture<Outcome> validateRemove(NodeId node) {
+    NodeHandle slot = context.nodeHandle(node);
     if (slot.status == NodeStatus.REMOVED) {
-      return Outcomes.done(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
+      return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
     }
     if (slot.busyWith != null) {
-      return Outcomes.done(FailReason.WRONG_STATE, slot.busyWith, node);
+      return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, node);
     }
     int left = context.members().size() - 1;
-    long up = context.running().stream().filter(other -> other != slot).count();
+    long up = context.runningNodes().stream().filter(other -> other != slot).count();
     if (left == 0) {
-      return Outcomes.done(FailReason.UNSAFE, Explanation.LAST_MEMBER, node);
+      return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_MEMBER, node);
     }
     if (isQuorumLost()) {
-      return untilMajority(FailReason.UNSAFE, Explanation.CANNOT_REMOVE_WITHOUT_QUORUM);
+      return rejectWithoutMajority(FailReason.UNSAFE, Explanation.CANNOT_REMOVE_WITHOUT_QUORUM);
     }
     if (up < Quorum.of(left)) {
-      return Outcomes.done(FailReason.UNSAFE, Explanation.WOULD_LOSE_QUORUM, node, up, left);
+      return Outcomes.fail(FailReason.UNSAFE, Explanation.WOULD_LOSE_QUORUM, node, up, left);
     }
     return context.leader().isEmpty()
-        ? Outcomes.done(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_REMOVE, node)
+        ? Outcomes.fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_REMOVE, node)
         : null;
   }
 
   private boolean isQuorumLost() {
-    return voters(context.running()) < Quorum.of(voters(context.slots()));
+    return countVoters(context.runningNodes()) < Quorum.of(countVoters(context.nodeHandles()));
   }
 
-  private static int voters(Collection<NodeSlot> slots) {
+  private static int countVoters(Collection<NodeHandle> slots) {
     return (int)
         slots.stream().filter(slot -> slot.status != NodeStatus.REMOVED && !slot.learning).count();
   }
@@ -254,20 +255,23 @@ public final class MembershipChanges {
    * Refuses a membership change for lack of a majority. The change is a log entry, so a majority
    * must acknowledge it.
    */
-  private CompletableFuture<Outcome> untilMajority(FailReason reason, Explanation refusal) {
-    return Outcomes.done(reason, refusal, voters(context.running()), voters(context.slots()));
+  private CompletableFuture<Outcome> rejectWithoutMajority(FailReason reason, Explanation refusal) {
+    return Outcomes.fail(
+        reason, refusal, countVoters(context.runningNodes()), countVoters(context.nodeHandles()));
   }
 
   /** Removes a node. If it is the leader, it first hands over, and the new leader removes it. */
-  private CompletableFuture<Outcome> leave(CommandId id, NodeSlot slot, Runnable whenLate) {
+  private CompletableFuture<Outcome> leave(CommandId id, NodeHandle slot, Runnable whenLate) {
     Runnable resumeEarlier = unsettled.suspend(slot.node);
-    NodeLife life = slot.life;
+    NodeProcess life = slot.life;
     CompletableFuture<?> handedOver =
-        life == null ? CompletableFuture.completedFuture(null) : processes.handOver(id, slot, life);
+        life == null
+            ? CompletableFuture.completedFuture(null)
+            : processes.transferLeadership(id, slot, life);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     handedOver.whenComplete(
         (over, handOverError) ->
-            context.run(() -> takeOutOnceLed(id, slot, LEADER_LIMIT_MS, result)));
+            context.run(() -> removeWhenLeaderKnown(id, slot, LEADER_LIMIT_MS, result)));
     Outcome notKnown = new Outcome.Info(Explanation.REMOVAL_NOT_SETTLED.of(slot.node));
     CompletableFuture<Outcome> inTime =
         result.copy().completeOnTimeout(notKnown, REMOVE_LIMIT_MS, TimeUnit.MILLISECONDS);
@@ -288,28 +292,28 @@ public final class MembershipChanges {
    * The new leader becomes known with a short delay. If the handover failed, the leader removes
    * itself and leads until it is stopped.
    */
-  private void takeOutOnceLed(
-      CommandId id, NodeSlot slot, long leftMs, CompletableFuture<Outcome> result) {
-    MembershipLife leader =
+  private void removeWhenLeaderKnown(
+      CommandId id, NodeHandle slot, long leftMs, CompletableFuture<Outcome> result) {
+    ReconfigurableNodeProcess leader =
         context
             .leader()
             .filter(leading -> leading != slot || leftMs <= LEADER_LIMIT_MS / 2)
-            .map(NodeSlot::membership)
+            .map(NodeHandle::membership)
             .orElse(null);
     if (leader != null) {
-      takeOut(id, slot, leader, leftMs, result);
+      removeViaLeader(id, slot, leader, leftMs, result);
     } else if (leftMs > 0) {
-      context.later(LOOK_MS, () -> takeOutOnceLed(id, slot, leftMs - LOOK_MS, result));
+      context.schedule(LOOK_MS, () -> removeWhenLeaderKnown(id, slot, leftMs - LOOK_MS, result));
     } else {
       result.complete(
           new Outcome.Fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_REMOVE.of(slot.node)));
     }
   }
 
-  private void takeOut(
+  private void removeViaLeader(
       CommandId id,
-      NodeSlot slot,
-      MembershipLife leader,
+      NodeHandle slot,
+      ReconfigurableNodeProcess leader,
       long leftMs,
       CompletableFuture<Outcome> result) {
     leader
@@ -319,23 +323,24 @@ public final class MembershipChanges {
                 context.run(
                     () -> {
                       if (error == null) {
-                        putAway(id, slot, result);
-                      } else if (Outcomes.unwrapped(error) instanceof NoMemberException) {
-                        putAwayUnlessItJoins(id, slot, leftMs, result);
+                        retireNode(id, slot, result);
+                      } else if (Outcomes.unwrap(error) instanceof NoSuchMemberException) {
+                        retireUnlessJoining(id, slot, leftMs, result);
                       } else if (Outcomes.isRefused(error) && leftMs > 0) {
                         // The previous change may not be committed yet. This one had no effect.
-                        context.later(
-                            LOOK_MS, () -> takeOutOnceLed(id, slot, leftMs - LOOK_MS, result));
+                        context.schedule(
+                            LOOK_MS,
+                            () -> removeWhenLeaderKnown(id, slot, leftMs - LOOK_MS, result));
                       } else if (Outcomes.isRefused(error)) {
                         result.complete(Outcomes.ofError(error));
                       } else {
-                        settle(id, slot, result);
+                        resolveRemoval(id, slot, result);
                       }
                     }));
   }
 
   /** Completes a removal that got no answer, as soon as a leader knows its fate. */
-  private void settle(CommandId id, NodeSlot slot, CompletableFuture<Outcome> result) {
+  private void resolveRemoval(CommandId id, NodeHandle slot, CompletableFuture<Outcome> result) {
     var _ =
         unsettled
             .isStillMember(slot.node)
@@ -346,7 +351,7 @@ public final class MembershipChanges {
                         new Outcome.Fail(
                             FailReason.ENGINE, Explanation.REMOVAL_ROLLED_BACK.of(slot.node)));
                   } else {
-                    putAwayUnlessItJoins(id, slot, LEADER_LIMIT_MS, result);
+                    retireUnlessJoining(id, slot, LEADER_LIMIT_MS, result);
                   }
                 });
   }
@@ -356,27 +361,28 @@ public final class MembershipChanges {
    * added. A running node may be joining at this moment, so it is stopped first and the leader is
    * asked once more.
    */
-  private void putAwayUnlessItJoins(
-      CommandId id, NodeSlot slot, long leftMs, CompletableFuture<Outcome> result) {
+  private void retireUnlessJoining(
+      CommandId id, NodeHandle slot, long leftMs, CompletableFuture<Outcome> result) {
     if (slot.life == null && slot.status != NodeStatus.STARTING) {
-      putAway(id, slot, result);
+      retireNode(id, slot, result);
       return;
     }
-    processes.end(slot, NodeStatus.STOPPED);
-    context.effects.note(id, Explanation.DID_STOP, slot.node);
-    context.later(LOOK_MS, () -> takeOutOnceLed(id, slot, leftMs - LOOK_MS, result));
+    processes.terminate(slot, NodeStatus.STOPPED);
+    context.effects.recordChange(id, Explanation.DID_STOP, slot.node);
+    context.schedule(LOOK_MS, () -> removeWhenLeaderKnown(id, slot, leftMs - LOOK_MS, result));
   }
 
   /** Stops the node and deletes its files, once the configuration without it is committed. */
-  private void putAway(CommandId id, NodeSlot slot, CompletableFuture<Outcome> result) {
-    processes.end(slot, NodeStatus.REMOVED);
+  private void retireNode(CommandId id, NodeHandle slot, CompletableFuture<Outcome> result) {
+    processes.terminate(slot, NodeStatus.REMOVED);
     for (FaultKind kind : List.of(FaultKind.KILL, FaultKind.FREEZE)) {
       faults
-          .on(slot.node, kind)
-          .forEach(fault -> faults.completed(fault.id(), Explanation.NODE_WAS_REMOVED.of(), id));
+          .faultsOn(slot.node, kind)
+          .forEach(
+              fault -> faults.markCompleted(fault.id(), Explanation.NODE_WAS_REMOVED.of(), id));
     }
-    context.observed(new Fact.NodeRemoved(slot.node), id);
-    note();
+    context.publish(new Fact.NodeRemoved(slot.node), id);
+    persistMembers();
     slot.filesFree.whenComplete(
         (free, closeError) -> {
           try {
@@ -390,9 +396,9 @@ public final class MembershipChanges {
   }
 
   /** Stores the list of members on disk, so that a later run starts the same nodes. */
-  private void note() {
+  private void persistMembers() {
     try {
-      context.data.noteMembers(context.members());
+      context.data.storeMembers(context.members());
     } catch (IOException e) {
       LOG.error("The list of members could not be kept: {}", e.toString());
     }
@@ -402,16 +408,16 @@ public final class MembershipChanges {
 
   public CompletableFuture<Outcome> replace(CommandId id, NodeId node, NodeId with) {
     if (underWay != null) {
-      return busy();
+      return rejectAsBusy();
     }
-    NodeSlot slot = context.slot(node);
+    NodeHandle slot = context.nodeHandle(node);
     if (slot.status == NodeStatus.REMOVED) {
-      return Outcomes.done(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
+      return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
     }
     if (slot.busyWith != null) {
-      return Outcomes.done(FailReason.WRONG_STATE, slot.busyWith, node);
+      return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, node);
     }
-    CompletableFuture<Outcome> refused = refuseToAdd(with);
+    CompletableFuture<Outcome> refused = validateAdd(with);
     if (refused != null) {
       return refused;
     }
@@ -421,7 +427,7 @@ public final class MembershipChanges {
               if (!(added instanceof Outcome.Ok)) {
                 return CompletableFuture.completedFuture(added);
               }
-              context.effects.note(id, Explanation.DID_ADD, with);
+              context.effects.recordChange(id, Explanation.DID_ADD, with);
               CompletableFuture<Outcome> removed = new CompletableFuture<>();
               context.run(
                   () ->

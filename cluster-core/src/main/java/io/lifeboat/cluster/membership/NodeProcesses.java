@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.model.FaultKind;
@@ -16,7 +16,7 @@ import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.nemesis.ProcessControl;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SecurityPolicy;
 import io.lifeboat.cluster.node.SupersededException;
@@ -46,7 +46,7 @@ public final class NodeProcesses implements ProcessControl {
   private final NodeFactory nodes;
   private final SecurityPolicy security;
   private final Consumer<NodeId> began;
-  private BiConsumer<NodeSlot, NodeLife> whenOpened = (slot, life) -> {};
+  private BiConsumer<NodeHandle, NodeProcess> whenOpened = (slot, life) -> {};
   private Consumer<NodeId> whenEnded = node -> {};
 
   /**
@@ -67,32 +67,32 @@ public final class NodeProcesses implements ProcessControl {
 
   // Start
 
-  public CompletableFuture<Outcome> startByHand(CommandId id, NodeSlot slot) {
+  public CompletableFuture<Outcome> startManually(CommandId id, NodeHandle slot) {
     if (slot.busyWith != null) {
-      return Outcomes.done(FailReason.WRONG_STATE, slot.busyWith, slot.node);
+      return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, slot.node);
     }
     if (slot.status == NodeStatus.REMOVED) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, slot.node);
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, slot.node);
     }
     if (slot.life != null || slot.status == NodeStatus.STARTING) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALREADY_RUNNING, slot.node);
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_RUNNING, slot.node);
     }
     List<ActiveFault> kills =
         Stream.of(FaultKind.KILL, FaultKind.MEMORY, FaultKind.DISK)
-            .flatMap(kind -> faults.on(slot.node, kind).stream())
+            .flatMap(kind -> faults.faultsOn(slot.node, kind).stream())
             .toList();
-    kills.forEach(fault -> faults.reverting(fault.id(), id));
+    kills.forEach(fault -> faults.markReverting(fault.id(), id));
     CompletableFuture<Void> starting = start(slot, id);
     kills.forEach(fault -> faults.endAfter(starting, fault.id(), id));
     return starting.handle(
-        (done, error) -> error == null ? Outcome.Ok.PLAIN : Outcomes.refusedToStart(error));
+        (done, error) -> error == null ? Outcome.Ok.PLAIN : Outcomes.ofStartFailure(error));
   }
 
   /**
    * The start of the cluster succeeds even if a command stopped a node meanwhile, or a node is
    * quarantined.
    */
-  public static @Nullable Void unlessSuperseded(Throwable error) {
+  public static @Nullable Void ignoreIfSuperseded(Throwable error) {
     Throwable cause = error instanceof CompletionException ? error.getCause() : error;
     if (cause instanceof SupersededException || cause instanceof QuarantinedException) {
       return null;
@@ -102,7 +102,7 @@ public final class NodeProcesses implements ProcessControl {
 
   /** Opens the node's log on another thread and joins it to the cluster. */
   @Override
-  public CompletableFuture<Void> start(NodeSlot slot, @Nullable CommandId cause) {
+  public CompletableFuture<Void> start(NodeHandle slot, @Nullable CommandId cause) {
     List<NodeId> members = context.members();
     if (slot.added) {
       List<NodeId> contacts = members.stream().filter(node -> !node.equals(slot.node)).toList();
@@ -117,7 +117,7 @@ public final class NodeProcesses implements ProcessControl {
    * @param joining receives a future that completes when the node can vote
    */
   CompletableFuture<Void> startAsLearner(
-      NodeSlot slot,
+      NodeHandle slot,
       @Nullable CommandId cause,
       List<NodeId> contacts,
       Consumer<CompletableFuture<Void>> joining) {
@@ -132,22 +132,22 @@ public final class NodeProcesses implements ProcessControl {
   }
 
   private CompletableFuture<Void> launch(
-      NodeSlot slot, @Nullable CommandId cause, Consumer<NodeLife> join) {
+      NodeHandle slot, @Nullable CommandId cause, Consumer<NodeProcess> join) {
     long generation = ++slot.generation;
     slot.status = NodeStatus.STARTING;
-    context.observed(new Fact.NodeStarting(slot.node), cause);
+    context.publish(new Fact.NodeStarting(slot.node), cause);
     CompletableFuture<Void> result = new CompletableFuture<>();
     CompletableFuture<Void> before = slot.filesFree;
     CompletableFuture<Void> opening = new CompletableFuture<>();
     slot.started = result;
     slot.filesFree =
         opening; // the next start waits until this one has opened the files, or has failed
-    Life life = new Life(slot, generation, cause, join, result, opening);
+    StartAttempt life = new StartAttempt(slot, generation, cause, join, result, opening);
     try {
-      security.starting(slot.node);
+      security.onNodeStarting(slot.node);
     } catch (IOException e) {
       slot.filesFree = before;
-      notStarted(life, e);
+      onStartFailed(life, e);
       return result;
     }
     before.whenComplete(
@@ -160,11 +160,11 @@ public final class NodeProcesses implements ProcessControl {
   }
 
   /** A start in progress. */
-  private record Life(
-      NodeSlot slot,
+  private record StartAttempt(
+      NodeHandle slot,
       long generation,
       @Nullable CommandId cause,
-      Consumer<NodeLife> join,
+      Consumer<NodeProcess> join,
       CompletableFuture<Void> result,
       CompletableFuture<Void> opening) {}
 
@@ -172,7 +172,7 @@ public final class NodeProcesses implements ProcessControl {
    * Sets a listener that is called for each started node before it joins. It runs on the
    * conductor's thread.
    */
-  public void onOpened(BiConsumer<NodeSlot, NodeLife> listener) {
+  public void onOpened(BiConsumer<NodeHandle, NodeProcess> listener) {
     whenOpened = listener;
   }
 
@@ -181,21 +181,23 @@ public final class NodeProcesses implements ProcessControl {
     whenEnded = listener;
   }
 
-  private void openAndJoin(Life life) {
+  private void openAndJoin(StartAttempt life) {
     NodeId node = life.slot.node;
-    NodeLife opened;
+    NodeProcess opened;
     try {
-      opened = nodes.open(life.slot, life.cause, reason -> context.run(() -> died(life, reason)));
+      opened =
+          nodes.open(
+              life.slot, life.cause, reason -> context.run(() -> onProcessDied(life, reason)));
     } catch (StartCheck.DamagedFilesException e) {
       life.opening.complete(null);
-      context.run(() -> quarantined(life, e));
+      context.run(() -> onQuarantined(life, e));
       return;
     } catch (
         Throwable
             e) { // includes an engine that cannot be loaded, and a lack of memory or disk space
       LOG.debug("{} was not started", node, e);
       life.opening.complete(null);
-      if (!context.run(() -> notStarted(life, e))) {
+      if (!context.run(() -> onStartFailed(life, e))) {
         life.result.completeExceptionally(e);
       }
       return;
@@ -206,29 +208,29 @@ public final class NodeProcesses implements ProcessControl {
     }
   }
 
-  private void quarantined(Life life, StartCheck.DamagedFilesException e) {
+  private void onQuarantined(StartAttempt life, StartCheck.DamagedFilesException e) {
     NodeId node = life.slot.node;
     Phrase reason = Outcomes.reasonOf(e);
     if (life.slot.generation == life.generation) {
       life.slot.status = NodeStatus.QUARANTINED;
-      context.observed(new Fact.NodeQuarantined(node, reason), life.cause);
+      context.publish(new Fact.NodeQuarantined(node, reason), life.cause);
     }
     life.result.completeExceptionally(
         new QuarantinedException(Explanation.QUARANTINED.of(node, reason), e));
   }
 
-  private void notStarted(Life life, Throwable e) {
+  private void onStartFailed(StartAttempt life, Throwable e) {
     if (life.slot.generation == life.generation) {
       life.slot.status = NodeStatus.STOPPED;
     }
     NodeId node = life.slot.node;
-    context.observed(new Fact.NodeStartRefused(node, Outcomes.reasonOf(e)), life.cause);
+    context.publish(new Fact.NodeStartRefused(node, Outcomes.reasonOf(e)), life.cause);
     life.result.completeExceptionally(
         new ExplainedIOException(Explanation.NOT_STARTED.of(node, Outcomes.reasonOf(e)), e));
   }
 
-  private void join(Life life, NodeLife opened) {
-    NodeSlot slot = life.slot;
+  private void join(StartAttempt life, NodeProcess opened) {
+    NodeHandle slot = life.slot;
     if (slot.generation != life.generation) {
       opened.discard().whenComplete((done, error) -> life.opening.complete(null));
       life.result.completeExceptionally(new SupersededException(slot.node));
@@ -238,13 +240,13 @@ public final class NodeProcesses implements ProcessControl {
     slot.life = opened;
     slot.status = NodeStatus.RUNNING;
     slot.tookPart = true;
-    context.effects.started(life.cause, slot.node);
+    context.effects.onNodeStarted(life.cause, slot.node);
     whenOpened.accept(slot, opened);
     began.accept(slot.node);
     security.distribute();
-    context.network.accept(slot.node);
+    context.network.acceptConnections(slot.node);
     life.join.accept(opened);
-    context.membersAreBack();
+    context.retryUnreachableMembers();
     life.result.complete(null);
   }
 
@@ -252,9 +254,9 @@ public final class NodeProcesses implements ProcessControl {
 
   /** Ends a node's process at once. Its files are released a little later. */
   @Override
-  public void end(NodeSlot slot, NodeStatus status) {
+  public void terminate(NodeHandle slot, NodeStatus status) {
     // A killed process cannot store checksums of its files.
-    end(slot, status, status == NodeStatus.STOPPED);
+    terminate(slot, status, status == NodeStatus.STOPPED);
   }
 
   /**
@@ -262,12 +264,12 @@ public final class NodeProcesses implements ProcessControl {
    *
    * @param sealed whether the checksums of its files are stored before they are released
    */
-  public void end(NodeSlot slot, NodeStatus status, boolean sealed) {
+  public void terminate(NodeHandle slot, NodeStatus status, boolean sealed) {
     slot.generation++;
     slot.status = status;
     slot.busyWith = null;
-    context.network.refuse(slot.node);
-    NodeLife life = slot.takeLife();
+    context.network.refuseConnections(slot.node);
+    NodeProcess life = slot.detachProcess();
     if (status == NodeStatus.REMOVED) {
       slot.tookPart = false;
     }
@@ -278,28 +280,29 @@ public final class NodeProcesses implements ProcessControl {
     }
   }
 
-  private void died(Life life, Phrase reason) {
+  private void onProcessDied(StartAttempt life, Phrase reason) {
     if (life.slot.generation == life.generation) {
       faults
-          .on(life.slot.node, FaultKind.FREEZE)
-          .forEach(freeze -> faults.completed(freeze.id(), Explanation.NODE_WAS_KILLED.of(), null));
-      end(life.slot, NodeStatus.KILLED);
-      context.observed(new Fact.NodeKilled(life.slot.node), null);
-      context.observed(new Fact.NodeDied(life.slot.node, reason), null);
+          .faultsOn(life.slot.node, FaultKind.FREEZE)
+          .forEach(
+              freeze -> faults.markCompleted(freeze.id(), Explanation.NODE_WAS_KILLED.of(), null));
+      terminate(life.slot, NodeStatus.KILLED);
+      context.publish(new Fact.NodeKilled(life.slot.node), null);
+      context.publish(new Fact.NodeDied(life.slot.node, reason), null);
     }
   }
 
-  public CompletableFuture<Outcome> stop(CommandId id, NodeSlot slot) {
-    NodeLife life = slot.life;
+  public CompletableFuture<Outcome> stop(CommandId id, NodeHandle slot) {
+    NodeProcess life = slot.life;
     if (slot.busyWith != null) {
-      return Outcomes.done(FailReason.WRONG_STATE, slot.busyWith, slot.node);
+      return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, slot.node);
     }
     if (life == null || slot.status != NodeStatus.RUNNING) {
       return Outcomes.unavailable(slot);
     }
     slot.busyWith = Explanation.STOPPING;
     long generation = slot.generation;
-    CompletableFuture<?> handedOver = handOver(id, slot, life);
+    CompletableFuture<?> handedOver = transferLeadership(id, slot, life);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     handedOver.whenComplete(
         (over, error) ->
@@ -311,29 +314,30 @@ public final class NodeProcesses implements ProcessControl {
                             FailReason.WRONG_STATE, Explanation.ENDED_BEFORE_STOP.of(slot.node)));
                     return;
                   }
-                  end(slot, NodeStatus.STOPPED);
+                  terminate(slot, NodeStatus.STOPPED);
                   slot.busyWith = Explanation.STOPPING;
                   slot.filesFree.whenComplete(
-                      (free, closeError) -> context.run(() -> stopped(slot, id, result)));
+                      (free, closeError) -> context.run(() -> onStopped(slot, id, result)));
                 }));
     return result;
   }
 
-  private void stopped(NodeSlot slot, CommandId id, CompletableFuture<Outcome> result) {
+  private void onStopped(NodeHandle slot, CommandId id, CompletableFuture<Outcome> result) {
     slot.busyWith = null;
     if (slot.status != NodeStatus.REMOVED) {
-      context.observed(new Fact.NodeStopped(slot.node), id);
+      context.publish(new Fact.NodeStopped(slot.node), id);
     }
     result.complete(Outcome.Ok.PLAIN);
   }
 
   /** A leader that stops gracefully first transfers leadership to its best follower. */
-  public CompletableFuture<?> handOver(@Nullable CommandId cause, NodeSlot slot, NodeLife life) {
+  public CompletableFuture<?> transferLeadership(
+      @Nullable CommandId cause, NodeHandle slot, NodeProcess life) {
     if (life.lastReport().role() != Role.LEADER) {
       return CompletableFuture.completedFuture(null);
     }
-    Optional<NodeLife> heir =
-        context.running().stream()
+    Optional<NodeProcess> heir =
+        context.runningNodes().stream()
             .filter(other -> other != slot)
             .filter(other -> other.report().role() == Role.FOLLOWER)
             .filter(other -> !context.network.matrix().isCut(slot.node, other.node))
@@ -346,12 +350,12 @@ public final class NodeProcesses implements ProcessControl {
     }
     NodeId asked = heir.get().lastReport().node();
     return heir.get()
-        .takeOver()
+        .acquireLeadership()
         .orTimeout(context.config.electionTimeoutMs() * 2L, TimeUnit.MILLISECONDS)
         .whenComplete(
             (over, error) -> {
               if (error == null || !Outcomes.isRefused(error)) {
-                context.effects.note(cause, Explanation.DID_HAND_OVER, asked);
+                context.effects.recordChange(cause, Explanation.DID_HAND_OVER, asked);
               }
             });
   }
@@ -364,7 +368,7 @@ public final class NodeProcesses implements ProcessControl {
 
   // Restart
 
-  public CompletableFuture<Outcome> restart(CommandId id, NodeSlot slot, long pauseMs) {
+  public CompletableFuture<Outcome> restart(CommandId id, NodeHandle slot, long pauseMs) {
     return stop(id, slot)
         .thenCompose(
             stopped -> {
@@ -372,10 +376,10 @@ public final class NodeProcesses implements ProcessControl {
                 return CompletableFuture.completedFuture(stopped);
               }
               CompletableFuture<Outcome> started = new CompletableFuture<>();
-              context.later(
+              context.schedule(
                   pauseMs,
                   () ->
-                      startByHand(id, slot)
+                      startManually(id, slot)
                           .whenComplete((outcome, error) -> started.complete(outcome)));
               return started;
             });

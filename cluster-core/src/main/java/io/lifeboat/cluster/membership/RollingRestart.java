@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayDeque;
@@ -36,32 +36,32 @@ public final class RollingRestart {
     this.processes = processes;
   }
 
-  public CompletableFuture<Outcome> begin(CommandId id, long pauseMs) {
+  public CompletableFuture<Outcome> start(CommandId id, long pauseMs) {
     if (underWay != null && !underWay.isDone()) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.ROLLING_RESTART_IN_PROGRESS);
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ROLLING_RESTART_IN_PROGRESS);
     }
     Deque<NodeId> order = new ArrayDeque<>();
-    context.running().stream()
+    context.runningNodes().stream()
         .sorted(Comparator.comparing(slot -> slot.report().role() == Role.LEADER))
         .forEach(slot -> order.add(slot.node));
     if (order.size() < context.members().size()) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALL_MUST_RUN);
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALL_MUST_RUN);
     }
-    for (NodeSlot slot : context.running()) {
+    for (NodeHandle slot : context.runningNodes()) {
       if (slot.busyWith != null) {
         return Outcomes.unavailable(slot);
       }
     }
-    if (isSeparated()) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALL_MUST_BE_LINKED);
+    if (isPartitioned()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALL_MUST_BE_LINKED);
     }
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     underWay = result;
-    next(id, order, pauseMs, result);
+    restartNext(id, order, pauseMs, result);
     return result;
   }
 
-  private void next(
+  private void restartNext(
       CommandId id, Deque<NodeId> order, long pauseMs, CompletableFuture<Outcome> result) {
     NodeId node = order.poll();
     if (node == null) {
@@ -70,7 +70,7 @@ public final class RollingRestart {
     }
     awaitOthers(
         node,
-        committed(),
+        highestCommitIndex(),
         CATCH_UP_LIMIT_MS,
         result,
         () -> restart(id, node, order, pauseMs, result));
@@ -83,19 +83,19 @@ public final class RollingRestart {
       long pauseMs,
       CompletableFuture<Outcome> result) {
     processes
-        .restart(id, context.slot(node), pauseMs)
+        .restart(id, context.nodeHandle(node), pauseMs)
         .whenComplete(
             (outcome, error) ->
                 context.run(
                     () -> {
                       if (outcome instanceof Outcome.Ok) {
-                        long committed = committed();
+                        long committed = highestCommitIndex();
                         awaitCaughtUp(
                             node,
                             committed,
                             CATCH_UP_LIMIT_MS,
                             result,
-                            () -> next(id, order, pauseMs, result));
+                            () -> restartNext(id, order, pauseMs, result));
                       } else {
                         result.complete(
                             outcome == null
@@ -105,8 +105,8 @@ public final class RollingRestart {
                     }));
   }
 
-  private boolean isSeparated() {
-    return context.network.matrix().separates(context.members());
+  private boolean isPartitioned() {
+    return context.network.matrix().isPartitioned(context.members());
   }
 
   /**
@@ -114,14 +114,17 @@ public final class RollingRestart {
    */
   private void awaitOthers(
       NodeId node, long index, long leftMs, CompletableFuture<Outcome> result, Runnable then) {
-    List<NodeSlot> others =
-        context.members().stream().filter(other -> !other.equals(node)).map(context::slot).toList();
+    List<NodeHandle> others =
+        context.members().stream()
+            .filter(other -> !other.equals(node))
+            .map(context::nodeHandle)
+            .toList();
     Phrase obstacle =
-        isSeparated()
+        isPartitioned()
             ? Explanation.LINKS_CUT.of()
             : others.stream()
                 .filter(other -> other.status != NodeStatus.RUNNING)
-                .map(other -> other.whyUnavailable().of(other.node))
+                .map(other -> other.unavailableReason().of(other.node))
                 .findFirst()
                 .orElse(null);
     boolean caughtUp = others.stream().allMatch(other -> other.report().commitIndex() >= index);
@@ -135,12 +138,12 @@ public final class RollingRestart {
               Explanation.REST_NOT_RESTARTED.of(
                   node, Explanation.OTHERS_BEHIND.of(CATCH_UP_LIMIT_MS))));
     } else {
-      context.later(LOOK_MS, () -> awaitOthers(node, index, leftMs - LOOK_MS, result, then));
+      context.schedule(LOOK_MS, () -> awaitOthers(node, index, leftMs - LOOK_MS, result, then));
     }
   }
 
-  private long committed() {
-    return context.running().stream()
+  private long highestCommitIndex() {
+    return context.runningNodes().stream()
         .mapToLong(slot -> slot.report().commitIndex())
         .max()
         .orElse(0);
@@ -148,12 +151,12 @@ public final class RollingRestart {
 
   private void awaitCaughtUp(
       NodeId node, long index, long leftMs, CompletableFuture<Outcome> result, Runnable then) {
-    if (context.slot(node).report().commitIndex() >= index && context.leader().isPresent()) {
+    if (context.nodeHandle(node).report().commitIndex() >= index && context.leader().isPresent()) {
       then.run();
     } else if (leftMs <= 0) {
       result.complete(new Outcome.Info(Explanation.NOT_CAUGHT_UP.of(node, CATCH_UP_LIMIT_MS)));
     } else {
-      context.later(LOOK_MS, () -> awaitCaughtUp(node, index, leftMs - LOOK_MS, result, then));
+      context.schedule(LOOK_MS, () -> awaitCaughtUp(node, index, leftMs - LOOK_MS, result, then));
     }
   }
 }

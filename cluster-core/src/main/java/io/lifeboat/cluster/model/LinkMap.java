@@ -39,14 +39,14 @@ public final class LinkMap<V> extends AbstractMap<Link, V> {
     private int size;
 
     public void put(Link link, V value) {
-      int place = place(link);
+      int place = indexOf(link);
       size += values[place] == null ? 1 : 0;
       values[place] = Objects.requireNonNull(value);
     }
 
     @SuppressWarnings("unchecked") // Only values of this type are added.
     public @Nullable V get(Link link) {
-      return (V) values[place(link)];
+      return (V) values[indexOf(link)];
     }
 
     public LinkMap<V> build() {
@@ -75,7 +75,7 @@ public final class LinkMap<V> extends AbstractMap<Link, V> {
     return builder.build();
   }
 
-  private static int place(Link link) {
+  private static int indexOf(Link link) {
     return link.from().number() * ENDPOINTS + link.to().number();
   }
 
@@ -87,7 +87,7 @@ public final class LinkMap<V> extends AbstractMap<Link, V> {
   @Override
   @SuppressWarnings("unchecked") // Only values of this type are added.
   public @Nullable V get(@Nullable Object key) {
-    return key instanceof Link link ? (V) values[place(link)] : null;
+    return key instanceof Link link ? (V) values[indexOf(link)] : null;
   }
 
   @Override

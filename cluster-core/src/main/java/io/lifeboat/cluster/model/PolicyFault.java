@@ -36,8 +36,8 @@ public record PolicyFault(String policy, int line, Kind kind, String message, St
   }
 
   public PolicyFault {
-    message = oneLine(message, MAX_MESSAGE);
-    text = oneLine(text, MAX_TEXT);
+    message = toSingleLine(message, MAX_MESSAGE);
+    text = toSingleLine(text, MAX_TEXT);
   }
 
   /** A fault at a line of this source; line 0 means no line. */
@@ -50,7 +50,7 @@ public record PolicyFault(String policy, int line, Kind kind, String message, St
     return line > 0 ? policy + ":" + line : policy;
   }
 
-  private static String oneLine(String words, int most) {
+  private static String toSingleLine(String words, int most) {
     String line = words.replaceAll("\\p{Cntrl}+", " ").strip();
     return line.length() <= most ? line : line.substring(0, most) + "…";
   }

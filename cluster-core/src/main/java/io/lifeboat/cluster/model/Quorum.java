@@ -18,7 +18,7 @@ public final class Quorum {
   }
 
   /** The smallest number of members that includes one of every majority. */
-  public static int meeting(int members) {
+  public static int blockingSize(int members) {
     return members - of(members) + 1;
   }
 }

@@ -26,7 +26,7 @@ public record ActiveFault(
     long sinceMicros,
     @Nullable Long expiresAtMicros) {
 
-  ActiveFault in(FaultPhase next) {
+  ActiveFault withPhase(FaultPhase next) {
     return new ActiveFault(id, kind, targets, next, cause, sinceMicros, expiresAtMicros);
   }
 

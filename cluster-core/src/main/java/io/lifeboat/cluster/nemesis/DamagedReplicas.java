@@ -15,7 +15,7 @@ public final class DamagedReplicas {
   private final Set<NodeId> badState = ConcurrentHashMap.newKeySet();
 
   /** Whether a majority of the members would remain undamaged. */
-  boolean mayDamage(NodeId node, Collection<NodeId> members) {
+  boolean canDamage(NodeId node, Collection<NodeId> members) {
     long sound =
         members.stream().filter(member -> !member.equals(node) && !isDamaged(member)).count();
     return sound >= Quorum.of(members.size());
@@ -30,12 +30,12 @@ public final class DamagedReplicas {
   }
 
   /** Marks the files of a node as damaged. */
-  public void damaged(NodeId node) {
+  public void markFilesDamaged(NodeId node) {
     badFiles.add(node);
   }
 
   /** Marks the files of a node as sound: a scan found no damage, or they were replaced. */
-  public void filesSound(NodeId node) {
+  public void markFilesIntact(NodeId node) {
     badFiles.remove(node);
   }
 
@@ -43,12 +43,12 @@ public final class DamagedReplicas {
     return badState.contains(node);
   }
 
-  public void stateDamaged(NodeId node) {
+  public void markStateDamaged(NodeId node) {
     badState.add(node);
   }
 
   /** Marks the state of a node as sound: it agrees with the majority. */
-  public void stateSound(NodeId node) {
+  public void markStateIntact(NodeId node) {
     badState.remove(node);
   }
 }

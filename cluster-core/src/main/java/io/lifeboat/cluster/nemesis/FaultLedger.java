@@ -18,7 +18,7 @@ public final class FaultLedger {
   private int numbered;
 
   /** Adds a fault in its first phase. A duration of 0 means until it is reverted. */
-  public ActiveFault open(
+  public ActiveFault add(
       FaultKind kind, List<NodeId> targets, CommandId cause, long nowMicros, long durationMs) {
     String id = "f" + ++numbered;
     Long expires = durationMs > 0 ? nowMicros + durationMs * 1_000 : null;
@@ -30,12 +30,12 @@ public final class FaultLedger {
   }
 
   /** Changes the phase of a fault. A fault that has ended leaves the ledger. */
-  public ActiveFault move(String id, FaultPhase phase) {
+  public ActiveFault changePhase(String id, FaultPhase phase) {
     ActiveFault fault = active.get(id);
     if (fault == null) {
       throw new IllegalArgumentException("no active fault " + id);
     }
-    ActiveFault moved = fault.in(phase);
+    ActiveFault moved = fault.withPhase(phase);
     if (phase.isActive()) {
       active.put(id, moved);
     } else {
@@ -49,7 +49,7 @@ public final class FaultLedger {
   }
 
   /** The active faults of a kind that have this node as a target. */
-  public List<ActiveFault> on(NodeId node, FaultKind kind) {
+  public List<ActiveFault> faultsOn(NodeId node, FaultKind kind) {
     return active.values().stream()
         .filter(fault -> fault.kind() == kind && fault.targets().contains(node))
         .toList();

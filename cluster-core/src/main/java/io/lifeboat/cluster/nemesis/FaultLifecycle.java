@@ -50,7 +50,7 @@ public final class FaultLifecycle {
   }
 
   /** Whether faults are locked. Callable from any thread. */
-  public boolean isBlocked() {
+  public boolean isLocked() {
     return blocked;
   }
 
@@ -59,29 +59,29 @@ public final class FaultLifecycle {
     return injections.isEmpty();
   }
 
-  /** Adds a fault to the ledger. The caller then injects it and calls {@link #runs}. */
-  ActiveFault open(
+  /** Adds a fault to the ledger. The caller then injects it and calls {@link #markRunning}. */
+  ActiveFault register(
       FaultKind kind, List<NodeId> targets, CommandId id, long durationMs, Injection injection) {
-    ActiveFault fault = ledger.open(kind, targets, id, context.facts.nowMicros(), durationMs);
+    ActiveFault fault = ledger.add(kind, targets, id, context.facts.nowMicros(), durationMs);
     injections.put(fault.id(), injection);
-    context.observed(fault.asFact(context.facts.nowMicros(), null), id);
+    context.publish(fault.asFact(context.facts.nowMicros(), null), id);
     if (durationMs > 0) {
-      context.later(
+      context.schedule(
           durationMs, () -> ledger.find(fault.id()).ifPresent(found -> revert(found, id)));
     }
     return fault;
   }
 
-  void runs(ActiveFault fault) {
-    phase(fault.id(), FaultPhase.RUNNING, null, fault.cause());
+  void markRunning(ActiveFault fault) {
+    changePhase(fault.id(), FaultPhase.RUNNING, null, fault.cause());
   }
 
   /** Marks a fault as verified by a fact. */
-  void verified(String id, Phrase evidence) {
+  void markVerified(String id, Phrase evidence) {
     ledger
         .find(id)
         .filter(fault -> fault.phase() == FaultPhase.RUNNING)
-        .ifPresent(fault -> phase(id, FaultPhase.VERIFIED, evidence, fault.cause()));
+        .ifPresent(fault -> changePhase(id, FaultPhase.VERIFIED, evidence, fault.cause()));
   }
 
   /** Whether the fault is active, verified or not, and is not being reverted. */
@@ -94,17 +94,17 @@ public final class FaultLifecycle {
   }
 
   /** Marks a fault as completed, because it ended on its own or through another event. */
-  public void completed(String id, @Nullable Phrase evidence, @Nullable CommandId cause) {
-    phase(id, FaultPhase.COMPLETED, evidence, cause);
+  public void markCompleted(String id, @Nullable Phrase evidence, @Nullable CommandId cause) {
+    changePhase(id, FaultPhase.COMPLETED, evidence, cause);
   }
 
-  void failed(String id, Phrase reason, @Nullable CommandId cause) {
-    phase(id, FaultPhase.FAILED, reason, cause);
+  void markFailed(String id, Phrase reason, @Nullable CommandId cause) {
+    changePhase(id, FaultPhase.FAILED, reason, cause);
   }
 
   /** Marks a fault as being reverted by another command. */
-  public void reverting(String id, CommandId cause) {
-    phase(id, FaultPhase.REVERTING, null, cause);
+  public void markReverting(String id, CommandId cause) {
+    changePhase(id, FaultPhase.REVERTING, null, cause);
   }
 
   /** Ends a fault on the conductor's thread when a stage completes. */
@@ -114,28 +114,29 @@ public final class FaultLifecycle {
             context.run(
                 () -> {
                   if (error == null) {
-                    completed(id, null, cause);
+                    markCompleted(id, null, cause);
                   } else {
-                    failed(id, Outcomes.reasonOf(error), cause);
+                    markFailed(id, Outcomes.reasonOf(error), cause);
                   }
                 }));
   }
 
-  private void phase(
+  private void changePhase(
       String id, FaultPhase phase, @Nullable Phrase evidence, @Nullable CommandId cause) {
     if (ledger.find(id).isPresent()) {
-      context.observed(ledger.move(id, phase).asFact(context.facts.nowMicros(), evidence), cause);
+      context.publish(
+          ledger.changePhase(id, phase).asFact(context.facts.nowMicros(), evidence), cause);
       if (!phase.isActive()) {
         injections.remove(id);
       }
     }
   }
 
-  public List<ActiveFault> on(NodeId node, FaultKind kind) {
-    return ledger.on(node, kind);
+  public List<ActiveFault> faultsOn(NodeId node, FaultKind kind) {
+    return ledger.faultsOn(node, kind);
   }
 
-  List<ActiveFault> of(FaultKind kind) {
+  List<ActiveFault> faultsOfKind(FaultKind kind) {
     return ledger.all().stream().filter(fault -> fault.kind() == kind).toList();
   }
 
@@ -146,18 +147,18 @@ public final class FaultLifecycle {
         .find(id)
         .map(
             fault -> {
-              context.effects.note(cause, Explanation.DID_REVERT);
+              context.effects.recordChange(cause, Explanation.DID_REVERT);
               return outcomeOf(revert(fault, cause));
             })
-        .orElseGet(() -> Outcomes.done(FailReason.NOTHING_TO_DO, Explanation.NO_SUCH_FAULT, id));
+        .orElseGet(() -> Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.NO_SUCH_FAULT, id));
   }
 
   /** Reverts all faults of a kind that have this node as a target. */
   public CompletableFuture<Outcome> revertAll(
       CommandId cause, NodeId node, FaultKind kind, Explanation otherwise) {
-    List<ActiveFault> found = ledger.on(node, kind);
+    List<ActiveFault> found = ledger.faultsOn(node, kind);
     if (found.isEmpty()) {
-      return Outcomes.done(FailReason.NOTHING_TO_DO, otherwise, node);
+      return Outcomes.fail(FailReason.NOTHING_TO_DO, otherwise, node);
     }
     found.forEach(fault -> revert(fault, cause));
     return Outcomes.ok();
@@ -168,10 +169,10 @@ public final class FaultLifecycle {
     if (injection == null || fault.phase() == FaultPhase.REVERTING) {
       return CompletableFuture.completedFuture(null);
     }
-    phase(fault.id(), FaultPhase.REVERTING, null, cause);
+    changePhase(fault.id(), FaultPhase.REVERTING, null, cause);
     CompletableFuture<?> undone = injection.revert(fault, cause);
     if (undone.isDone() && !undone.isCompletedExceptionally()) {
-      completed(fault.id(), null, cause);
+      markCompleted(fault.id(), null, cause);
     } else {
       endAfter(undone, fault.id(), cause);
     }
@@ -179,36 +180,36 @@ public final class FaultLifecycle {
   }
 
   /** Reverts a fault that could only be injected in part. It ends as failed. */
-  void undoFailed(String id, Phrase reason, CommandId cause) {
+  void rollBack(String id, Phrase reason, CommandId cause) {
     Injection injection = injections.get(id);
     Optional<ActiveFault> fault = ledger.find(id);
     if (injection == null || fault.isEmpty() || fault.get().phase() == FaultPhase.REVERTING) {
       return; // another command is reverting it
     }
-    phase(id, FaultPhase.REVERTING, null, cause);
+    changePhase(id, FaultPhase.REVERTING, null, cause);
     injection
         .revert(fault.get(), cause)
-        .whenComplete((undone, error) -> context.run(() -> failed(id, reason, cause)));
+        .whenComplete((undone, error) -> context.run(() -> markFailed(id, reason, cause)));
   }
 
   public CompletableFuture<Outcome> healAll(CommandId id, String reason) {
     blocked = true;
-    context.observed(new Fact.FaultsBlocked(reason), id);
-    context.effects.note(id, Explanation.DID_HEAL);
+    context.publish(new Fact.FaultsBlocked(reason), id);
+    context.effects.recordChange(id, Explanation.DID_HEAL);
     CompletableFuture<?>[] reverting =
         ledger.all().stream().map(fault -> revert(fault, id)).toArray(CompletableFuture[]::new);
     return outcomeOf(CompletableFuture.allOf(reverting));
   }
 
-  public CompletableFuture<Outcome> rearm(CommandId id) {
+  public CompletableFuture<Outcome> unlock(CommandId id) {
     blocked = false;
-    context.observed(new Fact.FaultsRearmed(), id);
+    context.publish(new Fact.FaultsRearmed(), id);
     return Outcomes.ok();
   }
 
   private static CompletableFuture<Outcome> outcomeOf(CompletableFuture<?> reverting) {
     return reverting.handle(
-        (done, error) -> error == null ? Outcome.Ok.PLAIN : Outcomes.refusedToStart(error));
+        (done, error) -> error == null ? Outcome.Ok.PLAIN : Outcomes.ofStartFailure(error));
   }
 
   // Verifying
@@ -225,7 +226,7 @@ public final class FaultLifecycle {
       if (fault.phase() == FaultPhase.RUNNING && whole && injection != null) {
         Phrase evidence = injection.evidence(fault, counted);
         if (evidence != null) {
-          phase(fault.id(), FaultPhase.VERIFIED, evidence, fault.cause());
+          changePhase(fault.id(), FaultPhase.VERIFIED, evidence, fault.cause());
         }
       }
     }

@@ -10,7 +10,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
@@ -42,31 +42,33 @@ public final class FileFaults {
   }
 
   public CompletableFuture<Outcome> damage(
-      CommandId id, NodeSlot slot, NemesisCommand.DamageFiles command) {
+      CommandId id, NodeHandle slot, NemesisCommand.DamageFiles command) {
     if (command.index() < 0 || command.bits() > MOST_BITS || command.bits() < 0) {
-      return Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.DAMAGE_RANGE);
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.DAMAGE_RANGE);
     }
     if (slot.status == NodeStatus.REMOVED || slot.status == NodeStatus.STARTING) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.NO_FILES_TO_DAMAGE, slot.node);
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NO_FILES_TO_DAMAGE, slot.node);
     }
-    if (!command.evenIfLast() && !copies.mayDamage(slot.node, context.members())) {
-      return Outcomes.done(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
+    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.members())) {
+      return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
     }
     boolean soundBefore = !copies.areFilesDamaged(slot.node);
-    copies.damaged(slot.node);
-    ActiveFault fault = faults.open(FaultKind.FILES, List.of(slot.node), id, 0, new Momentary());
-    faults.runs(fault);
-    long committed = committed();
+    copies.markFilesDamaged(slot.node);
+    ActiveFault fault =
+        faults.register(FaultKind.FILES, List.of(slot.node), id, 0, new IrreversibleInjection());
+    faults.markRunning(fault);
+    long committed = highestCommitIndex();
     long seed = random.nextLong();
     Path directory = context.data.of(slot.node);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
-    CompletableFuture.supplyAsync(() -> inflict(directory, command, committed, seed))
+    CompletableFuture.supplyAsync(() -> applyDamage(directory, command, committed, seed))
         .whenComplete(
             (damage, error) ->
                 context.run(
                     () -> {
                       if (error != null && soundBefore) {
-                        copies.filesSound(slot.node); // or it would count against the next damage
+                        copies.markFilesIntact(
+                            slot.node); // or it would count against the next damage
                       }
                       result.complete(report(id, fault, damage, error));
                     }));
@@ -74,20 +76,23 @@ public final class FileFaults {
   }
 
   /** The highest index that is known to be committed; 0 when no node runs. */
-  private long committed() {
-    return context.slots().stream().mapToLong(slot -> slot.report().commitIndex()).max().orElse(0);
+  private long highestCommitIndex() {
+    return context.nodeHandles().stream()
+        .mapToLong(slot -> slot.report().commitIndex())
+        .max()
+        .orElse(0);
   }
 
   private Outcome report(
       CommandId id, ActiveFault fault, @Nullable Damage damage, @Nullable Throwable error) {
     if (error != null || damage == null) {
       Phrase why = error == null ? Explanation.NOTHING_CHANGED.of() : Outcomes.reasonOf(error);
-      faults.failed(fault.id(), why, id);
+      faults.markFailed(fault.id(), why, id);
       return new Outcome.Fail(FailReason.ENGINE, why);
     }
     Phrase evidence = evidence(damage);
-    faults.verified(fault.id(), evidence);
-    faults.completed(fault.id(), null, id);
+    faults.markVerified(fault.id(), evidence);
+    faults.markCompleted(fault.id(), null, id);
     return new Outcome.Ok(evidence);
   }
 
@@ -101,11 +106,11 @@ public final class FileFaults {
             file, index, damage.offset(), damage.changedBits(), bits);
   }
 
-  private Damage inflict(
+  private Damage applyDamage(
       Path directory, NemesisCommand.DamageFiles command, long committed, long seed) {
     try {
       Damage damage = context.engine.files().damage(directory, command, committed, seed);
-      if (damage.changedBits() == 0 || !damage.isThere()) {
+      if (damage.changedBits() == 0 || !damage.isPresentOnDisk()) {
         throw new ExplainedIOException(
             Explanation.READS_AS_BEFORE.of(damage.file().getFileName(), damage.offset()));
       }
@@ -116,7 +121,7 @@ public final class FileFaults {
   }
 
   /** Damaged bytes cannot be reverted, only repaired. */
-  private static final class Momentary implements FaultLifecycle.Injection {
+  private static final class IrreversibleInjection implements FaultLifecycle.Injection {
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
       return CompletableFuture.completedFuture(null);

@@ -28,55 +28,55 @@ import org.jspecify.annotations.Nullable;
 public record IdentityFaults(
     ClusterContext context, FaultLifecycle faults, SecurityPolicy security) {
   public CompletableFuture<Outcome> inject(CommandId id, NemesisCommand.CauseHazard command) {
-    NodeId node = context.slot(command.node()).node;
+    NodeId node = context.nodeHandle(command.node()).node;
     Hazard hazard = command.hazard();
     long seconds = command.seconds();
     if (hazard.needsSecurity() && !security.isEnabled()) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.NEEDS_SECURITY);
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NEEDS_SECURITY);
     }
     if (seconds < hazard.leastSeconds() || seconds > Hazard.MOST_SECONDS) {
-      return Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.SECONDS_OUT_OF_RANGE);
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.SECONDS_OUT_OF_RANGE);
     }
-    if (!faults.on(node, hazard.fault()).isEmpty()) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, node);
+    if (!faults.faultsOn(node, hazard.fault()).isEmpty()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, node);
     }
     try {
       return switch (hazard) {
         case SKEW_CLOCK ->
-            lasting(
+            injectRevertible(
                 id,
                 command,
-                book -> book.setClockAhead(node, seconds),
-                book -> book.setClockAhead(node, 0),
+                book -> book.setClockOffset(node, seconds),
+                book -> book.setClockOffset(node, 0),
                 Explanation.CLOCK_AHEAD.of(node, seconds));
         case EXPIRE_CERTIFICATE ->
-            lasting(
+            injectRevertible(
                 id,
                 command,
                 book -> book.expireIn(node, seconds),
                 book -> book.restore(node),
                 Explanation.CERTIFICATE_EXPIRES.of(node, seconds));
         case REPLACE_KEY ->
-            lasting(
+            injectRevertible(
                 id,
                 command,
                 book -> book.replaceKey(node),
                 book -> book.restore(node),
                 Explanation.KEY_REPLACED.of(node));
-        case STRANGER -> knock(id, node);
+        case STRANGER -> connectAsStranger(id, node);
         case LOSE_HOST, EXHAUST_MEMORY, FILL_DISK ->
             throw new IllegalArgumentException(hazard + " concerns a machine");
       };
     } catch (IOException e) {
-      return failed(e);
+      return toFailureOutcome(e);
     }
   }
 
-  private static CompletableFuture<Outcome> failed(IOException e) {
+  private static CompletableFuture<Outcome> toFailureOutcome(IOException e) {
     return CompletableFuture.completedFuture(new Outcome.Info(Outcomes.reasonOf(e)));
   }
 
-  private CompletableFuture<Outcome> lasting(
+  private CompletableFuture<Outcome> injectRevertible(
       CommandId id,
       NemesisCommand.CauseHazard command,
       SecurityPolicy.Change change,
@@ -85,37 +85,39 @@ public record IdentityFaults(
       throws IOException {
     security.change(change);
     ActiveFault fault =
-        faults.open(
+        faults.register(
             command.hazard().fault(),
             List.of(command.node()),
             id,
             command.durationMs(),
-            new Undo(security, undo));
-    faults.runs(fault);
-    faults.verified(fault.id(), evidence);
+            new RevertibleInjection(security, undo));
+    faults.markRunning(fault);
+    faults.markVerified(fault.id(), evidence);
     return Outcomes.ok();
   }
 
-  private CompletableFuture<Outcome> knock(CommandId id, NodeId node) throws IOException {
-    if (context.slot(node).status != NodeStatus.RUNNING) {
-      return Outcomes.unavailable(context.slot(node));
+  private CompletableFuture<Outcome> connectAsStranger(CommandId id, NodeId node)
+      throws IOException {
+    if (context.nodeHandle(node).status != NodeStatus.RUNNING) {
+      return Outcomes.unavailable(context.nodeHandle(node));
     }
     CompletableFuture<Boolean> answer =
-        TcpEndpoints.knock(
-            context.network, node, security.isEnabled() ? security.ofStranger() : null);
+        TcpEndpoints.probeAsStranger(
+            context.network, node, security.isEnabled() ? security.strangerCredentials() : null);
     ActiveFault fault =
-        faults.open(FaultKind.STRANGER, List.of(node), id, 0, new LeadershipFaults.Momentary());
-    faults.runs(fault);
+        faults.register(
+            FaultKind.STRANGER, List.of(node), id, 0, new LeadershipFaults.IrreversibleInjection());
+    faults.markRunning(fault);
     return answer.handleAsync(
         (letIn, error) -> {
           if (error != null) {
-            faults.failed(fault.id(), Explanation.DOES_NOT_ANSWER.of(node), id);
+            faults.markFailed(fault.id(), Explanation.DOES_NOT_ANSWER.of(node), id);
             return new Outcome.Info(Explanation.DOES_NOT_ANSWER.of(node));
           }
           Phrase result =
               (letIn ? Explanation.STRANGER_LET_IN : Explanation.STRANGER_REFUSED).of(node);
-          faults.verified(fault.id(), result);
-          faults.completed(fault.id(), null, id);
+          faults.markVerified(fault.id(), result);
+          faults.markCompleted(fault.id(), null, id);
           return new Outcome.Ok(result);
         },
         context::run);
@@ -123,20 +125,23 @@ public record IdentityFaults(
 
   public CompletableFuture<Outcome> renew(CommandId id) {
     if (!security.isEnabled()) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.NEEDS_SECURITY);
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NEEDS_SECURITY);
     }
     try {
       Phrase done = Explanation.CERTIFICATES_RENEWED.of(security.renew());
       Stream.of(FaultKind.CERTIFICATE, FaultKind.KEY)
           .forEach(
-              kind -> faults.of(kind).forEach(fault -> faults.completed(fault.id(), done, id)));
+              kind ->
+                  faults
+                      .faultsOfKind(kind)
+                      .forEach(fault -> faults.markCompleted(fault.id(), done, id)));
       return CompletableFuture.completedFuture(new Outcome.Ok(done));
     } catch (IOException e) {
-      return failed(e);
+      return toFailureOutcome(e);
     }
   }
 
-  private record Undo(SecurityPolicy security, SecurityPolicy.Change undo)
+  private record RevertibleInjection(SecurityPolicy security, SecurityPolicy.Change undo)
       implements FaultLifecycle.Injection {
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
@@ -13,7 +13,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.network.LinkFaultRule;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.HashSet;
@@ -41,28 +41,34 @@ public final class LeadershipFaults {
     this.links = links;
   }
 
-  public CompletableFuture<Outcome> stepDown(CommandId id, NodeSlot slot) {
-    return once(id, FaultKind.STEP_DOWN, slot, NodeLife::stepDown, Explanation.STEPPED_DOWN);
+  public CompletableFuture<Outcome> stepDown(CommandId id, NodeHandle slot) {
+    return injectOneShot(
+        id, FaultKind.STEP_DOWN, slot, NodeProcess::stepDown, Explanation.STEPPED_DOWN);
   }
 
-  public CompletableFuture<Outcome> forceElection(CommandId id, NodeSlot slot) {
-    return once(
-        id, FaultKind.FORCE_ELECTION, slot, NodeLife::startElection, Explanation.BECAME_CANDIDATE);
+  public CompletableFuture<Outcome> forceElection(CommandId id, NodeHandle slot) {
+    return injectOneShot(
+        id,
+        FaultKind.FORCE_ELECTION,
+        slot,
+        NodeProcess::startElection,
+        Explanation.BECAME_CANDIDATE);
   }
 
   /** A fault that ends as soon as it has taken effect. */
-  private CompletableFuture<Outcome> once(
+  private CompletableFuture<Outcome> injectOneShot(
       CommandId id,
       FaultKind kind,
-      NodeSlot slot,
-      Function<NodeLife, CompletableFuture<Void>> act,
+      NodeHandle slot,
+      Function<NodeProcess, CompletableFuture<Void>> act,
       Explanation evidence) {
-    NodeLife life = slot.life;
+    NodeProcess life = slot.life;
     if (life == null) {
       return Outcomes.unavailable(slot);
     }
-    ActiveFault fault = faults.open(kind, List.of(slot.node), id, 0, new Momentary());
-    faults.runs(fault);
+    ActiveFault fault =
+        faults.register(kind, List.of(slot.node), id, 0, new IrreversibleInjection());
+    faults.markRunning(fault);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     act.apply(life)
         .whenComplete(
@@ -70,10 +76,10 @@ public final class LeadershipFaults {
                 context.run(
                     () -> {
                       if (error == null) {
-                        faults.verified(fault.id(), evidence.of(slot.node));
-                        faults.completed(fault.id(), null, id);
+                        faults.markVerified(fault.id(), evidence.of(slot.node));
+                        faults.markCompleted(fault.id(), null, id);
                       } else {
-                        faults.failed(fault.id(), Outcomes.reasonOf(error), id);
+                        faults.markFailed(fault.id(), Outcomes.reasonOf(error), id);
                       }
                       result.complete(Outcomes.ofError(error));
                     }));
@@ -81,7 +87,7 @@ public final class LeadershipFaults {
   }
 
   /** This fault cannot be reverted. */
-  static final class Momentary implements FaultLifecycle.Injection {
+  static final class IrreversibleInjection implements FaultLifecycle.Injection {
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
       return CompletableFuture.completedFuture(null);
@@ -97,23 +103,24 @@ public final class LeadershipFaults {
 
   public CompletableFuture<Outcome> splitVote(CommandId id, long durationMs) {
     List<NodeId> voters = context.members();
-    Optional<NodeSlot> leader = context.leader();
-    NodeLife life = leader.map(slot -> slot.life).orElse(null);
+    Optional<NodeHandle> leader = context.leader();
+    NodeProcess life = leader.map(slot -> slot.life).orElse(null);
     if (voters.size() < LEAST_VOTERS) {
-      return Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.SPLIT_VOTE_NEEDS_THREE);
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.SPLIT_VOTE_NEEDS_THREE);
     }
     if (life == null) {
-      return Outcomes.done(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_SPLIT);
+      return Outcomes.fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_SPLIT);
     }
     List<List<NodeId>> groups = LinkShapes.splitVoteGroups(voters, leader.get().node);
-    List<NodeSlot> candidates =
+    List<NodeHandle> candidates =
         groups.subList(1, groups.size()).stream()
-            .flatMap(group -> firstUp(group).stream())
+            .flatMap(group -> firstEligibleCandidate(group).stream())
             .toList();
     if (candidates.size() < 2) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.TWO_FOLLOWERS_NEEDED);
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.TWO_FOLLOWERS_NEEDED);
     }
-    ActiveFault fault = links.cutVotes(id, across(groups), voters, durationMs, this::twoStand);
+    ActiveFault fault =
+        links.cutVotes(id, linksBetweenGroups(groups), voters, durationMs, this::splitVoteEvidence);
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     life.stepDown()
         .whenComplete(
@@ -121,9 +128,9 @@ public final class LeadershipFaults {
                 context.run(
                     () -> {
                       if (error == null) {
-                        candidates.forEach(LeadershipFaults::stand);
+                        candidates.forEach(LeadershipFaults::startElection);
                       } else {
-                        faults.undoFailed(
+                        faults.rollBack(
                             fault.id(), Explanation.LEADER_STAYED.of(Outcomes.reasonOf(error)), id);
                       }
                       result.complete(Outcomes.ofError(error));
@@ -131,25 +138,25 @@ public final class LeadershipFaults {
     return result;
   }
 
-  private static void stand(NodeSlot slot) {
-    NodeLife life = slot.life;
+  private static void startElection(NodeHandle slot) {
+    NodeProcess life = slot.life;
     if (life != null) {
       life.startElection(); // the node's role shows whether it became a candidate
     }
   }
 
-  private Optional<NodeSlot> firstUp(List<NodeId> group) {
+  private Optional<NodeHandle> firstEligibleCandidate(List<NodeId> group) {
     return group.stream()
         .flatMap(node -> context.find(node).stream())
-        .filter(slot -> slot.life != null && mayStand(slot.report().role()))
+        .filter(slot -> slot.life != null && canStartElection(slot.report().role()))
         .findFirst();
   }
 
-  private static boolean mayStand(Role role) {
+  private static boolean canStartElection(Role role) {
     return role == Role.FOLLOWER || role == Role.CANDIDATE;
   }
 
-  private static Set<Link> across(List<List<NodeId>> groups) {
+  private static Set<Link> linksBetweenGroups(List<List<NodeId>> groups) {
     Set<Link> links = new HashSet<>();
     for (List<NodeId> one : groups) {
       for (List<NodeId> other : groups) {
@@ -162,9 +169,9 @@ public final class LeadershipFaults {
   }
 
   /** The evidence: votes between the groups were lost while two candidates had the same term. */
-  private @Nullable Phrase twoStand(LinkFaultRule.Deeds deeds) {
+  private @Nullable Phrase splitVoteEvidence(LinkFaultRule.Impact deeds) {
     Map<Long, List<NodeId>> byTerm =
-        context.running().stream()
+        context.runningNodes().stream()
             .filter(slot -> slot.report().role() == Role.CANDIDATE)
             .collect(
                 Collectors.groupingBy(
@@ -183,15 +190,16 @@ public final class LeadershipFaults {
 
   public CompletableFuture<Outcome> flap(CommandId id, long periodMs, long durationMs) {
     if (periodMs < SHORTEST_PERIOD_MS) {
-      return Outcomes.done(
+      return Outcomes.fail(
           FailReason.BAD_ARGUMENT, Explanation.PERIOD_TOO_SHORT, SHORTEST_PERIOD_MS);
     }
-    if (!faults.of(FaultKind.FLAP_LEADER).isEmpty()) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALREADY_FLAPPING);
+    if (!faults.faultsOfKind(FaultKind.FLAP_LEADER).isEmpty()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_FLAPPING);
     }
     ActiveFault fault =
-        faults.open(FaultKind.FLAP_LEADER, context.members(), id, durationMs, new Momentary());
-    faults.runs(fault);
+        faults.register(
+            FaultKind.FLAP_LEADER, context.members(), id, durationMs, new IrreversibleInjection());
+    faults.markRunning(fault);
     flap(fault, periodMs, 0);
     return Outcomes.ok();
   }
@@ -201,11 +209,11 @@ public final class LeadershipFaults {
       return;
     }
     if (times >= 2) {
-      faults.verified(fault.id(), Explanation.LEADERS_STEPPED_DOWN.of(times));
+      faults.markVerified(fault.id(), Explanation.LEADERS_STEPPED_DOWN.of(times));
     }
-    Optional<NodeLife> leader = context.leader().map(slot -> slot.life);
+    Optional<NodeProcess> leader = context.leader().map(slot -> slot.life);
     if (leader.isEmpty()) {
-      context.later(periodMs, () -> flap(fault, periodMs, times));
+      context.schedule(periodMs, () -> flap(fault, periodMs, times));
       return;
     }
     leader
@@ -213,7 +221,7 @@ public final class LeadershipFaults {
         .stepDown()
         .whenComplete(
             (done, error) ->
-                context.later(
+                context.schedule(
                     periodMs, () -> flap(fault, periodMs, error == null ? times + 1 : times)));
   }
 }

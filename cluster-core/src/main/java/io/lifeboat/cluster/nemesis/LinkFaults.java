@@ -51,9 +51,9 @@ public final class LinkFaults {
   // Shapes
 
   public CompletableFuture<Outcome> isolate(CommandId id, NodeId node, long durationMs) {
-    context.slot(node);
-    if (!faults.on(node, FaultKind.ISOLATE).isEmpty()) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.ALREADY_ISOLATED, node);
+    context.nodeHandle(node);
+    if (!faults.faultsOn(node, FaultKind.ISOLATE).isEmpty()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_ISOLATED, node);
     }
     Set<NodeId> others = new HashSet<>(context.network.endpoints());
     others.remove(node);
@@ -70,7 +70,7 @@ public final class LinkFaults {
     Set<NodeId> both = new HashSet<>(command.groupA());
     both.retainAll(command.groupB());
     if (command.groupA().isEmpty() || command.groupB().isEmpty() || !both.isEmpty()) {
-      return Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.TWO_GROUPS_NEEDED);
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.TWO_GROUPS_NEEDED);
     }
     checkEndpoints(command.groupA());
     checkEndpoints(command.groupB());
@@ -84,10 +84,10 @@ public final class LinkFaults {
   }
 
   public CompletableFuture<Outcome> bridge(CommandId id, NodeId bridge, long durationMs) {
-    context.slot(bridge);
+    context.nodeHandle(bridge);
     Set<Link> links = LinkShapes.bridge(context.members(), bridge);
     if (links.isEmpty()) {
-      return Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.BRIDGE_NEEDS_THREE);
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.BRIDGE_NEEDS_THREE);
     }
     return disturb(id, FaultKind.BRIDGE, List.of(bridge), links, LinkEffect.CUT, durationMs);
   }
@@ -95,7 +95,7 @@ public final class LinkFaults {
   public CompletableFuture<Outcome> majoritiesRing(CommandId id, long durationMs) {
     Set<Link> links = LinkShapes.majoritiesRing(context.members());
     if (links.isEmpty()) {
-      return Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.RING_NEEDS_FOUR);
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.RING_NEEDS_FOUR);
     }
     return disturb(
         id, FaultKind.MAJORITIES_RING, context.members(), links, LinkEffect.CUT, durationMs);
@@ -118,20 +118,20 @@ public final class LinkFaults {
   /**
    * A fault on all links of a node, or of the client, also applies to nodes that are added later.
    */
-  public void endpointAdded(NodeId added, CommandId cause) {
-    faults.of(FaultKind.ISOLATE).forEach(fault -> extend(fault, added, cause));
-    faults.of(FaultKind.SLOW_CLIENT).forEach(fault -> extend(fault, added, cause));
+  public void onEndpointAdded(NodeId added, CommandId cause) {
+    faults.faultsOfKind(FaultKind.ISOLATE).forEach(fault -> extend(fault, added, cause));
+    faults.faultsOfKind(FaultKind.SLOW_CLIENT).forEach(fault -> extend(fault, added, cause));
   }
 
   private void extend(ActiveFault fault, NodeId added, CommandId cause) {
     Set<NodeId> targets = new HashSet<>(fault.targets());
     if (!targets.remove(added)) {
       Set<Link> more = LinkShapes.between(targets, Set.of(added));
-      change(
+      updateMatrix(
           matrix ->
               matrix
                   .rule(fault.id())
-                  .map(rule -> matrix.with(rule.andAgainst(more)))
+                  .map(rule -> matrix.with(rule.withAdditionalLinks(more)))
                   .orElse(matrix),
           cause);
     }
@@ -140,7 +140,7 @@ public final class LinkFaults {
   // Effects
 
   public CompletableFuture<Outcome> disturb(CommandId id, NemesisCommand.DisturbLinks command) {
-    Optional<CompletableFuture<Outcome>> refused = refuse(command.links());
+    Optional<CompletableFuture<Outcome>> refused = validateLinks(command.links());
     if (refused.isPresent()) {
       return refused.get();
     }
@@ -154,7 +154,7 @@ public final class LinkFaults {
   }
 
   public CompletableFuture<Outcome> hold(CommandId id, NemesisCommand.HoldMessages command) {
-    Optional<CompletableFuture<Outcome>> refused = refuse(command.links());
+    Optional<CompletableFuture<Outcome>> refused = validateLinks(command.links());
     if (refused.isPresent()) {
       return refused.get();
     }
@@ -168,33 +168,38 @@ public final class LinkFaults {
 
   /** Cuts votes between groups, for a split vote. */
   ActiveFault cutVotes(
-      CommandId id, Set<Link> links, List<NodeId> targets, long durationMs, Effects after) {
+      CommandId id,
+      Set<Link> links,
+      List<NodeId> targets,
+      long durationMs,
+      EvidenceProvider after) {
     ActiveFault fault =
-        faults.open(FaultKind.SPLIT_VOTE, targets, id, durationMs, new Disturbing(after));
-    change(
+        faults.register(
+            FaultKind.SPLIT_VOTE, targets, id, durationMs, new DisturbanceInjection(after));
+    updateMatrix(
         matrix ->
             matrix.with(
                 new LinkFaultRule(
                     fault.id(), links, Set.of(MessageKind.VOTE), LinkEffect.CUT, false)),
         id);
-    faults.runs(fault);
+    faults.markRunning(fault);
     return fault;
   }
 
-  private Optional<CompletableFuture<Outcome>> refuse(Set<Link> links) {
+  private Optional<CompletableFuture<Outcome>> validateLinks(Set<Link> links) {
     if (links.isEmpty()) {
-      return Optional.of(Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.LINK_NEEDED));
+      return Optional.of(Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.LINK_NEEDED));
     }
     checkEndpoints(endpointsOf(links));
     return links.stream().anyMatch(link -> link.from().equals(link.to()))
-        ? Optional.of(Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.NO_LINK_TO_ITSELF))
+        ? Optional.of(Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.NO_LINK_TO_ITSELF))
         : Optional.empty();
   }
 
   private void checkEndpoints(Collection<NodeId> endpoints) {
     for (NodeId endpoint : endpoints) {
       if (!endpoint.isClient()) {
-        context.slot(endpoint);
+        context.nodeHandle(endpoint);
       }
     }
   }
@@ -230,9 +235,10 @@ public final class LinkFaults {
       java.util.function.Function<String, LinkFaultRule> rule,
       long durationMs) {
     ActiveFault fault =
-        faults.open(kind, targets, id, durationMs, new Disturbing(Effects.ON_LINKS));
-    change(matrix -> matrix.with(rule.apply(fault.id())), id);
-    faults.runs(fault);
+        faults.register(
+            kind, targets, id, durationMs, new DisturbanceInjection(EvidenceProvider.ON_LINKS));
+    updateMatrix(matrix -> matrix.with(rule.apply(fault.id())), id);
+    faults.markRunning(fault);
     return Outcomes.ok();
   }
 
@@ -240,22 +246,22 @@ public final class LinkFaults {
    * Derives the evidence for a fault from its effects, for faults that the number of affected
    * messages alone does not prove.
    */
-  interface Effects {
-    Effects ON_LINKS = deeds -> deeds.any() ? deeds.toPhrase() : null;
+  interface EvidenceProvider {
+    EvidenceProvider ON_LINKS = deeds -> deeds.hasAny() ? deeds.toPhrase() : null;
 
-    @Nullable Phrase evidence(LinkFaultRule.Deeds deeds);
+    @Nullable Phrase evidence(LinkFaultRule.Impact deeds);
   }
 
-  private final class Disturbing implements FaultLifecycle.Injection {
-    private final Effects effects;
+  private final class DisturbanceInjection implements FaultLifecycle.Injection {
+    private final EvidenceProvider effects;
 
-    Disturbing(Effects effects) {
+    DisturbanceInjection(EvidenceProvider effects) {
       this.effects = effects;
     }
 
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      change(matrix -> matrix.without(fault.id()), cause);
+      updateMatrix(matrix -> matrix.without(fault.id()), cause);
       return CompletableFuture.completedFuture(null);
     }
 
@@ -265,33 +271,33 @@ public final class LinkFaults {
           .network
           .matrix()
           .rule(fault.id())
-          .map(rule -> effects.evidence(rule.deeds()))
+          .map(rule -> effects.evidence(rule.impact()))
           .orElse(null);
     }
   }
 
-  private void change(UnaryOperator<LinkMatrix> change, @Nullable CommandId cause) {
+  private void updateMatrix(UnaryOperator<LinkMatrix> change, @Nullable CommandId cause) {
     LinkMatrix before = context.network.matrix();
-    context.network.change(change);
+    context.network.updateMatrix(change);
     LinkMatrix after = context.network.matrix();
     after.cutLinks().stream()
         .filter(link -> !before.cutLinks().contains(link))
         .sorted()
-        .forEach(link -> context.observed(new Fact.LinkCut(link.from(), link.to()), cause));
+        .forEach(link -> context.publish(new Fact.LinkCut(link.from(), link.to()), cause));
     List<Link> healed =
         before.cutLinks().stream()
             .filter(link -> !after.cutLinks().contains(link))
             .sorted()
             .toList();
-    healed.forEach(link -> context.observed(new Fact.LinkHealed(link.from(), link.to()), cause));
-    boolean eased = tellDisturbances(before.disturbances(), after.disturbances(), cause);
+    healed.forEach(link -> context.publish(new Fact.LinkHealed(link.from(), link.to()), cause));
+    boolean eased = publishDisturbances(before.disturbances(), after.disturbances(), cause);
     if (!healed.isEmpty() || eased) {
-      context.membersAreBack();
+      context.retryUnreachableMembers();
     }
   }
 
   /** Reports the links whose faults changed; true when a fault ended. */
-  private boolean tellDisturbances(
+  private boolean publishDisturbances(
       Map<Link, List<LinkDisturbance>> before,
       Map<Link, List<LinkDisturbance>> after,
       @Nullable CommandId cause) {
@@ -302,7 +308,7 @@ public final class LinkFaults {
       List<LinkDisturbance> was = before.getOrDefault(link, List.of());
       List<LinkDisturbance> is = after.getOrDefault(link, List.of());
       if (!was.equals(is)) {
-        context.observed(new Fact.LinkDisturbed(link.from(), link.to(), is), cause);
+        context.publish(new Fact.LinkDisturbed(link.from(), link.to(), is), cause);
         eased = eased || !is.containsAll(was);
       }
     }
@@ -311,43 +317,44 @@ public final class LinkFaults {
 
   // Single messages
 
-  public CompletableFuture<Outcome> catchNext(CommandId id, NemesisCommand.CatchMessage command) {
+  public CompletableFuture<Outcome> interceptNext(
+      CommandId id, NemesisCommand.CatchMessage command) {
     checkEndpoints(List.of(command.from(), command.to()));
     if (command.action() == MessageAction.RELEASE || command.from().equals(command.to())) {
-      return Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.MESSAGE_ACTIONS);
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.MESSAGE_ACTIONS);
     }
     ActiveFault fault =
-        faults.open(
+        faults.register(
             FaultKind.MESSAGE,
             List.of(command.from(), command.to()),
             id,
             command.durationMs(),
-            new Trapping());
-    context.network.set(
+            new InterceptInjection());
+    context.network.addInterceptor(
         new MessageInterceptor(
             fault.id(),
             new Link(command.from(), command.to()),
             command.kind(),
             command.action(),
-            message -> caught(fault, message, command.action())));
-    faults.runs(fault);
+            message -> onIntercepted(fault, message, command.action())));
+    faults.markRunning(fault);
     return Outcomes.ok();
   }
 
   /** May run on any thread. */
-  private void caught(ActiveFault fault, InFlightMessage message, MessageAction action) {
-    context.observed(new Fact.MessageActedOn(message, action), fault.cause());
+  private void onIntercepted(ActiveFault fault, InFlightMessage message, MessageAction action) {
+    context.publish(new Fact.MessageActedOn(message, action), fault.cause());
     context.run(
         () -> {
-          faults.verified(fault.id(), words(message, action));
+          faults.markVerified(fault.id(), describeAction(message, action));
           if (action != MessageAction.HOLD) {
-            context.network.takeAway(fault.id());
-            faults.completed(fault.id(), null, fault.cause());
+            context.network.removeInterceptor(fault.id());
+            faults.markCompleted(fault.id(), null, fault.cause());
           }
         });
   }
 
-  private static Phrase words(InFlightMessage message, MessageAction action) {
+  private static Phrase describeAction(InFlightMessage message, MessageAction action) {
     Explanation evidence =
         switch (action) {
           case DROP -> Explanation.MESSAGE_DROPPED;
@@ -358,10 +365,10 @@ public final class LinkFaults {
     return evidence.of(message.id(), message.from(), message.to());
   }
 
-  private final class Trapping implements FaultLifecycle.Injection {
+  private final class InterceptInjection implements FaultLifecycle.Injection {
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      context.network.takeAway(fault.id());
+      context.network.removeInterceptor(fault.id());
       return CompletableFuture.completedFuture(null);
     }
 
@@ -371,16 +378,17 @@ public final class LinkFaults {
     }
   }
 
-  public CompletableFuture<Outcome> act(CommandId id, long message, MessageAction action) {
+  public CompletableFuture<Outcome> applyMessageAction(
+      CommandId id, long message, MessageAction action) {
     Optional<InFlightMessage> found = context.network.find(message);
     if (found.isEmpty()) {
-      return notInFlight(message);
+      return rejectNotInFlight(message);
     }
     if (action == MessageAction.DUPLICATE && found.get().answer()) {
-      return Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.ANSWERED_ONCE);
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.ANSWERED_ONCE);
     }
     if (action == MessageAction.HOLD) {
-      return holdByHand(id, found.get());
+      return holdManually(id, found.get());
     }
     Optional<InFlightMessage> done =
         switch (action) {
@@ -389,41 +397,42 @@ public final class LinkFaults {
           case RELEASE, HOLD -> context.network.release(message);
         };
     if (done.isEmpty()) {
-      return notInFlight(message);
+      return rejectNotInFlight(message);
     }
     if (action != MessageAction.DUPLICATE) {
-      endHolding(done.get(), id);
+      completeHoldFaults(done.get(), id);
     }
-    context.observed(new Fact.MessageActedOn(done.get(), action), id);
+    context.publish(new Fact.MessageActedOn(done.get(), action), id);
     return Outcomes.ok();
   }
 
-  private static CompletableFuture<Outcome> notInFlight(long message) {
-    return Outcomes.done(FailReason.NOTHING_TO_DO, Explanation.MESSAGE_NOT_IN_FLIGHT, message);
+  private static CompletableFuture<Outcome> rejectNotInFlight(long message) {
+    return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.MESSAGE_NOT_IN_FLIGHT, message);
   }
 
-  private CompletableFuture<Outcome> holdByHand(CommandId id, InFlightMessage message) {
+  private CompletableFuture<Outcome> holdManually(CommandId id, InFlightMessage message) {
     if (heldByHand.containsValue(message.id())) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.MESSAGE_ALREADY_HELD, message.id());
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.MESSAGE_ALREADY_HELD, message.id());
     }
     ActiveFault fault =
-        faults.open(FaultKind.MESSAGE, List.of(message.from(), message.to()), id, 0, new Holding());
+        faults.register(
+            FaultKind.MESSAGE, List.of(message.from(), message.to()), id, 0, new HoldInjection());
     Optional<InFlightMessage> held = context.network.hold(message.id());
     if (held.isEmpty()) {
-      faults.failed(fault.id(), Explanation.MESSAGE_ARRIVED.of(), id);
-      return notInFlight(message.id());
+      faults.markFailed(fault.id(), Explanation.MESSAGE_ARRIVED.of(), id);
+      return rejectNotInFlight(message.id());
     }
     heldByHand.put(fault.id(), message.id());
-    faults.runs(fault);
-    context.observed(new Fact.MessageActedOn(held.get(), MessageAction.HOLD), id);
-    faults.verified(fault.id(), words(held.get(), MessageAction.HOLD));
+    faults.markRunning(fault);
+    context.publish(new Fact.MessageActedOn(held.get(), MessageAction.HOLD), id);
+    faults.markVerified(fault.id(), describeAction(held.get(), MessageAction.HOLD));
     return Outcomes.ok();
   }
 
   /** Completes the faults that held this single message. */
-  private void endHolding(InFlightMessage message, CommandId cause) {
+  private void completeHoldFaults(InFlightMessage message, CommandId cause) {
     List<String> over =
-        faults.of(FaultKind.MESSAGE).stream()
+        faults.faultsOfKind(FaultKind.MESSAGE).stream()
             .map(ActiveFault::id)
             .filter(
                 fault ->
@@ -432,22 +441,22 @@ public final class LinkFaults {
             .toList();
     for (String fault : over) {
       heldByHand.remove(fault);
-      context.network.takeAway(fault);
-      faults.completed(fault, null, cause);
+      context.network.removeInterceptor(fault);
+      faults.markCompleted(fault, null, cause);
     }
   }
 
-  private final class Holding implements FaultLifecycle.Injection {
+  private final class HoldInjection implements FaultLifecycle.Injection {
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
       Long message = heldByHand.remove(fault.id());
       if (message != null) {
         context
             .network
-            .letGo(message)
+            .releaseManualHold(message)
             .ifPresent(
                 seen ->
-                    context.observed(new Fact.MessageActedOn(seen, MessageAction.RELEASE), cause));
+                    context.publish(new Fact.MessageActedOn(seen, MessageAction.RELEASE), cause));
       }
       return CompletableFuture.completedFuture(null);
     }
@@ -459,11 +468,11 @@ public final class LinkFaults {
   }
 
   /** Reports the messages in flight, and once more when there are none. */
-  public void tellInFlight() {
+  public void publishInFlight() {
     Fact.MessagesInFlight now = context.network.inFlight();
     if (now.total() > 0 || toldInFlight > 0) {
       toldInFlight = now.total();
-      context.observed(now, null);
+      context.publish(now, null);
     }
   }
 }

@@ -11,7 +11,7 @@ import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
-import io.lifeboat.cluster.workload.WorkloadGenerator.Strain;
+import io.lifeboat.cluster.workload.WorkloadGenerator.ExtraLoad;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ public final class LoadFaults {
 
   private final FaultLifecycle faults;
   private final WorkloadGenerator workload;
-  private final Map<String, Strain> strains = new LinkedHashMap<>();
+  private final Map<String, ExtraLoad> strains = new LinkedHashMap<>();
 
   public LoadFaults(FaultLifecycle faults, WorkloadGenerator workload) {
     this.faults = faults;
@@ -37,64 +37,64 @@ public final class LoadFaults {
 
   public CompletableFuture<Outcome> burst(CommandId id, NemesisCommand.LoadBurst command) {
     if (command.operationsPerSecond() < 1 || command.operationsPerSecond() > HIGHEST_RATE) {
-      return Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.BURST_RATE, HIGHEST_RATE);
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.BURST_RATE, HIGHEST_RATE);
     }
-    return strain(
+    return injectLoad(
         id,
         FaultKind.LOAD_BURST,
-        new Strain(command.operationsPerSecond(), 0),
+        new ExtraLoad(command.operationsPerSecond(), 0),
         command.durationMs(),
-        new Straining(WorkloadGenerator.Borne::extra, Explanation.MORE_OPERATIONS));
+        new LoadInjection(WorkloadGenerator.ExtraCounts::extra, Explanation.MORE_OPERATIONS));
   }
 
   public CompletableFuture<Outcome> hotKey(CommandId id, NemesisCommand.HotKey command) {
     if (command.percent() < 1 || command.percent() > 100) {
-      return Outcomes.done(FailReason.BAD_ARGUMENT, Explanation.HOT_KEY_SHARE);
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.HOT_KEY_SHARE);
     }
-    return strain(
+    return injectLoad(
         id,
         FaultKind.HOT_KEY,
-        new Strain(0, command.percent()),
+        new ExtraLoad(0, command.percent()),
         command.durationMs(),
-        new Straining(WorkloadGenerator.Borne::hot, Explanation.OPERATIONS_OF_ONE_KEY));
+        new LoadInjection(WorkloadGenerator.ExtraCounts::hot, Explanation.OPERATIONS_OF_ONE_KEY));
   }
 
-  private CompletableFuture<Outcome> strain(
-      CommandId id, FaultKind kind, Strain strain, long durationMs, Straining straining) {
-    ActiveFault fault = faults.open(kind, List.of(NodeId.CLIENT), id, durationMs, straining);
+  private CompletableFuture<Outcome> injectLoad(
+      CommandId id, FaultKind kind, ExtraLoad strain, long durationMs, LoadInjection straining) {
+    ActiveFault fault = faults.register(kind, List.of(NodeId.CLIENT), id, durationMs, straining);
     strains.put(fault.id(), strain);
-    bear();
-    faults.runs(fault);
+    applyExtraLoad();
+    faults.markRunning(fault);
     return Outcomes.ok();
   }
 
-  private void bear() {
-    int extra = strains.values().stream().mapToInt(Strain::extraPerSecond).sum();
-    int hot = strains.values().stream().mapToInt(Strain::hotPercent).max().orElse(0);
-    workload.bear(new Strain(Math.min(extra, HIGHEST_RATE), hot));
+  private void applyExtraLoad() {
+    int extra = strains.values().stream().mapToInt(ExtraLoad::extraPerSecond).sum();
+    int hot = strains.values().stream().mapToInt(ExtraLoad::hotPercent).max().orElse(0);
+    workload.setExtraLoad(new ExtraLoad(Math.min(extra, HIGHEST_RATE), hot));
   }
 
-  private final class Straining implements FaultLifecycle.Injection {
-    private final ToLongFunction<WorkloadGenerator.Borne> counter;
+  private final class LoadInjection implements FaultLifecycle.Injection {
+    private final ToLongFunction<WorkloadGenerator.ExtraCounts> counter;
     private final Explanation evidence;
     private final long before;
 
-    Straining(ToLongFunction<WorkloadGenerator.Borne> counter, Explanation evidence) {
+    LoadInjection(ToLongFunction<WorkloadGenerator.ExtraCounts> counter, Explanation evidence) {
       this.counter = counter;
       this.evidence = evidence;
-      this.before = counter.applyAsLong(workload.borne());
+      this.before = counter.applyAsLong(workload.extraCounts());
     }
 
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
       strains.remove(fault.id());
-      bear();
+      applyExtraLoad();
       return CompletableFuture.completedFuture(null);
     }
 
     @Override
     public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      long since = counter.applyAsLong(workload.borne()) - before;
+      long since = counter.applyAsLong(workload.extraCounts()) - before;
       return since > 0 ? evidence.of(since) : null;
     }
   }

@@ -2,7 +2,7 @@ package io.lifeboat.cluster.nemesis;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 public interface ProcessControl {
 
   /** Starts the node; completes when it has joined the cluster. */
-  CompletableFuture<Void> start(NodeSlot slot, @Nullable CommandId cause);
+  CompletableFuture<Void> start(NodeHandle slot, @Nullable CommandId cause);
 
   /** Ends the node's process at once and sets this status. */
-  void end(NodeSlot slot, NodeStatus status);
+  void terminate(NodeHandle slot, NodeStatus status);
 }

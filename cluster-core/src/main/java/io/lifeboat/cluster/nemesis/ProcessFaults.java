@@ -4,14 +4,14 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
@@ -32,34 +32,34 @@ public final class ProcessFaults {
     this.processes = processes;
   }
 
-  public CompletableFuture<Outcome> kill(CommandId id, NodeSlot slot, long durationMs) {
+  public CompletableFuture<Outcome> kill(CommandId id, NodeHandle slot, long durationMs) {
     if (slot.life == null && slot.status != NodeStatus.STARTING) {
       return Outcomes.unavailable(slot);
     }
     Optional<Phrase> whyNot =
-        Optional.ofNullable(slot.life).flatMap(life -> life.whyNot(FaultKind.KILL));
+        Optional.ofNullable(slot.life).flatMap(life -> life.refusalReason(FaultKind.KILL));
     if (whyNot.isPresent()) {
-      return refused(whyNot.get());
+      return reject(whyNot.get());
     }
     ActiveFault fault =
-        faults.open(FaultKind.KILL, List.of(slot.node), id, durationMs, new Kill(slot));
+        faults.register(FaultKind.KILL, List.of(slot.node), id, durationMs, new Kill(slot));
     faults
-        .on(slot.node, FaultKind.FREEZE)
-        .forEach(freeze -> faults.completed(freeze.id(), Explanation.NODE_WAS_KILLED.of(), id));
-    processes.end(slot, NodeStatus.KILLED);
-    context.observed(new Fact.NodeKilled(slot.node), id);
-    faults.runs(fault);
+        .faultsOn(slot.node, FaultKind.FREEZE)
+        .forEach(freeze -> faults.markCompleted(freeze.id(), Explanation.NODE_WAS_KILLED.of(), id));
+    processes.terminate(slot, NodeStatus.KILLED);
+    context.publish(new Fact.NodeKilled(slot.node), id);
+    faults.markRunning(fault);
     return Outcomes.ok();
   }
 
-  private static CompletableFuture<Outcome> refused(Phrase why) {
+  private static CompletableFuture<Outcome> reject(Phrase why) {
     return CompletableFuture.completedFuture(new Outcome.Fail(FailReason.WRONG_STATE, why));
   }
 
   private final class Kill implements FaultLifecycle.Injection {
-    private final NodeSlot slot;
+    private final NodeHandle slot;
 
-    Kill(NodeSlot slot) {
+    Kill(NodeHandle slot) {
       this.slot = slot;
     }
 
@@ -70,11 +70,12 @@ public final class ProcessFaults {
 
     @Override
     public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      return lost(counted, slot.node, LinkCount::refused, Explanation.MESSAGES_REFUSED);
+      return lostMessagesEvidence(
+          counted, slot.node, LinkCount::refused, Explanation.MESSAGES_REFUSED);
     }
   }
 
-  private static @Nullable Phrase lost(
+  private static @Nullable Phrase lostMessagesEvidence(
       List<LinkCount> counted, NodeId node, ToLongFunction<LinkCount> howMany, Explanation what) {
     for (LinkCount link : counted) {
       if (link.to().equals(node) && howMany.applyAsLong(link) > 0) {
@@ -84,48 +85,49 @@ public final class ProcessFaults {
     return null;
   }
 
-  public CompletableFuture<Outcome> freeze(CommandId id, NodeSlot slot, long durationMs) {
-    NodeLife life = slot.life;
+  public CompletableFuture<Outcome> freeze(CommandId id, NodeHandle slot, long durationMs) {
+    NodeProcess life = slot.life;
     if (life == null
         || slot.status != NodeStatus.RUNNING
         || slot.busyWith == Explanation.STOPPING) {
       return Outcomes.unavailable(slot);
     }
-    Optional<Phrase> whyNot = life.whyNot(FaultKind.FREEZE);
+    Optional<Phrase> whyNot = life.refusalReason(FaultKind.FREEZE);
     if (whyNot.isPresent()) {
-      return refused(whyNot.get());
+      return reject(whyNot.get());
     }
     ActiveFault fault =
-        faults.open(FaultKind.FREEZE, List.of(slot.node), id, durationMs, new Freeze(slot));
+        faults.register(FaultKind.FREEZE, List.of(slot.node), id, durationMs, new Freeze(slot));
     life.freeze();
     slot.status = NodeStatus.FROZEN;
-    context.observed(new Fact.NodeFrozen(slot.node), id);
-    faults.runs(fault);
+    context.publish(new Fact.NodeFrozen(slot.node), id);
+    faults.markRunning(fault);
     return Outcomes.ok();
   }
 
   private final class Freeze implements FaultLifecycle.Injection {
-    private final NodeSlot slot;
+    private final NodeHandle slot;
 
-    Freeze(NodeSlot slot) {
+    Freeze(NodeHandle slot) {
       this.slot = slot;
     }
 
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      NodeLife life = slot.life;
+      NodeProcess life = slot.life;
       if (life != null && slot.status == NodeStatus.FROZEN) {
         life.unfreeze();
         slot.status = NodeStatus.RUNNING;
-        context.observed(new Fact.NodeUnfrozen(slot.node), cause);
-        context.membersAreBack();
+        context.publish(new Fact.NodeUnfrozen(slot.node), cause);
+        context.retryUnreachableMembers();
       }
       return CompletableFuture.completedFuture(null);
     }
 
     @Override
     public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      return lost(counted, slot.node, LinkCount::unanswered, Explanation.MESSAGES_UNANSWERED);
+      return lostMessagesEvidence(
+          counted, slot.node, LinkCount::unanswered, Explanation.MESSAGES_UNANSWERED);
     }
   }
 }

@@ -5,12 +5,12 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.engine.NodeLife;
-import io.lifeboat.cluster.keyvalue.StateTamper;
+import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
@@ -37,55 +37,60 @@ public final class StateFaults {
   }
 
   public CompletableFuture<Outcome> change(
-      CommandId id, NodeSlot slot, NemesisCommand.ChangeState command) {
-    NodeLife life = slot.life;
+      CommandId id, NodeHandle slot, NemesisCommand.ChangeState command) {
+    NodeProcess life = slot.life;
     if (life == null) {
       return Outcomes.unavailable(slot);
     }
-    if (!command.evenIfLast() && !copies.mayDamage(slot.node, context.members())) {
-      return unsafe(slot);
+    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.members())) {
+      return rejectAsUnsafe(slot);
     }
     ActiveFault fault =
-        faults.open(FaultKind.STATE, List.of(slot.node), id, 0, new LeadershipFaults.Momentary());
-    faults.runs(fault);
+        faults.register(
+            FaultKind.STATE,
+            List.of(slot.node),
+            id,
+            0,
+            new LeadershipFaults.IrreversibleInjection());
+    faults.markRunning(fault);
     boolean soundBefore = !copies.isStateDamaged(slot.node);
-    copies.stateDamaged(slot.node);
+    copies.markStateDamaged(slot.node);
 
     CompletableFuture<Outcome> result = new CompletableFuture<>();
-    life.changeSilently(command.key(), random.nextLong())
+    life.corruptValue(command.key(), random.nextLong())
         .whenComplete(
             (changed, error) ->
                 context.run(
                     () -> {
-                      StateTamper.Change change = error == null ? changed.orElse(null) : null;
+                      StateCorruptor.Change change = error == null ? changed.orElse(null) : null;
                       if (soundBefore && change == null && isCertain(error)) {
-                        copies.stateSound(slot.node);
+                        copies.markStateIntact(slot.node);
                       }
-                      result.complete(ended(id, slot, fault, change, error));
+                      result.complete(completeChange(id, slot, fault, change, error));
                     }));
     return result;
   }
 
-  private Outcome ended(
+  private Outcome completeChange(
       CommandId id,
-      NodeSlot slot,
+      NodeHandle slot,
       ActiveFault fault,
-      StateTamper.@Nullable Change change,
+      StateCorruptor.@Nullable Change change,
       @Nullable Throwable error) {
     if (error != null) {
-      faults.failed(fault.id(), Outcomes.reasonOf(error), id);
+      faults.markFailed(fault.id(), Outcomes.reasonOf(error), id);
       return Outcomes.ofError(error);
     }
     if (change == null) {
       Phrase why = Explanation.NO_SUCH_KEY.of(slot.node);
-      faults.failed(fault.id(), why, id);
+      faults.markFailed(fault.id(), why, id);
       return new Outcome.Fail(FailReason.BAD_ARGUMENT, why);
     }
     Phrase evidence =
         Explanation.VALUE_CHANGED.of(
-            slot.node, shown(change.after()), change.key(), shown(change.before()));
-    faults.verified(fault.id(), evidence);
-    faults.completed(fault.id(), null, id);
+            slot.node, quoteValue(change.after()), change.key(), quoteValue(change.before()));
+    faults.markVerified(fault.id(), evidence);
+    faults.markCompleted(fault.id(), null, id);
     return new Outcome.Ok(evidence);
   }
 
@@ -93,47 +98,50 @@ public final class StateFaults {
     return error == null || Outcomes.isRefused(error);
   }
 
-  public CompletableFuture<Outcome> applyWrongly(
-      CommandId id, NodeSlot slot, NemesisCommand.ApplyWrongly command) {
-    NodeLife life = slot.life;
+  public CompletableFuture<Outcome> corruptNextWrite(
+      CommandId id, NodeHandle slot, NemesisCommand.ApplyWrongly command) {
+    NodeProcess life = slot.life;
     if (life == null) {
       return Outcomes.unavailable(slot);
     }
-    if (!command.evenIfLast() && !copies.mayDamage(slot.node, context.members())) {
-      return unsafe(slot);
+    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.members())) {
+      return rejectAsUnsafe(slot);
     }
-    if (!faults.on(slot.node, FaultKind.WRONG_APPLY).isEmpty()) {
-      return Outcomes.done(FailReason.WRONG_STATE, Explanation.WRONG_WRITE_PENDING, slot.node);
+    if (!faults.faultsOn(slot.node, FaultKind.WRONG_APPLY).isEmpty()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WRONG_WRITE_PENDING, slot.node);
     }
-    WrongApply injection = new WrongApply(slot, life, !copies.isStateDamaged(slot.node));
-    copies.stateDamaged(slot.node);
-    ActiveFault fault = faults.open(FaultKind.WRONG_APPLY, List.of(slot.node), id, 0, injection);
-    life.applyNextPutWrongly(
-        command.key(), change -> context.run(() -> happened(id, slot, fault, change)));
-    faults.runs(fault);
+    CorruptWriteInjection injection =
+        new CorruptWriteInjection(slot, life, !copies.isStateDamaged(slot.node));
+    copies.markStateDamaged(slot.node);
+    ActiveFault fault =
+        faults.register(FaultKind.WRONG_APPLY, List.of(slot.node), id, 0, injection);
+    life.corruptNextPut(
+        command.key(), change -> context.run(() -> onWriteCorrupted(id, slot, fault, change)));
+    faults.markRunning(fault);
     return Outcomes.ok();
   }
 
-  private void happened(CommandId id, NodeSlot slot, ActiveFault fault, StateTamper.Change change) {
-    copies.stateDamaged(slot.node);
-    faults.verified(
+  private void onWriteCorrupted(
+      CommandId id, NodeHandle slot, ActiveFault fault, StateCorruptor.Change change) {
+    copies.markStateDamaged(slot.node);
+    faults.markVerified(
         fault.id(),
         Explanation.APPLIED_WRONGLY.of(
             slot.node,
             change.index(),
-            shown(change.after()),
+            quoteValue(change.after()),
             change.key(),
-            shown(change.before())));
-    faults.completed(fault.id(), null, id);
+            quoteValue(change.before())));
+    faults.markCompleted(fault.id(), null, id);
   }
 
   /** A software bug that takes effect with the next write. */
-  private final class WrongApply implements FaultLifecycle.Injection {
-    private final NodeSlot slot;
-    private final NodeLife life;
+  private final class CorruptWriteInjection implements FaultLifecycle.Injection {
+    private final NodeHandle slot;
+    private final NodeProcess life;
     private final boolean soundBefore;
 
-    WrongApply(NodeSlot slot, NodeLife life, boolean soundBefore) {
+    CorruptWriteInjection(NodeHandle slot, NodeProcess life, boolean soundBefore) {
       this.slot = slot;
       this.life = life;
       this.soundBefore = soundBefore;
@@ -141,16 +149,16 @@ public final class StateFaults {
 
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      takenBack();
+      cancel();
       return CompletableFuture.completedFuture(null);
     }
 
-    private void takenBack() {
-      life.applyRightly()
+    private void cancel() {
+      life.cancelPutCorruption()
           .thenAcceptAsync(
               inTime -> {
                 if (inTime && soundBefore) {
-                  copies.stateSound(slot.node);
+                  copies.markStateIntact(slot.node);
                 }
               },
               context::run);
@@ -162,21 +170,21 @@ public final class StateFaults {
     @Override
     public @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
       if (!life.equals(slot.life)) {
-        takenBack();
+        cancel();
         context.run(
             () ->
-                faults.failed(
+                faults.markFailed(
                     fault.id(), Explanation.ENDED_BEFORE_WRITE.of(slot.node), fault.cause()));
       }
       return null;
     }
   }
 
-  private static CompletableFuture<Outcome> unsafe(NodeSlot slot) {
-    return Outcomes.done(FailReason.UNSAFE, Explanation.LAST_SOUND_REPLICAS, slot.node);
+  private static CompletableFuture<Outcome> rejectAsUnsafe(NodeHandle slot) {
+    return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_REPLICAS, slot.node);
   }
 
-  private static String shown(String value) {
+  private static String quoteValue(String value) {
     return value.length() <= VALUE_CHARS
         ? "\"" + value + "\""
         : "\"" + value.substring(0, VALUE_CHARS) + "…\"";

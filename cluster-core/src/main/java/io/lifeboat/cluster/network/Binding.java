@@ -26,7 +26,7 @@ public record Binding(String host, int port, long secret) {
    *
    * @param seenAs the host's address for another machine
    */
-  public Binding reachable(String seenAs) {
+  public Binding reachableAt(String seenAs) {
     return resolve().filter(InetAddress::isLoopbackAddress).isPresent()
         ? new Binding(seenAs, port, secret)
         : this;

@@ -41,7 +41,7 @@ public final class ClusterNetwork {
   private final AtomicLong messageNumber = new AtomicLong();
   private final MessageCounters counters = new MessageCounters();
   private final ScheduledExecutorService timer;
-  private final MessageSorter sorter;
+  private final MessageClassifier sorter;
   private final LongSupplier clockMicros;
   private final long requestTimeoutMs;
   private final long seed;
@@ -60,7 +60,7 @@ public final class ClusterNetwork {
   public ClusterNetwork(
       Map<NodeId, Address> addresses,
       ScheduledExecutorService timer,
-      MessageSorter sorter,
+      MessageClassifier sorter,
       LongSupplier clockMicros,
       long requestTimeoutMs,
       long seed) {
@@ -72,7 +72,7 @@ public final class ClusterNetwork {
     addresses.forEach(this::add);
   }
 
-  /** Adds a node or the client. A node refuses connections until {@link #accept}. */
+  /** Adds a node or the client. A node refuses connections until {@link #acceptConnections}. */
   public void add(NodeId endpoint, Address address) {
     addresses.put(endpoint, address);
     endpointsByPort.put(address.port(), endpoint);
@@ -82,7 +82,7 @@ public final class ClusterNetwork {
   }
 
   /** Changes the address of an endpoint, because each process has its own port. */
-  public void move(NodeId endpoint, String host, int port) {
+  public void updateAddress(NodeId endpoint, String host, int port) {
     Address old = addresses.put(endpoint, Address.from(host, port));
     if (old != null && old.port() != port) {
       endpointsByPort.remove(old.port(), endpoint);
@@ -127,16 +127,16 @@ public final class ClusterNetwork {
   }
 
   /** Replaces the link matrix. The effects of reverted faults on messages in flight are undone. */
-  public synchronized void change(UnaryOperator<LinkMatrix> change) {
+  public synchronized void updateMatrix(UnaryOperator<LinkMatrix> change) {
     matrix = change.apply(matrix);
-    rule();
+    applyFaultRules();
   }
 
-  private void rule() {
+  private void applyFaultRules() {
     Set<String> faults = new HashSet<>();
     matrix.rules().forEach(rule -> faults.add(rule.fault()));
     traps.forEach(trap -> faults.add(trap.fault()));
-    lanes.values().forEach(lane -> lane.rule(faults));
+    lanes.values().forEach(lane -> lane.retainFaults(faults));
     onChange.run();
   }
 
@@ -146,11 +146,12 @@ public final class ClusterNetwork {
    * Whether a message can be delivered directly, because no fault affects this direction of the
    * link.
    */
-  boolean isPlain(NodeId from, NodeId to) {
+  boolean isFaultFree(NodeId from, NodeId to) {
     if (!disturbed.isEmpty() && disturbed.contains(new Link(from, to))) {
       return false;
     }
-    if (matrix.at(from, to) != null || traps.stream().anyMatch(trap -> trap.isOn(from, to))) {
+    if (matrix.faultsOn(from, to) != null
+        || traps.stream().anyMatch(trap -> trap.isOnLink(from, to))) {
       return false;
     }
     LinkQueue lane = lanes.isEmpty() ? null : lanes.get(new Link(from, to));
@@ -164,10 +165,10 @@ public final class ClusterNetwork {
    *     twice
    * @return false when it was lost
    */
-  boolean carry(
+  boolean transmit(
       NodeId from,
       NodeId to,
-      MessageSorter.Sorted what,
+      MessageClassifier.Classification what,
       boolean answer,
       int bytes,
       Runnable deliver) {
@@ -186,7 +187,7 @@ public final class ClusterNetwork {
             System.nanoTime(),
             clockMicros.getAsLong(),
             deliver);
-    return lane.send(parcel, () -> rules(from, to), this::trapFor);
+    return lane.send(parcel, () -> rules(from, to), this::interceptorFor);
   }
 
   /**
@@ -194,24 +195,24 @@ public final class ClusterNetwork {
    *
    * @param lostLater runs when the console drops it
    */
-  public boolean carry(Passage message, Runnable deliver, Runnable lostLater) {
+  public boolean transmit(MessageEnvelope message, Runnable deliver, Runnable lostLater) {
     RemoteFaults console = remote;
     if (console == null) {
-      return carry(
+      return transmit(
           message.from(), message.to(), message.what(), message.answer(), message.bytes(), deliver);
     }
-    console.carry(message, deliver, lostLater);
+    console.transmit(message, deliver, lostLater);
     return true;
   }
 
   private List<LinkFaultRule> rules(NodeId from, NodeId to) {
-    LinkMatrix.State state = matrix.at(from, to);
+    LinkMatrix.State state = matrix.faultsOn(from, to);
     return state == null ? List.of() : state.rules();
   }
 
-  private @Nullable MessageInterceptor trapFor(DelayedMessage parcel) {
+  private @Nullable MessageInterceptor interceptorFor(DelayedMessage parcel) {
     for (MessageInterceptor trap : traps) {
-      if (trap.awaits(parcel)) {
+      if (trap.matches(parcel)) {
         return trap;
       }
     }
@@ -219,21 +220,21 @@ public final class ClusterNetwork {
   }
 
   /** Adds an interceptor for the next message of a kind. */
-  public void set(MessageInterceptor trap) {
+  public void addInterceptor(MessageInterceptor trap) {
     traps.add(trap);
     onChange.run();
   }
 
   /** Removes the interceptor of a fault and releases the message that it holds. */
-  public synchronized void takeAway(String fault) {
+  public synchronized void removeInterceptor(String fault) {
     traps.removeIf(trap -> trap.fault().equals(fault));
-    rule();
+    applyFaultRules();
   }
 
   /** The messages in flight, the oldest first. */
   public Fact.MessagesInFlight inFlight() {
     List<InFlightMessage> seen = new ArrayList<>();
-    lanes.values().forEach(lane -> lane.addSeen(seen));
+    lanes.values().forEach(lane -> lane.collectInFlight(seen));
     seen.sort(Comparator.comparingLong(InFlightMessage::id));
     return new Fact.MessagesInFlight(
         seen.size(), seen.size() > SHOWN ? seen.subList(0, SHOWN) : seen);
@@ -241,37 +242,39 @@ public final class ClusterNetwork {
 
   /** One of these messages, if it is still in flight. */
   public Optional<InFlightMessage> find(long message) {
-    return inLanes(lane -> lane.act(message, parcel -> {}));
+    return findInQueues(lane -> lane.updateMessage(message, parcel -> {}));
   }
 
   /** Drops a message; empty when it is no longer in flight. */
   public Optional<InFlightMessage> drop(long message) {
-    Optional<InFlightMessage> dropped = inLanes(lane -> lane.drop(message));
-    dropped.ifPresent(seen -> counters.cut(seen.from(), seen.to()));
+    Optional<InFlightMessage> dropped = findInQueues(lane -> lane.drop(message));
+    dropped.ifPresent(seen -> counters.countCut(seen.from(), seen.to()));
     return dropped;
   }
 
   /** Holds a message until it is released. */
   public Optional<InFlightMessage> hold(long message) {
-    return inLanes(lane -> lane.act(message, parcel -> parcel.hold(DelayedMessage.BY_HAND)));
+    return findInQueues(
+        lane -> lane.updateMessage(message, parcel -> parcel.hold(DelayedMessage.BY_HAND)));
   }
 
   /** Delivers a message now, whatever delays or holds it. */
   public Optional<InFlightMessage> release(long message) {
-    return inLanes(lane -> lane.act(message, DelayedMessage::release));
+    return findInQueues(lane -> lane.updateMessage(message, DelayedMessage::release));
   }
 
   /** Releases a message that was held by hand. Other faults still apply. */
-  public Optional<InFlightMessage> letGo(long message) {
-    return inLanes(lane -> lane.act(message, parcel -> parcel.letGo(DelayedMessage.BY_HAND)));
+  public Optional<InFlightMessage> releaseManualHold(long message) {
+    return findInQueues(
+        lane -> lane.updateMessage(message, parcel -> parcel.removeHold(DelayedMessage.BY_HAND)));
   }
 
   /** Delivers a message twice. */
   public Optional<InFlightMessage> duplicate(long message) {
-    return inLanes(lane -> lane.act(message, DelayedMessage::twice));
+    return findInQueues(lane -> lane.updateMessage(message, DelayedMessage::duplicate));
   }
 
-  private Optional<InFlightMessage> inLanes(
+  private Optional<InFlightMessage> findInQueues(
       java.util.function.Function<LinkQueue, Optional<InFlightMessage>> look) {
     for (LinkQueue lane : lanes.values()) {
       Optional<InFlightMessage> found = look.apply(lane);
@@ -282,7 +285,7 @@ public final class ClusterNetwork {
     return Optional.empty();
   }
 
-  MessageSorter sorter() {
+  MessageClassifier classifier() {
     return sorter;
   }
 
@@ -302,20 +305,20 @@ public final class ClusterNetwork {
         (from, address) -> {
           entries.add(new NetworkMap.Entry(from, address.host(), address.port(), isRefusing(from)));
           addresses.keySet().stream()
-              .filter(to -> !to.equals(from) && !isPlain(from, to))
+              .filter(to -> !to.equals(from) && !isFaultFree(from, to))
               .forEach(to -> faulty.add(new Link(from, to)));
         });
     return new NetworkMap(entries, matrix.cutLinks(), faulty);
   }
 
   /** Configures this network for a node's process, from the console's description. */
-  public void follow(NodeId self, NetworkMap map, RemoteFaults console) {
+  public void applyNetworkMap(NodeId self, NetworkMap map, RemoteFaults console) {
     remote = console;
     disturbed = map.disturbed();
     matrix = map.cut().isEmpty() ? LinkMatrix.WHOLE : LinkMatrix.WHOLE.with("console", map.cut());
     for (NetworkMap.Entry each : map.endpoints()) {
       if (!each.endpoint().equals(self)) {
-        move(each.endpoint(), each.host(), each.port());
+        updateAddress(each.endpoint(), each.host(), each.port());
       }
       if (each.refusing()) {
         refusing.add(each.endpoint());
@@ -326,22 +329,22 @@ public final class ClusterNetwork {
   }
 
   /** Adds the message counts reported by a node's process. */
-  public void count(MessageCounters.LinkCount count) {
+  public void addCounts(MessageCounters.LinkCount count) {
     counters.add(count);
-    LinkMatrix.State link = matrix.at(count.from(), count.to());
+    LinkMatrix.State link = matrix.faultsOn(count.from(), count.to());
     for (long i = 0; link != null && i < count.cut(); i++) {
       link.countCut();
     }
   }
 
   /** Refuses connections to this node from now on, as if its process had ended. */
-  public void refuse(NodeId endpoint) {
+  public void refuseConnections(NodeId endpoint) {
     refusing.add(endpoint);
     onChange.run();
   }
 
   /** Accepts connections to this node from now on. */
-  public void accept(NodeId endpoint) {
+  public void acceptConnections(NodeId endpoint) {
     refusing.remove(endpoint);
     onChange.run();
   }
@@ -359,14 +362,14 @@ public final class ClusterNetwork {
   }
 
   /** A future that fails with a timeout, as for a request that was lost. */
-  <T> CompletableFuture<T> silence(long timeoutMs) {
+  <T> CompletableFuture<T> timeoutFuture(long timeoutMs) {
     CompletableFuture<T> future = new CompletableFuture<>();
-    expire(future, timeoutMs);
+    scheduleTimeout(future, timeoutMs);
     return future;
   }
 
   /** Ends a request when its time limit is reached. */
-  void expire(CompletableFuture<?> future, long timeoutMs) {
+  void scheduleTimeout(CompletableFuture<?> future, long timeoutMs) {
     var patience =
         timer.schedule(
             () ->

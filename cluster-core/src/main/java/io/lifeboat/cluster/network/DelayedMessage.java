@@ -40,7 +40,7 @@ final class DelayedMessage {
       long id,
       NodeId from,
       NodeId to,
-      MessageSorter.Sorted what,
+      MessageClassifier.Classification what,
       boolean answer,
       int bytes,
       long sinceNanos,
@@ -68,12 +68,12 @@ final class DelayedMessage {
     holders.add(holder);
   }
 
-  void letBeOvertaken() {
+  void allowReordering() {
     overtakable = true;
   }
 
   /** Marks a request to be delivered twice. Has no effect on a response. */
-  void twice() {
+  void duplicate() {
     if (!answer) {
       copies = 2;
     }
@@ -84,11 +84,11 @@ final class DelayedMessage {
   }
 
   /** Whether later messages must wait for it. Held and reordered messages are overtaken. */
-  boolean keepsOrder() {
+  boolean isOrdered() {
     return !overtakable && !isHeld();
   }
 
-  boolean isKept() {
+  boolean isHeldOrDelayed() {
     return isHeld() || !addedNanos.isEmpty();
   }
 
@@ -101,12 +101,12 @@ final class DelayedMessage {
   }
 
   /** Undoes the effects of reverted faults. */
-  void keepOnly(Set<String> faults) {
+  void retainFaults(Set<String> faults) {
     addedNanos.keySet().retainAll(faults);
     holders.removeIf(holder -> !holder.equals(BY_HAND) && !faults.contains(holder));
   }
 
-  void letGo(String holder) {
+  void removeHold(String holder) {
     holders.remove(holder);
   }
 
@@ -123,7 +123,7 @@ final class DelayedMessage {
     }
   }
 
-  InFlightMessage seen() {
+  InFlightMessage toInFlightMessage() {
     Set<String> faults = new TreeSet<>(addedNanos.keySet());
     faults.addAll(holders);
     List<String> names = new ArrayList<>(faults);

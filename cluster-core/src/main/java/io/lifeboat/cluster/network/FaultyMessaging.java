@@ -34,7 +34,7 @@ public final class FaultyMessaging implements MessagingService {
   }
 
   /** Ends this process: no message goes in or out from now on. */
-  public void end() {
+  public void shutDown() {
     ended = true;
     handlers.forEach(wire::unregisterHandler);
     handlers.clear();
@@ -50,12 +50,12 @@ public final class FaultyMessaging implements MessagingService {
       Address address, String type, byte[] payload, boolean keepAlive) {
     NodeId to = network.endpointAt(address);
     if (ended || to == null || network.isRefusing(to)) {
-      return refused();
+      return refusedFuture();
     }
     if (isCut(self, to)) {
       return CompletableFuture.completedFuture(null);
     }
-    if (network.isPlain(self, to)) {
+    if (network.isFaultFree(self, to)) {
       return wire.sendAsync(address, type, payload, keepAlive);
     }
     Runnable deliver =
@@ -64,14 +64,15 @@ public final class FaultyMessaging implements MessagingService {
                 .whenComplete(
                     (sent, error) -> {
                       if (error != null) {
-                        network.counters().unanswered(self, to);
+                        network.counters().countUnanswered(self, to);
                       }
                     });
-    if (!network.carry(
-        new Passage(self, to, network.sorter().sort(type, payload), false, payload.length),
+    if (!network.transmit(
+        new MessageEnvelope(
+            self, to, network.classifier().classify(type, payload), false, payload.length),
         deliver,
-        () -> network.counters().cut(self, to))) {
-      network.counters().cut(self, to);
+        () -> network.counters().countCut(self, to))) {
+      network.counters().countCut(self, to);
     }
     return CompletableFuture.completedFuture(null);
   }
@@ -121,25 +122,25 @@ public final class FaultyMessaging implements MessagingService {
       Executor executor) {
     NodeId to = network.endpointAt(address);
     if (ended || to == null) {
-      return refused();
+      return refusedFuture();
     }
     if (network.isRefusing(to)) {
-      network.counters().refused(self, to);
-      return refused();
+      network.counters().countRefused(self, to);
+      return refusedFuture();
     }
     if (isCut(self, to)) {
-      return network.silence(timeoutMs);
+      return network.timeoutFuture(timeoutMs);
     }
     Call call =
         new Call(
             to,
             type,
-            () -> network.sorter().sort(type, payload),
+            () -> network.classifier().classify(type, payload),
             System.nanoTime(),
             timeoutMs,
             executor);
     CompletableFuture<byte[]> exchange;
-    boolean plain = network.isPlain(self, to);
+    boolean plain = network.isFaultFree(self, to);
     if (plain) {
       exchange =
           wire.sendAndReceive(
@@ -150,22 +151,22 @@ public final class FaultyMessaging implements MessagingService {
           () ->
               wire.sendAndReceive(
                       address, type, payload, keepAlive, Duration.ofMillis(timeoutMs), executor)
-                  .whenComplete((answer, error) -> pass(exchange, answer, error));
-      if (!network.carry(
-          new Passage(self, to, call.what().get(), false, payload.length),
+                  .whenComplete((answer, error) -> completeExchange(exchange, answer, error));
+      if (!network.transmit(
+          new MessageEnvelope(self, to, call.what().get(), false, payload.length),
           deliver,
           FaultyMessaging::countAtTimeout)) {
-        network.counters().cut(self, to);
-        return network.silence(timeoutMs);
+        network.counters().countCut(self, to);
+        return network.timeoutFuture(timeoutMs);
       }
-      network.expire(exchange, timeoutMs);
+      network.scheduleTimeout(exchange, timeoutMs);
     }
     return exchange
-        .handle((answer, error) -> answered(call, plain, answer, error))
+        .handle((answer, error) -> handleResponse(call, plain, answer, error))
         .thenCompose(future -> future);
   }
 
-  private static void pass(
+  private static void completeExchange(
       CompletableFuture<byte[]> exchange,
       byte @org.jspecify.annotations.Nullable [] answer,
       @org.jspecify.annotations.Nullable Throwable error) {
@@ -178,52 +179,52 @@ public final class FaultyMessaging implements MessagingService {
 
   /** Drops a message on a cut link. */
   private boolean isCut(NodeId from, NodeId to) {
-    LinkMatrix.State link = network.matrix().at(from, to);
+    LinkMatrix.State link = network.matrix().faultsOn(from, to);
     if (link == null || !link.cut()) {
       return false;
     }
     link.countCut();
-    network.counters().cut(from, to);
+    network.counters().countCut(from, to);
     return true;
   }
 
-  private CompletableFuture<byte[]> answered(
+  private CompletableFuture<byte[]> handleResponse(
       Call call,
       boolean plain,
       byte @org.jspecify.annotations.Nullable [] answer,
       @org.jspecify.annotations.Nullable Throwable error) {
     if (ended) {
-      return refused();
+      return refusedFuture();
     }
     NodeId to = call.to();
     if (error != null || answer == null) {
-      noteNoAnswer(to, plain);
+      recordTimeout(to, plain);
       return CompletableFuture.failedFuture(
           error == null ? new IllegalStateException("an answer without a body") : error);
     }
     if (isCut(to, self)) {
-      return network.silence(call.leftMs());
+      return network.timeoutFuture(call.remainingMs());
     }
-    if (network.isPlain(to, self)) {
-      noteRoundTrip(call);
+    if (network.isFaultFree(to, self)) {
+      recordRoundTrip(call);
       return CompletableFuture.completedFuture(answer);
     }
     CompletableFuture<byte[]> result = new CompletableFuture<>();
     Runnable deliver = () -> call.executor().execute(() -> result.complete(answer));
-    if (!network.carry(
-        new Passage(to, self, call.what().get(), true, answer.length),
+    if (!network.transmit(
+        new MessageEnvelope(to, self, call.what().get(), true, answer.length),
         deliver,
         FaultyMessaging::countAtTimeout)) {
-      network.counters().cut(to, self);
-      return network.silence(call.leftMs());
+      network.counters().countCut(to, self);
+      return network.timeoutFuture(call.remainingMs());
     }
-    network.expire(result, call.leftMs());
+    network.scheduleTimeout(result, call.remainingMs());
     return result.whenComplete(
         (late, tooLate) -> {
           if (tooLate == null) {
-            noteRoundTrip(call);
+            recordRoundTrip(call);
           } else {
-            noteNoAnswer(to, false);
+            recordTimeout(to, false);
           }
         });
   }
@@ -232,18 +233,18 @@ public final class FaultyMessaging implements MessagingService {
    * Counts a timeout. One that a link fault caused is counted as late, because the peer is not to
    * blame.
    */
-  private void noteNoAnswer(NodeId to, boolean plain) {
+  private void recordTimeout(NodeId to, boolean plain) {
     if (plain) {
-      network.counters().unanswered(self, to);
+      network.counters().countUnanswered(self, to);
     } else {
-      network.counters().late(self, to);
+      network.counters().countLate(self, to);
     }
   }
 
-  private void noteRoundTrip(Call call) {
-    if (network.sorter().isRaft(call.type())) {
+  private void recordRoundTrip(Call call) {
+    if (network.classifier().isRaft(call.type())) {
       long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - call.sinceNanos());
-      network.counters().roundTrip(self, call.to(), micros);
+      network.counters().recordRoundTrip(self, call.to(), micros);
     }
   }
 
@@ -251,12 +252,12 @@ public final class FaultyMessaging implements MessagingService {
   private record Call(
       NodeId to,
       String type,
-      Supplier<MessageSorter.Sorted> what,
+      Supplier<MessageClassifier.Classification> what,
       long sinceNanos,
       long timeoutMs,
       Executor executor) {
 
-    long leftMs() {
+    long remainingMs() {
       long gone = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
       return Math.max(1, timeoutMs - gone);
     }
@@ -268,7 +269,7 @@ public final class FaultyMessaging implements MessagingService {
       wire.registerHandler(
           type,
           (sender, payload) -> {
-            if (admits(sender)) {
+            if (canReceiveFrom(sender)) {
               handler.accept(sender, payload);
             }
           },
@@ -292,7 +293,7 @@ public final class FaultyMessaging implements MessagingService {
       wire.registerHandler(
           type,
           (sender, payload) ->
-              admits(sender) ? handler.apply(sender, payload) : new CompletableFuture<>());
+              canReceiveFrom(sender) ? handler.apply(sender, payload) : new CompletableFuture<>());
     }
   }
 
@@ -312,7 +313,7 @@ public final class FaultyMessaging implements MessagingService {
     return true;
   }
 
-  private boolean admits(Address sender) {
+  private boolean canReceiveFrom(Address sender) {
     NodeId from = network.endpointAt(sender);
     if (ended || from == null) {
       return false;
@@ -320,7 +321,7 @@ public final class FaultyMessaging implements MessagingService {
     return !isCut(from, self);
   }
 
-  private static <T> CompletableFuture<T> refused() {
+  private static <T> CompletableFuture<T> refusedFuture() {
     return CompletableFuture.failedFuture(new RefusedException());
   }
 

@@ -59,7 +59,7 @@ final class Frame {
     return payload;
   }
 
-  static Frame answer(long request, byte @Nullable [] payload) {
+  static Frame response(long request, byte @Nullable [] payload) {
     return new Frame(Kind.ANSWER, request, "", payload == null ? NOTHING : payload);
   }
 
@@ -67,7 +67,7 @@ final class Frame {
     return new Frame(kind, request, "", NOTHING);
   }
 
-  ByteBuffer encoded() throws IOException {
+  ByteBuffer encode() throws IOException {
     byte[] name = type.getBytes(StandardCharsets.UTF_8);
     long length = (long) HEAD_BYTES + name.length + payload.length;
     if (length > MOST_BYTES || name.length > Short.MAX_VALUE) {
@@ -88,7 +88,7 @@ final class Frame {
    *
    * @return 0 while the length field is incomplete
    */
-  static int bytesOfNext(ByteBuffer from) throws IOException {
+  static int nextFrameLength(ByteBuffer from) throws IOException {
     if (from.remaining() < Integer.BYTES) {
       return 0;
     }
@@ -100,7 +100,7 @@ final class Frame {
   }
 
   /** Reads the next frame, which must be complete. */
-  static Frame next(ByteBuffer from) throws IOException {
+  static Frame readNext(ByteBuffer from) throws IOException {
     int rest = from.getInt() - HEAD_BYTES;
     int kind = from.get();
     long id = from.getLong();

@@ -40,7 +40,7 @@ public final class LinkFaultRule {
   }
 
   /** Extends the rule to more links. Both rules share their counts. */
-  public LinkFaultRule andAgainst(Set<Link> more) {
+  public LinkFaultRule withAdditionalLinks(Set<Link> more) {
     Set<Link> all = new HashSet<>(links);
     all.addAll(more);
     return new LinkFaultRule(Set.copyOf(all), disturbance, counts);
@@ -67,12 +67,12 @@ public final class LinkFaultRule {
     return disturbance.effect();
   }
 
-  boolean touches(MessageKind kind) {
+  boolean appliesTo(MessageKind kind) {
     return disturbance.touches(kind);
   }
 
   /** Whether it delays messages. */
-  boolean makesQueues() {
+  boolean isDelaying() {
     LinkEffect effect = disturbance.effect();
     return disturbance.hold()
         || effect.delayMs() > 0
@@ -82,7 +82,7 @@ public final class LinkFaultRule {
   }
 
   /** Whether it drops every message of every kind. */
-  boolean isWholeCut() {
+  boolean isFullCut() {
     return disturbance.effect().cut() && disturbance.kinds().isEmpty();
   }
 
@@ -90,7 +90,7 @@ public final class LinkFaultRule {
     counts.lost.increment();
   }
 
-  void countLate() {
+  void countDelayed() {
     counts.late.increment();
   }
 
@@ -98,7 +98,7 @@ public final class LinkFaultRule {
     counts.held.increment();
   }
 
-  void countDoubled() {
+  void countDuplicated() {
     counts.doubled.increment();
   }
 
@@ -107,8 +107,8 @@ public final class LinkFaultRule {
   }
 
   /** The effects so far. */
-  public Deeds deeds() {
-    return new Deeds(
+  public Impact impact() {
+    return new Impact(
         counts.lost.sum(),
         counts.late.sum(),
         counts.held.sum(),
@@ -120,23 +120,23 @@ public final class LinkFaultRule {
    * How many messages a rule dropped, delayed, held, duplicated or reordered; zeros when it had no
    * effect.
    */
-  public record Deeds(long lost, long late, long held, long doubled, long reordered) {
-    public boolean any() {
+  public record Impact(long lost, long late, long held, long doubled, long reordered) {
+    public boolean hasAny() {
       return lost + late + held + doubled + reordered > 0;
     }
 
     /** The effects, without zeros. */
     public Phrase toPhrase() {
       List<Phrase> counts = new ArrayList<>();
-      add(counts, lost, Explanation.COUNT_LOST);
-      add(counts, late, Explanation.COUNT_DELAYED);
-      add(counts, held, Explanation.COUNT_HELD);
-      add(counts, doubled, Explanation.COUNT_DOUBLED);
-      add(counts, reordered, Explanation.COUNT_REORDERED);
+      appendCount(counts, lost, Explanation.COUNT_LOST);
+      appendCount(counts, late, Explanation.COUNT_DELAYED);
+      appendCount(counts, held, Explanation.COUNT_HELD);
+      appendCount(counts, doubled, Explanation.COUNT_DOUBLED);
+      appendCount(counts, reordered, Explanation.COUNT_REORDERED);
       return Explanation.MESSAGES_DISTURBED.of(counts);
     }
 
-    private static void add(List<Phrase> counts, long count, Explanation effect) {
+    private static void appendCount(List<Phrase> counts, long count, Explanation effect) {
       if (count > 0) {
         counts.add(effect.of(count));
       }

@@ -34,7 +34,7 @@ public final class LinkMatrix {
     Set<Link> wholeCuts = new HashSet<>();
     byLink.forEach(
         (link, some) -> {
-          boolean isCut = some.stream().anyMatch(LinkFaultRule::isWholeCut);
+          boolean isCut = some.stream().anyMatch(LinkFaultRule::isFullCut);
           states.put(link, new State(isCut, List.copyOf(some)));
           if (isCut) {
             wholeCuts.add(link);
@@ -52,7 +52,7 @@ public final class LinkMatrix {
      */
     void countCut() {
       for (LinkFaultRule rule : rules) {
-        if (rule.isWholeCut()) {
+        if (rule.isFullCut()) {
           rule.countLost();
         }
       }
@@ -60,7 +60,7 @@ public final class LinkMatrix {
   }
 
   /** The faults on this link, or null when there are none. */
-  @Nullable State at(NodeId from, NodeId to) {
+  @Nullable State faultsOn(NodeId from, NodeId to) {
     return states.isEmpty() ? null : states.get(new Link(from, to));
   }
 
@@ -77,7 +77,7 @@ public final class LinkMatrix {
    * Whether a fault drops or holds all messages of at least one kind between any two of these
    * nodes.
    */
-  public boolean separates(Collection<NodeId> nodes) {
+  public boolean isPartitioned(Collection<NodeId> nodes) {
     return rules.values().stream()
         .filter(rule -> rule.effect().cut() || rule.disturbance().hold())
         .flatMap(rule -> rule.links().stream())
@@ -91,7 +91,7 @@ public final class LinkMatrix {
         (link, state) -> {
           List<LinkDisturbance> some =
               state.rules().stream()
-                  .filter(rule -> !rule.isWholeCut())
+                  .filter(rule -> !rule.isFullCut())
                   .map(LinkFaultRule::disturbance)
                   .toList();
           if (!some.isEmpty()) {

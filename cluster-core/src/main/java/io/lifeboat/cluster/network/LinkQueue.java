@@ -46,8 +46,8 @@ final class LinkQueue {
 
   /**
    * Sends a message subject to the faults on the link: it is lost, delivered now, or delivered
-   * later. The faults are read under the same lock as {@link #rule}, because a fault must not hold
-   * a message after it was reverted here.
+   * later. The faults are read under the same lock as {@link #retainFaults}, because a fault must
+   * not hold a message after it was reverted here.
    *
    * @param currentRules the current rules for this link
    * @param traps the interceptor that waits for this message, or null; it stays active when the
@@ -62,23 +62,23 @@ final class LinkQueue {
       List<LinkFaultRule> rules = currentRules.get();
       MessageInterceptor trap = traps.apply(parcel);
       if (trap != null && trap.action() == MessageAction.DROP) {
-        trap.spring(parcel.seen());
+        trap.reportIntercepted(parcel.toInFlightMessage());
         return false;
       }
       for (LinkFaultRule rule : rules) {
-        if (rule.touches(parcel.kind) && !suffer(parcel, rule)) {
+        if (rule.appliesTo(parcel.kind) && !applyFault(parcel, rule)) {
           return false;
         }
       }
       if (trap != null) {
-        trap.actOn(parcel);
+        trap.applyTo(parcel);
       }
-      boolean stays = parcel.isKept() || !idle;
+      boolean stays = parcel.isHeldOrDelayed() || !idle;
       if (stays && !enqueue(parcel, rules)) {
         return false;
       }
       if (trap != null) {
-        trap.spring(parcel.seen());
+        trap.reportIntercepted(parcel.toInFlightMessage());
       }
       if (stays) {
         return true;
@@ -91,7 +91,7 @@ final class LinkQueue {
   private boolean enqueue(DelayedMessage parcel, List<LinkFaultRule> rules) {
     if (waiting.size() >= MESSAGES || bytesWaiting + parcel.bytes > BYTES) {
       for (LinkFaultRule rule : rules) {
-        if (rule.touches(parcel.kind) && rule.makesQueues()) {
+        if (rule.appliesTo(parcel.kind) && rule.isDelaying()) {
           rule.countLost();
         }
       }
@@ -105,9 +105,9 @@ final class LinkQueue {
   }
 
   /** Applies a fault to the message; false when the message is lost. */
-  private boolean suffer(DelayedMessage parcel, LinkFaultRule rule) {
+  private boolean applyFault(DelayedMessage parcel, LinkFaultRule rule) {
     LinkEffect effect = rule.effect();
-    if (effect.cut() || happens(effect.lossPercent())) {
+    if (effect.cut() || rollChance(effect.lossPercent())) {
       rule.countLost();
       return false;
     }
@@ -115,26 +115,26 @@ final class LinkQueue {
       parcel.hold(rule.fault());
       rule.countHeld();
     }
-    if (!parcel.answer && happens(effect.duplicatePercent())) {
-      parcel.twice();
-      rule.countDoubled();
+    if (!parcel.answer && rollChance(effect.duplicatePercent())) {
+      parcel.duplicate();
+      rule.countDuplicated();
     }
     long added = delayNanos(effect);
     if (effect.bytesPerSecond() > 0) {
       added += throttleNanos(parcel, rule.fault(), effect.bytesPerSecond());
     }
-    if (happens(effect.reorderPercent())) {
-      parcel.letBeOvertaken();
+    if (rollChance(effect.reorderPercent())) {
+      parcel.allowReordering();
       added += TimeUnit.MICROSECONDS.toNanos(1 + random.nextInt(effect.reorderMs() * 1_000));
       rule.countReordered();
     } else if (added > 0) {
-      rule.countLate();
+      rule.countDelayed();
     }
     parcel.delay(rule.fault(), added);
     return true;
   }
 
-  private boolean happens(double percent) {
+  private boolean rollChance(double percent) {
     return percent > 0 && random.nextDouble() * 100 < percent;
   }
 
@@ -171,21 +171,21 @@ final class LinkQueue {
   }
 
   /** Applies a new set of faults, and undoes the effects of reverted ones on waiting messages. */
-  void rule(Set<String> faults) {
+  void retainFaults(Set<String> faults) {
     synchronized (this) {
       busyUntilNanos.keySet().retainAll(faults);
-      waiting.forEach(parcel -> parcel.keepOnly(faults));
+      waiting.forEach(parcel -> parcel.retainFaults(faults));
     }
     deliverDue();
   }
 
   /** Changes one waiting message; empty when it is not here. */
-  Optional<InFlightMessage> act(long id, Consumer<DelayedMessage> doing) {
+  Optional<InFlightMessage> updateMessage(long id, Consumer<DelayedMessage> doing) {
     InFlightMessage seen = null;
     synchronized (this) {
       for (DelayedMessage parcel : waiting) {
         if (parcel.id == id) {
-          seen = parcel.seen();
+          seen = parcel.toInFlightMessage();
           doing.accept(parcel);
         }
       }
@@ -202,17 +202,17 @@ final class LinkQueue {
         each.remove();
         bytesWaiting -= parcel.bytes;
         timer.execute(this::deliverDue); // later messages no longer wait for it
-        return Optional.of(parcel.seen());
+        return Optional.of(parcel.toInFlightMessage());
       }
     }
     return Optional.empty();
   }
 
-  synchronized void addSeen(List<InFlightMessage> seen) {
-    waiting.forEach(parcel -> seen.add(parcel.seen()));
+  synchronized void collectInFlight(List<InFlightMessage> seen) {
+    waiting.forEach(parcel -> seen.add(parcel.toInFlightMessage()));
   }
 
-  private void wake() {
+  private void onTimer() {
     synchronized (this) {
       alarm = null;
     }
@@ -252,11 +252,11 @@ final class LinkQueue {
     for (Iterator<DelayedMessage> each = waiting.iterator(); each.hasNext(); ) {
       DelayedMessage parcel = each.next();
       boolean ripe = !parcel.isHeld() && parcel.dueNanos() - now <= 0;
-      if (ripe && (!blocked || !parcel.keepsOrder())) {
+      if (ripe && (!blocked || !parcel.isOrdered())) {
         each.remove();
         bytesWaiting -= parcel.bytes;
         due.add(parcel);
-      } else if (parcel.keepsOrder()) {
+      } else if (parcel.isOrdered()) {
         blocked = true;
       }
     }
@@ -272,7 +272,7 @@ final class LinkQueue {
     boolean any = false;
     boolean blocked = false;
     for (DelayedMessage parcel : waiting) {
-      if (parcel.isHeld() || (blocked && parcel.keepsOrder())) {
+      if (parcel.isHeld() || (blocked && parcel.isOrdered())) {
         continue;
       }
       long due = parcel.dueNanos();
@@ -280,7 +280,7 @@ final class LinkQueue {
         next = due;
         any = true;
       }
-      blocked = blocked || parcel.keepsOrder();
+      blocked = blocked || parcel.isOrdered();
     }
     if (alarm != null && any && alarmNanos == next) {
       return;
@@ -292,7 +292,7 @@ final class LinkQueue {
     if (any) {
       alarmNanos = next;
       long in = Math.max(0, next - System.nanoTime());
-      alarm = timer.schedule(this::wake, in, TimeUnit.NANOSECONDS);
+      alarm = timer.schedule(this::onTimer, in, TimeUnit.NANOSECONDS);
     }
   }
 }

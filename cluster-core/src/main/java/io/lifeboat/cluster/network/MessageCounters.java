@@ -57,27 +57,27 @@ public final class MessageCounters {
 
   private final AtomicLongArray counts = new AtomicLongArray(ENDPOINTS * ENDPOINTS * ROW);
 
-  public void sent(NodeId from, NodeId to, MessageKind kind) {
+  public void countSent(NodeId from, NodeId to, MessageKind kind) {
     counts.incrementAndGet(row(from, to) + kind.ordinal());
   }
 
-  void cut(NodeId from, NodeId to) {
+  void countCut(NodeId from, NodeId to) {
     counts.incrementAndGet(row(from, to) + CUT);
   }
 
-  void refused(NodeId from, NodeId to) {
+  void countRefused(NodeId from, NodeId to) {
     counts.incrementAndGet(row(from, to) + REFUSED);
   }
 
-  void unanswered(NodeId from, NodeId to) {
+  void countUnanswered(NodeId from, NodeId to) {
     counts.incrementAndGet(row(from, to) + UNANSWERED);
   }
 
-  void late(NodeId from, NodeId to) {
+  void countLate(NodeId from, NodeId to) {
     counts.incrementAndGet(row(from, to) + LATE);
   }
 
-  void roundTrip(NodeId from, NodeId to, long micros) {
+  void recordRoundTrip(NodeId from, NodeId to, long micros) {
     int row = row(from, to);
     counts.incrementAndGet(row + ROUND_TRIPS);
     counts.addAndGet(row + ROUND_TRIP_SUM, micros);
@@ -92,7 +92,7 @@ public final class MessageCounters {
     counts.addAndGet(row + UNANSWERED, more.unanswered());
     counts.addAndGet(row + LATE, more.late());
     if (more.rttMicros() != null && more.rttMaxMicros() != null) {
-      roundTrip(more.from(), more.to(), more.rttMicros());
+      recordRoundTrip(more.from(), more.to(), more.rttMicros());
       counts.accumulateAndGet(row + ROUND_TRIP_MAX, more.rttMaxMicros(), Math::max);
     }
   }

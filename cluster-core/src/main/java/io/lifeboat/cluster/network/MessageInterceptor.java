@@ -44,23 +44,26 @@ public final class MessageInterceptor {
     return action;
   }
 
-  boolean isOn(NodeId from, NodeId to) {
+  boolean isOnLink(NodeId from, NodeId to) {
     return link.from().equals(from) && link.to().equals(to);
   }
 
   /**
-   * Whether this is the message to intercept. The link's queue calls this and {@link #spring}
-   * atomically.
+   * Whether this is the message to intercept. The link's queue calls this and {@link
+   * #reportIntercepted} atomically.
    */
-  boolean awaits(DelayedMessage parcel) {
-    return !parcel.answer && parcel.kind == kind && isOn(parcel.from, parcel.to) && !sprung.get();
+  boolean matches(DelayedMessage parcel) {
+    return !parcel.answer
+        && parcel.kind == kind
+        && isOnLink(parcel.from, parcel.to)
+        && !sprung.get();
   }
 
-  /** Applies the action to a message that {@link #awaits} has matched. */
-  void actOn(DelayedMessage parcel) {
+  /** Applies the action to a message that {@link #matches} has matched. */
+  void applyTo(DelayedMessage parcel) {
     switch (action) {
       case HOLD -> parcel.hold(fault);
-      case DUPLICATE -> parcel.twice();
+      case DUPLICATE -> parcel.duplicate();
       case RELEASE -> parcel.release();
       case DROP -> {
         // The link's queue drops the message itself.
@@ -69,7 +72,7 @@ public final class MessageInterceptor {
   }
 
   /** Reports the intercepted message and stops waiting. */
-  void spring(InFlightMessage message) {
+  void reportIntercepted(InFlightMessage message) {
     sprung.set(true);
     caught.accept(message);
   }

@@ -22,7 +22,7 @@ public record NetworkMap(Set<Entry> endpoints, Set<Link> cut, Set<Link> disturbe
   public record Entry(NodeId endpoint, String host, int port, boolean refusing) {}
 
   /** A copy of this map in which this endpoint refuses connections. */
-  public NetworkMap refusing(NodeId endpoint) {
+  public NetworkMap withRefusingEndpoint(NodeId endpoint) {
     return new NetworkMap(
         endpoints.stream()
             .map(

@@ -23,12 +23,13 @@ public final class PeerMessaging {
   }
 
   public static PeerMessaging of(NodeId self, ClusterNetwork network, TcpEndpoints tcp) {
-    return new PeerMessaging(self, network, new FaultyMessaging(self, network, tcp.wire(self)));
+    return new PeerMessaging(
+        self, network, new FaultyMessaging(self, network, tcp.messagingService(self)));
   }
 
   /** Counts a message that is about to be sent. */
   public void count(NodeId to, MessageKind kind) {
-    network.counters().sent(self, to, kind);
+    network.counters().countSent(self, to, kind);
   }
 
   /** Sends a one-way message. It may be lost. */
@@ -37,7 +38,7 @@ public final class PeerMessaging {
   }
 
   /** Sends a request. The future fails when there is no answer in time. */
-  public CompletableFuture<byte[]> ask(NodeId to, String type, byte[] payload) {
+  public CompletableFuture<byte[]> request(NodeId to, String type, byte[] payload) {
     return messaging.sendAndReceive(network.address(to), type, payload);
   }
 
@@ -46,7 +47,7 @@ public final class PeerMessaging {
    *
    * @param handler called on a network thread; it must not block
    */
-  public void listen(String type, BiConsumer<NodeId, byte[]> handler) {
+  public void registerHandler(String type, BiConsumer<NodeId, byte[]> handler) {
     messaging.registerHandler(
         type,
         (Address sender, byte[] payload) -> {
@@ -59,7 +60,8 @@ public final class PeerMessaging {
   }
 
   /** Registers a handler that answers requests of a type. It must not block. */
-  public void answer(String type, BiFunction<NodeId, byte[], CompletableFuture<byte[]>> handler) {
+  public void registerRequestHandler(
+      String type, BiFunction<NodeId, byte[], CompletableFuture<byte[]>> handler) {
     messaging.registerHandler(
         type,
         (Address sender, byte[] payload) -> {
@@ -69,7 +71,7 @@ public final class PeerMessaging {
   }
 
   /** Ends this process: no message goes in or out from now on. */
-  public void end() {
-    messaging.end();
+  public void shutDown() {
+    messaging.shutDown();
   }
 }

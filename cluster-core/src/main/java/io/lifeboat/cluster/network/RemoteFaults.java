@@ -19,23 +19,23 @@ public final class RemoteFaults {
    */
   private static final int KEPT_FOR_DUPLICATES = 16;
 
-  private final BiConsumer<Long, Passage> ask;
-  private final LinkedHashMap<Long, Waiting> waiting = new LinkedHashMap<>();
-  private final LinkedHashMap<Long, Waiting> delivered = new LinkedHashMap<>();
+  private final BiConsumer<Long, MessageEnvelope> ask;
+  private final LinkedHashMap<Long, PendingMessage> waiting = new LinkedHashMap<>();
+  private final LinkedHashMap<Long, PendingMessage> delivered = new LinkedHashMap<>();
   private long bytes;
   private long last;
 
-  private record Waiting(int bytes, Runnable deliver, Runnable lost) {}
+  private record PendingMessage(int bytes, Runnable deliver, Runnable lost) {}
 
-  public RemoteFaults(BiConsumer<Long, Passage> ask) {
+  public RemoteFaults(BiConsumer<Long, MessageEnvelope> ask) {
     this.ask = ask;
   }
 
-  synchronized void carry(Passage message, Runnable deliver, Runnable lost) {
+  synchronized void transmit(MessageEnvelope message, Runnable deliver, Runnable lost) {
     while (!waiting.isEmpty() && (waiting.size() >= MOST_WAITING || bytes > MOST_BYTES)) {
-      decided(waiting.firstEntry().getKey(), false);
+      applyDecision(waiting.firstEntry().getKey(), false);
     }
-    waiting.put(++last, new Waiting(message.bytes(), deliver, lost));
+    waiting.put(++last, new PendingMessage(message.bytes(), deliver, lost));
     bytes += message.bytes();
     ask.accept(last, message);
   }
@@ -44,15 +44,15 @@ public final class RemoteFaults {
    * Applies the console's decision: delivers the message, possibly for the second time, or drops
    * it.
    */
-  public void decided(long number, boolean passes) {
-    Waiting message = take(number);
+  public void applyDecision(long number, boolean passes) {
+    PendingMessage message = take(number);
     if (message != null) {
       (passes ? message.deliver() : message.lost()).run();
     }
   }
 
-  private synchronized @Nullable Waiting take(long number) {
-    Waiting message = waiting.remove(number);
+  private synchronized @Nullable PendingMessage take(long number) {
+    PendingMessage message = waiting.remove(number);
     if (message == null) {
       return delivered.remove(number);
     }

@@ -31,7 +31,7 @@ final class TcpConnection {
   private static final byte PLAIN = 'L';
 
   private static final int NEEDS_TLS =
-      StandardCharsets.US_ASCII.encode(Admission.NEEDS_TLS).getInt();
+      StandardCharsets.US_ASCII.encode(TlsAdmission.NEEDS_TLS).getInt();
 
   /**
    * How long a connection may stay silent. TCP backs off after each lost packet, so a new
@@ -56,7 +56,7 @@ final class TcpConnection {
   private final long secret;
   private final long openedNanos = System.nanoTime();
   private @Nullable TlsChannel tls;
-  private @Nullable Admission admission;
+  private @Nullable TlsAdmission admission;
   private boolean remote;
 
   /** Whether frames may be sent. Until then they are queued and have certainly not been sent. */
@@ -73,8 +73,8 @@ final class TcpConnection {
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
   }
 
-  /** Starts to connect, without waiting. Call {@link #protect} or {@link #greet} next. */
-  static TcpConnection to(Address peer, long secret) throws IOException {
+  /** Starts to connect, without waiting. Call {@link #enableTls} or {@link #sendGreeting} next. */
+  static TcpConnection connect(Address peer, long secret) throws IOException {
     SocketChannel channel = SocketChannel.open();
     try {
       TcpConnection connection = new TcpConnection(channel, peer, secret);
@@ -89,18 +89,18 @@ final class TcpConnection {
   }
 
   /** Accepts a connection. Its first bytes will say which endpoint opened it. */
-  static TcpConnection from(SocketChannel channel, long secret) throws IOException {
+  static TcpConnection accept(SocketChannel channel, long secret) throws IOException {
     return new TcpConnection(channel, UNKNOWN, secret);
   }
 
-  void greet(int ownPort) throws IOException {
+  void sendGreeting(int ownPort) throws IOException {
     send(ByteBuffer.allocate(GREETING_BYTES).put(PLAIN).putLong(secret).putInt(ownPort).flip());
   }
 
-  synchronized void protect(TlsEngines engines, Protection protection, int ownPort)
+  synchronized void enableTls(TlsEngines engines, TlsProtection protection, int ownPort)
       throws IOException {
-    tls = new TlsChannel(channel, engines.engine(peer.port() != 0));
-    admission = new Admission(channel, tls, protection, ownPort, peer.port());
+    tls = new TlsChannel(channel, engines.createEngine(peer.port() != 0));
+    admission = new TlsAdmission(channel, tls, protection, ownPort, peer.port());
   }
 
   /**
@@ -142,14 +142,14 @@ final class TcpConnection {
     return remote && System.nanoTime() - openedNanos > SILENT_NANOS;
   }
 
-  void asked() {
+  void onRequestSent() {
     if (remote && askedNanos == 0) {
       askedNanos = System.nanoTime();
     }
   }
 
   /** Whether it should be closed, because it is silent or its certificate is no longer valid. */
-  boolean isStale(@Nullable Protection protection) {
+  boolean isStale(@Nullable TlsProtection protection) {
     long now = System.nanoTime();
     if (!established || peer.port() == 0) {
       return now - openedNanos > (channel.isConnected() ? ADMISSION_NANOS : SILENT_NANOS);
@@ -223,7 +223,7 @@ final class TcpConnection {
     boolean more = established;
     while (more && receive() > 0) {
       askedNanos = 0;
-      split(frames);
+      extractFrames(frames);
       more = tls != null && tls.hasBuffered();
     }
   }
@@ -242,17 +242,17 @@ final class TcpConnection {
     return count;
   }
 
-  private void split(Consumer<Frame> frames) throws IOException {
+  private void extractFrames(Consumer<Frame> frames) throws IOException {
     arrived.flip();
     if (tls == null && arrived.remaining() >= Integer.BYTES && arrived.getInt(0) == NEEDS_TLS) {
       throw new RefusedException(RefusalReason.NOT_TLS);
     }
     int needed = USUAL_BYTES;
-    if (peer.port() != 0 || greeted()) {
-      int next = Frame.bytesOfNext(arrived);
+    if (peer.port() != 0 || readGreeting()) {
+      int next = Frame.nextFrameLength(arrived);
       while (next > 0 && next <= arrived.remaining()) {
-        frames.accept(Frame.next(arrived));
-        next = Frame.bytesOfNext(arrived);
+        frames.accept(Frame.readNext(arrived));
+        next = Frame.nextFrameLength(arrived);
       }
       needed = Math.max(needed, next);
     }
@@ -263,7 +263,7 @@ final class TcpConnection {
     }
   }
 
-  private boolean greeted() throws IOException {
+  private boolean readGreeting() throws IOException {
     if (arrived.remaining() < GREETING_BYTES) {
       return false;
     }

@@ -58,7 +58,7 @@ final class TcpEndpoint implements MessagingService {
   private final Address address;
   private final Map<String, BiConsumer<Frame, TcpConnection>> handlers = new ConcurrentHashMap<>();
   private final Map<Integer, TcpConnection> peers = new ConcurrentHashMap<>();
-  private final PendingAnswers pending = new PendingAnswers();
+  private final PendingRequests pending = new PendingRequests();
   private final AtomicLong ids = new AtomicLong();
   private final Queue<TcpConnection> news = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -70,7 +70,7 @@ final class TcpEndpoint implements MessagingService {
   private volatile @Nullable Guard guard;
   private long sweptNanos = System.nanoTime();
 
-  private record Guard(Protection protection, TlsEngines engines) {}
+  private record Guard(TlsProtection protection, TlsEngines engines) {}
 
   private record Refusal(@Nullable RefusalReason reason, long atNanos) {}
 
@@ -119,7 +119,7 @@ final class TcpEndpoint implements MessagingService {
    * Turns protection on or off for all future connections. Connections that were made with another
    * identity are closed.
    */
-  void protect(@Nullable Protection next) {
+  void setProtection(@Nullable TlsProtection next) {
     synchronized (peers) {
       Guard before = guard;
       refusals.clear();
@@ -141,7 +141,7 @@ final class TcpEndpoint implements MessagingService {
   /** Connects ahead of the first message, so that no election waits for a handshake. */
   void connect(Address to) {
     try {
-      peer(to);
+      connectionTo(to);
     } catch (IOException e) {
       log.trace("No connection to {} yet", to, e);
     }
@@ -153,7 +153,7 @@ final class TcpEndpoint implements MessagingService {
   public CompletableFuture<Void> sendAsync(
       Address to, String type, byte[] payload, boolean keepAlive) {
     try {
-      send(peer(to), new Frame(Frame.Kind.ONE_WAY, 0, type, payload));
+      send(connectionTo(to), new Frame(Frame.Kind.ONE_WAY, 0, type, payload));
       return CompletableFuture.completedFuture(null);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
@@ -195,11 +195,11 @@ final class TcpEndpoint implements MessagingService {
     long timeoutMs = timeout == null ? DEFAULT_TIMEOUT_MS : timeout.toMillis();
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     try {
-      TcpConnection peer = peer(to);
-      if (pending.add(id, new PendingAnswers.Call(answer, executor, peer), timeoutMs)) {
+      TcpConnection peer = connectionTo(to);
+      if (pending.add(id, new PendingRequests.Call(answer, executor, peer), timeoutMs)) {
         selector.wakeup();
       }
-      peer.asked();
+      peer.onRequestSent();
       send(peer, new Frame(Frame.Kind.REQUEST, id, type, payload));
     } catch (IOException e) {
       pending.remove(id);
@@ -209,7 +209,7 @@ final class TcpEndpoint implements MessagingService {
   }
 
   /** The connection to a node, which the first message opens. */
-  private TcpConnection peer(Address to) throws IOException {
+  private TcpConnection connectionTo(Address to) throws IOException {
     TcpConnection known = peers.get(to.port());
     if (known != null && known.isOpen()) {
       return known;
@@ -226,9 +226,9 @@ final class TcpEndpoint implements MessagingService {
       if (last != null && System.nanoTime() - last.atNanos() < REFUSED_NANOS) {
         throw new RefusedException(last.reason());
       }
-      TcpConnection opened = TcpConnection.to(to, secret);
-      if (!adopt(opened)) {
-        opened.greet(address.port());
+      TcpConnection opened = TcpConnection.connect(to, secret);
+      if (!registerConnection(opened)) {
+        opened.sendGreeting(address.port());
       }
       peers.put(to.port(), opened);
       schedule(opened);
@@ -237,19 +237,19 @@ final class TcpEndpoint implements MessagingService {
   }
 
   /** Registers a new connection, and returns whether it is protected. */
-  private boolean adopt(TcpConnection connection) throws IOException {
+  private boolean registerConnection(TcpConnection connection) throws IOException {
     synchronized (peers) {
       connections.add(connection);
       Guard now = guard;
       if (now != null) {
-        connection.protect(now.engines(), now.protection(), address.port());
+        connection.enableTls(now.engines(), now.protection(), address.port());
       }
       return now != null;
     }
   }
 
   private void send(TcpConnection to, Frame frame) throws IOException {
-    ByteBuffer bytes = frame.encoded();
+    ByteBuffer bytes = frame.encode();
     try {
       if (!to.send(bytes)) {
         schedule(to);
@@ -297,10 +297,10 @@ final class TcpEndpoint implements MessagingService {
                 .apply(from.peer(), frame.payload())
                 .whenComplete(
                     (answer, error) ->
-                        answer(
+                        sendResponse(
                             from,
                             error == null
-                                ? Frame.answer(frame.id(), answer)
+                                ? Frame.response(frame.id(), answer)
                                 : Frame.refusal(Frame.Kind.FAILED, frame.id()))));
   }
 
@@ -309,7 +309,7 @@ final class TcpEndpoint implements MessagingService {
     handlers.remove(type);
   }
 
-  private void answer(TcpConnection to, Frame frame) {
+  private void sendResponse(TcpConnection to, Frame frame) {
     try {
       send(to, frame);
     } catch (IOException e) {
@@ -320,21 +320,21 @@ final class TcpEndpoint implements MessagingService {
   private void run() {
     try {
       while (!closed) {
-        selector.select(this::ready, pending.waitMs());
+        selector.select(this::onKeyReady, pending.waitMs());
         for (TcpConnection next = news.poll(); next != null; next = news.poll()) {
           serve(next, true);
         }
         pending.expire();
-        sweep();
+        closeStaleConnections();
       }
     } catch (IOException e) {
       log.warn("The endpoint at port {} cannot go on", address.port(), e);
     } finally {
-      end();
+      shutDown();
     }
   }
 
-  private void ready(SelectionKey key) {
+  private void onKeyReady(SelectionKey key) {
     if (key.attachment() instanceof TcpConnection connection) {
       serve(connection, !key.isValid() || key.isWritable());
     } else {
@@ -348,8 +348,8 @@ final class TcpEndpoint implements MessagingService {
       if (channel != null && connections.size() >= MOST_CONNECTIONS) {
         channel.close();
       } else if (channel != null) {
-        TcpConnection accepted = TcpConnection.from(channel, secret);
-        adopt(accepted);
+        TcpConnection accepted = TcpConnection.accept(channel, secret);
+        registerConnection(accepted);
         news.add(accepted);
       }
     } catch (IOException e) {
@@ -367,16 +367,16 @@ final class TcpEndpoint implements MessagingService {
       }
       connection.read(frame -> handle(frame, connection));
       if (wasNameless && connection.peer().port() != 0) {
-        called(connection);
+        onIncomingConnection(connection);
       }
     } catch (RefusedException e) {
       if (connection.peer().port() != 0) {
         refusals.put(connection.peer().port(), new Refusal(e.reason(), System.nanoTime()));
       }
-      lose(connection, e);
+      dropConnection(connection, e);
     } catch (IOException | CancelledKeyException e) {
       log.debug("A connection of the endpoint at port {} ended: {}", address.port(), e.toString());
-      lose(connection);
+      dropConnection(connection);
     }
   }
 
@@ -384,22 +384,22 @@ final class TcpEndpoint implements MessagingService {
    * Handles an incoming connection. A peer that reconnects has abandoned its old connection, so the
    * outgoing connection to it is suspect too.
    */
-  private void called(TcpConnection connection) {
+  private void onIncomingConnection(TcpConnection connection) {
     TcpConnection older = callers.put(connection.peer().port(), connection);
     TcpConnection back = peers.get(connection.peer().port());
     if (older != null && back != null && back.mayBeBackingOff()) {
-      lose(older);
-      lose(back);
+      dropConnection(older);
+      dropConnection(back);
     }
   }
 
-  private void sweep() {
+  private void closeStaleConnections() {
     if (System.nanoTime() - sweptNanos >= SWEEP_NANOS) {
       sweptNanos = System.nanoTime();
       Guard now = guard;
       for (TcpConnection each : connections) {
         if (each.isStale(now == null ? null : now.protection())) {
-          lose(each);
+          dropConnection(each);
         }
       }
     }
@@ -408,9 +408,9 @@ final class TcpEndpoint implements MessagingService {
   private void handle(Frame frame, TcpConnection from) {
     switch (frame.kind()) {
       case REQUEST, ONE_WAY -> dispatch(frame, from);
-      case ANSWER -> pending.answered(frame.id(), frame.payload());
-      case NO_HANDLER -> pending.failed(frame.id(), new MessagingException.NoRemoteHandler());
-      case FAILED -> pending.failed(frame.id(), new MessagingException.RemoteHandlerFailure());
+      case ANSWER -> pending.onResponse(frame.id(), frame.payload());
+      case NO_HANDLER -> pending.fail(frame.id(), new MessagingException.NoRemoteHandler());
+      case FAILED -> pending.fail(frame.id(), new MessagingException.RemoteHandlerFailure());
     }
   }
 
@@ -427,28 +427,28 @@ final class TcpEndpoint implements MessagingService {
       }
     }
     if (frame.kind() == Frame.Kind.REQUEST) {
-      answer(from, Frame.refusal(refusal, frame.id()));
+      sendResponse(from, Frame.refusal(refusal, frame.id()));
     }
   }
 
   /** Drops a connection. If it was never established, its requests have certainly not been sent. */
-  private void lose(TcpConnection connection) {
-    lose(
+  private void dropConnection(TcpConnection connection) {
+    dropConnection(
         connection,
         connection.isEstablished()
             ? new ConnectException("connection lost")
             : new RefusedException());
   }
 
-  private void lose(TcpConnection connection, IOException why) {
+  private void dropConnection(TcpConnection connection, IOException why) {
     connection.close();
     connections.remove(connection);
     callers.remove(connection.peer().port(), connection);
     peers.remove(connection.peer().port(), connection);
-    pending.lost(connection, why);
+    pending.onConnectionLost(connection, why);
   }
 
-  private void end() {
+  private void shutDown() {
     closed = true;
     synchronized (peers) {
       connections.forEach(TcpConnection::close);
@@ -459,7 +459,7 @@ final class TcpEndpoint implements MessagingService {
     } catch (IOException e) {
       log.debug("The port {} did not close", address.port(), e);
     }
-    pending.lostAll();
+    pending.onAllConnectionsLost();
     ended.complete(null);
   }
 }

@@ -51,12 +51,12 @@ public final class TcpEndpoints {
   }
 
   public int port(NodeId endpoint) {
-    return wire(endpoint).address().port();
+    return messagingService(endpoint).address().port();
   }
 
   /** Protects the connections of an endpoint, or stops doing so. */
-  public void protect(NodeId endpoint, @Nullable Protection protection) {
-    Objects.requireNonNull(tcp.get(endpoint)).protect(protection);
+  public void setProtection(NodeId endpoint, @Nullable TlsProtection protection) {
+    Objects.requireNonNull(tcp.get(endpoint)).setProtection(protection);
   }
 
   /** Connects each endpoint to all running nodes, unless it is connected. */
@@ -79,13 +79,13 @@ public final class TcpEndpoints {
    *
    * @param credentials null for an unprotected connection with the cluster's greeting
    */
-  public static CompletableFuture<Boolean> knock(
+  public static CompletableFuture<Boolean> probeAsStranger(
       ClusterNetwork network, NodeId node, @Nullable Credentials credentials) throws IOException {
     TcpEndpoint stranger = TcpEndpoint.open();
-    stranger.protect(
+    stranger.setProtection(
         credentials == null
             ? null
-            : new Protection(NodeId.CLIENT, credentials, network::endpointAt, refusal -> {}));
+            : new TlsProtection(NodeId.CLIENT, credentials, network::endpointAt, refusal -> {}));
     return stranger
         .sendAndReceive(network.address(node), "knock", new byte[0], false)
         .handle(
@@ -106,7 +106,7 @@ public final class TcpEndpoints {
     return wire.address();
   }
 
-  public MessagingService wire(NodeId endpoint) {
+  public MessagingService messagingService(NodeId endpoint) {
     TcpEndpoint wire = tcp.get(endpoint);
     if (wire == null) {
       throw new IllegalArgumentException("no endpoint " + endpoint);

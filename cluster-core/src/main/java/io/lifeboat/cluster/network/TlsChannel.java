@@ -61,8 +61,9 @@ final class TlsChannel {
     }
   }
 
-  Credentials.Shown peer() throws SSLException {
-    return Credentials.Shown.of((X509Certificate) engine.getSession().getPeerCertificates()[0]);
+  Credentials.PeerCertificate peerCertificate() throws SSLException {
+    return Credentials.PeerCertificate.of(
+        (X509Certificate) engine.getSession().getPeerCertificates()[0]);
   }
 
   /**
@@ -96,7 +97,7 @@ final class TlsChannel {
   }
 
   /** Sends the alert of a failed handshake. */
-  void alert() throws IOException {
+  void sendAlert() throws IOException {
     if (flush()) {
       wrap(ByteBuffer.allocate(0));
     }

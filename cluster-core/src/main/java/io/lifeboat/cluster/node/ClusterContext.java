@@ -4,7 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.Engine;
-import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
@@ -39,9 +39,9 @@ public final class ClusterContext {
   public final ClusterNetwork network;
   public final CommandEffects effects = new CommandEffects();
   private final ScheduledThreadPoolExecutor thread;
-  private volatile @Nullable Leading leading;
+  private volatile @Nullable CurrentLeader leading;
   private volatile boolean ready;
-  private final ConcurrentSkipListMap<NodeId, NodeSlot> slots = new ConcurrentSkipListMap<>();
+  private final ConcurrentSkipListMap<NodeId, NodeHandle> slots = new ConcurrentSkipListMap<>();
 
   public ClusterContext(
       ClusterConfig config,
@@ -62,19 +62,19 @@ public final class ClusterContext {
   // Nodes
 
   /** Adds a node. */
-  public NodeSlot open(NodeId node) {
-    return slots.computeIfAbsent(node, NodeSlot::new);
+  public NodeHandle addNode(NodeId node) {
+    return slots.computeIfAbsent(node, NodeHandle::new);
   }
 
-  public Collection<NodeSlot> slots() {
+  public Collection<NodeHandle> nodeHandles() {
     return slots.values();
   }
 
-  public Optional<NodeSlot> find(NodeId node) {
+  public Optional<NodeHandle> find(NodeId node) {
     return Optional.ofNullable(slots.get(node));
   }
 
-  public NodeSlot slot(NodeId node) {
+  public NodeHandle nodeHandle(NodeId node) {
     return find(node).orElseThrow(() -> new NoSuchNodeException(node));
   }
 
@@ -86,7 +86,7 @@ public final class ClusterContext {
         .toList();
   }
 
-  public List<NodeSlot> running() {
+  public List<NodeHandle> runningNodes() {
     return slots.values().stream()
         .filter(slot -> slot.status == NodeStatus.RUNNING && slot.life != null)
         .toList();
@@ -95,8 +95,8 @@ public final class ClusterContext {
   /** The states of the running nodes. */
   public List<Replica> replicas() {
     List<Replica> replicas = new ArrayList<>();
-    for (NodeSlot slot : running()) {
-      NodeLife life = slot.life;
+    for (NodeHandle slot : runningNodes()) {
+      NodeProcess life = slot.life;
       if (life != null) {
         replicas.add(new Replica(slot.node, life.probe()));
       }
@@ -105,16 +105,16 @@ public final class ClusterContext {
   }
 
   /** A node reported that it was elected. Callable from any thread. */
-  public synchronized void won(NodeId node, long term) {
+  public synchronized void onLeaderElected(NodeId node, long term) {
     if (leading == null || term >= leading.term()) {
-      leading = new Leading(node, term);
+      leading = new CurrentLeader(node, term);
       ready = false;
     }
   }
 
   /** A node reported that it can serve clients. Callable from any thread. */
-  public synchronized void ready(NodeId node, long term) {
-    ready |= new Leading(node, term).equals(leading);
+  public synchronized void onLeaderReady(NodeId node, long term) {
+    ready |= new CurrentLeader(node, term).equals(leading);
   }
 
   /** Whether the leader runs and has committed an entry of its term. */
@@ -123,38 +123,38 @@ public final class ClusterContext {
   }
 
   /** A node reported that it no longer leads. Callable from any thread. */
-  public synchronized void lost(NodeId node, long term) {
-    if (new Leading(node, term).equals(leading)) {
+  public synchronized void onLeadershipLost(NodeId node, long term) {
+    if (new CurrentLeader(node, term).equals(leading)) {
       leading = null;
     }
   }
 
   /** The leader of the highest term, if it runs and has not reported that it stepped down. */
-  public Optional<NodeSlot> leader() {
-    Leading now = leading;
+  public Optional<NodeHandle> leader() {
+    CurrentLeader now = leading;
     return now == null
         ? Optional.empty()
-        : running().stream().filter(slot -> slot.node.equals(now.node())).findFirst();
+        : runningNodes().stream().filter(slot -> slot.node.equals(now.node())).findFirst();
   }
 
-  private record Leading(NodeId node, long term) {}
+  private record CurrentLeader(NodeId node, long term) {}
 
   /** Makes the engine immediately retry members that it could not reach before. */
-  public void membersAreBack() {
-    for (NodeSlot slot : slots.values()) {
-      NodeLife life = slot.life;
+  public void retryUnreachableMembers() {
+    for (NodeHandle slot : slots.values()) {
+      NodeProcess life = slot.life;
       if (life != null) {
         slots.keySet().stream()
             .filter(other -> !other.equals(slot.node))
-            .forEach(life::memberIsBack);
+            .forEach(life::reconnectMember);
       }
     }
   }
 
   // Facts
 
-  public void observed(Fact fact, @Nullable CommandId cause) {
-    effects.observed(fact, cause);
+  public void publish(Fact fact, @Nullable CommandId cause) {
+    effects.onFact(fact, cause);
     facts.offer(FactRecord.CONDUCTOR, cause, fact);
   }
 
@@ -175,7 +175,7 @@ public final class ClusterContext {
   }
 
   /** Runs a task after a delay. The task is dropped when the cluster is closing. */
-  public void later(long ms, Runnable task) {
+  public void schedule(long ms, Runnable task) {
     try {
       thread.schedule(() -> runSafely(task), ms, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {

@@ -32,7 +32,8 @@ public final class CommandEffects {
    *
    * @param nodes none if the explanation has no argument
    */
-  public synchronized void note(@Nullable CommandId cause, Explanation change, NodeId... nodes) {
+  public synchronized void recordChange(
+      @Nullable CommandId cause, Explanation change, NodeId... nodes) {
     Map<Explanation, Set<NodeId>> changes = open.get(cause);
     if (changes != null) {
       changes.computeIfAbsent(change, first -> new LinkedHashSet<>()).addAll(List.of(nodes));
@@ -40,23 +41,23 @@ public final class CommandEffects {
   }
 
   /** Notes the changes that a fact shows. */
-  void observed(Fact fact, @Nullable CommandId cause) {
+  void onFact(Fact fact, @Nullable CommandId cause) {
     if (fact instanceof Fact.NodeStopped stopped) {
-      note(cause, Explanation.DID_STOP, stopped.node());
+      recordChange(cause, Explanation.DID_STOP, stopped.node());
     } else if (fact instanceof Fact.NodeRemoved removed) {
-      note(cause, Explanation.DID_REMOVE, removed.node());
+      recordChange(cause, Explanation.DID_REMOVE, removed.node());
     }
   }
 
   /** A node runs again. If the same command has stopped it, that makes a restart. */
-  public synchronized void started(@Nullable CommandId cause, NodeId node) {
+  public synchronized void onNodeStarted(@Nullable CommandId cause, NodeId node) {
     Map<Explanation, Set<NodeId>> changes = open.get(cause);
     Set<NodeId> stopped = changes == null ? null : changes.get(Explanation.DID_STOP);
     if (changes != null && stopped != null && stopped.remove(node)) {
       if (stopped.isEmpty()) {
         changes.remove(Explanation.DID_STOP);
       }
-      note(cause, Explanation.DID_RESTART, node);
+      recordChange(cause, Explanation.DID_RESTART, node);
     }
   }
 

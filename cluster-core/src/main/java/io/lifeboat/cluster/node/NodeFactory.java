@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.node;
 
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
@@ -16,11 +16,11 @@ public interface NodeFactory {
    *
    * @param whenDead called with the reason when the process ends without a command; on any thread
    */
-  NodeLife open(NodeSlot slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
+  NodeProcess open(NodeHandle slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
       throws IOException;
 
   /** Ends a process that stops gracefully. The future completes when its files are released. */
-  CompletableFuture<Void> close(NodeId node, NodeLife life);
+  CompletableFuture<Void> close(NodeId node, NodeProcess life);
 
   /** Whether the node has a log from an earlier run. */
   boolean hasLog(NodeId node) throws IOException;

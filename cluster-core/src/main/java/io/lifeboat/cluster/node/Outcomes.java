@@ -23,18 +23,18 @@ public final class Outcomes {
     return CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
   }
 
-  public static CompletableFuture<Outcome> done(
+  public static CompletableFuture<Outcome> fail(
       FailReason reason, Explanation explanation, Object... arguments) {
     return CompletableFuture.completedFuture(new Outcome.Fail(reason, explanation.of(arguments)));
   }
 
   /** Refuses a command that needs a running node, with the state that the node is in. */
-  public static CompletableFuture<Outcome> unavailable(NodeSlot slot) {
-    return done(FailReason.WRONG_STATE, slot.whyUnavailable(), slot.node);
+  public static CompletableFuture<Outcome> unavailable(NodeHandle slot) {
+    return fail(FailReason.WRONG_STATE, slot.unavailableReason(), slot.node);
   }
 
   /** Completes a future with the outcome of a command. */
-  public static void pass(
+  public static void complete(
       Outcome outcome, @Nullable Throwable error, CompletableFuture<Outcome> to) {
     to.complete(error == null ? outcome : new Outcome.Info(reasonOf(error)));
   }
@@ -42,21 +42,21 @@ public final class Outcomes {
   /** Converts the result of a client operation. */
   public static Outcome of(OperationResult result) {
     return switch (result) {
-      case OperationResult.Ok ok -> new Outcome.Ok(words(ok.entry(), null));
-      case OperationResult.Stale stale -> new Outcome.Ok(words(stale.entry(), stale.node()));
+      case OperationResult.Ok ok -> new Outcome.Ok(describe(ok.entry(), null));
+      case OperationResult.Stale stale -> new Outcome.Ok(describe(stale.entry(), stale.node()));
       case OperationResult.Fail fail ->
-          new Outcome.Fail(reason(fail.reason()), words(fail.reason(), fail.cause()));
+          new Outcome.Fail(toFailReason(fail.reason()), describe(fail.reason(), fail.cause()));
       case OperationResult.NotKnown unknown -> new Outcome.Info(unknown.why());
     };
   }
 
-  private static Phrase words(@Nullable Versioned entry, @Nullable NodeId replica) {
+  private static Phrase describe(@Nullable Versioned entry, @Nullable NodeId replica) {
     return entry == null
         ? new ReadAnswer(null, 0, replica).toPhrase()
         : new ReadAnswer(entry.value(), entry.version(), replica).toPhrase();
   }
 
-  private static FailReason reason(OperationResult.Reason reason) {
+  private static FailReason toFailReason(OperationResult.Reason reason) {
     return switch (reason) {
       case NO_LEADER -> FailReason.NO_LEADER;
       case READ_ONLY -> FailReason.READ_ONLY;
@@ -68,8 +68,8 @@ public final class Outcomes {
     };
   }
 
-  private static Phrase words(OperationResult.Reason reason, @Nullable TreatmentCause cause) {
-    Phrase because = words(cause);
+  private static Phrase describe(OperationResult.Reason reason, @Nullable TreatmentCause cause) {
+    Phrase because = describe(cause);
     return switch (reason) {
       case NO_LEADER -> Explanation.NO_LEADER_REACHED.of();
       case READ_ONLY ->
@@ -90,7 +90,7 @@ public final class Outcomes {
     };
   }
 
-  private static @Nullable Phrase words(@Nullable TreatmentCause cause) {
+  private static @Nullable Phrase describe(@Nullable TreatmentCause cause) {
     return switch (cause) {
       case POLICY -> Explanation.BECAUSE_OF_POLICY.of();
       case LEVEL -> Explanation.BECAUSE_OF_LEVEL.of();
@@ -103,7 +103,7 @@ public final class Outcomes {
 
   /** The message of an error, without the wrapper exceptions of futures. */
   public static Phrase reasonOf(Throwable error) {
-    return isTimeout(error) && unwrapped(error).getMessage() == null
+    return isTimeout(error) && unwrap(error).getMessage() == null
         ? Explanation.TIME_RAN_OUT.of()
         : Phrase.of(error);
   }
@@ -114,27 +114,27 @@ public final class Outcomes {
       return Outcome.Ok.PLAIN;
     }
     return isRefused(error)
-        ? new Outcome.Fail(FailReason.WRONG_STATE, reasonOf(unwrapped(error)))
-        : new Outcome.Info(Explanation.NO_ANSWER_FROM_NODE.of(reasonOf(unwrapped(error))));
+        ? new Outcome.Fail(FailReason.WRONG_STATE, reasonOf(unwrap(error)))
+        : new Outcome.Info(Explanation.NO_ANSWER_FROM_NODE.of(reasonOf(unwrap(error))));
   }
 
   /** Whether the node refused the request, so that it certainly had no effect. */
   public static boolean isRefused(Throwable error) {
-    return unwrapped(error) instanceof RefusedByNodeException;
+    return unwrap(error) instanceof RefusedByNodeException;
   }
 
   /** Whether no response came in time, so that the request may have had an effect. */
   public static boolean isTimeout(Throwable error) {
-    return unwrapped(error) instanceof TimeoutException;
+    return unwrap(error) instanceof TimeoutException;
   }
 
-  public static Throwable unwrapped(Throwable error) {
+  public static Throwable unwrap(Throwable error) {
     Throwable cause = error.getCause();
     return error instanceof CompletionException && cause != null ? cause : error;
   }
 
   /** Why a node did not start. */
-  public static Outcome refusedToStart(Throwable error) {
+  public static Outcome ofStartFailure(Throwable error) {
     Throwable cause = error instanceof CompletionException ? error.getCause() : error;
     if (cause instanceof SupersededException) {
       return new Outcome.Fail(FailReason.WRONG_STATE, reasonOf(cause));

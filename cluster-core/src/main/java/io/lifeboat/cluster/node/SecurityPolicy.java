@@ -4,7 +4,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RefusalReason;
-import io.lifeboat.cluster.network.Protection;
+import io.lifeboat.cluster.network.TlsProtection;
 import io.lifeboat.cluster.security.AddressBook;
 import io.lifeboat.cluster.security.Credentials;
 import io.lifeboat.cluster.security.IdentityFiles;
@@ -52,7 +52,7 @@ public final class SecurityPolicy {
   }
 
   /** Turns the protection on or off. Nothing changes if a key cannot be read or stored. */
-  public void enable(boolean on) throws IOException {
+  public void setEnabled(boolean on) throws IOException {
     if (on) {
       enrolAll();
     }
@@ -71,7 +71,7 @@ public final class SecurityPolicy {
   }
 
   /** Enrols a node. Call this before the node starts, because a new node has no key yet. */
-  public void starting(NodeId node) throws IOException {
+  public void onNodeStarting(NodeId node) throws IOException {
     if (enabled) {
       book.enrol(node);
     }
@@ -96,8 +96,8 @@ public final class SecurityPolicy {
     return endpoints();
   }
 
-  public Credentials ofStranger() {
-    return book.ofStranger();
+  public Credentials strangerCredentials() {
+    return book.unknownPeerCredentials();
   }
 
   /** Sends each endpoint its current credentials. */
@@ -108,16 +108,16 @@ public final class SecurityPolicy {
       if (enabled && !book.has(endpoint)) {
         continue;
       }
-      Credentials credentials = enabled ? book.of(endpoint) : null;
+      Credentials credentials = enabled ? book.credentialsOf(endpoint) : null;
       if (context.tcp.has(endpoint)) {
-        context.tcp.protect(
+        context.tcp.setProtection(
             endpoint,
             credentials == null
                 ? null
-                : new Protection(
-                    endpoint, credentials, context.network::endpointAt, this::refused));
-      } else if (context.slot(endpoint).life instanceof ProcessLife process) {
-        process.protect(credentials);
+                : new TlsProtection(
+                    endpoint, credentials, context.network::endpointAt, this::onConnectionRefused));
+      } else if (context.nodeHandle(endpoint).life instanceof ExternalNodeProcess process) {
+        process.setCredentials(credentials);
       }
     }
     context.run(this::report);
@@ -128,10 +128,10 @@ public final class SecurityPolicy {
     Fact.Certificates now = describe();
     if (!now.equals(reported)) {
       if (!now.refused().containsAll(reported.refused())) {
-        context.membersAreBack();
+        context.retryUnreachableMembers();
       }
       reported = now;
-      context.observed(now, null);
+      context.publish(now, null);
     }
     if (enabled) {
       context.tcp.connectAll(context.network);
@@ -139,19 +139,21 @@ public final class SecurityPolicy {
   }
 
   /** Receives a refusal from either end of a connection. Callable from any thread. */
-  public void refused(Fact.ConnectionRefused refusal) {
+  public void onConnectionRefused(Fact.ConnectionRefused refusal) {
     context.run(
         () -> {
           long now = context.facts.nowMicros();
           Long last = reportedMicros.get(refusal);
-          if (enabled && (last == null || now - last > REPEAT_MICROS) && !isPassing(refusal, now)) {
+          if (enabled
+              && (last == null || now - last > REPEAT_MICROS)
+              && !isTransient(refusal, now)) {
             reportedMicros.put(refusal, now);
-            context.observed(refusal, null);
+            context.publish(refusal, null);
           }
         });
   }
 
-  private boolean isPassing(Fact.ConnectionRefused refusal, long now) {
+  private boolean isTransient(Fact.ConnectionRefused refusal, long now) {
     NodeId peer = refusal.peer();
     return now - changedMicros < CHANGE_MICROS
         && (peer == null

@@ -25,15 +25,15 @@ public final class Agent {
    */
   private static final long ABANDONED_MINUTES = 30;
 
-  private final Lines out = Lines.ofStandardOutput();
+  private final LineChannel out = LineChannel.ofStandardOutput();
   private final DataDirectory data;
   private final Machine machine;
-  private final Map<Long, Machine.Started> processes = new ConcurrentHashMap<>();
+  private final Map<Long, Machine.StartedProcess> processes = new ConcurrentHashMap<>();
   private final AtomicBoolean heard = new AtomicBoolean();
 
   private Agent(DataDirectory data) throws IOException {
     this.data = data;
-    this.machine = new ThisMachine(data);
+    this.machine = new LocalMachine(data);
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -48,7 +48,7 @@ public final class Agent {
         Thread.ofPlatform()
             .daemon()
             .name("console-in")
-            .start(() -> Lines.read(System.in, this::receive));
+            .start(() -> LineChannel.read(System.in, this::receive));
     try {
       do {
         heard.set(false);
@@ -80,13 +80,13 @@ public final class Agent {
     }
   }
 
-  private Optional<Machine.Started> find(long process) {
+  private Optional<Machine.StartedProcess> find(long process) {
     return Optional.ofNullable(processes.get(process));
   }
 
   private void start(long process, NodeId node) {
     try {
-      Machine.Started started =
+      Machine.StartedProcess started =
           machine.start(node, line -> send(new AgentMessage.Line(process, line)));
       processes.put(process, started);
       started

@@ -17,7 +17,7 @@ public final class ChildProcess {
   private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
   private static final int MOST_ERROR_CHARS = 300;
   private final Process process;
-  private final Lines input;
+  private final LineChannel input;
   private final CompletableFuture<Exit> exit = new CompletableFuture<>();
   private volatile String lastError = "";
 
@@ -32,7 +32,7 @@ public final class ChildProcess {
     private static final int SIGNALS = 128;
 
     /** Describes why a node's process ended. */
-    Phrase ofNode() {
+    Phrase describeNodeExit() {
       if (code == OUT_OF_MEMORY) {
         return Explanation.EXIT_OUT_OF_MEMORY.of();
       }
@@ -42,7 +42,7 @@ public final class ChildProcess {
     }
 
     /** Describes why ssh failed to start Lifeboat on a host. */
-    public Phrase ofSsh(String host) {
+    public Phrase describeSshFailure(String host) {
       return code == NOT_FOUND
           ? Explanation.HOST_WITHOUT_LIFEBOAT.of(host)
           : Explanation.HOST_NOT_REACHED.of(host, lastError);
@@ -56,9 +56,9 @@ public final class ChildProcess {
   public ChildProcess(String name, List<String> command, Consumer<String> output)
       throws IOException {
     process = new ProcessBuilder(command).start();
-    input = new Lines(name, process.getOutputStream());
+    input = new LineChannel(name, process.getOutputStream());
     CompletableFuture<?> errors =
-        read(name + "-log", process.getErrorStream(), line -> logged(name, line));
+        read(name + "-log", process.getErrorStream(), line -> logErrorLine(name, line));
     CompletableFuture<?> lines =
         read(
             name + "-in",
@@ -83,18 +83,18 @@ public final class ChildProcess {
   private static CompletableFuture<?> read(
       String thread, InputStream stream, Consumer<String> lines) {
     return CompletableFuture.runAsync(
-        () -> Lines.read(stream, lines),
+        () -> LineChannel.read(stream, lines),
         task -> Thread.ofPlatform().daemon().name(thread).start(task));
   }
 
-  private void logged(String name, String line) {
+  private void logErrorLine(String name, String line) {
     LOG.info("{}: {}", name, line);
     if (!line.isBlank() && !line.startsWith("\t")) {
       lastError = line.substring(0, Math.min(line.length(), MOST_ERROR_CHARS)).strip();
     }
   }
 
-  public Lines input() {
+  public LineChannel input() {
     return input;
   }
 
@@ -103,7 +103,7 @@ public final class ChildProcess {
   }
 
   /** Completes after its last line. */
-  public CompletableFuture<Exit> exit() {
+  public CompletableFuture<Exit> onExit() {
     return exit;
   }
 

@@ -3,13 +3,13 @@ package io.lifeboat.cluster.process;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.keyvalue.ChangedEntry;
-import io.lifeboat.cluster.keyvalue.KeptEntry;
-import io.lifeboat.cluster.keyvalue.StateTamper;
+import io.lifeboat.cluster.keyvalue.ChecksummedEntry;
+import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.network.MessageCounters;
-import io.lifeboat.cluster.network.Passage;
+import io.lifeboat.cluster.network.MessageEnvelope;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ sealed interface FromNode {
       List<MessageCounters.LinkCount> counts)
       implements FromNode {}
 
-  record MayPass(long message, Passage passage) implements FromNode {}
+  record MayPass(long message, MessageEnvelope passage) implements FromNode {}
 
   record Value(String key, @Nullable Versioned entry) implements FromNode {}
 
@@ -47,7 +47,7 @@ sealed interface FromNode {
 
   record FoundChanged(ChangedEntry change) implements FromNode {}
 
-  record AppliedWrongly(StateTamper.Change change) implements FromNode {}
+  record AppliedWrongly(StateCorruptor.Change change) implements FromNode {}
 
   /** The process is about to exit on its own. */
   record Broken(Phrase reason) implements FromNode {}
@@ -57,5 +57,5 @@ sealed interface FromNode {
   record Failed(long id, RequestFailure failure, Phrase message) implements FromNode {}
 
   /** An entry with its key, which may be too long for a JSON field name. */
-  record Stored(String key, KeptEntry kept) {}
+  record Stored(String key, ChecksummedEntry kept) {}
 }

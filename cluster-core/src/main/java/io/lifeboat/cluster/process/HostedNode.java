@@ -3,11 +3,11 @@ package io.lifeboat.cluster.process;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.Compaction;
-import io.lifeboat.cluster.engine.JournalLife;
+import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.engine.LeaderListener;
-import io.lifeboat.cluster.engine.LocalLife;
-import io.lifeboat.cluster.engine.MembershipLife;
-import io.lifeboat.cluster.engine.StateCopyLife;
+import io.lifeboat.cluster.engine.LocalNodeProcess;
+import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
+import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
 import io.lifeboat.cluster.filescan.RecordChecksumWriter;
 import io.lifeboat.cluster.filescan.ScanFindings;
 import io.lifeboat.cluster.filescan.StartCheck;
@@ -17,12 +17,12 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.NetworkMap;
-import io.lifeboat.cluster.network.Protection;
 import io.lifeboat.cluster.network.RemoteFaults;
 import io.lifeboat.cluster.network.TcpEndpoints;
+import io.lifeboat.cluster.network.TlsProtection;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.security.Credentials;
 import java.io.IOException;
@@ -39,35 +39,35 @@ final class HostedNode implements LeaderListener {
   private static final long STATUS_MS = 100;
   private static final long FIGURES_MS = 1_000;
   private final NodeId self;
-  private final ConsoleLine console;
+  private final ConsoleChannel console;
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name("node").daemon(true).factory());
   private final TcpEndpoints tcp;
   private final ClusterNetwork network;
   private final RemoteFaults faults;
   private final NodeFactory factory;
-  private final NodeSlot slot;
-  private final LocalLife life;
-  private final ReplicaReports replica;
-  private final OwnProcess process = new OwnProcess();
+  private final NodeHandle slot;
+  private final LocalNodeProcess life;
+  private final ReplicaReporter replica;
+  private final CurrentProcess process = new CurrentProcess();
   private volatile Set<SwitchName> switchesOn = Set.of(SwitchName.values());
   private volatile boolean isProtected;
 
-  HostedNode(ToNode.Open open, ConsoleLine console) throws IOException {
+  HostedNode(ToNode.Open open, ConsoleChannel console) throws IOException {
     this.self = open.node();
     this.console = console;
     thread.setRemoveOnCancelPolicy(true);
     ClusterConfig config = open.settings().config();
-    tcp = TcpEndpoints.open(self, open.binding().reachable(open.seenAs()));
-    network = LocalNodes.network(config, tcp, thread, console);
+    tcp = TcpEndpoints.open(self, open.binding().reachableAt(open.seenAs()));
+    network = LocalNodeFactory.createNetwork(config, tcp, thread, console);
     faults =
         new RemoteFaults((number, passage) -> console.send(new FromNode.MayPass(number, passage)));
-    network.follow(self, open.map(), faults);
+    network.applyNetworkMap(self, open.map(), faults);
     ClusterContext context =
         new ClusterContext(
             config, console, DataDirectory.ofParent(Path.of(open.root())), tcp, network, thread);
     factory =
-        new LocalNodes(
+        new LocalNodeFactory(
             context,
             this,
             name -> switchesOn.contains(name),
@@ -75,11 +75,11 @@ final class HostedNode implements LeaderListener {
                 context,
                 new ScanFindings(context, new DamagedReplicas()),
                 scan -> open.scanFirst()));
-    slot = context.open(self);
+    slot = context.addNode(self);
     slot.tookPart = open.tookPart();
     slot.wipeAtStart(open.wipe());
     life =
-        (LocalLife)
+        (LocalNodeProcess)
             factory.open(
                 slot,
                 open.cause(),
@@ -88,7 +88,7 @@ final class HostedNode implements LeaderListener {
                   console.exit(1);
                 });
     slot.life = life;
-    replica = new ReplicaReports(life.probe(), console);
+    replica = new ReplicaReporter(life.probe(), console);
     var _ = new RecordChecksumWriter(context);
     console.send(new FromNode.Opened(tcp.port(self)));
   }
@@ -97,22 +97,22 @@ final class HostedNode implements LeaderListener {
     switch (message) {
       case ToNode.Open _ -> throw new IllegalStateException("the node is open");
       case ToNode.Clock(long origin) -> console.setOrigin(origin);
-      case ToNode.Network(NetworkMap map) -> network.follow(self, map, faults);
-      case ToNode.Protect(Credentials credentials) -> protect(credentials);
+      case ToNode.Network(NetworkMap map) -> network.applyNetworkMap(self, map, faults);
+      case ToNode.Protect(Credentials credentials) -> setCredentials(credentials);
       case ToNode.Switches(Set<SwitchName> on) -> switchesOn = on;
       case ToNode.Join join -> {
         life.join(join.members(), join.cause());
         startReports();
       }
-      case ToNode.MemberIsBack(NodeId member) -> life.memberIsBack(member);
-      case ToNode.Decided(long number, boolean passes) -> faults.decided(number, passes);
+      case ToNode.MemberIsBack(NodeId member) -> life.reconnectMember(member);
+      case ToNode.Decided(long number, boolean passes) -> faults.applyDecision(number, passes);
       case ToNode.Watch(String key) -> replica.watch(key);
-      case ToNode.Expect(long mark) -> replica.expect(mark);
-      case ToNode.Forget(long mark) -> life.probe().forget(mark);
-      case ToNode.Correct(long error) -> life.probe().correct(error);
-      case ToNode.EntryChanged(ChangedEntry change) -> life.probe().changed(change);
+      case ToNode.Expect(long mark) -> replica.expectMark(mark);
+      case ToNode.Forget(long mark) -> life.probe().forgetMark(mark);
+      case ToNode.Correct(long error) -> life.probe().correctDigest(error);
+      case ToNode.EntryChanged(ChangedEntry change) -> life.probe().reportCorruption(change);
       case ToNode.ApplyWrongly wrongly ->
-          life.applyNextPutWrongly(
+          life.corruptNextPut(
               wrongly.key(), change -> console.send(new FromNode.AppliedWrongly(change)));
       case ToNode.Freeze(boolean frozen) -> {
         if (frozen) {
@@ -128,7 +128,7 @@ final class HostedNode implements LeaderListener {
       }
       case ToNode.Ask(long id, NodeRequest request) ->
           CompletableFuture.completedFuture(request)
-              .thenCompose(this::answer)
+              .thenCompose(this::handleRequest)
               .whenComplete(
                   (result, error) ->
                       console.send(
@@ -139,15 +139,15 @@ final class HostedNode implements LeaderListener {
     }
   }
 
-  private CompletableFuture<?> answer(NodeRequest request) {
+  private CompletableFuture<?> handleRequest(NodeRequest request) {
     return switch (request) {
       case NodeRequest.Ping _ -> CompletableFuture.completedFuture(null);
-      case NodeRequest.TakeOver _ -> life.takeOver().thenRun(() -> {});
+      case NodeRequest.TakeOver _ -> life.acquireLeadership().thenRun(() -> {});
       case NodeRequest.StepDown _ -> life.stepDown();
       case NodeRequest.StartElection _ -> life.startElection();
-      case NodeRequest.ChangeSilently(String key, long seed) -> life.changeSilently(key, seed);
-      case NodeRequest.ApplyRightly _ -> life.applyRightly();
-      case NodeRequest.LimitFiles _ -> OwnProcess.limitFiles();
+      case NodeRequest.ChangeSilently(String key, long seed) -> life.corruptValue(key, seed);
+      case NodeRequest.ApplyRightly _ -> life.cancelPutCorruption();
+      case NodeRequest.LimitFiles _ -> CurrentProcess.failFileWrites();
       case NodeRequest.JoinAsLearner join -> {
         startReports();
         yield membership().joinAsLearner(join.contacts(), join.cause());
@@ -157,26 +157,27 @@ final class HostedNode implements LeaderListener {
       case NodeRequest.ReadLog(long from, int count) -> journal().readLog(from, count);
       case NodeRequest.CompactionNeed _ -> journal().compactionNeed();
       case NodeRequest.Compact(Compaction.Extent extent) -> journal().compact(extent);
-      case NodeRequest.Says _ -> journal().says();
-      case NodeRequest.CopyState(NodeId donor) -> ((StateCopyLife) life).copyStateOf(donor);
+      case NodeRequest.Says _ -> journal().acknowledgedVote();
+      case NodeRequest.CopyState(NodeId donor) ->
+          ((StateCopyingNodeProcess) life).copyStateOf(donor);
     };
   }
 
-  private MembershipLife membership() {
-    return (MembershipLife) life;
+  private ReconfigurableNodeProcess membership() {
+    return (ReconfigurableNodeProcess) life;
   }
 
-  private JournalLife journal() {
-    return (JournalLife) life;
+  private JournaledNodeProcess journal() {
+    return (JournaledNodeProcess) life;
   }
 
-  private void protect(@Nullable Credentials credentials) {
+  private void setCredentials(@Nullable Credentials credentials) {
     isProtected = credentials != null;
-    tcp.protect(
+    tcp.setProtection(
         self,
         credentials == null
             ? null
-            : new Protection(
+            : new TlsProtection(
                 self,
                 credentials,
                 network::endpointAt,
@@ -186,7 +187,7 @@ final class HostedNode implements LeaderListener {
   private void startReports() {
     thread.scheduleWithFixedDelay(this::report, STATUS_MS, STATUS_MS, TimeUnit.MILLISECONDS);
     thread.scheduleWithFixedDelay(
-        () -> console.offer(self.value(), process.figures(self)),
+        () -> console.offer(self.value(), process.measure(self)),
         FIGURES_MS,
         FIGURES_MS,
         TimeUnit.MILLISECONDS);
@@ -202,7 +203,7 @@ final class HostedNode implements LeaderListener {
     console.send(
         new FromNode.Status(
             life.lastReport(),
-            life.knowsLeader(),
+            life.hasKnownLeader(),
             life.probe().lastWrite(),
             life.probe().stagedRestore(),
             replica.newDigests(),
@@ -213,11 +214,11 @@ final class HostedNode implements LeaderListener {
   // The console learns of leaders from their facts.
 
   @Override
-  public void elected(NodeId node, long term) {}
+  public void onElected(NodeId node, long term) {}
 
   @Override
-  public void ready(NodeId node, long term) {}
+  public void onReady(NodeId node, long term) {}
 
   @Override
-  public void lost(NodeId node, long term) {}
+  public void onLeadershipLost(NodeId node, long term) {}
 }

@@ -15,18 +15,18 @@ interface Machine {
   }
 
   /** A started process. The result of {@code exit} says why it has ended. */
-  record Started(
+  record StartedProcess(
       Consumer<String> input, Consumer<Signal> signals, CompletableFuture<Phrase> exit) {}
 
-  Started start(NodeId node, Consumer<String> output) throws IOException;
+  StartedProcess start(NodeId node, Consumer<String> output) throws IOException;
 
   /** The data directory on that machine. */
   String root();
 
   /** How far its monotonic clock is ahead of the console's. */
-  long aheadNanos();
+  long clockOffsetNanos();
 
-  boolean answers();
+  boolean isResponding();
 
   /** Ends all its processes. */
   void close();

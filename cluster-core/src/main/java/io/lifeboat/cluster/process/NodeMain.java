@@ -13,13 +13,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeMain {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMain.class);
-  private final ConsoleLine console = new ConsoleLine();
+  private final ConsoleChannel console = new ConsoleChannel();
   private @Nullable HostedNode node;
 
   private NodeMain() {}
 
   public static void main(String[] arguments) {
-    Lines.read(System.in, new NodeMain()::receive);
+    LineChannel.read(System.in, new NodeMain()::receive);
     Runtime.getRuntime().halt(0);
   }
 

@@ -50,7 +50,7 @@ final class Reaper {
             line -> {});
   }
 
-  static boolean isPossible() {
+  static boolean isSupported() {
     return File.separatorChar == '/' && Files.isExecutable(SHELL);
   }
 

@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.keyvalue.ChangedEntry;
-import io.lifeboat.cluster.keyvalue.KeptEntry;
+import io.lifeboat.cluster.keyvalue.ChecksummedEntry;
 import io.lifeboat.cluster.keyvalue.MarkedState;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import io.lifeboat.cluster.keyvalue.ReplicaView;
@@ -28,28 +28,28 @@ final class RemoteReplica implements ReplicaView {
   private volatile long stagedRestore;
 
   private record Copy(
-      NavigableMap<String, KeptEntry> entries, CompletableFuture<MarkedState> whole) {}
+      NavigableMap<String, ChecksummedEntry> entries, CompletableFuture<MarkedState> whole) {}
 
   RemoteReplica(Consumer<ToNode> node, Supplier<CompletableFuture<?>> ping) {
     this.node = node;
     this.ping = ping;
   }
 
-  void take(FromNode.Status status) {
-    new TreeMap<>(status.digests()).forEach(reported::applied);
+  void update(FromNode.Status status) {
+    new TreeMap<>(status.digests()).forEach(reported::onApplied);
     lastWrite = status.lastWrite();
     stagedRestore = status.stagedRestore();
   }
 
-  void take(FromNode.Value value) {
+  void update(FromNode.Value value) {
     values.put(value.key(), Optional.ofNullable(value.entry()));
   }
 
-  void take(FromNode.FoundChanged found) {
-    reported.changed(found.change());
+  void update(FromNode.FoundChanged found) {
+    reported.reportCorruption(found.change());
   }
 
-  void take(FromNode.MarkPart part) {
+  void update(FromNode.MarkPart part) {
     Copy copy = copies.get(part.mark());
     if (copy != null) {
       part.entries().forEach(each -> copy.entries().put(each.key(), each.kept()));
@@ -57,7 +57,7 @@ final class RemoteReplica implements ReplicaView {
   }
 
   /** A copy with a missing part counts as no answer, never as a difference. */
-  void take(FromNode.MarkEnd end) {
+  void update(FromNode.MarkEnd end) {
     Copy copy = copies.remove(end.mark());
     if (copy != null && copy.entries().size() == end.entries()) {
       copy.whole().complete(new MarkedState(end.index(), end.runningDigest(), copy.entries()));
@@ -97,22 +97,22 @@ final class RemoteReplica implements ReplicaView {
   }
 
   @Override
-  public boolean wasChanged() {
-    return reported.wasChanged();
+  public boolean isCorrupted() {
+    return reported.isCorrupted();
   }
 
   @Override
-  public void changed(ChangedEntry change) {
+  public void reportCorruption(ChangedEntry change) {
     node.accept(new ToNode.EntryChanged(change));
   }
 
   @Override
-  public void onChanged(Consumer<ChangedEntry> listener) {
-    reported.onChanged(listener);
+  public void onCorruption(Consumer<ChangedEntry> listener) {
+    reported.onCorruption(listener);
   }
 
   @Override
-  public CompletableFuture<MarkedState> expect(long mark) {
+  public CompletableFuture<MarkedState> expectMark(long mark) {
     Copy copy = new Copy(new TreeMap<>(), new CompletableFuture<>());
     copies.put(mark, copy);
     node.accept(new ToNode.Expect(mark));
@@ -120,18 +120,18 @@ final class RemoteReplica implements ReplicaView {
   }
 
   @Override
-  public CompletableFuture<?> received() {
+  public CompletableFuture<?> whenReceived() {
     return ping.get();
   }
 
   @Override
-  public void forget(long mark) {
+  public void forgetMark(long mark) {
     copies.remove(mark);
     node.accept(new ToNode.Forget(mark));
   }
 
   @Override
-  public void correct(long error) {
+  public void correctDigest(long error) {
     node.accept(new ToNode.Correct(error));
   }
 }

@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.engine.BehindLeaderException;
-import io.lifeboat.cluster.engine.NoMemberException;
+import io.lifeboat.cluster.engine.NoSuchMemberException;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.ExplainedIOException;
@@ -17,20 +17,20 @@ enum RequestFailure {
   OTHER;
 
   static RequestFailure of(Throwable error) {
-    return switch (Outcomes.unwrapped(error)) {
+    return switch (Outcomes.unwrap(error)) {
       case BehindLeaderException _ -> BEHIND;
-      case NoMemberException _ -> NO_MEMBER;
+      case NoSuchMemberException _ -> NO_MEMBER;
       case RefusedByNodeException _ -> REFUSED;
       case TimeoutException _ -> TIMEOUT;
       default -> OTHER;
     };
   }
 
-  Exception with(Phrase message) {
+  Exception toException(Phrase message) {
     return switch (this) {
       case REFUSED -> new RefusedByNodeException(message);
       case BEHIND -> new BehindLeaderException(message);
-      case NO_MEMBER -> new NoMemberException(message);
+      case NO_MEMBER -> new NoSuchMemberException(message);
       case TIMEOUT -> new TimeoutException(message.toString());
       case OTHER -> new ExplainedIOException(message);
     };

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.Binding;
 import io.lifeboat.cluster.network.NetworkMap;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.security.Credentials;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +30,7 @@ sealed interface ToNode {
       long originNanos,
       boolean scanFirst,
       boolean tookPart,
-      NodeSlot.@Nullable Wipe wipe,
+      NodeHandle.@Nullable WipeRequest wipe,
       @Nullable CommandId cause,
       NetworkMap map)
       implements ToNode {}

@@ -2,7 +2,7 @@ package io.lifeboat.cluster.recovery;
 
 import io.lifeboat.cluster.checksum.MerkleTree;
 import io.lifeboat.cluster.keyvalue.KeyValueEntry;
-import io.lifeboat.cluster.keyvalue.LeafSums;
+import io.lifeboat.cluster.keyvalue.LeafDigests;
 import io.lifeboat.cluster.model.BackupInfo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,11 +42,11 @@ public final class BackupFolder {
 
   /** Receives an entry. */
   @FunctionalInterface
-  public interface EntryUse {
-    void use(KeyValueEntry entry) throws IOException;
+  public interface EntryConsumer {
+    void accept(KeyValueEntry entry) throws IOException;
   }
 
-  public static boolean isName(String name) {
+  public static boolean isBackupName(String name) {
     return NAME.matcher(name).matches();
   }
 
@@ -59,7 +59,7 @@ public final class BackupFolder {
       return folders
           .filter(folder -> Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS))
           .map(folder -> folder.getFileName().toString())
-          .filter(BackupFolder::isName)
+          .filter(BackupFolder::isBackupName)
           .sorted(Comparator.naturalOrder())
           .toList();
     }
@@ -78,14 +78,15 @@ public final class BackupFolder {
 
   /** Reads and verifies only the list of files. {@link #read} verifies the rest. */
   public static BackupFolder open(Path folder) throws IOException {
-    String expected = BackupText.checksum(bytes(folder, BackupManifest.CHECKSUM_FILE));
-    byte[] manifest = bytes(folder, BackupManifest.FILE);
-    if (!BackupText.sha256(manifest).equals(expected)) {
+    String expected =
+        BackupFormat.parseChecksumFile(readFile(folder, BackupManifest.CHECKSUM_FILE));
+    byte[] manifest = readFile(folder, BackupManifest.FILE);
+    if (!BackupFormat.sha256(manifest).equals(expected)) {
       throw new BackupDamagedException(
           BackupManifest.FILE,
           "has another SHA-256 than " + BackupManifest.CHECKSUM_FILE + " says");
     }
-    return new BackupFolder(folder, BackupText.manifest(manifest));
+    return new BackupFolder(folder, BackupFormat.manifest(manifest));
   }
 
   public BackupInfo info() {
@@ -93,7 +94,7 @@ public final class BackupFolder {
   }
 
   /** The digest of the state. */
-  public String root() {
+  public String rootDigest() {
     return manifest.root();
   }
 
@@ -105,14 +106,14 @@ public final class BackupFolder {
    * Passes on all entries, file by file, each file after it was verified. At the end it verifies
    * the digest of all entries.
    */
-  public void read(EntryUse use) throws IOException {
-    LeafSums sums = new LeafSums();
+  public void read(EntryConsumer use) throws IOException {
+    LeafDigests sums = new LeafDigests();
     long keys = 0;
     for (BackupManifest.EntriesFile file : manifest.files()) {
-      for (KeyValueEntry entry : entries(file)) {
+      for (KeyValueEntry entry : readEntries(file)) {
         sums.add(entry.key(), entry.entry());
         keys++;
-        use.use(entry);
+        use.accept(entry);
       }
     }
     if (keys != manifest.keys() || !MerkleTree.of(sums.leaves()).root().equals(manifest.root())) {
@@ -121,28 +122,28 @@ public final class BackupFolder {
     }
   }
 
-  private List<KeyValueEntry> entries(BackupManifest.EntriesFile file) throws IOException {
+  private List<KeyValueEntry> readEntries(BackupManifest.EntriesFile file) throws IOException {
     if (!ENTRIES_FILE.matcher(file.name()).matches()) {
       throw new BackupDamagedException(BackupManifest.FILE, "names a file that is none of entries");
     }
-    byte[] bytes = bytes(folder, file.name());
+    byte[] bytes = readFile(folder, file.name());
     if (bytes.length != file.size()) {
       throw new BackupDamagedException(
           file.name(), "has " + bytes.length + " bytes instead of " + file.size());
     }
-    if (!BackupText.sha256(bytes).equals(file.sha256())) {
+    if (!BackupFormat.sha256(bytes).equals(file.sha256())) {
       throw new BackupDamagedException(file.name(), "has another SHA-256 than the manifest says");
     }
     List<KeyValueEntry> entries = new ArrayList<>();
     for (String line : new String(bytes, StandardCharsets.UTF_8).split("\n", -1)) {
       if (!line.isEmpty()) {
-        entries.add(BackupText.entry(file.name(), line));
+        entries.add(BackupFormat.parseEntry(file.name(), line));
       }
     }
     return entries;
   }
 
-  private static byte[] bytes(Path folder, String file) throws IOException {
+  private static byte[] readFile(Path folder, String file) throws IOException {
     Path path = folder.resolve(file);
     try {
       if (Files.size(path) > LONGEST_FILE) {

@@ -79,7 +79,7 @@ public final class BackupWriter {
       throw new FileAlreadyExistsException("there is a backup " + name + " already");
     }
     Path folder = Files.createDirectory(backups.resolve(UNFINISHED + name));
-    List<BackupManifest.EntriesFile> files = entries(folder, entries);
+    List<BackupManifest.EntriesFile> files = writeEntries(folder, entries);
     BackupManifest manifest =
         new BackupManifest(
             BackupManifest.FORMAT,
@@ -89,40 +89,41 @@ public final class BackupWriter {
             created.truncatedTo(ChronoUnit.SECONDS).toString(),
             scheduled,
             files);
-    byte[] text = BackupText.manifest(manifest);
-    flushed(folder.resolve(BackupManifest.FILE), text);
-    flushed(folder.resolve(BackupManifest.CHECKSUM_FILE), BackupText.checksumOf(text));
-    flush(folder);
+    byte[] text = BackupFormat.manifest(manifest);
+    writeAndSync(folder.resolve(BackupManifest.FILE), text);
+    writeAndSync(
+        folder.resolve(BackupManifest.CHECKSUM_FILE), BackupFormat.formatChecksumFile(text));
+    syncDirectory(folder);
     Files.move(folder, whole, StandardCopyOption.ATOMIC_MOVE);
-    flush(backups);
+    syncDirectory(backups);
     return manifest.info(name);
   }
 
-  private List<BackupManifest.EntriesFile> entries(
+  private List<BackupManifest.EntriesFile> writeEntries(
       Path folder, SortedMap<String, Versioned> entries) throws IOException {
     List<BackupManifest.EntriesFile> files = new ArrayList<>();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     for (Map.Entry<String, Versioned> each : entries.entrySet()) {
-      bytes.writeBytes(BackupText.line(each.getKey(), each.getValue()));
+      bytes.writeBytes(BackupFormat.formatEntry(each.getKey(), each.getValue()));
       if (bytes.size() >= fileBytes) {
-        files.add(file(folder, files.size() + 1, bytes.toByteArray()));
+        files.add(writeEntriesFile(folder, files.size() + 1, bytes.toByteArray()));
         bytes.reset();
       }
     }
     if (bytes.size() > 0) {
-      files.add(file(folder, files.size() + 1, bytes.toByteArray()));
+      files.add(writeEntriesFile(folder, files.size() + 1, bytes.toByteArray()));
     }
     return files;
   }
 
-  private static BackupManifest.EntriesFile file(Path folder, int number, byte[] bytes)
+  private static BackupManifest.EntriesFile writeEntriesFile(Path folder, int number, byte[] bytes)
       throws IOException {
     String name = String.format(Locale.ROOT, "entries-%04d.jsonl", number);
-    flushed(folder.resolve(name), bytes);
-    return new BackupManifest.EntriesFile(name, bytes.length, BackupText.sha256(bytes));
+    writeAndSync(folder.resolve(name), bytes);
+    return new BackupManifest.EntriesFile(name, bytes.length, BackupFormat.sha256(bytes));
   }
 
-  private static void flushed(Path file, byte[] bytes) throws IOException {
+  private static void writeAndSync(Path file, byte[] bytes) throws IOException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       ByteBuffer buffer = ByteBuffer.wrap(bytes);
@@ -133,7 +134,7 @@ public final class BackupWriter {
     }
   }
 
-  private static void flush(Path folder) throws IOException {
+  private static void syncDirectory(Path folder) throws IOException {
     if (DIRECTORIES_CAN_BE_FLUSHED) {
       try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
         directory.force(true);
@@ -142,7 +143,7 @@ public final class BackupWriter {
   }
 
   /** Deletes the oldest scheduled backups. Manual and damaged backups are kept. */
-  public void keepLastScheduled(int count) throws IOException {
+  public void pruneScheduled(int count) throws IOException {
     List<Path> scheduled = new ArrayList<>();
     for (String name : BackupFolder.list(backups)) {
       Path folder = backups.resolve(name);

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.keyvalue.MarkedState;
 import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,8 +54,9 @@ public final class DigestBarrier {
    * @param replicas the replicas that applied it in time
    * @param absent running replicas that did not; their states are not known
    */
-  record Marked(OperationResult answer, Map<NodeId, ReplicaTree> replicas, List<NodeId> absent) {
-    Marked {
+  record MarkResult(
+      OperationResult answer, Map<NodeId, ReplicaTree> replicas, List<NodeId> absent) {
+    MarkResult {
       replicas = Map.copyOf(replicas);
       absent = List.copyOf(absent);
     }
@@ -71,9 +72,9 @@ public final class DigestBarrier {
     }
 
     /** The digests of replicas whose entries in memory were not changed after they were applied. */
-    Map<NodeId, String> soundRoots() {
+    Map<NodeId, String> intactRoots() {
       Map<NodeId, String> roots = new TreeMap<>(roots());
-      roots.keySet().removeIf(node -> !replica(node).state().changed().isEmpty());
+      roots.keySet().removeIf(node -> !replica(node).state().corruptedEntries().isEmpty());
       return roots;
     }
 
@@ -83,32 +84,34 @@ public final class DigestBarrier {
   }
 
   /** Can be called on any thread. Completes on another one. */
-  CompletableFuture<Marked> mark() {
+  CompletableFuture<MarkResult> mark() {
     long id = lastId.incrementAndGet();
     Map<NodeId, ReplicaView> probes = new TreeMap<>();
-    for (NodeSlot slot : context.running()) {
+    for (NodeHandle slot : context.runningNodes()) {
       var life = slot.life;
       if (life != null) {
         probes.put(slot.node, life.probe());
       }
     }
     Map<NodeId, CompletableFuture<MarkedState>> copies = new TreeMap<>();
-    probes.forEach((node, probe) -> copies.put(node, probe.expect(id)));
+    probes.forEach((node, probe) -> copies.put(node, probe.expectMark(id)));
     return CompletableFuture.allOf(
-            probes.values().stream().map(ReplicaView::received).toArray(CompletableFuture[]::new))
+            probes.values().stream()
+                .map(ReplicaView::whenReceived)
+                .toArray(CompletableFuture[]::new))
         .exceptionally(ended -> null)
         .completeOnTimeout(null, ARRIVAL_LIMIT_MS, TimeUnit.MILLISECONDS)
         .thenCompose(waiting -> sessions.submit(new Operation.Mark(id), ANSWER_LIMIT_MS))
-        .thenCompose(answer -> arrivals(answer, copies).thenApply(arrived -> answer))
+        .thenCompose(answer -> awaitReplicas(answer, copies).thenApply(arrived -> answer))
         .thenApplyAsync(
             answer -> {
-              probes.values().forEach(probe -> probe.forget(id));
-              return computed(answer, probes, copies);
+              probes.values().forEach(probe -> probe.forgetMark(id));
+              return computeResult(answer, probes, copies);
             },
             computing);
   }
 
-  private static CompletableFuture<?> arrivals(
+  private static CompletableFuture<?> awaitReplicas(
       OperationResult answer, Map<NodeId, CompletableFuture<MarkedState>> copies) {
     if (answer instanceof OperationResult.Fail) {
       return CompletableFuture.completedFuture(null);
@@ -117,7 +120,7 @@ public final class DigestBarrier {
         .completeOnTimeout(null, ARRIVAL_LIMIT_MS, TimeUnit.MILLISECONDS);
   }
 
-  private static Marked computed(
+  private static MarkResult computeResult(
       OperationResult answer,
       Map<NodeId, ReplicaView> probes,
       Map<NodeId, CompletableFuture<MarkedState>> copies) {
@@ -127,13 +130,13 @@ public final class DigestBarrier {
           if (copy.isDone()) {
             ReplicaTree tree = ReplicaTree.of(copy.join());
             ReplicaView probe = Objects.requireNonNull(probes.get(node));
-            probe.correct(tree.digestError());
-            tree.state().changed().forEach(probe::changed);
+            probe.correctDigest(tree.digestError());
+            tree.state().corruptedEntries().forEach(probe::reportCorruption);
             replicas.put(node, tree);
           }
         });
     List<NodeId> absent =
         copies.keySet().stream().filter(node -> !replicas.containsKey(node)).toList();
-    return new Marked(answer, replicas, absent);
+    return new MarkResult(answer, replicas, absent);
   }
 }

@@ -51,7 +51,7 @@ public final class ReplicaComparison {
   private long lastMicros;
 
   /** The difference that was reported last, or null when the replicas have agreed since. */
-  private @Nullable Told told;
+  private @Nullable ReportedDifference told;
 
   /** Sets a listener for replicas that differ from a majority. */
   public void onSuspect(Consumer<NodeId> listener) {
@@ -70,10 +70,12 @@ public final class ReplicaComparison {
   }
 
   /** Identifies a difference without its index and digests, which change while it persists. */
-  private record Told(List<List<NodeId>> groups, List<NodeId> suspects, List<List<String>> keys) {}
+  private record ReportedDifference(
+      List<List<NodeId>> groups, List<NodeId> suspects, List<List<String>> keys) {}
 
   /** The keys that differ between two replicas. */
-  private record Pair(NodeId node, NodeId reference, KeyDifferences differences, int keys) {
+  private record PairDifference(
+      NodeId node, NodeId reference, KeyDifferences differences, int keys) {
     Fact.KeysDiffer asFact(long index) {
       return new Fact.KeysDiffer(
           node,
@@ -88,12 +90,12 @@ public final class ReplicaComparison {
 
   /** Call this a few times a second. */
   public void tick() {
-    boolean possible = context.running().size() > 1 && context.leader().isPresent();
+    boolean possible = context.runningNodes().size() > 1 && context.leader().isPresent();
     if (!isOn.test(SwitchName.SCRUBBING) || !underWay.isDone() || !possible) {
       return;
     }
     long applied =
-        context.running().stream()
+        context.runningNodes().stream()
             .map(slot -> slot.life)
             .mapToLong(life -> life == null ? 0 : life.probe().lastIndex())
             .max()
@@ -104,13 +106,13 @@ public final class ReplicaComparison {
             || (applied - lastIndex >= EVERY_ENTRIES && sinceMs >= NOT_MORE_OFTEN_THAN_MS);
     if (applied > 0 && due) {
       lastIndex = applied;
-      begin(null);
+      startComparison(null);
     }
   }
 
   public CompletableFuture<Outcome> compare(CommandId id) {
     if (underWay.isDone()) {
-      return begin(id);
+      return startComparison(id);
     }
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     underWay.whenComplete(
@@ -119,24 +121,24 @@ public final class ReplicaComparison {
                 () ->
                     compare(id)
                         .whenComplete(
-                            (outcome, failure) -> Outcomes.pass(outcome, failure, result))));
+                            (outcome, failure) -> Outcomes.complete(outcome, failure, result))));
     return result;
   }
 
-  private CompletableFuture<Outcome> begin(@Nullable CommandId cause) {
+  private CompletableFuture<Outcome> startComparison(@Nullable CommandId cause) {
     lastMicros = context.facts.nowMicros();
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     underWay = result;
     marks
         .mark()
-        .thenApply(this::judged)
+        .thenApply(this::evaluate)
         .whenComplete(
             (judged, error) ->
                 context.run(
                     () ->
                         result.complete(
                             error == null
-                                ? tell(judged, cause)
+                                ? publishResult(judged, cause)
                                 : new Outcome.Info(Outcomes.reasonOf(error)))));
     return result;
   }
@@ -144,68 +146,71 @@ public final class ReplicaComparison {
   // Judging
 
   /** A verdict with the states that it is based on. */
-  private record Judged(DigestBarrier.Marked marked, DigestVerdict verdict, List<Pair> pairs) {}
+  private record ComparisonResult(
+      DigestBarrier.MarkResult marked, DigestVerdict verdict, List<PairDifference> pairs) {}
 
-  private Judged judged(DigestBarrier.Marked marked) {
+  private ComparisonResult evaluate(DigestBarrier.MarkResult marked) {
     DigestVerdict verdict = verdict(marked);
-    return new Judged(marked, verdict, pairs(marked, verdict));
+    return new ComparisonResult(marked, verdict, comparePairs(marked, verdict));
   }
 
-  DigestVerdict verdict(DigestBarrier.Marked marked) {
+  DigestVerdict verdict(DigestBarrier.MarkResult marked) {
     return DigestVerdict.of(marked.roots(), context.members().size());
   }
 
-  private static List<Pair> pairs(DigestBarrier.Marked marked, DigestVerdict verdict) {
-    List<Pair> pairs = new ArrayList<>();
+  private static List<PairDifference> comparePairs(
+      DigestBarrier.MarkResult marked, DigestVerdict verdict) {
+    List<PairDifference> pairs = new ArrayList<>();
     DigestGroup majority = verdict.majority();
     if (majority != null) {
       NodeId reference = majority.nodes().getFirst();
-      verdict.suspects().forEach(suspect -> pairs.add(pair(marked, suspect, reference)));
+      verdict.suspects().forEach(suspect -> pairs.add(comparePair(marked, suspect, reference)));
       return pairs;
     }
     List<NodeId> one = verdict.groups().stream().map(group -> group.nodes().getFirst()).toList();
     for (int i = 0; i < one.size(); i++) {
       for (int j = i + 1; j < one.size() && pairs.size() < PAIRS_TOLD; j++) {
-        pairs.add(pair(marked, one.get(j), one.get(i)));
+        pairs.add(comparePair(marked, one.get(j), one.get(i)));
       }
     }
     return pairs;
   }
 
-  private static Pair pair(DigestBarrier.Marked marked, NodeId node, NodeId reference) {
+  private static PairDifference comparePair(
+      DigestBarrier.MarkResult marked, NodeId node, NodeId reference) {
     ReplicaTree there = marked.replica(reference);
-    return new Pair(
+    return new PairDifference(
         node, reference, KeyDifferences.between(marked.replica(node), there), there.state().size());
   }
 
   // Reporting
 
-  private Outcome tell(Judged judged, @Nullable CommandId cause) {
-    DigestBarrier.Marked marked = judged.marked;
+  private Outcome publishResult(ComparisonResult judged, @Nullable CommandId cause) {
+    DigestBarrier.MarkResult marked = judged.marked;
     DigestVerdict verdict = judged.verdict;
     long index = marked.index();
     lastIndex = Math.max(lastIndex, index);
     DigestGroup majority = verdict.majority();
     if (majority != null) {
-      majority.nodes().forEach(copies::stateSound);
+      majority.nodes().forEach(copies::markStateIntact);
     }
     return switch (verdict.kind()) {
-      case NOT_KNOWN -> notCompared(marked);
+      case NOT_KNOWN -> inconclusiveOutcome(marked);
       case AGREE -> {
         DigestGroup all = verdict.groups().getFirst();
-        forgetIfOver(all.nodes());
-        context.observed(new Fact.ReplicasAgree(index, all.digest(), all.nodes()), cause);
+        clearIfResolved(all.nodes());
+        context.publish(new Fact.ReplicasAgree(index, all.digest(), all.nodes()), cause);
         Explanation same =
             all.nodes().size() < context.members().size()
                 ? Explanation.SAME_STATE_OTHERS_UNKNOWN
                 : Explanation.SAME_STATE;
-        yield new Outcome.Ok(withDamage(same.of(index, sorted(all.nodes())), marked));
+        yield new Outcome.Ok(appendDamageNote(same.of(index, sorted(all.nodes())), marked));
       }
       case DIFFER -> {
-        tellDifference(judged, cause);
+        publishDifference(judged, cause);
         List<NodeId> suspects = verdict.suspects();
         yield new Outcome.Ok(
-            withDamage(
+            appendDamageNote(
                 suspects.isEmpty()
                     ? Explanation.REPLICAS_DIFFER.of(index)
                     : Explanation.DIFFERS_FROM_MAJORITY.of(index, sorted(suspects)),
@@ -214,10 +219,10 @@ public final class ReplicaComparison {
     };
   }
 
-  private void tellDifference(Judged judged, @Nullable CommandId cause) {
+  private void publishDifference(ComparisonResult judged, @Nullable CommandId cause) {
     DigestVerdict verdict = judged.verdict;
-    Told now =
-        new Told(
+    ReportedDifference now =
+        new ReportedDifference(
             verdict.groups().stream().map(DigestGroup::nodes).toList(),
             verdict.suspects(),
             judged.pairs.stream()
@@ -230,17 +235,17 @@ public final class ReplicaComparison {
     }
     told = now;
     long index = judged.marked.index();
-    context.observed(new Fact.ReplicasDiffer(index, verdict.groups(), verdict.suspects()), cause);
+    context.publish(new Fact.ReplicasDiffer(index, verdict.groups(), verdict.suspects()), cause);
     verdict.suspects().forEach(suspected);
-    judged.pairs.forEach(pair -> context.observed(pair.asFact(index), cause));
+    judged.pairs.forEach(pair -> context.publish(pair.asFact(index), cause));
   }
 
   /**
    * Clears the reported difference once all replicas involved agree. It is not enough that the
    * differing replica is silent and the others agree.
    */
-  private void forgetIfOver(List<NodeId> agreeing) {
-    Told before = told;
+  private void clearIfResolved(List<NodeId> agreeing) {
+    ReportedDifference before = told;
     if (before != null) {
       List<NodeId> concerned = before.groups.stream().flatMap(List::stream).toList();
       if (context.members().stream().filter(concerned::contains).allMatch(agreeing::contains)) {
@@ -249,7 +254,7 @@ public final class ReplicaComparison {
     }
   }
 
-  private static Outcome notCompared(DigestBarrier.Marked marked) {
+  private static Outcome inconclusiveOutcome(DigestBarrier.MarkResult marked) {
     if (marked.answer() instanceof OperationResult.Fail) {
       return Outcomes.of(marked.answer());
     }
@@ -265,7 +270,7 @@ public final class ReplicaComparison {
    * If a replica's own digest was wrong, its memory was changed by something other than log
    * entries.
    */
-  private static Phrase withDamage(Phrase compared, DigestBarrier.Marked marked) {
+  private static Phrase appendDamageNote(Phrase compared, DigestBarrier.MarkResult marked) {
     List<NodeId> nodes =
         marked.replicas().entrySet().stream()
             .filter(each -> each.getValue().digestError() != 0)

@@ -1,12 +1,12 @@
 package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.engine.Compaction;
-import io.lifeboat.cluster.engine.JournalLife;
-import io.lifeboat.cluster.filescan.BackgroundScan;
+import io.lifeboat.cluster.engine.JournaledNodeProcess;
+import io.lifeboat.cluster.filescan.BackgroundScanner;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,13 +27,14 @@ final class AutoCompaction {
   private static final long ASK_EVERY_ENTRIES = 64;
 
   private final ClusterContext context;
-  private final BackgroundScan scans;
+  private final BackgroundScanner scans;
   private final Predicate<NodeId> isKnownDamaged;
-  private final Map<NodeId, Asked> asked = new HashMap<>();
+  private final Map<NodeId, CompactionRequest> asked = new HashMap<>();
 
-  private record Asked(long generation, long appliedIndex, CompletableFuture<?> done) {}
+  private record CompactionRequest(long generation, long appliedIndex, CompletableFuture<?> done) {}
 
-  AutoCompaction(ClusterContext context, BackgroundScan scans, Predicate<NodeId> isKnownDamaged) {
+  AutoCompaction(
+      ClusterContext context, BackgroundScanner scans, Predicate<NodeId> isKnownDamaged) {
     this.context = context;
     this.scans = scans;
     this.isKnownDamaged = isKnownDamaged;
@@ -41,26 +42,26 @@ final class AutoCompaction {
 
   /** Asks the node that has applied the most since it was asked, so that nodes take turns. */
   void tick() {
-    context.running().stream()
-        .filter(slot -> newEntries(slot) >= ASK_EVERY_ENTRIES)
-        .max(Comparator.comparingLong(this::newEntries))
-        .ifPresent(this::ask);
+    context.runningNodes().stream()
+        .filter(slot -> countNewEntries(slot) >= ASK_EVERY_ENTRIES)
+        .max(Comparator.comparingLong(this::countNewEntries))
+        .ifPresent(this::requestCompaction);
   }
 
-  private long newEntries(NodeSlot slot) {
+  private long countNewEntries(NodeHandle slot) {
     if (slot.journal() == null || slot.status != NodeStatus.RUNNING || slot.busyWith != null) {
       return 0;
     }
     long applied = slot.report().appliedIndex();
-    Asked last = asked.get(slot.node);
+    CompactionRequest last = asked.get(slot.node);
     if (last == null || last.generation != slot.generation) {
       return applied;
     }
     return last.done.isDone() ? applied - last.appliedIndex : 0;
   }
 
-  private void ask(NodeSlot slot) {
-    JournalLife life = slot.journal();
+  private void requestCompaction(NodeHandle slot) {
+    JournaledNodeProcess life = slot.journal();
     if (life == null) {
       return;
     }
@@ -77,16 +78,17 @@ final class AutoCompaction {
                   LOG.debug("{} was not compacted; it is asked again later", slot.node, error);
                   return null;
                 });
-    asked.put(slot.node, new Asked(slot.generation, slot.report().appliedIndex(), done));
+    asked.put(
+        slot.node, new CompactionRequest(slot.generation, slot.report().appliedIndex(), done));
   }
 
-  private CompletableFuture<Boolean> mayCompact(NodeSlot slot, Compaction.Need need) {
+  private CompletableFuture<Boolean> mayCompact(NodeHandle slot, Compaction.Need need) {
     if (need == Compaction.Need.NONE
         || (need == Compaction.Need.DUE && isKnownDamaged.test(slot.node))) {
       return CompletableFuture.completedFuture(false);
     }
     return scans
-        .scanUnlessOff(slot)
+        .scanIfEnabled(slot)
         .thenApply(scanned -> need == Compaction.Need.OVERDUE || !isKnownDamaged.test(slot.node));
   }
 }

@@ -39,41 +39,41 @@ final class ClientRequests {
   }
 
   CompletableFuture<Outcome> read(String key) {
-    return asOperator(new Operation.Get(key)).thenApply(Outcomes::of);
+    return submitAsOperator(new Operation.Get(key)).thenApply(Outcomes::of);
   }
 
   /** Reads from one replica, which may be behind. */
   CompletableFuture<Outcome> readLocally(NodeId node, String key) {
     return sessions
-        .localRead(context.slot(node).node, new Operation.Get(key), LOCAL_READ_TIMEOUT_MS)
+        .localRead(context.nodeHandle(node).node, new Operation.Get(key), LOCAL_READ_TIMEOUT_MS)
         .thenApply(Outcomes::of);
   }
 
   CompletableFuture<Outcome> write(String key, String value) {
     if (key.startsWith(ReplicatedSettings.PREFIX)) {
-      return Outcomes.done(
+      return Outcomes.fail(
           FailReason.BAD_ARGUMENT, Explanation.RESERVED_KEYS, ReplicatedSettings.PREFIX);
     }
-    return asOperator(new Operation.Put(key, value))
+    return submitAsOperator(new Operation.Put(key, value))
         .thenApply(
             result -> {
               // With a kept data directory the key may have been written in an earlier run, which
               // the audit does not cover.
               if (context.config.dataDirectory() == null) {
-                writes.note(key, value, result);
+                writes.recordWrite(key, value, result);
               }
               return Outcomes.of(result);
             });
   }
 
-  private CompletableFuture<OperationResult> asOperator(Operation operation) {
+  private CompletableFuture<OperationResult> submitAsOperator(Operation operation) {
     // Replicated settings are not written by clients.
     return operation.key().startsWith(ReplicatedSettings.PREFIX)
         ? gateway.submit(operation)
-        : operations.follow("operator", operation, () -> gateway.submit(operation));
+        : operations.track("operator", operation, () -> gateway.submit(operation));
   }
 
   CompletableFuture<OperationResult> auditRead(Operation read, long timeoutMs) {
-    return operations.follow("audit", read, () -> sessions.submit(read, timeoutMs));
+    return operations.track("audit", read, () -> sessions.submit(read, timeoutMs));
   }
 }

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.datadir.DataDirectory;
-import io.lifeboat.cluster.degradation.control.Degradation;
+import io.lifeboat.cluster.degradation.control.DegradationController;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
@@ -16,7 +16,7 @@ import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Placement;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,12 +58,12 @@ final class ClusterConductor implements AutoCloseable {
 
   private final ClusterConfig config;
   private final ClusterThreads threads = new ClusterThreads();
-  private final ClusterParts parts;
+  private final ClusterComponents parts;
   private final CommandInbox inbox;
 
   ClusterConductor(ClusterConfig config, FactSink facts, DataDirectory data) throws IOException {
     this.config = config;
-    parts = new ClusterParts(config, facts, data, threads);
+    parts = new ClusterComponents(config, facts, data, threads);
     inbox =
         new CommandInbox(
             threads.conductor, parts.handlers, parts.faults, parts.gateway, parts.idleMode);
@@ -75,55 +75,58 @@ final class ClusterConductor implements AutoCloseable {
     threads.conductor.execute(
         () -> {
           try {
-            parts.security.enable(config.tolerance().isSecure());
-            parts.context.data.noteTolerance(config.tolerance());
+            parts.security.setEnabled(config.tolerance().isSecure());
+            parts.context.data.storeTolerance(config.tolerance());
           } catch (IOException e) {
             all.completeExceptionally(e);
             return;
           }
           CompletableFuture<?>[] starting =
-              parts.context.slots().stream()
+              parts.context.nodeHandles().stream()
                   .map(
                       slot ->
                           parts
                               .processes
                               .start(slot, null)
-                              .exceptionally(NodeProcesses::unlessSuperseded))
+                              .exceptionally(NodeProcesses::ignoreIfSuperseded))
                   .toArray(CompletableFuture[]::new);
-          threads.every(LEVELS_MS, parts.idleMode.throttled(parts.sampler::sampleLevels));
-          threads.every(LEVELS_MS, parts.idleMode.whileThrottled(parts.sampler::sampleContacts));
-          threads.every(AVAILABILITY_MS, parts.gateway::checkAvailability);
-          threads.every(AVAILABILITY_MS, parts.idleMode.throttled(parts.gateway::expire));
-          threads.every(FIGURES_MS, parts.idleMode::check);
-          threads.every(FIGURES_MS, BATCH_BEFORE_FIGURES_MS, parts.workload::sendBatch);
-          threads.every(Degradation.TICK_MS, parts.idleMode.throttled(parts.degradation::tick));
-          threads.every(FIGURES_MS, parts.sampler::figures);
-          threads.every(HISTORY_MS, parts.judge::report);
-          threads.every(DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, parts.sampler::sampleDigests);
+          threads.scheduleEvery(LEVELS_MS, parts.idleMode.throttled(parts.sampler::sampleLevels));
+          threads.scheduleEvery(
+              LEVELS_MS, parts.idleMode.whileThrottled(parts.sampler::sampleContacts));
+          threads.scheduleEvery(AVAILABILITY_MS, parts.gateway::checkAvailability);
+          threads.scheduleEvery(AVAILABILITY_MS, parts.idleMode.throttled(parts.gateway::expire));
+          threads.scheduleEvery(FIGURES_MS, parts.idleMode::check);
+          threads.scheduleEvery(FIGURES_MS, BATCH_BEFORE_FIGURES_MS, parts.workload::sendBatch);
+          threads.scheduleEvery(
+              DegradationController.TICK_MS, parts.idleMode.throttled(parts.degradation::tick));
+          threads.scheduleEvery(FIGURES_MS, parts.sampler::sampleMetrics);
+          threads.scheduleEvery(HISTORY_MS, parts.judge::report);
+          threads.scheduleEvery(
+              DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, parts.sampler::sampleDigests);
           if (parts.context.engine.has(Engine.Capability.JOURNAL)
               && config.hosting().placement() != Placement.HOSTS) {
             // Without a journal, a node that cannot write stops, and reports why.
-            threads.every(
+            threads.scheduleEvery(
                 LEVELS_MS,
                 parts.idleMode.throttled(
                     () -> parts.disks.sample(parts.context.facts.nowMicros())));
           }
-          threads.every(CARE_MS, parts.scans::startIfDue);
-          threads.every(CARE_MS, parts.repairs::startNext);
-          threads.every(CARE_MS, parts.compaction::tick);
-          threads.every(CARE_MS, parts.memory::tick);
-          threads.every(DIGESTS_MS, parts.sampler::sampleSuspicions);
-          threads.every(COMPARISON_MS, parts.comparison::tick);
-          threads.every(BACKUPS_MS, parts.backups::tick);
-          parts.context.observed(new Fact.WorkloadChanged(config.workload()), null);
+          threads.scheduleEvery(CARE_MS, parts.scans::startIfDue);
+          threads.scheduleEvery(CARE_MS, parts.repairs::startNext);
+          threads.scheduleEvery(CARE_MS, parts.compaction::tick);
+          threads.scheduleEvery(CARE_MS, parts.memory::tick);
+          threads.scheduleEvery(DIGESTS_MS, parts.sampler::sampleSuspicions);
+          threads.scheduleEvery(COMPARISON_MS, parts.comparison::tick);
+          threads.scheduleEvery(BACKUPS_MS, parts.backups::tick);
+          parts.context.publish(new Fact.WorkloadChanged(config.workload()), null);
           parts.switchesOn.stream()
               .sorted()
-              .forEach(on -> parts.context.observed(new Fact.SwitchChanged(on, true), null));
-          parts.context.observed(new Fact.ToleranceChanged(config.tolerance()), null);
-          parts.degradation.arm(config.strategies());
-          threads.every(DIGESTS_MS, parts.security::report);
-          threads.every(DIGESTS_MS, parts.nodes::sample);
-          threads.every(DIGESTS_MS, parts.handlers.silent()::check);
+              .forEach(on -> parts.context.publish(new Fact.SwitchChanged(on, true), null));
+          parts.context.publish(new Fact.ToleranceChanged(config.tolerance()), null);
+          parts.degradation.setStrategies(config.strategies());
+          threads.scheduleEvery(DIGESTS_MS, parts.security::report);
+          threads.scheduleEvery(DIGESTS_MS, parts.nodes::sample);
+          threads.scheduleEvery(DIGESTS_MS, parts.handlers.silent()::check);
           CompletableFuture.allOf(starting)
               .whenComplete(
                   (done, error) -> {
@@ -142,8 +145,8 @@ final class ClusterConductor implements AutoCloseable {
     return inbox.submit(id, command);
   }
 
-  Path leaveData() {
-    parts.data.leave();
+  Path retainData() {
+    parts.data.keepOnClose();
     return parts.data.root();
   }
 
@@ -152,27 +155,27 @@ final class ClusterConductor implements AutoCloseable {
   }
 
   ClusterReport report() {
-    List<NodeReport> nodes = parts.context.slots().stream().map(NodeSlot::report).toList();
+    List<NodeReport> nodes = parts.context.nodeHandles().stream().map(NodeHandle::report).toList();
     return new ClusterReport(
         nodes,
         parts.network.matrix().cutLinks(),
         Set.copyOf(parts.switchesOn),
-        parts.faults.isBlocked(),
+        parts.faults.isLocked(),
         parts.workload.settings());
   }
 
   // The audit
 
-  ClientSummary clients() {
-    return new ClientSummary(parts.writes.reads(), parts.gateway.priorities());
+  ClientSummary clientSummary() {
+    return new ClientSummary(parts.writes.readAudit(), parts.gateway.priorityFigures());
   }
 
   CompletableFuture<WriteAudit> auditWrites() {
     return parts.auditor.audit();
   }
 
-  CompletableFuture<Fact.OperationsJudged> judgeOperations() {
-    return parts.judge.judgeAll();
+  CompletableFuture<Fact.OperationsJudged> checkLinearizability() {
+    return parts.judge.checkAll();
   }
 
   // Closing
@@ -192,10 +195,10 @@ final class ClusterConductor implements AutoCloseable {
           boolean kept = parts.data.isKept();
           parts
               .context
-              .slots()
-              .forEach(slot -> parts.processes.end(slot, NodeStatus.STOPPED, kept));
+              .nodeHandles()
+              .forEach(slot -> parts.processes.terminate(slot, NodeStatus.STOPPED, kept));
           CompletableFuture.allOf(
-                  parts.context.slots().stream()
+                  parts.context.nodeHandles().stream()
                       .map(slot -> slot.filesFree)
                       .toArray(CompletableFuture[]::new))
               .whenComplete((done, error) -> ended.complete(null));
@@ -207,7 +210,7 @@ final class ClusterConductor implements AutoCloseable {
     CompletableFuture<Void> portsFree = parts.tcp.close();
     inbox.close();
     threads.conductor.shutdownNow();
-    threads.endCopying(CLOSE_TIMEOUT_MS);
+    threads.stopBackupThread(CLOSE_TIMEOUT_MS);
     await(portsFree, "the network threads");
     threads.network.shutdownNow();
   }

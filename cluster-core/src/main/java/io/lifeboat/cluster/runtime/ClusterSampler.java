@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.runtime;
 
-import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.LinkTraffic;
@@ -13,7 +13,7 @@ import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.nemesis.LinkFaults;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,24 +48,24 @@ final class ClusterSampler {
   }
 
   void sampleLevels() {
-    forEachRunning(NodeLife::sample);
+    forEachRunning(NodeProcess::sample);
   }
 
   /** The estimate of an election timer needs these reports ten times a second, even when idle. */
   void sampleContacts() {
-    forEachRunning(NodeLife::sampleContact);
+    forEachRunning(NodeProcess::sampleContact);
   }
 
-  private void forEachRunning(Consumer<NodeLife> action) {
-    for (NodeSlot slot : context.slots()) {
-      NodeLife life = slot.life;
+  private void forEachRunning(Consumer<NodeProcess> action) {
+    for (NodeHandle slot : context.nodeHandles()) {
+      NodeProcess life = slot.life;
       if (life != null && slot.status == NodeStatus.RUNNING) {
         action.accept(life);
       }
     }
   }
 
-  void figures() {
+  void sampleMetrics() {
     gateway.report();
     countWrites();
     long now = context.facts.nowMicros();
@@ -77,13 +77,13 @@ final class ClusterSampler {
           FactRecord.CONDUCTOR,
           new Fact.Traffic(Math.max(1, (now - lastTrafficMicros) / 1_000), traffic));
     }
-    links.tellInFlight();
+    links.publishInFlight();
     faults.verify(counted, lastTrafficMicros);
     lastTrafficMicros = now;
   }
 
   private void countWrites() {
-    Fact.WritesCounted counted = writes.counted();
+    Fact.WritesCounted counted = writes.writeCounts();
     if (!counted.equals(lastCounted)) {
       lastCounted = counted;
       context.facts.offer(FactRecord.CONDUCTOR, counted);
@@ -92,8 +92,8 @@ final class ClusterSampler {
 
   void sampleDigests() {
     Map<NodeId, ReplicaView> probes = new HashMap<>();
-    for (NodeSlot slot : context.slots()) {
-      NodeLife life = slot.life;
+    for (NodeHandle slot : context.nodeHandles()) {
+      NodeProcess life = slot.life;
       if (life != null && slot.status == NodeStatus.RUNNING) {
         probes.put(slot.node, life.probe());
       }
@@ -104,14 +104,14 @@ final class ClusterSampler {
   void sampleSuspicions() {
     List<NodeId> members = context.members();
     List<LinkSuspicion> links = new ArrayList<>();
-    for (NodeSlot slot : context.running()) {
-      NodeLife life = slot.life;
+    for (NodeHandle slot : context.runningNodes()) {
+      NodeProcess life = slot.life;
       if (life != null) {
         links.addAll(life.suspicions(members));
       }
     }
     if (!links.isEmpty()) {
-      context.observed(new Fact.Suspicions(links), null);
+      context.publish(new Fact.Suspicions(links), null);
     }
   }
 }

@@ -10,21 +10,21 @@ final class ClusterThreads {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterThreads.class);
 
   /** Carries out commands, faults and repairs. */
-  final ScheduledThreadPoolExecutor conductor = executor("cluster-conductor");
+  final ScheduledThreadPoolExecutor conductor = createExecutor("cluster-conductor");
 
-  final ScheduledThreadPoolExecutor workload = executor("workload");
+  final ScheduledThreadPoolExecutor workload = createExecutor("workload");
 
   /** Delivers delayed messages. */
-  final ScheduledThreadPoolExecutor network = executor("network-timer");
+  final ScheduledThreadPoolExecutor network = createExecutor("network-timer");
 
   /** Compares copies of the replicas' states. */
-  final ScheduledThreadPoolExecutor copies = executor("cluster-copies");
+  final ScheduledThreadPoolExecutor copies = createExecutor("cluster-copies");
 
-  final ScheduledThreadPoolExecutor backups = executor("cluster-backups");
+  final ScheduledThreadPoolExecutor backups = createExecutor("cluster-backups");
 
   private final long originNanos = System.nanoTime();
 
-  private static ScheduledThreadPoolExecutor executor(String name) {
+  private static ScheduledThreadPoolExecutor createExecutor(String name) {
     ScheduledThreadPoolExecutor executor =
         new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name(name).daemon(true).factory());
     executor.setRemoveOnCancelPolicy(true);
@@ -36,12 +36,14 @@ final class ClusterThreads {
    * Runs a task regularly on the conductor's thread; an error does not end it. All periods count
    * from the same moment, so tasks that are due together wake the thread once.
    */
-  void every(long periodMs, Runnable task) {
-    every(periodMs, 0, task);
+  void scheduleEvery(long periodMs, Runnable task) {
+    scheduleEvery(periodMs, 0, task);
   }
 
-  /** Runs a task like {@link #every(long, Runnable)}, but this long before each period ends. */
-  void every(long periodMs, long earlyMs, Runnable task) {
+  /**
+   * Runs a task like {@link #scheduleEvery(long, Runnable)}, but this long before each period ends.
+   */
+  void scheduleEvery(long periodMs, long earlyMs, Runnable task) {
     long period = TimeUnit.MILLISECONDS.toNanos(periodMs);
     long elapsed = System.nanoTime() - originNanos + TimeUnit.MILLISECONDS.toNanos(earlyMs);
     conductor.scheduleAtFixedRate(
@@ -58,7 +60,7 @@ final class ClusterThreads {
   }
 
   /** Stops a backup that is being written. It has no name yet, so it does not count. */
-  void endCopying(long limitMs) {
+  void stopBackupThread(long limitMs) {
     copies.shutdownNow();
     backups.shutdownNow();
     try {

@@ -61,7 +61,7 @@ final class CommandAudit {
   }
 
   /** Audits a command around its execution. */
-  CompletionStage<Outcome> around(
+  CompletionStage<Outcome> runAudited(
       CommandId id, Command command, Actor by, Supplier<CompletionStage<Outcome>> execution) {
     if (command instanceof SwitchCommand.SetTolerance set && set.level().isSecure()) {
       enabled = true;
@@ -72,10 +72,10 @@ final class CommandAudit {
     room.acquireUninterruptibly();
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     result.whenComplete((outcome, error) -> room.release());
-    later(
+    runAsync(
         () -> {
           try {
-            append("requested", request(id, command, by));
+            append("requested", requestFields(id, command, by));
           } catch (IOException e) {
             result.complete(
                 new Outcome.Fail(
@@ -86,9 +86,9 @@ final class CommandAudit {
               .get()
               .thenAccept(
                   outcome -> {
-                    later(
+                    runAsync(
                         () -> {
-                          completed(id, outcome);
+                          logOutcome(id, outcome);
                           result.complete(outcome);
                         });
                   });
@@ -96,7 +96,7 @@ final class CommandAudit {
     return result;
   }
 
-  private void later(Runnable task) {
+  private void runAsync(Runnable task) {
     try {
       thread.execute(task);
     } catch (RejectedExecutionException closing) {
@@ -104,7 +104,7 @@ final class CommandAudit {
     }
   }
 
-  private Map<String, Object> request(CommandId id, Command command, Actor by) {
+  private Map<String, Object> requestFields(CommandId id, Command command, Actor by) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("id", id);
     fields.put("by", by);
@@ -123,7 +123,7 @@ final class CommandAudit {
     for (RecordComponent component : command.getClass().getRecordComponents()) {
       try {
         Object value = component.getAccessor().invoke(command);
-        if (value != null && isHarmless(value)) {
+        if (value != null && isSafeToLog(value)) {
           arguments.put(component.getName(), value);
         }
       } catch (ReflectiveOperationException e) {
@@ -133,16 +133,16 @@ final class CommandAudit {
     return arguments;
   }
 
-  private static boolean isHarmless(Object value) {
+  private static boolean isSafeToLog(Object value) {
     return switch (value) {
       case NodeId _, Link _, Number _, Boolean _, Enum<?> _, WorkloadSettings _, LinkEffect _ ->
           true;
-      case Collection<?> several -> several.stream().allMatch(CommandAudit::isHarmless);
+      case Collection<?> several -> several.stream().allMatch(CommandAudit::isSafeToLog);
       default -> false;
     };
   }
 
-  private void completed(CommandId id, Outcome outcome) {
+  private void logOutcome(CommandId id, Outcome outcome) {
     Map<String, Object> fields = new TreeMap<>(Map.of("id", id));
     fields.putAll(
         switch (outcome) {

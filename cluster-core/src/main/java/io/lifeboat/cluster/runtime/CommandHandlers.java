@@ -11,7 +11,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.filescan.BackgroundScan;
+import io.lifeboat.cluster.filescan.BackgroundScanner;
 import io.lifeboat.cluster.membership.LeadershipTransfers;
 import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
@@ -30,9 +30,9 @@ import io.lifeboat.cluster.nemesis.ProcessFaults;
 import io.lifeboat.cluster.nemesis.StateFaults;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.node.SilentProcesses;
-import io.lifeboat.cluster.recovery.Backups;
-import io.lifeboat.cluster.recovery.Repairs;
+import io.lifeboat.cluster.node.SilentProcessMonitor;
+import io.lifeboat.cluster.recovery.BackupService;
+import io.lifeboat.cluster.recovery.RepairService;
 import io.lifeboat.cluster.recovery.ReplicaComparison;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import java.util.Optional;
@@ -51,10 +51,10 @@ record CommandHandlers(
     WorkloadGenerator workload,
     ClientRequests clients,
     MembershipChanges membership,
-    BackgroundScan scrubbing,
+    BackgroundScanner scrubbing,
     ReplicaComparison comparison,
-    Repairs repairs,
-    Backups backups,
+    RepairService repairs,
+    BackupService backups,
     FaultLifecycle faults,
     LinkFaults links,
     ProcessFaults processFaults,
@@ -65,34 +65,36 @@ record CommandHandlers(
     MachineFaults machines,
     IdentityFaults identities,
     SwitchCommands switches,
-    SilentProcesses silent) {
+    SilentProcessMonitor silent) {
 
   CompletableFuture<Outcome> handle(CommandId id, Command command) {
     Optional<Explanation> missing =
         NotOffered.by(context.config.algorithm(), context.config.hosting().placement(), command);
     if (missing.isPresent()) {
-      return Outcomes.done(FailReason.WRONG_STATE, missing.get());
+      return Outcomes.fail(FailReason.WRONG_STATE, missing.get());
     }
     return switch (command) {
-      case OperatorCommand operator -> operate(id, operator);
+      case OperatorCommand operator -> handleOperatorCommand(id, operator);
       case NemesisCommand nemesis -> injectOrRevert(id, nemesis);
       case SwitchCommand turn -> switches.set(id, turn);
       case LogbookCommand _ -> CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
     };
   }
 
-  private CompletableFuture<Outcome> operate(CommandId id, OperatorCommand command) {
+  private CompletableFuture<Outcome> handleOperatorCommand(CommandId id, OperatorCommand command) {
     return switch (command) {
-      case OperatorCommand.StartNode(NodeId node) -> processes.startByHand(id, context.slot(node));
-      case OperatorCommand.StopNode(NodeId node) -> processes.stop(id, context.slot(node));
+      case OperatorCommand.StartNode(NodeId node) ->
+          processes.startManually(id, context.nodeHandle(node));
+      case OperatorCommand.StopNode(NodeId node) -> processes.stop(id, context.nodeHandle(node));
       case OperatorCommand.RestartNode(NodeId node, long pauseMs) ->
-          processes.restart(id, context.slot(node), pauseMs);
-      case OperatorCommand.RollingRestart(long pauseMs) -> rollingRestart.begin(id, pauseMs);
-      case OperatorCommand.TransferLeadership(NodeId node) -> transfers.to(context.slot(node));
-      case OperatorCommand.CompactLog(NodeId node) -> logs.compact(id, context.slot(node));
+          processes.restart(id, context.nodeHandle(node), pauseMs);
+      case OperatorCommand.RollingRestart(long pauseMs) -> rollingRestart.start(id, pauseMs);
+      case OperatorCommand.TransferLeadership(NodeId node) ->
+          transfers.transferTo(context.nodeHandle(node));
+      case OperatorCommand.CompactLog(NodeId node) -> logs.compact(id, context.nodeHandle(node));
       case OperatorCommand.SetWorkload set -> {
         workload.apply(set.settings());
-        context.observed(new Fact.WorkloadChanged(set.settings()), id);
+        context.publish(new Fact.WorkloadChanged(set.settings()), id);
         yield Outcomes.ok();
       }
       case OperatorCommand.ClientWrite(String key, String value) -> clients.write(key, value);
@@ -103,12 +105,14 @@ record CommandHandlers(
       case OperatorCommand.ReplaceNode(NodeId node, NodeId with) ->
           membership.replace(id, node, with);
       case OperatorCommand.InspectLog inspect -> logs.inspect(id, inspect);
-      case OperatorCommand.ScrubNode(NodeId node) -> scrubbing.scrub(id, context.slot(node));
-      case OperatorCommand.InspectRecords c -> scrubbing.inspect(id, context.slot(c.node()), c);
+      case OperatorCommand.ScrubNode(NodeId node) -> scrubbing.scrub(id, context.nodeHandle(node));
+      case OperatorCommand.InspectRecords c ->
+          scrubbing.inspect(id, context.nodeHandle(c.node()), c);
       case OperatorCommand.CompareReplicas() -> comparison.compare(id);
-      case OperatorCommand.RebuildNode(NodeId node) -> repairs.rebuild(id, context.slot(node));
+      case OperatorCommand.RebuildNode(NodeId node) ->
+          repairs.rebuild(id, context.nodeHandle(node));
       case OperatorCommand.RepairRecords(NodeId node) ->
-          repairs.repairRecords(id, context.slot(node));
+          repairs.repairRecords(id, context.nodeHandle(node));
       case OperatorCommand.RenewCertificates() -> identities.renew(id);
       case OperatorCommand.BackUp() -> backups.backUp(id);
       case OperatorCommand.VerifyBackup(String name) -> backups.verify(id, name);
@@ -119,46 +123,50 @@ record CommandHandlers(
   private CompletableFuture<Outcome> injectOrRevert(CommandId id, NemesisCommand command) {
     return switch (command) {
       case NemesisCommand.KillNode c ->
-          processFaults.kill(id, context.slot(c.node()), c.durationMs());
+          processFaults.kill(id, context.nodeHandle(c.node()), c.durationMs());
       case NemesisCommand.FreezeNode c ->
-          processFaults.freeze(id, context.slot(c.node()), c.durationMs());
+          processFaults.freeze(id, context.nodeHandle(c.node()), c.durationMs());
       case NemesisCommand.UnfreezeNode(NodeId node) ->
-          faults.revertAll(id, context.slot(node).node, FaultKind.FREEZE, Explanation.NOT_FROZEN);
+          faults.revertAll(
+              id, context.nodeHandle(node).node, FaultKind.FREEZE, Explanation.NOT_FROZEN);
       case NemesisCommand.IsolateNode c -> links.isolate(id, c.node(), c.durationMs());
       case NemesisCommand.RejoinNode(NodeId node) ->
           faults.revertAll(
-              id, context.slot(node).node, FaultKind.ISOLATE, Explanation.NOT_ISOLATED);
+              id, context.nodeHandle(node).node, FaultKind.ISOLATE, Explanation.NOT_ISOLATED);
       case NemesisCommand.PartitionNodes c -> links.partition(id, c);
       case NemesisCommand.BridgeNodes c -> links.bridge(id, c.bridge(), c.durationMs());
       case NemesisCommand.MajoritiesRing c -> links.majoritiesRing(id, c.durationMs());
       case NemesisCommand.DisturbLinks c -> links.disturb(id, c);
       case NemesisCommand.HoldMessages c -> links.hold(id, c);
-      case NemesisCommand.CatchMessage c -> links.catchNext(id, c);
+      case NemesisCommand.CatchMessage c -> links.interceptNext(id, c);
       case NemesisCommand.ActOnMessage(long message, MessageAction action) ->
-          links.act(id, message, action);
-      case NemesisCommand.StepDown c -> leadership.stepDown(id, context.slot(c.node()));
-      case NemesisCommand.ForceElection c -> leadership.forceElection(id, context.slot(c.node()));
+          links.applyMessageAction(id, message, action);
+      case NemesisCommand.StepDown c -> leadership.stepDown(id, context.nodeHandle(c.node()));
+      case NemesisCommand.ForceElection c ->
+          leadership.forceElection(id, context.nodeHandle(c.node()));
       case NemesisCommand.SplitVote c -> leadership.splitVote(id, c.durationMs());
       case NemesisCommand.FlapLeader c -> leadership.flap(id, c.periodMs(), c.durationMs());
       case NemesisCommand.LoadBurst c -> load.burst(id, c);
       case NemesisCommand.SlowClient c -> links.slowClient(id, c);
       case NemesisCommand.HotKey c -> load.hotKey(id, c);
-      case NemesisCommand.DamageFiles c -> fileFaults.damage(id, context.slot(c.node()), c);
-      case NemesisCommand.ChangeState c -> stateFaults.change(id, context.slot(c.node()), c);
-      case NemesisCommand.ApplyWrongly c -> stateFaults.applyWrongly(id, context.slot(c.node()), c);
+      case NemesisCommand.DamageFiles c -> fileFaults.damage(id, context.nodeHandle(c.node()), c);
+      case NemesisCommand.ChangeState c -> stateFaults.change(id, context.nodeHandle(c.node()), c);
+      case NemesisCommand.ApplyWrongly c ->
+          stateFaults.corruptNextWrite(id, context.nodeHandle(c.node()), c);
       case NemesisCommand.CauseHazard c ->
           switch (c.hazard()) {
-            case LOSE_HOST -> machines.loseHost(id, context.slot(c.node()), c.durationMs());
+            case LOSE_HOST -> machines.loseHost(id, context.nodeHandle(c.node()), c.durationMs());
             case EXHAUST_MEMORY, FILL_DISK ->
-                machines.starve(id, context.slot(c.node()), c.hazard().fault(), c.durationMs());
+                machines.exhaustResource(
+                    id, context.nodeHandle(c.node()), c.hazard().fault(), c.durationMs());
             case SKEW_CLOCK, EXPIRE_CERTIFICATE, REPLACE_KEY, STRANGER -> identities.inject(id, c);
           };
       case NemesisCommand.RevertFault(String fault) -> faults.revert(fault, id);
       case NemesisCommand.HealAll(String reason) -> {
-        silent.continueAll();
+        silent.resumeAll();
         yield faults.healAll(id, reason);
       }
-      case NemesisCommand.RearmFaults() -> faults.rearm(id);
+      case NemesisCommand.RearmFaults() -> faults.unlock(id);
     };
   }
 }

@@ -33,7 +33,7 @@ final class CommandInbox {
   private final Gateway gateway;
   private final IdleMode idleMode;
   private final Semaphore free = new Semaphore(SIZE);
-  private final OpenCommands open;
+  private final PendingCommands open;
 
   CommandInbox(
       ScheduledExecutorService thread,
@@ -47,37 +47,37 @@ final class CommandInbox {
     this.gateway = gateway;
     this.idleMode = idleMode;
     this.open =
-        new OpenCommands(
+        new PendingCommands(
             handlers.context().effects,
             (ms, task) -> thread.schedule(task, ms, TimeUnit.MILLISECONDS));
-    handlers.processes().onEnded(open::nodeEnded);
+    handlers.processes().onEnded(open::onNodeTerminated);
   }
 
   CompletionStage<Outcome> submit(CommandId id, Command command) {
     if (!free.tryAcquire()) {
-      return Outcomes.done(FailReason.ENGINE, Explanation.TOO_MANY_COMMANDS);
+      return Outcomes.fail(FailReason.ENGINE, Explanation.TOO_MANY_COMMANDS);
     }
     CompletableFuture<Outcome> result = open.add(id);
     try {
       thread.execute(
           () -> {
             free.release();
-            open.follow(id, command, handlers.context().members().size(), carryOut(id, command));
+            open.track(id, command, handlers.context().members().size(), execute(id, command));
           });
     } catch (RejectedExecutionException e) {
       free.release();
-      open.end(id, new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.of()));
+      open.complete(id, new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.of()));
     }
     return result;
   }
 
-  private CompletableFuture<Outcome> carryOut(CommandId id, Command command) {
+  private CompletableFuture<Outcome> execute(CommandId id, Command command) {
     try {
-      if (command instanceof NemesisCommand.Inject && faults.isBlocked()) {
-        return Outcomes.done(FailReason.FAULTS_BLOCKED, Explanation.FAULTS_LOCKED);
+      if (command instanceof NemesisCommand.Inject && faults.isLocked()) {
+        return Outcomes.fail(FailReason.FAULTS_BLOCKED, Explanation.FAULTS_LOCKED);
       }
       idleMode.wake();
-      gateway.tally();
+      gateway.reportTally();
       return handlers.handle(id, command);
     } catch (NoSuchNodeException e) {
       return CompletableFuture.completedFuture(

@@ -42,7 +42,7 @@ final class CommandLimits {
    * The node whose running process must answer. Commands that end a process themselves, or that
    * work on files, have none.
    */
-  static Optional<NodeId> answeredBy(Command command) {
+  static Optional<NodeId> respondingNode(Command command) {
     return switch (command) {
       case OperatorCommand.CompactLog c -> Optional.of(c.node());
       case OperatorCommand.InspectLog c -> Optional.of(c.node());

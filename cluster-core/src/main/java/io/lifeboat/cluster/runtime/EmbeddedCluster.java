@@ -82,7 +82,7 @@ public final class EmbeddedCluster implements AuditedCluster {
       DataDirectory data =
           DataDirectory.open(config.dataDirectory(), config.size(), config.algorithm());
       directory = data;
-      keepHistory(data);
+      startHistoryFile(data);
       facts.offer(
           FactRecord.CONDUCTOR,
           new Fact.ClusterStarting(
@@ -135,7 +135,8 @@ public final class EmbeddedCluster implements AuditedCluster {
   public Submission submit(Command command, Actor by) {
     CommandId id = new CommandId("c" + commandNumber.incrementAndGet());
     facts.offer(FactRecord.CONDUCTOR, id, new Fact.CommandRequested(id, command, by));
-    CompletionStage<Outcome> outcome = audit.around(id, command, by, () -> admit(id, command, by));
+    CompletionStage<Outcome> outcome =
+        audit.runAudited(id, command, by, () -> admit(id, command, by));
     return new Submission(
         id,
         outcome.whenComplete(
@@ -146,21 +147,21 @@ public final class EmbeddedCluster implements AuditedCluster {
   private CompletionStage<Outcome> admit(CommandId id, Command command, Actor by) {
     Optional<Explanation> refusal = config.access().roleOf(by).refusal(command);
     if (refusal.isPresent()) {
-      return Outcomes.done(FailReason.NOT_ALLOWED, refusal.get());
+      return Outcomes.fail(FailReason.NOT_ALLOWED, refusal.get());
     }
     ClusterConductor running = conductor;
     return running == null || closed.get()
-        ? Outcomes.done(FailReason.CLOSED, Explanation.CLUSTER_NOT_RUNNING)
+        ? Outcomes.fail(FailReason.CLOSED, Explanation.CLUSTER_NOT_RUNNING)
         : running.submit(id, command);
   }
 
   /** Writes the facts of this run next to the nodes' files, if these outlast the program. */
-  private void keepHistory(DataDirectory data) {
+  private void startHistoryFile(DataDirectory data) {
     if (data.isTemporary()) {
       return;
     }
     try {
-      HistoryWriter writer = HistoryWriter.open(data.newHistory(), HISTORY_BYTES);
+      HistoryWriter writer = HistoryWriter.open(data.newHistoryFile(), HISTORY_BYTES);
       history = writer;
       facts.subscribe(writer);
     } catch (IOException e) {
@@ -179,7 +180,7 @@ public final class EmbeddedCluster implements AuditedCluster {
     ClusterConductor running = conductor;
     return running == null || config.hosting().placement() == Placement.HOSTS
         ? Optional.empty()
-        : Optional.of(running.leaveData());
+        : Optional.of(running.retainData());
   }
 
   @Override
@@ -208,13 +209,13 @@ public final class EmbeddedCluster implements AuditedCluster {
     ClusterConductor running = conductor;
     return running == null
         ? CompletableFuture.failedFuture(new IllegalStateException("the cluster is not running"))
-        : running.judgeOperations();
+        : running.checkLinearizability();
   }
 
   @Override
   public Optional<ClientSummary> clients() {
     ClusterConductor running = conductor;
-    return running == null ? Optional.empty() : Optional.of(running.clients());
+    return running == null ? Optional.empty() : Optional.of(running.clientSummary());
   }
 
   @Override

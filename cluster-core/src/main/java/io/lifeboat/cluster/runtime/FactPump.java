@@ -25,31 +25,31 @@ final class FactPump implements FactSink, AutoCloseable {
   static final int CAPACITY = 65_536;
   private static final long POLL_MS = 50;
 
-  private record Offered(
+  private record QueuedFact(
       long arrivedMicros, long atMicros, String observer, @Nullable CommandId cause, Fact fact) {
-    Offered(long atMicros, String observer, @Nullable CommandId cause, Fact fact) {
+    QueuedFact(long atMicros, String observer, @Nullable CommandId cause, Fact fact) {
       this(atMicros, atMicros, observer, cause, fact);
     }
   }
 
-  private final BlockingQueue<Offered> queue = new ArrayBlockingQueue<>(CAPACITY);
+  private final BlockingQueue<QueuedFact> queue = new ArrayBlockingQueue<>(CAPACITY);
   private final List<FactListener> listeners = new CopyOnWriteArrayList<>();
   private final AtomicLong dropped = new AtomicLong();
   private final long startNanos = System.nanoTime();
   private final Thread thread;
   private volatile boolean closing;
-  private final PauseMeter pauses = new PauseMeter(POLL_MS * 1_000);
+  private final PauseDetector pauses = new PauseDetector(POLL_MS * 1_000);
   private long sequence;
 
   private long arrivals;
-  private final @Nullable FactOrder order;
+  private final @Nullable FactReorderBuffer order;
 
   /**
    * Starts the thread. Set {@code ordered} if facts come from several processes and must be sorted
    * by time.
    */
   FactPump(boolean ordered) {
-    this.order = ordered ? new FactOrder() : null;
+    this.order = ordered ? new FactReorderBuffer() : null;
     this.thread = Thread.ofPlatform().name("fact-pump").daemon(true).start(this::pump);
   }
 
@@ -66,7 +66,7 @@ final class FactPump implements FactSink, AutoCloseable {
   @Override
   public void offerAt(long atMicros, String observer, @Nullable CommandId cause, Fact fact) {
     long now = nowMicros();
-    if (!queue.offer(new Offered(now, Math.min(now, atMicros), observer, cause, fact))) {
+    if (!queue.offer(new QueuedFact(now, Math.min(now, atMicros), observer, cause, fact))) {
       dropped.incrementAndGet();
     }
   }
@@ -79,17 +79,17 @@ final class FactPump implements FactSink, AutoCloseable {
   private void pump() {
     try {
       while (!closing || !queue.isEmpty()) {
-        pauses.runs(nowMicros());
-        Offered offered =
+        pauses.recordActivity(nowMicros());
+        QueuedFact offered =
             queue.poll(
                 order == null || order.isEmpty() ? POLL_MS : POLL_MS / 5, TimeUnit.MILLISECONDS);
-        long since = pauses.aliveMicros();
-        long paused = pauses.silentBefore(offered == null ? nowMicros() : offered.arrivedMicros());
+        long since = pauses.lastActivityMicros();
+        long paused = pauses.detectPause(offered == null ? nowMicros() : offered.arrivedMicros());
         if (paused > 0 && sequence > 0) {
           // The pause is reported before all later facts, so that listeners can take it into
           // account.
           Fact fact = new Fact.MachinePaused(paused / 1_000);
-          deliver(new Offered(since, FactRecord.CONDUCTOR, null, fact));
+          deliver(new QueuedFact(since, FactRecord.CONDUCTOR, null, fact));
         }
         if (offered != null) {
           deliver(offered);
@@ -97,17 +97,17 @@ final class FactPump implements FactSink, AutoCloseable {
         long lost = dropped.getAndSet(0);
         if (lost > 0) {
           deliver(
-              new Offered(nowMicros(), FactRecord.CONDUCTOR, null, new Fact.FactsDropped(lost)));
+              new QueuedFact(nowMicros(), FactRecord.CONDUCTOR, null, new Fact.FactsDropped(lost)));
         }
-        release(offered == null ? nowMicros() : offered.arrivedMicros());
+        publishDue(offered == null ? nowMicros() : offered.arrivedMicros());
       }
-      release(Long.MAX_VALUE);
+      publishDue(Long.MAX_VALUE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void deliver(Offered offered) {
+  private void deliver(QueuedFact offered) {
     FactRecord fact =
         new FactRecord(
             ++arrivals, offered.atMicros(), offered.observer(), offered.cause(), offered.fact());
@@ -118,7 +118,7 @@ final class FactPump implements FactSink, AutoCloseable {
     }
   }
 
-  private void release(long nowMicros) {
+  private void publishDue(long nowMicros) {
     if (order != null) {
       for (FactRecord due = order.next(nowMicros); due != null; due = order.next(nowMicros)) {
         publish(due);

@@ -43,7 +43,7 @@ final class IdleMode {
    * event.
    */
   Runnable throttled(Runnable task) {
-    Throttled throttled = new Throttled(task);
+    ThrottledTask throttled = new ThrottledTask(task);
     onChange(throttled);
     return throttled;
   }
@@ -63,11 +63,11 @@ final class IdleMode {
     return idle && isAllWell.getAsBoolean();
   }
 
-  private final class Throttled implements Runnable {
+  private final class ThrottledTask implements Runnable {
     private final Runnable task;
     private long ranMicros;
 
-    Throttled(Runnable task) {
+    ThrottledTask(Runnable task) {
       this.task = task;
     }
 
@@ -88,7 +88,7 @@ final class IdleMode {
   /** Ends the idle mode. Call it before the event has any effect, so that all of it is measured. */
   void wake() {
     wokenMicros = micros.getAsLong();
-    set(false);
+    setIdle(false);
   }
 
   /** Starts the idle mode when it is due. Call it regularly. */
@@ -96,11 +96,11 @@ final class IdleMode {
     if (!hasLeader.getAsBoolean()) {
       wake();
     } else if (micros.getAsLong() - wokenMicros >= AFTER_MICROS) {
-      set(true);
+      setIdle(true);
     }
   }
 
-  private void set(boolean next) {
+  private void setIdle(boolean next) {
     if (next != idle) {
       idle = next;
       listeners.forEach(Runnable::run);

@@ -42,17 +42,17 @@ final class LeaderChanges implements LeaderListener {
   }
 
   @Override
-  public void elected(NodeId node, long term) {
-    context.won(node, term);
+  public void onElected(NodeId node, long term) {
+    context.onLeaderElected(node, term);
     context.run(idleMode::wake);
-    sessions.elected(node, term);
+    sessions.onElected(node, term);
   }
 
   @Override
-  public void ready(NodeId node, long term) {
-    context.ready(node, term);
-    sessions.ready(node, term);
-    gateway.leaderIsReady();
+  public void onReady(NodeId node, long term) {
+    context.onLeaderReady(node, term);
+    sessions.onReady(node, term);
+    gateway.onLeaderReady();
     if (loadStarted.compareAndSet(false, true)) {
       // The first operation of a process is slow, which is not the cluster's fault.
       sessions
@@ -62,11 +62,11 @@ final class LeaderChanges implements LeaderListener {
   }
 
   @Override
-  public void lost(NodeId node, long term) {
-    context.lost(node, term);
+  public void onLeadershipLost(NodeId node, long term) {
+    context.onLeadershipLost(node, term);
     context.run(idleMode::wake);
-    sessions.lost(node, term);
-    gateway.tally();
+    sessions.onLeadershipLost(node, term);
+    gateway.reportTally();
   }
 
   /** Sets the listener for nodes with a damaged record, which runs on the conductor's thread. */
@@ -75,7 +75,7 @@ final class LeaderChanges implements LeaderListener {
   }
 
   @Override
-  public void withheldRecord(NodeId node) {
+  public void onRecordWithheld(NodeId node) {
     context.run(() -> onWithheld.accept(node));
   }
 
@@ -83,7 +83,9 @@ final class LeaderChanges implements LeaderListener {
     context.run(
         () -> {
           CompletableFuture<?>[] starts =
-              context.slots().stream().map(slot -> slot.started).toArray(CompletableFuture[]::new);
+              context.nodeHandles().stream()
+                  .map(slot -> slot.started)
+                  .toArray(CompletableFuture[]::new);
           var _ =
               CompletableFuture.allOf(starts)
                   .completeOnTimeout(null, STARTS_LIMIT_MS, TimeUnit.MILLISECONDS)

@@ -6,12 +6,12 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.Compaction;
-import io.lifeboat.cluster.engine.JournalLife;
+import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.filescan.BackgroundScan;
+import io.lifeboat.cluster.filescan.BackgroundScanner;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,19 +21,19 @@ final class LogCommands {
   private static final long COMPACT_TIMEOUT_MS = 45_000;
 
   private final ClusterContext context;
-  private final CompactionJudge judge;
-  private final BackgroundScan scrubbing;
+  private final CompactionVerifier judge;
+  private final BackgroundScanner scrubbing;
 
-  LogCommands(ClusterContext context, CompactionJudge judge, BackgroundScan scrubbing) {
+  LogCommands(ClusterContext context, CompactionVerifier judge, BackgroundScanner scrubbing) {
     this.context = context;
     this.judge = judge;
     this.scrubbing = scrubbing;
   }
 
   CompletableFuture<Outcome> inspect(CommandId id, OperatorCommand.InspectLog command) {
-    JournalLife life = context.slot(command.node()).journal();
+    JournaledNodeProcess life = context.nodeHandle(command.node()).journal();
     if (life == null) {
-      return Outcomes.unavailable(context.slot(command.node()));
+      return Outcomes.unavailable(context.nodeHandle(command.node()));
     }
     return life.readLog(command.fromIndex(), command.count())
         .handle(
@@ -47,13 +47,13 @@ final class LogCommands {
             });
   }
 
-  CompletableFuture<Outcome> compact(CommandId id, NodeSlot slot) {
-    JournalLife life = slot.journal();
+  CompletableFuture<Outcome> compact(CommandId id, NodeHandle slot) {
+    JournaledNodeProcess life = slot.journal();
     if (life == null || slot.status != NodeStatus.RUNNING) {
       return Outcomes.unavailable(slot);
     }
     if (slot.busyWith != null) {
-      return Outcomes.done(FailReason.WRONG_STATE, slot.busyWith, slot.node);
+      return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, slot.node);
     }
     slot.busyWith = Explanation.COMPACTING;
     long generation = slot.generation;
@@ -72,14 +72,15 @@ final class LogCommands {
                       slot.busyWith = null;
                       result.complete(
                           error == null
-                              ? judged(id, slot, compaction)
-                              : CompactionJudge.unanswered(error, COMPACT_TIMEOUT_MS));
+                              ? verifyCompaction(id, slot, compaction)
+                              : CompactionVerifier.outcomeWithoutResponse(
+                                  error, COMPACT_TIMEOUT_MS));
                     }));
     return result;
   }
 
-  private Outcome judged(CommandId id, NodeSlot slot, Compaction compaction) {
-    scrubbing.soon(slot.node); // the checksum of the new snapshot is not stored yet
-    return judge.judge(id, slot.node, compaction);
+  private Outcome verifyCompaction(CommandId id, NodeHandle slot, Compaction compaction) {
+    scrubbing.scanNext(slot.node); // the checksum of the new snapshot is not stored yet
+    return judge.verify(id, slot.node, compaction);
   }
 }

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
-import io.lifeboat.cluster.degradation.control.Degradation;
+import io.lifeboat.cluster.degradation.control.DegradationController;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -24,7 +24,7 @@ final class SwitchCommands {
 
   private final ClusterContext context;
   private final Set<SwitchName> switchesOn;
-  private final Degradation degradation;
+  private final DegradationController degradation;
   private final SecurityPolicy security;
 
   /**
@@ -33,7 +33,7 @@ final class SwitchCommands {
   SwitchCommands(
       ClusterContext context,
       Set<SwitchName> switchesOn,
-      Degradation degradation,
+      DegradationController degradation,
       SecurityPolicy security) {
     this.security = security;
     this.context = context;
@@ -47,18 +47,18 @@ final class SwitchCommands {
         set(id, name, on);
         yield Outcomes.ok();
       }
-      case SwitchCommand.ForceSwitch c -> degradation.force(id, c);
-      case SwitchCommand.ChooseLevel c -> degradation.choose(id, c);
+      case SwitchCommand.ForceSwitch c -> degradation.forceSwitch(id, c);
+      case SwitchCommand.ChooseLevel c -> degradation.chooseLevel(id, c);
       case SwitchCommand.ActivatePolicy c -> degradation.activate(id, c);
       case SwitchCommand.SetTolerance(ToleranceLevel level) -> {
         try {
-          security.enable(level.isSecure());
+          security.setEnabled(level.isSecure());
         } catch (IOException e) {
           yield CompletableFuture.completedFuture(
               new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(e)));
         }
         try {
-          context.data.noteTolerance(level);
+          context.data.storeTolerance(level);
         } catch (IOException e) {
           LOG.error("The next start will not know the level {}: {}", level, e.toString());
         }
@@ -68,8 +68,8 @@ final class SwitchCommands {
             set(id, name, wanted.contains(name));
           }
         }
-        context.observed(new Fact.ToleranceChanged(level), id);
-        degradation.arm(level.strategies());
+        context.publish(new Fact.ToleranceChanged(level), id);
+        degradation.setStrategies(level.strategies());
         yield Outcomes.ok();
       }
     };
@@ -81,6 +81,6 @@ final class SwitchCommands {
     } else {
       switchesOn.remove(name);
     }
-    context.observed(new Fact.SwitchChanged(name, on), id);
+    context.publish(new Fact.SwitchChanged(name, on), id);
   }
 }

@@ -56,11 +56,11 @@ final class WriteAuditor {
    */
   CompletableFuture<WriteAudit> audit() {
     CompletableFuture<WriteAudit> result = new CompletableFuture<>();
-    awaitQuiet(System.nanoTime() / 1_000 + quietLimitMs * 1_000, result);
+    awaitQuiescence(System.nanoTime() / 1_000 + quietLimitMs * 1_000, result);
     return result;
   }
 
-  private void awaitQuiet(long deadlineMicros, CompletableFuture<WriteAudit> result) {
+  private void awaitQuiescence(long deadlineMicros, CompletableFuture<WriteAudit> result) {
     int inFlight = workload.inFlight();
     OptionalLong restores = writes.settledRestores();
     if (inFlight == 0 && restores.isPresent()) {
@@ -75,11 +75,11 @@ final class WriteAuditor {
               result.complete(audit);
             } else {
               // Some keys may have been read before a restore, and others after it.
-              awaitQuiet(System.nanoTime() / 1_000 + quietLimitMs * 1_000, result);
+              awaitQuiescence(System.nanoTime() / 1_000 + quietLimitMs * 1_000, result);
             }
           });
     } else if (System.nanoTime() / 1_000 < deadlineMicros) {
-      timer.schedule(() -> awaitQuiet(deadlineMicros, result), 20, TimeUnit.MILLISECONDS);
+      timer.schedule(() -> awaitQuiescence(deadlineMicros, result), 20, TimeUnit.MILLISECONDS);
     } else {
       String open =
           inFlight > 0

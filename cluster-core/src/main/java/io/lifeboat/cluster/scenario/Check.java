@@ -7,7 +7,7 @@ import io.lifeboat.cluster.checker.OperationCounter;
 import io.lifeboat.cluster.checker.SafetyProperty;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.WriteAudit;
-import io.lifeboat.cluster.checker.linearizability.JudgedOperations;
+import io.lifeboat.cluster.checker.linearizability.LinearizabilityFacts;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
@@ -39,7 +39,7 @@ public sealed interface Check {
   record Safety(SafetyProperty property) implements Check {
     @Override
     public Check in(Algorithm algorithm) {
-      return new Safety(property.in(algorithm));
+      return new Safety(property.forAlgorithm(algorithm));
     }
 
     @Override
@@ -65,7 +65,7 @@ public sealed interface Check {
       Fact.OperationsJudged judged = run.clientHistory();
       return judged == null
           ? new CheckResult(name(), Verdict.NOT_KNOWN, run.clientHistoryMissing())
-          : JudgedOperations.asCheck(judged);
+          : LinearizabilityFacts.asCheck(judged);
     }
   }
 
@@ -181,14 +181,14 @@ public sealed interface Check {
     @Override
     public CheckResult evaluate(RunEvidence run) {
       for (Verdict verdict : List.of(Verdict.BROKEN, Verdict.NOT_KNOWN)) {
-        for (Recovery recovery : run.recoveries()) {
+        for (RecoveryResult recovery : run.recoveries()) {
           if (recovery.verdict() == verdict) {
-            return new CheckResult(NAME, verdict, recovery.words());
+            return new CheckResult(NAME, verdict, recovery.describe());
           }
         }
       }
       return run.faultsEnded()
-          ? new CheckResult(NAME, Verdict.HOLDS, run.recoveries().getLast().words())
+          ? new CheckResult(NAME, Verdict.HOLDS, run.recoveries().getLast().describe())
           : new CheckResult(
               NAME, Verdict.NOT_KNOWN, "The run ended before its steps and faults did.");
     }
@@ -225,7 +225,7 @@ public sealed interface Check {
         return new CheckResult(NAME, Verdict.BROKEN, seen);
       }
       if (unavailableMs > ms) {
-        return new CheckResult(NAME, Verdict.NOT_KNOWN, seen + " " + busyMachine(run));
+        return new CheckResult(NAME, Verdict.NOT_KNOWN, seen + " " + describeOverload(run));
       }
       if (totals.acknowledged() == 0) {
         return new CheckResult(
@@ -254,7 +254,8 @@ public sealed interface Check {
     @Override
     public CheckResult evaluate(RunEvidence run) {
       LeaderlessService.Share reads = run.leaderless().of(false);
-      return judged(run, NAME, "reads", "answered", reads.answered(), reads.all(), atLeastPercent);
+      return evaluateShare(
+          run, NAME, "reads", "answered", reads.answered(), reads.total(), atLeastPercent);
     }
   }
 
@@ -273,18 +274,18 @@ public sealed interface Check {
     @Override
     public CheckResult evaluate(RunEvidence run) {
       LeaderlessService.Share writes = run.leaderless().of(true);
-      return judged(
+      return evaluateShare(
           run,
           NAME,
           "writes",
           "refused with a reason",
           writes.refused(),
-          writes.all(),
+          writes.total(),
           atLeastPercent);
     }
   }
 
-  private static CheckResult judged(
+  private static CheckResult evaluateShare(
       RunEvidence run,
       String name,
       String what,
@@ -314,11 +315,11 @@ public sealed interface Check {
     }
     return run.threadsLateMs() < BUSY_MS
         ? new CheckResult(name, Verdict.BROKEN, seen)
-        : new CheckResult(name, Verdict.NOT_KNOWN, seen + " " + busyMachine(run));
+        : new CheckResult(name, Verdict.NOT_KNOWN, seen + " " + describeOverload(run));
   }
 
-  private static String busyMachine(RunEvidence run) {
-    return ProcessorWait.tooBusy(run.threadsLateMs());
+  private static String describeOverload(RunEvidence run) {
+    return SchedulingDelayMeter.describeOverload(run.threadsLateMs());
   }
 
   /** A node was repaired, and the last repair of no node failed. */

@@ -70,7 +70,7 @@ final class Checks {
   static Check read(String file, Located value) throws BadScenarioException {
     Fields open = Fields.open(file, value, FileError.A_CHECK.of());
     String name = open.word("name", KINDS.keySet());
-    Kind kind = ScenarioParser.known(KINDS, name);
+    Kind kind = ScenarioParser.lookUp(KINDS, name);
     List<String> allowed = new ArrayList<>(List.of("name"));
     allowed.addAll(kind.fields);
     allowed.add(EXPECT);

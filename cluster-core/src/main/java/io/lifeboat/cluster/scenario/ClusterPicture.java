@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterPicture {
   private final TreeMap<NodeId, NodeStatus> nodes = new TreeMap<>();
   private final Map<String, List<NodeId>> isolations = new HashMap<>();
-  private final CommandsUnderWay commands = new CommandsUnderWay();
+  private final InFlightCommands commands = new InFlightCommands();
   private @Nullable NodeId elected;
   private long term;
   private boolean ready;
@@ -45,8 +45,8 @@ public final class ClusterPicture {
       case Fact.NodeUnfrozen unfrozen -> nodes.put(unfrozen.node(), NodeStatus.RUNNING);
       case Fact.NodeAnswering f ->
           nodes.put(f.node(), f.answers() ? NodeStatus.RUNNING : NodeStatus.FROZEN);
-      case Fact.LeaderElected won -> lead(won.node(), won.term(), false);
-      case Fact.LeaderReady leads -> lead(leads.node(), leads.term(), true);
+      case Fact.LeaderElected won -> recordLeader(won.node(), won.term(), false);
+      case Fact.LeaderReady leads -> recordLeader(leads.node(), leads.term(), true);
       case Fact.SteppedDown down -> {
         if (down.node().equals(elected) && down.term() == term) {
           elected = null;
@@ -65,7 +65,7 @@ public final class ClusterPicture {
     }
   }
 
-  private void lead(NodeId node, long inTerm, boolean isReady) {
+  private void recordLeader(NodeId node, long inTerm, boolean isReady) {
     if (inTerm > term || (inTerm == term && node.equals(elected))) {
       ready = isReady || (inTerm == term && ready);
       elected = node;
@@ -75,10 +75,10 @@ public final class ClusterPicture {
 
   /** A command was submitted. Its facts may come a moment later. */
   public void submitted(CommandId id, Command command) {
-    commands.submitted(id, command);
+    commands.onSubmitted(id, command);
   }
 
-  CommandsUnderWay commands() {
+  InFlightCommands commands() {
     return commands;
   }
 

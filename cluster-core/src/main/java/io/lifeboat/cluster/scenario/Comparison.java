@@ -29,9 +29,9 @@ public final class Comparison {
   public ComparedRun run(
       Scenario scenario, ClusterConfig config, Variant variant, FactListener also)
       throws InterruptedException {
-    Service service = new Service();
+    ServiceTimeline service = new ServiceTimeline();
     AtomicLong refused = new AtomicLong();
-    RingMoments nodes = new RingMoments();
+    NodeStateTimeline nodes = new NodeStateTimeline();
     ScenarioReport report =
         runner.run(
             variant.of(scenario),
@@ -53,7 +53,7 @@ public final class Comparison {
   }
 
   /** How client requests ended, period by period, from the first acknowledged write on. */
-  private static final class Service {
+  private static final class ServiceTimeline {
     private static final long MICROS_PER_MS = 1_000;
 
     private final List<ServiceMoment> moments = new ArrayList<>();

@@ -60,11 +60,11 @@ public final class ComparisonReader {
     if (report == null) {
       throw new BadReportException(FileError.REPORT_EXPECTED.of());
     }
-    require(report);
+    validate(report);
     return report;
   }
 
-  private static void require(ComparisonReport report) throws BadReportException {
+  private static void validate(ComparisonReport report) throws BadReportException {
     requireName(FileError.THE_SCENARIO.of(), report.scenario());
     String policy = report.policy();
     if (policy != null) {
@@ -81,11 +81,11 @@ public final class ComparisonReader {
       if (run.report().nodes() < 1 || run.report().durationMs() < 0) {
         throw new BadReportException(FileError.IMPOSSIBLE_RUN.of(number));
       }
-      require(number, run.service());
+      validate(number, run.service());
     }
   }
 
-  private static void require(int run, List<ServiceMoment> moments) throws BadReportException {
+  private static void validate(int run, List<ServiceMoment> moments) throws BadReportException {
     if (moments.size() > Comparison.MOST_MOMENTS) {
       throw new BadReportException(FileError.TOO_MANY_MOMENTS.of(run, Comparison.MOST_MOMENTS));
     }

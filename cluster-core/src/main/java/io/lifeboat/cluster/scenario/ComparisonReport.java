@@ -27,6 +27,6 @@ public record ComparisonReport(
 
   /** The report as JSON, indented, with a trailing line break. */
   public String toJson() {
-    return ScenarioReport.json(this);
+    return ScenarioReport.formatJson(this);
   }
 }

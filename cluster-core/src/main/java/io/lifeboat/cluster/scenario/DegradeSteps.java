@@ -31,10 +31,11 @@ final class DegradeSteps {
         "force-switch",
         new Kind(
             List.of("name", "position", REASON, StepKinds.DURATION, LOCAL),
-            DegradeSteps::forceSwitch));
+            DegradeSteps::parseForceSwitch));
     kinds.put(
         "choose-level",
-        new Kind(List.of(LEVEL, REASON, StepKinds.DURATION, LOCAL), DegradeSteps::chooseLevel));
+        new Kind(
+            List.of(LEVEL, REASON, StepKinds.DURATION, LOCAL), DegradeSteps::parseChooseLevel));
     kinds.put(
         "set-tolerance",
         new Kind(
@@ -45,7 +46,8 @@ final class DegradeSteps {
     return kinds;
   }
 
-  private static StepAction forceSwitch(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseForceSwitch(Fields step, Context context)
+      throws BadScenarioException {
     return new StepAction.Fixed(
         new SwitchCommand.ForceSwitch(
             step.constant("name", DegradeSwitch.class),
@@ -56,7 +58,8 @@ final class DegradeSteps {
             step.yesOrNo(LOCAL, false)));
   }
 
-  private static StepAction chooseLevel(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseChooseLevel(Fields step, Context context)
+      throws BadScenarioException {
     List<String> words = new ArrayList<>(List.of(AUTO));
     for (ServiceLevel level : ServiceLevel.values()) {
       words.add(level.name().toLowerCase(Locale.ROOT).replace('_', '-'));
@@ -75,6 +78,6 @@ final class DegradeSteps {
   }
 
   private static @Nullable Long duration(Fields step, Context context) throws BadScenarioException {
-    return step.has(StepKinds.DURATION) ? StepKinds.duration(step, context) : null;
+    return step.has(StepKinds.DURATION) ? StepKinds.parseDuration(step, context) : null;
   }
 }

@@ -41,7 +41,7 @@ public enum EventKind {
   }
 
   /** Why the algorithm never reports this event; empty when it does. */
-  Optional<Explanation> notOfferedBy(Algorithm algorithm) {
+  Optional<Explanation> unsupportedReason(Algorithm algorithm) {
     NodeId any = NodeId.of(1);
     return switch (this) {
       case CONFIGURATION_APPENDED -> NotOffered.by(algorithm, new OperatorCommand.AddNode(any));
@@ -52,7 +52,7 @@ public enum EventKind {
   }
 
   /** The name in the file. */
-  public String word() {
+  public String externalName() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -3,9 +3,9 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.scenario.Located.Field;
 import io.lifeboat.cluster.scenario.Located.Place;
 import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.PlainLine;
-import io.lifeboat.cluster.text.Words;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +39,7 @@ public final class Fields {
     this.object = asObject(file, value, what);
     for (var field : object.fields().entrySet()) {
       if (!allowed.contains(field.getKey())) {
-        Phrase error = FileError.UNKNOWN_FIELD_IN.of(PlainLine.start(field.getKey()), what);
+        Phrase error = FileError.UNKNOWN_FIELD_IN.of(PlainLine.abbreviate(field.getKey()), what);
         throw unknown(field.getValue().place(), error, field.getKey(), allowed);
       }
     }
@@ -203,20 +203,20 @@ public final class Fields {
   public String name(String name) throws BadScenarioException {
     Phrase expected = FileError.PLAIN_NAME.of();
     String text = text(name, expected, MOST_CHARS);
-    String plain = Words.plain(text);
+    String plain = KeywordMatcher.normalize(text);
     if (!text.equals(plain) && NAME.matcher(plain).matches()) {
       Phrase error = FileError.MUST_BE.of(name, expected, value(name, expected).describe());
       throw problem(place(name), FileError.DID_YOU_MEAN.of(error, plain));
     }
-    return matching(name, expected, NAME);
+    return textMatching(name, expected, NAME);
   }
 
   /** The name of a policy file, without a folder. */
   public String policy(String name) throws BadScenarioException {
-    return matching(name, FileError.POLICY_NAME.of(), POLICY);
+    return textMatching(name, FileError.POLICY_NAME.of(), POLICY);
   }
 
-  private String matching(String name, Phrase expected, Pattern pattern)
+  private String textMatching(String name, Phrase expected, Pattern pattern)
       throws BadScenarioException {
     String text = text(name, expected, MOST_CHARS);
     if (!pattern.matcher(text).matches()) {
@@ -231,7 +231,7 @@ public final class Fields {
     for (E constant : type.getEnumConstants()) {
       words.put(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'), constant);
     }
-    return ScenarioParser.known(words, word(name, words.keySet()));
+    return ScenarioParser.lookUp(words, word(name, words.keySet()));
   }
 
   /** One of a few words. */
@@ -246,9 +246,9 @@ public final class Fields {
   private String word(Located.Text value, Collection<String> words, Function<String, Phrase> error)
       throws BadScenarioException {
     String typed = value.text();
-    return Words.find(typed, words)
+    return KeywordMatcher.find(typed, words)
         .orElseThrow(
-            () -> unknown(value.place(), error.apply(PlainLine.start(typed)), typed, words));
+            () -> unknown(value.place(), error.apply(PlainLine.abbreviate(typed)), typed, words));
   }
 
   /**
@@ -327,7 +327,7 @@ public final class Fields {
   }
 
   private static Phrase withSuggestion(Phrase error, String word, Collection<String> known) {
-    return Words.nearest(word, known)
+    return KeywordMatcher.nearest(word, known)
         .map(nearest -> FileError.DID_YOU_MEAN.of(error, nearest))
         .orElse(error);
   }

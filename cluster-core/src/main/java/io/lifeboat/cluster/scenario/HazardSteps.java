@@ -39,11 +39,11 @@ final class HazardSteps {
 
   private static StepAction read(Hazard hazard, Fields step, StepKinds.Context context)
       throws BadScenarioException {
-    Target target = StepKinds.target(step, context, RUNNING);
+    Target target = StepKinds.parseTarget(step, context, RUNNING);
     long seconds =
         step.wholeNumber(
             SECONDS, hazard.leastSeconds(), Hazard.MOST_SECONDS, hazard.usualSeconds());
-    long durationMs = StepKinds.duration(step, context);
+    long durationMs = StepKinds.parseDuration(step, context);
     return new StepAction.OnEach(
         target, node -> new NemesisCommand.CauseHazard(node, hazard, seconds, durationMs));
   }

@@ -4,8 +4,8 @@ import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.cluster.text.Phrase;
-import io.lifeboat.cluster.text.Words;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -68,7 +68,7 @@ public final class HostsFile {
               List.of("name", "address", "ssh", "lifeboat", "nodes"));
       String name = host.name("name");
       if (hosts.stream().anyMatch(other -> other.name().equals(name))) {
-        throw wrong(host, "name", FileError.UNUSED_HOST_NAME.of());
+        throw invalidField(host, "name", FileError.UNUSED_HOST_NAME.of());
       }
       String address = text(host, "address", FileError.HOST_ADDRESS.of(), ADDRESS);
       String destination =
@@ -80,7 +80,8 @@ public final class HostsFile {
               ? text(host, "lifeboat", FileError.PATH_OF_LIFEBOAT.of(), PROGRAM)
               : "lifeboat";
       hosts.add(
-          new Host(name, address, basePort, ssh(destination, program, "agent"), nodes(host, free)));
+          new Host(
+              name, address, basePort, ssh(destination, program, "agent"), parseNodes(host, free)));
     }
     return Hosting.on(hosts);
   }
@@ -108,13 +109,16 @@ public final class HostsFile {
         quoted + " " + command);
   }
 
-  private static List<NodeId> nodes(Fields host, List<String> free) throws BadScenarioException {
+  private static List<NodeId> parseNodes(Fields host, List<String> free)
+      throws BadScenarioException {
     List<NodeId> nodes = new ArrayList<>();
     if (host.has("nodes")) {
       for (Located item :
           host.list("nodes", FileError.LIST_OF.of(FileError.NODES.of()), 1, MOST_NODES)) {
         String name =
-            item instanceof Located.Text(Located.Place _, String typed) ? Words.plain(typed) : "";
+            item instanceof Located.Text(Located.Place _, String typed)
+                ? KeywordMatcher.normalize(typed)
+                : "";
         if (!free.remove(name)) {
           throw host.wrong("nodes", FileError.UNPLACED_NODE.of(), item, item.place());
         }
@@ -128,12 +132,12 @@ public final class HostsFile {
       throws BadScenarioException {
     String text = host.text(name, expected, MOST_CHARS).strip();
     if (!form.matcher(text).matches()) {
-      throw wrong(host, name, expected);
+      throw invalidField(host, name, expected);
     }
     return text;
   }
 
-  private static BadScenarioException wrong(Fields host, String name, Phrase expected)
+  private static BadScenarioException invalidField(Fields host, String name, Phrase expected)
       throws BadScenarioException {
     return host.wrong(name, expected, host.value(name, expected), host.place(name));
   }

@@ -23,13 +23,13 @@ public final class JsonText {
     try {
       return TextFile.read(in, mostKib * 1024);
     } catch (TextTooLongException e) {
-      throw bad(file, 1, 1, FileError.AT_MOST.of(e.limit()), e);
+      throw createException(file, 1, 1, FileError.AT_MOST.of(e.limit()), e);
     } catch (NotTextException e) {
-      throw bad(file, e.line(), e.column(), FileError.UTF_8.of(), e);
+      throw createException(file, e.line(), e.column(), FileError.UTF_8.of(), e);
     }
   }
 
-  private static BadScenarioException bad(
+  private static BadScenarioException createException(
       String file, int line, int column, Phrase problem, IOException cause) {
     BadScenarioException bad = new BadScenarioException(file, line, column, problem);
     bad.initCause(cause);

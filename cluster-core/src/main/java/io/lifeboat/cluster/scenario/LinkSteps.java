@@ -53,11 +53,11 @@ final class LinkSteps {
   private static final Set<Target.ByRole> ONE = EnumSet.of(LEADER, FOLLOWER, RANDOM);
 
   static final Kind DISTURB =
-      new Kind(fields(List.of(FROM, TO, BOTH, KINDS), EFFECTS), LinkSteps::disturb);
-  static final Kind CUT = new Kind(List.of(FROM, TO, BOTH, KINDS, DURATION), LinkSteps::cut);
-  static final Kind HOLD = new Kind(List.of(FROM, TO, BOTH, KINDS, DURATION), LinkSteps::hold);
+      new Kind(fields(List.of(FROM, TO, BOTH, KINDS), EFFECTS), LinkSteps::parseDisturb);
+  static final Kind CUT = new Kind(List.of(FROM, TO, BOTH, KINDS, DURATION), LinkSteps::parseCut);
+  static final Kind HOLD = new Kind(List.of(FROM, TO, BOTH, KINDS, DURATION), LinkSteps::parseHold);
   static final Kind CATCH =
-      new Kind(List.of(FROM, TO, "kind", "action", DURATION), LinkSteps::catchMessage);
+      new Kind(List.of(FROM, TO, "kind", "action", DURATION), LinkSteps::parseCatchMessage);
 
   private LinkSteps() {}
 
@@ -68,59 +68,60 @@ final class LinkSteps {
     return List.copyOf(all);
   }
 
-  private static StepAction disturb(Fields step, Context context) throws BadScenarioException {
-    LinkEffect effect = effect(step);
+  private static StepAction parseDisturb(Fields step, Context context) throws BadScenarioException {
+    LinkEffect effect = parseEffect(step);
     Set<MessageKind> kinds = kinds(step);
-    long duration = StepKinds.duration(step, context);
-    return onLinks(
+    long duration = StepKinds.parseDuration(step, context);
+    return parseLinkAction(
         step,
         context,
         true,
         links -> new NemesisCommand.DisturbLinks(links, kinds, effect, duration));
   }
 
-  private static StepAction cut(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseCut(Fields step, Context context) throws BadScenarioException {
     Set<MessageKind> kinds = kinds(step);
-    long duration = StepKinds.duration(step, context);
-    return onLinks(
+    long duration = StepKinds.parseDuration(step, context);
+    return parseLinkAction(
         step,
         context,
         false,
         links -> new NemesisCommand.DisturbLinks(links, kinds, LinkEffect.CUT, duration));
   }
 
-  private static StepAction hold(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseHold(Fields step, Context context) throws BadScenarioException {
     Set<MessageKind> kinds = kinds(step);
-    long duration = StepKinds.duration(step, context);
-    return onLinks(
+    long duration = StepKinds.parseDuration(step, context);
+    return parseLinkAction(
         step, context, false, links -> new NemesisCommand.HoldMessages(links, kinds, duration));
   }
 
-  private static StepAction onLinks(
+  private static StepAction parseLinkAction(
       Fields step, Context context, boolean bothUnlessSaid, Function<Set<Link>, Command> command)
       throws BadScenarioException {
-    Targets names = context.endpoints(step);
-    Target from = names.read(FROM, step.value(FROM, names.expected(ENDS)), ENDS);
+    TargetParser names = context.endpoints(step);
+    Target from = names.read(FROM, step.value(FROM, names.describeExpected(ENDS)), ENDS);
     Target to = step.has(TO) ? names.read(TO, step.value(TO, Phrase.EMPTY), ENDS) : null;
     return new StepAction.OnLinks(from, to, step.yesOrNo(BOTH, bothUnlessSaid), command);
   }
 
-  private static StepAction catchMessage(Fields step, Context context) throws BadScenarioException {
-    Targets names = context.endpoints(step);
-    Target from = names.read(FROM, step.value(FROM, names.expected(ONE)), ONE);
-    Target to = names.read(TO, step.value(TO, names.expected(ONE)), ONE);
+  private static StepAction parseCatchMessage(Fields step, Context context)
+      throws BadScenarioException {
+    TargetParser names = context.endpoints(step);
+    Target from = names.read(FROM, step.value(FROM, names.describeExpected(ONE)), ONE);
+    Target to = names.read(TO, step.value(TO, names.describeExpected(ONE)), ONE);
     MessageKind kind =
-        MessageKind.valueOf(enumName(step.word("kind", words(MessageKind.values()))));
+        MessageKind.valueOf(enumName(step.word("kind", externalNames(MessageKind.values()))));
     MessageAction action =
         MessageAction.valueOf(
             enumName(
                 step.word(
                     "action",
-                    words(
+                    externalNames(
                         new MessageAction[] {
                           MessageAction.DROP, MessageAction.HOLD, MessageAction.DUPLICATE
                         }))));
-    long duration = StepKinds.duration(step, context);
+    long duration = StepKinds.parseDuration(step, context);
     return new StepAction.OnPair(
         from,
         to,
@@ -129,7 +130,7 @@ final class LinkSteps {
 
   // Effects
 
-  private static LinkEffect effect(Fields step) throws BadScenarioException {
+  private static LinkEffect parseEffect(Fields step) throws BadScenarioException {
     if (EFFECTS.stream().noneMatch(step::has)) {
       throw step.problem(step.place(), FileError.NO_EFFECT.of(), Fields.anyOf(EFFECTS));
     }
@@ -152,7 +153,7 @@ final class LinkSteps {
 
   private static DelayShape shape(Fields step) throws BadScenarioException {
     return step.has("shape")
-        ? DelayShape.valueOf(enumName(step.word("shape", words(DelayShape.values()))))
+        ? DelayShape.valueOf(enumName(step.word("shape", externalNames(DelayShape.values()))))
         : DelayShape.UNIFORM;
   }
 
@@ -166,13 +167,14 @@ final class LinkSteps {
       return kinds;
     }
     for (String word :
-        step.words(KINDS, words(MessageKind.values()), FileError.UNKNOWN_MESSAGE_KIND::of)) {
+        step.words(
+            KINDS, externalNames(MessageKind.values()), FileError.UNKNOWN_MESSAGE_KIND::of)) {
       kinds.add(MessageKind.valueOf(enumName(word)));
     }
     return kinds;
   }
 
-  private static List<String> words(Enum<?>[] values) {
+  private static List<String> externalNames(Enum<?>[] values) {
     List<String> words = new ArrayList<>();
     for (Enum<?> value : values) {
       words.add(value.name().toLowerCase(Locale.ROOT).replace('_', '-'));

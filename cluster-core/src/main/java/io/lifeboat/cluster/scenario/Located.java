@@ -24,7 +24,7 @@ public sealed interface Located {
     return switch (this) {
       case Obj _ -> FileError.AN_OBJECT.of();
       case Arr _ -> FileError.A_LIST.of();
-      case Text(Place _, String text) -> Phrase.verbatim("\"" + PlainLine.start(text) + "\"");
+      case Text(Place _, String text) -> Phrase.verbatim("\"" + PlainLine.abbreviate(text) + "\"");
       case Num(Place _, BigDecimal number) -> Phrase.verbatim(number.toString());
       case Bool(Place _, boolean value) -> Phrase.verbatim(String.valueOf(value));
       case Null _ -> Phrase.verbatim("null");
@@ -61,7 +61,7 @@ public sealed interface Located {
   /** Reads one JSON document. */
   static Located parse(String file, String text) throws BadScenarioException {
     try (JsonParser parser = JsonMappers.parser(text)) {
-      return new Reader(file, parser).document();
+      return new Reader(file, parser).readDocument();
     }
   }
 
@@ -76,12 +76,12 @@ public sealed interface Located {
       this.parser = parser;
     }
 
-    private Located document() throws BadScenarioException {
+    private Located readDocument() throws BadScenarioException {
       try {
         parser.nextToken();
-        Located document = value();
+        Located document = readValue();
         if (parser.nextToken() != null) {
-          throw problem(here(), FileError.END_EXPECTED.of());
+          throw problem(currentPlace(), FileError.END_EXPECTED.of());
         }
         return document;
       } catch (JacksonException e) {
@@ -89,21 +89,22 @@ public sealed interface Located {
         TokenStreamLocation at =
             e.getLocation() == null ? parser.currentLocation() : e.getLocation();
         BadScenarioException bad =
-            problem(Place.of(at), FileError.NOT_JSON.of(PlainLine.start(JsonErrors.describe(e))));
+            problem(
+                Place.of(at), FileError.NOT_JSON.of(PlainLine.abbreviate(JsonErrors.describe(e))));
         bad.initCause(e);
         throw bad;
       }
     }
 
-    private Located value() throws BadScenarioException {
-      Place place = here();
+    private Located readValue() throws BadScenarioException {
+      Place place = currentPlace();
       JsonToken token = parser.currentToken();
       if (token == null) {
         throw problem(place, FileError.OBJECT_MISSING.of());
       }
       return switch (token) {
-        case START_OBJECT -> object(place);
-        case START_ARRAY -> list(place);
+        case START_OBJECT -> readObject(place);
+        case START_ARRAY -> readArray(place);
         case VALUE_STRING -> new Text(place, parser.getString());
         case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(place);
         case VALUE_TRUE -> new Bool(place, true);
@@ -126,28 +127,28 @@ public sealed interface Located {
       }
     }
 
-    private Obj object(Place place) throws BadScenarioException {
+    private Obj readObject(Place place) throws BadScenarioException {
       Map<String, Field> fields = new LinkedHashMap<>();
       while (parser.nextToken() != JsonToken.END_OBJECT) {
-        Place namePlace = here();
+        Place namePlace = currentPlace();
         String name = parser.currentName();
         parser.nextToken();
-        if (fields.put(name, new Field(namePlace, value())) != null) {
-          throw problem(namePlace, FileError.FIELD_TWICE.of(PlainLine.start(name)));
+        if (fields.put(name, new Field(namePlace, readValue())) != null) {
+          throw problem(namePlace, FileError.FIELD_TWICE.of(PlainLine.abbreviate(name)));
         }
       }
       return new Obj(place, fields);
     }
 
-    private Arr list(Place place) throws BadScenarioException {
+    private Arr readArray(Place place) throws BadScenarioException {
       List<Located> items = new ArrayList<>();
       while (parser.nextToken() != JsonToken.END_ARRAY) {
-        items.add(value());
+        items.add(readValue());
       }
       return new Arr(place, items);
     }
 
-    private Place here() {
+    private Place currentPlace() {
       return Place.of(parser.currentTokenLocation());
     }
 

@@ -95,7 +95,7 @@ final class RecentEvents {
   }
 
   /** The first event after the fact with this number that fits the trigger, or null. */
-  @Nullable Event first(Trigger trigger, long afterSequence) {
+  @Nullable Event findFirst(Trigger trigger, long afterSequence) {
     Event first = null;
     for (Event event : events.reversed()) {
       if (event.sequence <= afterSequence) {

@@ -28,7 +28,7 @@ final class RecoveryProbe implements AutoCloseable {
   private final boolean impatient;
   private final BiConsumer<Command, Consumer<Outcome>> commands;
   private final long beganNanos = System.nanoTime();
-  private final ProcessorWait wait = ProcessorWait.measured();
+  private final SchedulingDelayMeter wait = SchedulingDelayMeter.start();
 
   private long nextWriteNanos = beganNanos;
   private boolean writing;
@@ -54,17 +54,19 @@ final class RecoveryProbe implements AutoCloseable {
   }
 
   /** The result, or null while the cluster still has time. */
-  @Nullable Recovery poll() {
-    NodeId leader = state.recovery(RecoveryPicture::leader).orElse(null);
-    takeAnswer(leader);
+  @Nullable RecoveryResult poll() {
+    NodeId leader = state.queryRecovery(RecoveryState::leader).orElse(null);
+    processResponse(leader);
     long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-    List<String> behind = state.recovery(picture -> picture.behind(writtenIndex));
+    List<String> behind =
+        state.queryRecovery(picture -> picture.describeLaggingMembers(writtenIndex));
     if (leader != null && writtenIndex >= 0 && behind.isEmpty()) {
-      return recovered(leader, waitedMs);
+      return successResult(leader, waitedMs);
     }
-    boolean hopeless = impatient && state.recovery(RecoveryPicture::missingMajority).isPresent();
+    boolean hopeless =
+        impatient && state.queryRecovery(RecoveryState::describeMissingMajority).isPresent();
     if (waitedMs >= limitMs || hopeless) {
-      return failed(leader, behind, waitedMs);
+      return failureResult(leader, behind, waitedMs);
     }
     if (leader != null) {
       write();
@@ -83,7 +85,7 @@ final class RecoveryProbe implements AutoCloseable {
     }
   }
 
-  private void takeAnswer(@Nullable NodeId leader) {
+  private void processResponse(@Nullable NodeId leader) {
     Outcome outcome = answer;
     if (outcome == null) {
       return;
@@ -92,15 +94,16 @@ final class RecoveryProbe implements AutoCloseable {
     writing = false;
     if (outcome instanceof Outcome.Ok) {
       ReadAnswer written = ReadAnswer.of(outcome);
-      long committed = leader == null ? 0 : state.recovery(picture -> picture.commitIndex(leader));
+      long committed =
+          leader == null ? 0 : state.queryRecovery(picture -> picture.commitIndex(leader));
       writtenIndex = written == null || written.index() == 0 ? committed : written.index();
     } else {
       lastAnswer = outcome.detail();
     }
   }
 
-  private Recovery recovered(NodeId leader, long waitedMs) {
-    List<NodeId> away = state.recovery(RecoveryPicture::away);
+  private RecoveryResult successResult(NodeId leader, long waitedMs) {
+    List<NodeId> away = state.queryRecovery(RecoveryState::absentMembers);
     String evidence =
         "After "
             + waitedMs
@@ -112,14 +115,16 @@ final class RecoveryProbe implements AutoCloseable {
                 : away.stream()
                     .map(NodeId::toString)
                     .collect(Collectors.joining(", ", "; down or isolated: ", ".")));
-    return new Recovery(Recovery.Stage.RECOVERED, evidence, false, waitedMs, wait.ms());
+    return new RecoveryResult(
+        RecoveryResult.Stage.RECOVERED, evidence, false, waitedMs, wait.totalMs());
   }
 
-  private Recovery failed(@Nullable NodeId leader, List<String> behind, long waitedMs) {
-    Recovery.Stage stage =
+  private RecoveryResult failureResult(
+      @Nullable NodeId leader, List<String> behind, long waitedMs) {
+    RecoveryResult.Stage stage =
         leader == null
-            ? Recovery.Stage.NO_LEADER
-            : writtenIndex < 0 ? Recovery.Stage.NO_WRITE : Recovery.Stage.MEMBER_BEHIND;
+            ? RecoveryResult.Stage.NO_LEADER
+            : writtenIndex < 0 ? RecoveryResult.Stage.NO_WRITE : RecoveryResult.Stage.MEMBER_BEHIND;
     String seen =
         switch (stage) {
           case NO_LEADER -> "there was no leader.";
@@ -132,10 +137,10 @@ final class RecoveryProbe implements AutoCloseable {
                   + String.join(", ", behind)
                   + ".";
         };
-    String explanation = state.recovery(picture -> picture.explanation(stage)).orElse(null);
+    String explanation = state.queryRecovery(picture -> picture.explanation(stage)).orElse(null);
     String evidence =
         "After " + waitedMs + " ms " + seen + (explanation == null ? "" : " " + explanation);
-    return new Recovery(stage, evidence, explanation != null, waitedMs, wait.ms());
+    return new RecoveryResult(stage, evidence, explanation != null, waitedMs, wait.totalMs());
   }
 
   @Override

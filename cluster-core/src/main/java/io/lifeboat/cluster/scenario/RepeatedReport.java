@@ -47,6 +47,6 @@ public record RepeatedReport(List<ScenarioReport> runs) {
 
   /** The report as JSON, indented, with a trailing line break. */
   public String toJson() {
-    return ScenarioReport.json(this);
+    return ScenarioReport.formatJson(this);
   }
 }

@@ -35,7 +35,7 @@ public record RunEvidence(
     Fact.@Nullable OperationsJudged clientHistory,
     String clientHistoryMissing,
     long threadsLateMs,
-    List<Recovery> recoveries,
+    List<RecoveryResult> recoveries,
     boolean faultsEnded,
     List<Fact.RepairChanged> repairs) {
 

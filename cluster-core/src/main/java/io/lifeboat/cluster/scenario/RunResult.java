@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record RunResult(
     ScenarioReport report,
-    List<Recovery> recoveries,
+    List<RecoveryResult> recoveries,
     List<StepReport> unanswered,
     long threadsLateMs) {
   public RunResult {

@@ -48,7 +48,7 @@ final class RunState implements FactListener {
   private final ReactionTracker reaction = new ReactionTracker();
   private final ClusterPicture picture = new ClusterPicture();
   private final RecentEvents events = new RecentEvents(picture);
-  private final RecoveryPicture recovery = new RecoveryPicture(picture);
+  private final RecoveryState recovery = new RecoveryState(picture);
   private final TargetResolver targets;
   private final FaultCauses faults = new FaultCauses();
   private SafetyChecker safety = SafetyChecker.start();
@@ -69,7 +69,7 @@ final class RunState implements FactListener {
   public void onFact(FactRecord record) {
     lock.lock();
     try {
-      fold(record);
+      applyFact(record);
       changed.signalAll();
     } finally {
       lock.unlock();
@@ -93,7 +93,7 @@ final class RunState implements FactListener {
     }
   }
 
-  private void fold(FactRecord record) {
+  private void applyFact(FactRecord record) {
     lastAtMicros = record.atMicros();
     lastSequence = record.sequence();
     safety = safety.next(record);
@@ -122,8 +122,8 @@ final class RunState implements FactListener {
       case Fact.FirstWriteAcknowledged first -> firstWrite = true;
       case Fact.FactsDropped dropped -> missing += dropped.count();
       case Fact.ClientOperations period -> {
-        quietSequence = quiet(period) ? record.sequence() : 0;
-        calmMs = firstWrite && calm(period) ? calmMs + period.periodMs() : 0;
+        quietSequence = isQuiet(period) ? record.sequence() : 0;
+        calmMs = firstWrite && isHealthyPeriod(period) ? calmMs + period.periodMs() : 0;
       }
       default -> {
         // Handled above, or irrelevant here.
@@ -131,7 +131,7 @@ final class RunState implements FactListener {
     }
   }
 
-  private static boolean quiet(Fact.ClientOperations period) {
+  private static boolean isQuiet(Fact.ClientOperations period) {
     return period.inFlight() == 0;
   }
 
@@ -139,10 +139,10 @@ final class RunState implements FactListener {
    * Whether every operation that ended in this period succeeded, and at least one did unless the
    * period was idle.
    */
-  private static boolean calm(Fact.ClientOperations period) {
+  private static boolean isHealthyPeriod(Fact.ClientOperations period) {
     boolean answered = period.acknowledgedReads() + period.acknowledgedWrites() > 0;
     return period.refused() + period.failed() + period.notKnown() == 0
-        && (answered || quiet(period));
+        && (answered || isQuiet(period));
   }
 
   /** Makes waiting threads check their conditions again. */
@@ -177,11 +177,11 @@ final class RunState implements FactListener {
   }
 
   /** Waits for a fixed time, for cases where no fact signals completion. */
-  void passMs(long ms) throws InterruptedException {
+  void sleepMs(long ms) throws InterruptedException {
     awaitMs(() -> false, ms);
   }
 
-  private <T> T locked(Supplier<T> read) {
+  private <T> T withLock(Supplier<T> read) {
     lock.lock();
     try {
       return read.get();
@@ -192,36 +192,37 @@ final class RunState implements FactListener {
 
   /** Resolves targets. Use it only within {@link #resolve}. */
   <T> T resolve(Function<TargetResolver, T> question) {
-    return locked(() -> question.apply(targets));
+    return withLock(() -> question.apply(targets));
   }
 
   /** Asks about a recovery. Use the picture only within the question. */
-  <T> T recovery(Function<RecoveryPicture, T> question) {
-    return locked(() -> question.apply(recovery));
+  <T> T queryRecovery(Function<RecoveryState, T> question) {
+    return withLock(() -> question.apply(recovery));
   }
 
   /** The first event after the fact with this number that fits the trigger, or null. */
-  RecentEvents.@Nullable Event event(Trigger trigger, long afterSequence) {
+  RecentEvents.@Nullable Event findEvent(Trigger trigger, long afterSequence) {
     lock.lock();
     try {
-      return events.first(trigger, afterSequence);
+      return events.findFirst(trigger, afterSequence);
     } finally {
       lock.unlock();
     }
   }
 
   /** Makes the nodes of this event the targets "event-node" and "event-peer". */
-  void aimAt(RecentEvents.@Nullable Event event) {
+  void setTargetEvent(RecentEvents.@Nullable Event event) {
     lock.lock();
     try {
-      targets.aimAt(event == null ? null : event.node(), event == null ? null : event.peer());
+      targets.setEventNodes(
+          event == null ? null : event.node(), event == null ? null : event.peer());
     } finally {
       lock.unlock();
     }
   }
 
   /** A command was submitted. Its facts may come a moment later. */
-  void submitted(CommandId id, Command command) {
+  void onSubmitted(CommandId id, Command command) {
     lock.lock();
     try {
       picture.submitted(id, command);
@@ -232,69 +233,69 @@ final class RunState implements FactListener {
 
   /** Whether the facts of these commands have arrived. They follow the outcomes a moment later. */
   boolean areReported(Set<CommandId> commands) {
-    return locked(() -> commands.stream().noneMatch(picture.commands()::isUnderWay));
+    return withLock(() -> commands.stream().noneMatch(picture.commands()::isInFlight));
   }
 
   /** The active faults that these commands injected. */
   List<String> faultsOf(Set<CommandId> commands) {
-    return locked(() -> faults.faultsOf(commands));
+    return withLock(() -> faults.faultsOf(commands));
   }
 
   boolean isLeaderReady() {
-    return locked(() -> leaderReady);
+    return withLock(() -> leaderReady);
   }
 
   boolean isFirstWriteAcknowledged() {
-    return locked(() -> firstWrite);
+    return withLock(() -> firstWrite);
   }
 
   /** Whether all client requests have been answered for one full second after the first write. */
-  boolean isCalm() {
-    return locked(() -> calmMs >= CALM_MS);
+  boolean isServingSteadily() {
+    return withLock(() -> calmMs >= CALM_MS);
   }
 
   /** Whether a period that ended without open operations was reported after this fact. */
   boolean isQuietSince(long sequence) {
-    return locked(() -> quietSequence > sequence);
+    return withLock(() -> quietSequence > sequence);
   }
 
   boolean isDigestVerdictReached() {
-    return locked(() -> digests.agreement().agree() != null);
+    return withLock(() -> digests.agreement().agree() != null);
   }
 
   long lastAtMicros() {
-    return locked(() -> lastAtMicros);
+    return withLock(() -> lastAtMicros);
   }
 
   long lastSequence() {
-    return locked(() -> lastSequence);
+    return withLock(() -> lastSequence);
   }
 
   long unavailableMs(long fromMicros, long toMicros) {
-    return locked(() -> availability.unavailableMs(fromMicros, toMicros));
+    return withLock(() -> availability.unavailableMs(fromMicros, toMicros));
   }
 
-  long factsMissing() {
-    return locked(() -> missing);
+  long missingFactCount() {
+    return withLock(() -> missing);
   }
 
   SafetyChecker safety() {
-    return locked(() -> safety);
+    return withLock(() -> safety);
   }
 
   CheckResult digests() {
-    return locked(digests::result);
+    return withLock(digests::result);
   }
 
   DigestAgreement.Agreement agreement() {
-    return locked(digests::agreement);
+    return withLock(digests::agreement);
   }
 
   OperationCounter.Totals operations() {
-    return locked(operations::totals);
+    return withLock(operations::totals);
   }
 
   List<Failover> failovers() {
-    return locked(failovers::failovers);
+    return withLock(failovers::failovers);
   }
 }

@@ -109,12 +109,12 @@ public record Scenario(
   }
 
   /** The checks, with the algorithm's own safety properties substituted for those that it lacks. */
-  List<Check> checksOfAlgorithm() {
+  List<Check> effectiveChecks() {
     return checks.stream().map(check -> check.in(algorithm)).distinct().toList();
   }
 
   /** The check {@code recovers}, whether it is expected to hold or not; empty without one. */
-  Optional<Check.Recovers> recovers() {
+  Optional<Check.Recovers> recoveryCheck() {
     return checks.stream()
         .map(check -> check instanceof Check.ExpectedBroken(Check inner) ? inner : check)
         .filter(Check.Recovers.class::isInstance)

@@ -96,10 +96,10 @@ public final class ScenarioParser {
    * @param file the name in error messages
    */
   public static Scenario parse(String file, String text) throws BadScenarioException {
-    return new ScenarioParser(file).scenario(Located.parse(file, text));
+    return new ScenarioParser(file).parseScenario(Located.parse(file, text));
   }
 
-  private Scenario scenario(Located document) throws BadScenarioException {
+  private Scenario parseScenario(Located document) throws BadScenarioException {
     Fields fields = new Fields(file, document, FileError.A_SCENARIO.of(), FIELDS);
     String name = fields.name("name");
     int nodes = (int) fields.wholeNumber("nodes", 1, 9, ClusterConfig.DEFAULT_SIZE);
@@ -113,24 +113,24 @@ public final class ScenarioParser {
     long durationMs = fields.wholeNumber("durationMs", MIN_DURATION_MS, MAX_DURATION_MS);
     return new Scenario(
         name,
-        description(fields),
+        parseDescription(fields),
         nodes,
         electionTimeoutMs,
         heartbeatMs,
         fields.yesOrNo("flushOnCommit", false),
         (int) fields.wholeNumber("segmentKb", 64, 65_536, ClusterConfig.DEFAULT_SEGMENT_KB),
         workload,
-        tolerance(fields),
+        parseTolerance(fields),
         fields.has("policy") ? fields.policy("policy") : null,
         durationMs,
         fields.wholeNumber("settleMs", 0, MAX_DURATION_MS, Scenario.DEFAULT_SETTLE_MS),
-        steps(fields, StepKinds.Context.ofScenario(nodes, durationMs, workload)),
-        checks(fields),
+        parseSteps(fields, StepKinds.Context.ofScenario(nodes, durationMs, workload)),
+        parseChecks(fields),
         algorithm(fields),
         hosting(fields));
   }
 
-  private Map<String, String> description(Fields fields) throws BadScenarioException {
+  private Map<String, String> parseDescription(Fields fields) throws BadScenarioException {
     if (!fields.has("description")) {
       return Map.of();
     }
@@ -154,13 +154,13 @@ public final class ScenarioParser {
     return fields.yesOrNo("processes", false) ? Hosting.PROCESSES : Hosting.THREADS;
   }
 
-  private static ToleranceLevel tolerance(Fields fields) throws BadScenarioException {
+  private static ToleranceLevel parseTolerance(Fields fields) throws BadScenarioException {
     return fields.has("tolerance")
         ? fields.constant("tolerance", ToleranceLevel.class)
         : ToleranceLevel.LOW;
   }
 
-  private static int percent(Fields fields, String name, int before, int other)
+  private static int parsePercent(Fields fields, String name, int before, int other)
       throws BadScenarioException {
     int percent = (int) fields.wholeNumber(name, 0, 100, before);
     if (percent + other > 100) {
@@ -169,11 +169,11 @@ public final class ScenarioParser {
     return percent;
   }
 
-  private static RequestMix mix(Fields fields, RequestMix before) throws BadScenarioException {
-    int critical = percent(fields, "criticalPercent", before.criticalPercent(), 0);
-    int batch = percent(fields, "batchPercent", before.batchPercent(), critical);
-    int scan = percent(fields, "scanPercent", before.scanPercent(), 0);
-    int local = percent(fields, "localPercent", before.localPercent(), scan);
+  private static RequestMix parseMix(Fields fields, RequestMix before) throws BadScenarioException {
+    int critical = parsePercent(fields, "criticalPercent", before.criticalPercent(), 0);
+    int batch = parsePercent(fields, "batchPercent", before.batchPercent(), critical);
+    int scan = parsePercent(fields, "scanPercent", before.scanPercent(), 0);
+    int local = parsePercent(fields, "localPercent", before.localPercent(), scan);
     return new RequestMix(critical, batch, scan, local);
   }
 
@@ -200,10 +200,11 @@ public final class ScenarioParser {
         (int) fields.wholeNumber("writePercent", 0, 100, before.writePercent()),
         (int) fields.wholeNumber("keys", 1, 100_000, before.keys()),
         (int) fields.wholeNumber("valueBytes", 16, 65_536, before.valueBytes()),
-        mix(fields, before.classes()));
+        parseMix(fields, before.classes()));
   }
 
-  private List<Step> steps(Fields fields, StepKinds.Context context) throws BadScenarioException {
+  private List<Step> parseSteps(Fields fields, StepKinds.Context context)
+      throws BadScenarioException {
     List<Step> steps = new ArrayList<>();
     if (fields.has("steps")) {
       for (Located step :
@@ -215,7 +216,7 @@ public final class ScenarioParser {
     return steps;
   }
 
-  private List<Check> checks(Fields fields) throws BadScenarioException {
+  private List<Check> parseChecks(Fields fields) throws BadScenarioException {
     List<Check> checks = new ArrayList<>();
     for (Located value : fields.list("checks", FileError.SOME_CHECKS.of(), 1, MAX_CHECKS)) {
       Check check = Checks.read(file, value);
@@ -229,7 +230,7 @@ public final class ScenarioParser {
   }
 
   /** The entry for a word that was already checked. */
-  static <T> T known(Map<String, T> kinds, String word) {
+  static <T> T lookUp(Map<String, T> kinds, String word) {
     return Objects.requireNonNull(kinds.get(word));
   }
 }

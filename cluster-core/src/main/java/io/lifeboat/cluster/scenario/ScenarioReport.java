@@ -136,10 +136,10 @@ public record ScenarioReport(
 
   /** The report as JSON, indented, with a trailing line break. */
   public String toJson() {
-    return json(this);
+    return formatJson(this);
   }
 
-  static String json(Object report) {
+  static String formatJson(Object report) {
     return WRITER.writeValueAsString(report) + "\n";
   }
 }

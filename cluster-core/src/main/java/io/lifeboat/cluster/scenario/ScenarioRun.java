@@ -45,7 +45,7 @@ final class ScenarioRun {
   private final List<StepRun> steps = new ArrayList<>();
   private final PriorityBlockingQueue<Task> agenda = new PriorityBlockingQueue<>();
   private final AtomicLong taskNumber = new AtomicLong();
-  private final StepCommands commands;
+  private final StepCommandSubmitter commands;
 
   private long beganNanos;
   private long beganMicros;
@@ -60,7 +60,7 @@ final class ScenarioRun {
 
   private @Nullable EventWait awaited;
   private @Nullable RecoveryProbe probe;
-  private final List<Recovery> recoveries = new ArrayList<>();
+  private final List<RecoveryResult> recoveries = new ArrayList<>();
   private boolean faultsEnded;
   private boolean broken;
   private @Nullable Long startupMs;
@@ -96,7 +96,8 @@ final class ScenarioRun {
     for (Step step : scenario.steps()) {
       steps.add(new StepRun(steps.size() + 1, step));
     }
-    this.commands = new StepCommands(cluster, state, steps, scenario.workload(), this::plan);
+    this.commands =
+        new StepCommandSubmitter(cluster, state, steps, scenario.workload(), this::schedule);
   }
 
   void onFact(FactRecord record) {
@@ -108,21 +109,21 @@ final class ScenarioRun {
     obstacle = start();
     if (obstacle == null) {
       startupMs = millisSince(startedNanos);
-      carryOut();
+      execute();
       if (broken) {
         auditMissing = "The run ended at the first broken check.";
         clientHistoryMissing = auditMissing;
       } else {
-        settle();
+        awaitConvergence();
         audit();
-        judgeOperations();
+        checkLinearizability();
       }
     } else {
       auditMissing = obstacle;
       clientHistoryMissing = obstacle;
     }
     List<StepReport> open =
-        steps.stream().filter(StepRun::isUnanswered).map(StepRun::report).toList();
+        steps.stream().filter(StepRun::hasPendingCommands).map(StepRun::report).toList();
     return new RunResult(report(), recoveries, open, threadsLateMs);
   }
 
@@ -130,7 +131,8 @@ final class ScenarioRun {
 
   /** Starts the cluster. Returns the reason for a failure, or null. */
   private @Nullable String start() throws InterruptedException {
-    String notStarted = obstacle(cluster.start(), limits.startMs(), "The cluster did not start");
+    String notStarted =
+        awaitOrDescribeFailure(cluster.start(), limits.startMs(), "The cluster did not start");
     if (notStarted != null) {
       return notStarted;
     }
@@ -144,13 +146,13 @@ final class ScenarioRun {
     }
     if (workload.enabled()) {
       // The first seconds of a program are slow, and the delays would look like faults.
-      state.awaitMs(state::isCalm, limits.calmMs());
+      state.awaitMs(state::isServingSteadily, limits.calmMs());
     }
     return null;
   }
 
-  private static @Nullable String obstacle(CompletionStage<?> stage, long limitMs, String what)
-      throws InterruptedException {
+  private static @Nullable String awaitOrDescribeFailure(
+      CompletionStage<?> stage, long limitMs, String what) throws InterruptedException {
     try {
       stage.toCompletableFuture().get(limitMs, TimeUnit.MILLISECONDS);
       return null;
@@ -164,10 +166,10 @@ final class ScenarioRun {
 
   // Steps
 
-  private void carryOut() throws InterruptedException {
-    try (ProcessorWait wait = ProcessorWait.measured()) {
-      carryOutSteps();
-      threadsLateMs = wait.ms();
+  private void execute() throws InterruptedException {
+    try (SchedulingDelayMeter wait = SchedulingDelayMeter.start()) {
+      executeSteps();
+      threadsLateMs = wait.totalMs();
     } finally {
       if (probe != null) {
         probe.close();
@@ -175,14 +177,16 @@ final class ScenarioRun {
     }
   }
 
-  private void carryOutSteps() throws InterruptedException {
+  private void executeSteps() throws InterruptedException {
     beganMicros = state.lastAtMicros();
     onClock.accept(beganMicros);
     beganNanos = System.nanoTime();
     eventsAfter = state.lastSequence();
-    planStep(0);
-    scenario.recovers().ifPresent(check -> plan(beganNanos, () -> probeAfterLastFault(check.ms())));
-    for (long now = System.nanoTime(); !isOver(now); now = System.nanoTime()) {
+    scheduleStep(0);
+    scenario
+        .recoveryCheck()
+        .ifPresent(check -> schedule(beganNanos, () -> probeAfterLastFault(check.ms())));
+    for (long now = System.nanoTime(); !isFinished(now); now = System.nanoTime()) {
       Task next = agenda.peek();
       EventWait wait = awaited;
       if (wait != null && (hasEvent() || now - wait.untilNanos >= 0)) {
@@ -192,17 +196,18 @@ final class ScenarioRun {
         next.action.run();
       } else {
         state.await(
-            () -> isOtherThan(next, agenda.peek()) || hasEvent() || isOver(System.nanoTime()),
+            () ->
+                isDifferentTask(next, agenda.peek()) || hasEvent() || isFinished(System.nanoTime()),
             wakeNanos(now, next) - now);
       }
-      broken = untilBroken && isBroken();
+      broken = untilBroken && hasViolation();
     }
     durationMs = millisSince(beganNanos);
     long endMicros = beganMicros + TimeUnit.MILLISECONDS.toMicros(durationMs);
     unavailableMs = state.unavailableMs(beganMicros, endMicros);
   }
 
-  private static boolean isOtherThan(@Nullable Task one, @Nullable Task other) {
+  private static boolean isDifferentTask(@Nullable Task one, @Nullable Task other) {
     return (one == null ? 0 : one.number) != (other == null ? 0 : other.number);
   }
 
@@ -223,31 +228,31 @@ final class ScenarioRun {
     return next != null && (overdue || next.atNanos - wakeNanos < 0) ? next.atNanos : wakeNanos;
   }
 
-  private boolean isOver(long now) {
+  private boolean isFinished(long now) {
     if (broken) {
       return true;
     }
     if (paused || probe != null || now - nanosAt(scenario.durationMs()) < 0) {
       return false;
     }
-    boolean allDone = agenda.isEmpty() && commands.areAnswered();
+    boolean allDone = agenda.isEmpty() && commands.areAllAnswered();
     return allDone || now - nanosAt(scenario.durationMs() + limits.outcomeMs()) >= 0;
   }
 
-  private boolean isBroken() {
+  private boolean hasViolation() {
     SafetyChecker safety = state.safety();
-    return recoveries.stream().anyMatch(Recovery::breaksPromise)
+    return recoveries.stream().anyMatch(RecoveryResult::isViolation)
         || (safety.violations() > 0
-            && scenario.checksOfAlgorithm().stream()
+            && scenario.effectiveChecks().stream()
                 .anyMatch(
                     check ->
                         check instanceof Check.Safety(SafetyProperty property)
                             && safety.finding(property).verdict() == Verdict.BROKEN));
   }
 
-  private void planStep(int index) {
+  private void scheduleStep(int index) {
     if (index < steps.size()) {
-      plan(nanosAt(scenario.steps().get(index).atMs()), () -> beginStep(index));
+      schedule(nanosAt(scenario.steps().get(index).atMs()), () -> beginStep(index));
     }
   }
 
@@ -260,7 +265,7 @@ final class ScenarioRun {
     long now = System.nanoTime();
     Trigger when = step.when();
     if (when == null) {
-      doStep(index, now);
+      executeStep(index, now);
     } else {
       paused = true;
       awaited =
@@ -269,14 +274,14 @@ final class ScenarioRun {
   }
 
   private boolean hasEvent() {
-    return awaited != null && event(awaited) != null;
+    return awaited != null && findEvent(awaited) != null;
   }
 
-  private RecentEvents.@Nullable Event event(EventWait wait) {
+  private RecentEvents.@Nullable Event findEvent(EventWait wait) {
     if (wait.trigger.event() != EventKind.STEPS_ENDED) {
-      return state.event(wait.trigger, eventsAfter);
+      return state.findEvent(wait.trigger, eventsAfter);
     }
-    NodeId leader = state.recovery(RecoveryPicture::leader).orElse(null);
+    NodeId leader = state.queryRecovery(RecoveryState::leader).orElse(null);
     NodeId wanted = wait.trigger.node();
     return steps.subList(0, wait.index).stream().allMatch(this::hasEnded)
             && (wanted == null || wanted.equals(leader))
@@ -289,16 +294,16 @@ final class ScenarioRun {
   }
 
   private void endWait(EventWait wait) {
-    RecentEvents.Event event = event(wait);
+    RecentEvents.Event event = findEvent(wait);
     awaited = null;
     resume(wait.sinceNanos);
-    state.aimAt(event);
+    state.setTargetEvent(event);
     if (event == null) {
-      steps.get(wait.index).leftOut(wait.trigger.missed());
-      planStep(wait.index + 1);
+      steps.get(wait.index).markSkipped(wait.trigger.skipReason());
+      scheduleStep(wait.index + 1);
     } else {
       eventsAfter = event.sequence();
-      doStep(wait.index, System.nanoTime());
+      executeStep(wait.index, System.nanoTime());
     }
   }
 
@@ -308,7 +313,7 @@ final class ScenarioRun {
     paused = false;
   }
 
-  private void plan(long atNanos, Runnable action) {
+  private void schedule(long atNanos, Runnable action) {
     agenda.add(new Task(atNanos, taskNumber.incrementAndGet(), action));
     state.signal();
   }
@@ -317,11 +322,11 @@ final class ScenarioRun {
    * Carries out a step. If the step must wait for a leader or an earlier command, it is tried again
    * soon. The next step waits for it.
    */
-  private void doStep(int index, long dueNanos) {
+  private void executeStep(int index, long dueNanos) {
     Step step = scenario.steps().get(index);
     long now = System.nanoTime();
     if (isWaiting(step, TimeUnit.NANOSECONDS.toMillis(now - dueNanos))) {
-      plan(now + RETRY_NANOS, () -> doStep(index, dueNanos));
+      schedule(now + RETRY_NANOS, () -> executeStep(index, dueNanos));
       return;
     }
     if (step.action() instanceof StepAction.AwaitRecovery(long limitMs)) {
@@ -329,7 +334,7 @@ final class ScenarioRun {
       awaitRecovery(index, limitMs, now);
     } else {
       commands.perform(step.action(), steps.get(index));
-      planStep(index + 1);
+      scheduleStep(index + 1);
     }
   }
 
@@ -337,33 +342,34 @@ final class ScenarioRun {
 
   private void awaitRecovery(int index, long limitMs, long sinceNanos) {
     StepRun run = steps.get(index);
-    if (!areFaultsOver(steps.subList(0, index))) {
+    if (!haveFaultsEnded(steps.subList(0, index))) {
       if (millisSince(sinceNanos) < limits.outcomeMs()) {
-        plan(System.nanoTime() + RETRY_NANOS, () -> awaitRecovery(index, limitMs, sinceNanos));
+        schedule(System.nanoTime() + RETRY_NANOS, () -> awaitRecovery(index, limitMs, sinceNanos));
       } else {
-        run.leftOut("earlier steps and faults did not end within " + limits.outcomeMs() + " ms");
+        run.markSkipped(
+            "earlier steps and faults did not end within " + limits.outcomeMs() + " ms");
         resume(sinceNanos);
-        planStep(index + 1);
+        scheduleStep(index + 1);
       }
       return;
     }
     probe(
         limitMs,
         recovery -> {
-          note(run, recovery);
+          recordRecovery(run, recovery);
           resume(sinceNanos);
-          planStep(index + 1);
+          scheduleStep(index + 1);
         });
   }
 
   /** A failure that faults explain concerns the step, but not the check: more steps follow. */
-  private void note(StepRun run, Recovery recovery) {
-    String words = recovery.words().replaceFirst("\\.$", "");
+  private void recordRecovery(StepRun run, RecoveryResult recovery) {
+    String words = recovery.describe().replaceFirst("\\.$", "");
     if (recovery.verdict() == Verdict.NOT_KNOWN) {
-      run.leftOut(words);
+      run.markSkipped(words);
     } else {
-      run.asked(List.of(), 1);
-      run.answered(
+      run.recordTargets(List.of(), 1);
+      run.addOutcome(
           recovery.verdict() == Verdict.HOLDS
               ? Outcome.Ok.PLAIN
               : new Outcome.Fail(FailReason.WRONG_STATE, Phrase.verbatim(words)));
@@ -374,7 +380,7 @@ final class ScenarioRun {
   }
 
   private void probeAfterLastFault(long limitMs) {
-    if (areFaultsOver(steps)) {
+    if (haveFaultsEnded(steps)) {
       probe(
           limitMs,
           recovery -> {
@@ -382,26 +388,26 @@ final class ScenarioRun {
             faultsEnded = true;
           });
     } else {
-      plan(System.nanoTime() + RETRY_NANOS, () -> probeAfterLastFault(limitMs));
+      schedule(System.nanoTime() + RETRY_NANOS, () -> probeAfterLastFault(limitMs));
     }
   }
 
   /** Whether these steps have ended, and so have all faults with a duration. */
-  private boolean areFaultsOver(List<StepRun> runs) {
+  private boolean haveFaultsEnded(List<StepRun> runs) {
     return runs.stream().allMatch(run -> run.step().isClientRequest() || hasEnded(run))
-        && !state.recovery(RecoveryPicture::isFaultEnding);
+        && !state.queryRecovery(RecoveryState::isFaultEnding);
   }
 
-  private void probe(long limitMs, Consumer<Recovery> then) {
-    RecoveryProbe started = new RecoveryProbe(state, limitMs, untilBroken, commands::ask);
+  private void probe(long limitMs, Consumer<RecoveryResult> then) {
+    RecoveryProbe started = new RecoveryProbe(state, limitMs, untilBroken, commands::submitTracked);
     probe = started;
     poll(started, then);
   }
 
-  private void poll(RecoveryProbe polled, Consumer<Recovery> then) {
-    Recovery recovery = polled.poll();
+  private void poll(RecoveryProbe polled, Consumer<RecoveryResult> then) {
+    RecoveryResult recovery = polled.poll();
     if (recovery == null) {
-      plan(System.nanoTime() + RETRY_NANOS, () -> poll(polled, then));
+      schedule(System.nanoTime() + RETRY_NANOS, () -> poll(polled, then));
     } else {
       polled.close();
       probe = null;
@@ -423,18 +429,19 @@ final class ScenarioRun {
   // End
 
   /** Stops the load, and waits until all replicas have reached the same index. */
-  private void settle() throws InterruptedException {
+  private void awaitConvergence() throws InterruptedException {
     WorkloadSettings workload = commands.workload();
     if (workload.enabled()) {
       Command stop = new OperatorCommand.SetWorkload(workload.withEnabled(false));
-      obstacle(cluster.submit(stop).outcome(), limits.outcomeMs(), "The load was not stopped");
+      awaitOrDescribeFailure(
+          cluster.submit(stop).outcome(), limits.outcomeMs(), "The load was not stopped");
       long stopped = state.lastSequence();
       state.awaitMs(() -> state.isQuietSince(stopped), limits.quietMs());
     }
-    state.passMs(limits.freshMs());
+    state.sleepMs(limits.freshMs());
     if (state.awaitMs(state::isDigestVerdictReached, scenario.settleMs())) {
       // The incremental digests do not reflect damage in memory.
-      obstacle(
+      awaitOrDescribeFailure(
           cluster.submit(new OperatorCommand.CompareReplicas()).outcome(),
           limits.outcomeMs(),
           "The replicas were not compared");
@@ -444,7 +451,8 @@ final class ScenarioRun {
 
   private void audit() throws InterruptedException {
     CompletionStage<WriteAudit> stage = cluster.auditWrites();
-    String notRead = obstacle(stage, limits.auditMs(), "The writes were not read back");
+    String notRead =
+        awaitOrDescribeFailure(stage, limits.auditMs(), "The writes were not read back");
     if (notRead == null) {
       audit = stage.toCompletableFuture().getNow(null);
     } else {
@@ -453,9 +461,10 @@ final class ScenarioRun {
   }
 
   /** This comes last, so that the reads of the audit are checked too. */
-  private void judgeOperations() throws InterruptedException {
+  private void checkLinearizability() throws InterruptedException {
     CompletionStage<Fact.OperationsJudged> stage = cluster.judgeOperations();
-    String notJudged = obstacle(stage, limits.auditMs(), "The operations were not judged");
+    String notJudged =
+        awaitOrDescribeFailure(stage, limits.auditMs(), "The operations were not judged");
     if (notJudged == null) {
       clientHistory = stage.toCompletableFuture().getNow(null);
     } else {
@@ -475,7 +484,7 @@ final class ScenarioRun {
             unavailableMs,
             totals,
             state.leaderless(),
-            state.factsMissing(),
+            state.missingFactCount(),
             clientHistory,
             clientHistoryMissing,
             threadsLateMs,
@@ -483,8 +492,8 @@ final class ScenarioRun {
             faultsEnded,
             state.repairs());
     List<CheckResult> checks = new ArrayList<>();
-    scenario.checksOfAlgorithm().forEach(check -> checks.add(check.evaluate(evidence)));
-    checks.add(stepsCarriedOut(stepReports));
+    scenario.effectiveChecks().forEach(check -> checks.add(check.evaluate(evidence)));
+    checks.add(checkStepsExecuted(stepReports));
     return new ScenarioReport(
         scenario.name(),
         seed,
@@ -524,7 +533,7 @@ final class ScenarioRun {
   }
 
   /** If a step did not happen, the run proves nothing about the scenario. */
-  static CheckResult stepsCarriedOut(List<StepReport> steps) {
+  static CheckResult checkStepsExecuted(List<StepReport> steps) {
     List<StepReport> odd =
         steps.stream().filter(step -> step.asExpected() != Verdict.HOLDS).toList();
     if (odd.isEmpty()) {

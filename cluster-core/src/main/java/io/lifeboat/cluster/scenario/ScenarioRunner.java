@@ -43,7 +43,7 @@ public final class ScenarioRunner {
   /** Runs the scenario with a different configuration of the cluster. */
   public ScenarioReport run(Scenario scenario, ClusterConfig config, FactListener also)
       throws InterruptedException {
-    return examine(scenario, config, also, false).report();
+    return runWithDetails(scenario, config, also, false).report();
   }
 
   /**
@@ -52,7 +52,7 @@ public final class ScenarioRunner {
    * @param untilBroken whether the run ends as soon as one of its safety properties or a recovery
    *     is broken; the other checks are then not known
    */
-  public RunResult examine(
+  public RunResult runWithDetails(
       Scenario scenario, ClusterConfig config, FactListener also, boolean untilBroken)
       throws InterruptedException {
     AuditedCluster cluster = clusters.apply(config);

@@ -73,7 +73,7 @@ public record Step(
   public Optional<Explanation> notOfferedBy(Algorithm algorithm, Placement placement) {
     NodeId any = NodeId.of(1);
     Optional<Explanation> never =
-        when == null ? Optional.empty() : when.event().notOfferedBy(algorithm);
+        when == null ? Optional.empty() : when.event().unsupportedReason(algorithm);
     if (never.isPresent()) {
       return never;
     }

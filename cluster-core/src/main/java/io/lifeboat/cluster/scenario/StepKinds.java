@@ -75,65 +75,74 @@ public final class StepKinds {
 
   private static Map<String, Kind> kinds() {
     Map<String, Kind> kinds = new LinkedHashMap<>();
-    kinds.put("kill", fault(Verb.KILL));
-    kinds.put("start", onNodes(Verb.START, EnumSet.of(KILLED, STOPPED, ALL_STOPPED, QUARANTINED)));
-    kinds.put("stop", onNodes(Verb.STOP, RUNNING));
-    kinds.put("restart", new Kind(List.of(TARGET, PAUSE), StepKinds::restart));
-    kinds.put("freeze", fault(Verb.FREEZE));
-    kinds.put("unfreeze", onNodes(Verb.UNFREEZE, EnumSet.of(FROZEN)));
-    kinds.put("isolate", fault(Verb.ISOLATE));
-    kinds.put("rejoin", onNodes(Verb.REJOIN, EnumSet.of(ISOLATED)));
-    kinds.put("partition", new Kind(List.of(GROUPS, DURATION), StepKinds::partition));
+    kinds.put("kill", faultKind(Verb.KILL));
+    kinds.put(
+        "start", nodeActionKind(Verb.START, EnumSet.of(KILLED, STOPPED, ALL_STOPPED, QUARANTINED)));
+    kinds.put("stop", nodeActionKind(Verb.STOP, RUNNING));
+    kinds.put("restart", new Kind(List.of(TARGET, PAUSE), StepKinds::parseRestart));
+    kinds.put("freeze", faultKind(Verb.FREEZE));
+    kinds.put("unfreeze", nodeActionKind(Verb.UNFREEZE, EnumSet.of(FROZEN)));
+    kinds.put("isolate", faultKind(Verb.ISOLATE));
+    kinds.put("rejoin", nodeActionKind(Verb.REJOIN, EnumSet.of(ISOLATED)));
+    kinds.put("partition", new Kind(List.of(GROUPS, DURATION), StepKinds::parsePartition));
     kinds.put(
         "bridge",
         new Kind(
             List.of(TARGET, DURATION),
             (step, context) ->
-                new StepAction.OnNodes(Verb.BRIDGE, one(step, context), duration(step, context))));
-    kinds.put("majorities-ring", new Kind(List.of(DURATION), StepKinds::majoritiesRing));
+                new StepAction.OnNodes(
+                    Verb.BRIDGE, parseSingleTarget(step, context), parseDuration(step, context))));
+    kinds.put("majorities-ring", new Kind(List.of(DURATION), StepKinds::parseMajoritiesRing));
     kinds.put("disturb-links", LinkSteps.DISTURB);
     kinds.put("cut-links", LinkSteps.CUT);
     kinds.put("hold-messages", LinkSteps.HOLD);
     kinds.put("catch-message", LinkSteps.CATCH);
-    kinds.put("slow-client", new Kind(List.of("delayMs", "jitterMs", DURATION), StepKinds::slow));
-    kinds.put("step-down", leadership(Verb.STEP_DOWN, new Target(List.of(LEADER))));
-    kinds.put("force-election", leadership(Verb.FORCE_ELECTION, new Target(List.of(FOLLOWER))));
+    kinds.put(
+        "slow-client",
+        new Kind(List.of("delayMs", "jitterMs", DURATION), StepKinds::parseSlowClient));
+    kinds.put("step-down", leadershipKind(Verb.STEP_DOWN, new Target(List.of(LEADER))));
+    kinds.put("force-election", leadershipKind(Verb.FORCE_ELECTION, new Target(List.of(FOLLOWER))));
     kinds.put(
         "split-vote",
         new Kind(
             List.of(DURATION),
             (step, context) ->
-                new StepAction.Fixed(new NemesisCommand.SplitVote(duration(step, context)))));
-    kinds.put("flap-leader", new Kind(List.of("periodMs", DURATION), StepKinds::flap));
-    kinds.put("load-burst", new Kind(List.of("operationsPerSecond", DURATION), StepKinds::burst));
-    kinds.put("hot-key", new Kind(List.of("percent", DURATION), StepKinds::hotKey));
-    kinds.put("revert", new Kind(List.of("step"), StepKinds::revert));
-    kinds.put("heal-all", new Kind(List.of("reason"), StepKinds::healAll));
+                new StepAction.Fixed(new NemesisCommand.SplitVote(parseDuration(step, context)))));
+    kinds.put("flap-leader", new Kind(List.of("periodMs", DURATION), StepKinds::parseFlapLeader));
+    kinds.put(
+        "load-burst",
+        new Kind(List.of("operationsPerSecond", DURATION), StepKinds::parseLoadBurst));
+    kinds.put("hot-key", new Kind(List.of("percent", DURATION), StepKinds::parseHotKey));
+    kinds.put("revert", new Kind(List.of("step"), StepKinds::parseRevert));
+    kinds.put("heal-all", new Kind(List.of("reason"), StepKinds::parseHealAll));
     kinds.put(
         "rearm",
         new Kind(
             List.of(), (step, context) -> new StepAction.Fixed(new NemesisCommand.RearmFaults())));
-    kinds.put("transfer-leadership", new Kind(List.of(TARGET), StepKinds::transfer));
+    kinds.put("transfer-leadership", new Kind(List.of(TARGET), StepKinds::parseTransfer));
     kinds.put(
         "rolling-restart",
         new Kind(
             List.of(PAUSE),
             (step, context) ->
-                new StepAction.Fixed(new OperatorCommand.RollingRestart(pause(step, context)))));
-    kinds.put("add-node", new Kind(List.of("node"), StepKinds::addNode));
-    kinds.put("remove-node", new Kind(List.of(TARGET), StepKinds::removeNode));
-    kinds.put("replace-node", new Kind(List.of("node", "with"), StepKinds::replaceNode));
-    kinds.put("compact", onNodes(Verb.COMPACT, RUNNING));
-    kinds.put("workload", new Kind(ScenarioParser.WORKLOAD_FIELDS, StepKinds::workload));
-    kinds.put("switch", new Kind(List.of("name", "on"), StepKinds::turnSwitch));
-    kinds.put("client-write", new Kind(List.of("key", "value"), StepKinds::write));
+                new StepAction.Fixed(
+                    new OperatorCommand.RollingRestart(parsePause(step, context)))));
+    kinds.put("add-node", new Kind(List.of("node"), StepKinds::parseAddNode));
+    kinds.put("remove-node", new Kind(List.of(TARGET), StepKinds::parseRemoveNode));
+    kinds.put("replace-node", new Kind(List.of("node", "with"), StepKinds::parseReplaceNode));
+    kinds.put("compact", nodeActionKind(Verb.COMPACT, RUNNING));
+    kinds.put("workload", new Kind(ScenarioParser.WORKLOAD_FIELDS, StepKinds::parseWorkload));
+    kinds.put("switch", new Kind(List.of("name", "on"), StepKinds::parseSwitch));
+    kinds.put("client-write", new Kind(List.of("key", "value"), StepKinds::parseWrite));
     kinds.put(
         "client-read",
         new Kind(
             List.of("key", EXPECT_VALUE),
-            (step, context) -> new StepAction.Fixed(new OperatorCommand.ClientRead(key(step)))));
-    kinds.put("local-read", new Kind(List.of("node", "key", EXPECT_VALUE), StepKinds::localRead));
-    kinds.putAll(CareSteps.kinds());
+            (step, context) ->
+                new StepAction.Fixed(new OperatorCommand.ClientRead(parseKey(step)))));
+    kinds.put(
+        "local-read", new Kind(List.of("node", "key", EXPECT_VALUE), StepKinds::parseLocalRead));
+    kinds.putAll(IntegritySteps.kinds());
     kinds.putAll(DegradeSteps.kinds());
     kinds.putAll(HazardSteps.kinds());
     kinds.put(
@@ -158,7 +167,7 @@ public final class StepKinds {
             names().stream()
                 .filter(name -> context.canWait || !name.equals(AWAIT_RECOVERY))
                 .toList());
-    Kind kind = ScenarioParser.known(KINDS, word);
+    Kind kind = ScenarioParser.lookUp(KINDS, word);
     List<String> allowed = new ArrayList<>(List.of(AT, DO));
     allowed.addAll(kind.fields);
     allowed.add(EXPECT);
@@ -166,18 +175,18 @@ public final class StepKinds {
       allowed.addAll(List.of(WHEN, WHEN_NODE, WITHIN));
     }
     Fields step = new Fields(file, value, FileError.THE_STEP.of(word), allowed);
-    Trigger when = trigger(step, context);
+    Trigger when = parseTrigger(step, context);
     if (when == null || step.has(AT)) {
-      context.atMs = at(step, context);
+      context.atMs = parseStartTime(step, context);
     }
     StepAction action = kind.reader.read(step, context);
     context.steps++;
-    Step.Expectation expectation = expectation(step);
+    Step.Expectation expectation = parseExpectation(step);
     return new Step(
-        context.atMs, word, action, expectation, expectedValue(step, expectation), when);
+        context.atMs, word, action, expectation, parseExpectedValue(step, expectation), when);
   }
 
-  private static @Nullable Trigger trigger(Fields step, Context context)
+  private static @Nullable Trigger parseTrigger(Fields step, Context context)
       throws BadScenarioException {
     if (!step.has(WHEN) && !step.has(WHEN_NODE) && !step.has(WITHIN)) {
       return null;
@@ -190,7 +199,7 @@ public final class StepKinds {
         step.wholeNumber(WITHIN, 1, ScenarioParser.MAX_DURATION_MS, Trigger.DEFAULT_WITHIN_MS));
   }
 
-  private static long at(Fields step, Context context) throws BadScenarioException {
+  private static long parseStartTime(Fields step, Context context) throws BadScenarioException {
     long at = step.wholeNumber(AT, 0, context.durationMs);
     if (at < context.atMs) {
       throw step.problem(
@@ -201,7 +210,7 @@ public final class StepKinds {
     return at;
   }
 
-  private static Step.Expectation expectation(Fields step) throws BadScenarioException {
+  private static Step.Expectation parseExpectation(Fields step) throws BadScenarioException {
     if (!step.has(EXPECT)) {
       return Step.Expectation.OK;
     }
@@ -212,7 +221,7 @@ public final class StepKinds {
     return Step.Expectation.valueOf(step.word(EXPECT, words).toUpperCase(Locale.ROOT));
   }
 
-  private static Step.@Nullable ExpectedValue expectedValue(
+  private static Step.@Nullable ExpectedValue parseExpectedValue(
       Fields step, Step.Expectation expectation) throws BadScenarioException {
     if (!step.has(EXPECT_VALUE)) {
       return null;
@@ -227,36 +236,38 @@ public final class StepKinds {
         : new Step.ExpectedValue(step.text(EXPECT_VALUE, expected, MAX_VALUE_CHARS));
   }
 
-  private static Kind fault(Verb verb) {
+  private static Kind faultKind(Verb verb) {
     return new Kind(
         List.of(TARGET, DURATION),
         (step, context) ->
-            new StepAction.OnNodes(verb, target(step, context, RUNNING), duration(step, context)));
+            new StepAction.OnNodes(
+                verb, parseTarget(step, context, RUNNING), parseDuration(step, context)));
   }
 
-  private static Kind onNodes(Verb verb, Set<Target.ByRole> roles) {
+  private static Kind nodeActionKind(Verb verb, Set<Target.ByRole> roles) {
     return new Kind(
         List.of(TARGET),
-        (step, context) -> new StepAction.OnNodes(verb, target(step, context, roles), 0));
+        (step, context) -> new StepAction.OnNodes(verb, parseTarget(step, context, roles), 0));
   }
 
-  private static StepAction restart(Fields step, Context context) throws BadScenarioException {
-    return new StepAction.Restart(target(step, context, RUNNING), pause(step, context));
+  private static StepAction parseRestart(Fields step, Context context) throws BadScenarioException {
+    return new StepAction.Restart(parseTarget(step, context, RUNNING), parsePause(step, context));
   }
 
-  private static long pause(Fields step, Context context) throws BadScenarioException {
+  private static long parsePause(Fields step, Context context) throws BadScenarioException {
     return step.wholeNumber(PAUSE, 0, context.durationMs - context.atMs, 0);
   }
 
   // Members
 
-  private static StepAction addNode(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseAddNode(Fields step, Context context) throws BadScenarioException {
     return new StepAction.Fixed(
-        new OperatorCommand.AddNode(new NodeId(newcomer(step, "node", context))));
+        new OperatorCommand.AddNode(new NodeId(parseNewNodeName(step, "node", context))));
   }
 
-  private static StepAction removeNode(Fields step, Context context) throws BadScenarioException {
-    Target target = target(step, context, REMOVABLE);
+  private static StepAction parseRemoveNode(Fields step, Context context)
+      throws BadScenarioException {
+    Target target = parseTarget(step, context, REMOVABLE);
     for (Target.Selector selector : target.selectors()) {
       if (selector instanceof Target.Named(NodeId node)) {
         context.removed.add(node.value());
@@ -268,14 +279,15 @@ public final class StepKinds {
     return new StepAction.OnNodes(Verb.REMOVE, target, 0);
   }
 
-  private static StepAction replaceNode(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseReplaceNode(Fields step, Context context)
+      throws BadScenarioException {
     NodeId node = new NodeId(step.word("node", context.names));
-    String with = newcomer(step, "with", context);
+    String with = parseNewNodeName(step, "with", context);
     context.removed.add(node.value());
     return new StepAction.Fixed(new OperatorCommand.ReplaceNode(node, new NodeId(with)));
   }
 
-  private static String newcomer(Fields step, String field, Context context)
+  private static String parseNewNodeName(Fields step, String field, Context context)
       throws BadScenarioException {
     List<String> free =
         IntStream.rangeClosed(1, MOST_NODES)
@@ -300,56 +312,59 @@ public final class StepKinds {
 
   // Links
 
-  private static StepAction majoritiesRing(Fields step, Context context)
+  private static StepAction parseMajoritiesRing(Fields step, Context context)
       throws BadScenarioException {
     if (context.nodes < LinkShapes.LEAST_FOR_RING) {
       throw step.problem(
           step.place(), FileError.RING_TOO_SMALL.of(LinkShapes.LEAST_FOR_RING, context.nodes));
     }
-    return new StepAction.Fixed(new NemesisCommand.MajoritiesRing(duration(step, context)));
+    return new StepAction.Fixed(new NemesisCommand.MajoritiesRing(parseDuration(step, context)));
   }
 
-  private static StepAction slow(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseSlowClient(Fields step, Context context)
+      throws BadScenarioException {
     return new StepAction.Fixed(
         new NemesisCommand.SlowClient(
             (int) step.wholeNumber("delayMs", 1, LinkSteps.LONGEST_DELAY_MS),
             (int) step.wholeNumber("jitterMs", 0, LinkSteps.LONGEST_DELAY_MS, 0),
-            duration(step, context)));
+            parseDuration(step, context)));
   }
 
   // Leadership and load
 
-  private static Kind leadership(Verb verb, Target otherwise) {
+  private static Kind leadershipKind(Verb verb, Target otherwise) {
     return new Kind(
         List.of(TARGET),
         (step, context) ->
-            new StepAction.OnNodes(verb, target(step, context, RUNNING, otherwise), 0));
+            new StepAction.OnNodes(verb, parseTarget(step, context, RUNNING, otherwise), 0));
   }
 
-  private static StepAction flap(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseFlapLeader(Fields step, Context context)
+      throws BadScenarioException {
     return new StepAction.Fixed(
         new NemesisCommand.FlapLeader(
-            step.wholeNumber("periodMs", 200, 60_000, 1_000), duration(step, context)));
+            step.wholeNumber("periodMs", 200, 60_000, 1_000), parseDuration(step, context)));
   }
 
   /**
    * Reads a burst. It requires a duration, because an endless burst would keep the load from
    * stopping.
    */
-  private static StepAction burst(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseLoadBurst(Fields step, Context context)
+      throws BadScenarioException {
     step.value(DURATION, FileError.NUMBER_FOR_BURST.of());
     return new StepAction.Fixed(
         new NemesisCommand.LoadBurst(
-            (int) step.wholeNumber("operationsPerSecond", 1, 5_000), duration(step, context)));
+            (int) step.wholeNumber("operationsPerSecond", 1, 5_000), parseDuration(step, context)));
   }
 
-  private static StepAction hotKey(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseHotKey(Fields step, Context context) throws BadScenarioException {
     return new StepAction.Fixed(
         new NemesisCommand.HotKey(
-            (int) step.wholeNumber("percent", 1, 100), duration(step, context)));
+            (int) step.wholeNumber("percent", 1, 100), parseDuration(step, context)));
   }
 
-  private static StepAction revert(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseRevert(Fields step, Context context) throws BadScenarioException {
     if (context.steps == 0) {
       throw step.problem(step.place(), FileError.NOTHING_TO_REVERT.of());
     }
@@ -357,8 +372,9 @@ public final class StepKinds {
   }
 
   /** One node, by name or by role. */
-  private static Target one(Fields step, Context context) throws BadScenarioException {
-    Target target = target(step, context, RUNNING_ONE);
+  private static Target parseSingleTarget(Fields step, Context context)
+      throws BadScenarioException {
+    Target target = parseTarget(step, context, RUNNING_ONE);
     if (target.selectors().size() != 1) {
       throw step.problem(
           step.place(TARGET), FileError.ONE_NODE.of(), FileError.ONE_NAME_OR_ROLE.of());
@@ -366,8 +382,9 @@ public final class StepKinds {
     return target;
   }
 
-  private static StepAction transfer(Fields step, Context context) throws BadScenarioException {
-    Target target = target(step, context, EnumSet.of(FOLLOWER));
+  private static StepAction parseTransfer(Fields step, Context context)
+      throws BadScenarioException {
+    Target target = parseTarget(step, context, EnumSet.of(FOLLOWER));
     if (target.selectors().size() != 1) {
       throw step.problem(
           step.place(TARGET),
@@ -377,20 +394,22 @@ public final class StepKinds {
     return new StepAction.OnNodes(Verb.TRANSFER_LEADERSHIP, target, 0);
   }
 
-  private static StepAction localRead(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseLocalRead(Fields step, Context context)
+      throws BadScenarioException {
     NodeId node = new NodeId(step.word("node", context.names));
-    return new StepAction.Fixed(new OperatorCommand.LocalRead(node, key(step)));
+    return new StepAction.Fixed(new OperatorCommand.LocalRead(node, parseKey(step)));
   }
 
-  private static StepAction partition(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parsePartition(Fields step, Context context)
+      throws BadScenarioException {
     List<Located> groups = step.list(GROUPS, FileError.TWO_GROUPS.of(), 2, 2);
-    Targets names = new Targets(step, context.nodes, context.names, true, context.event);
+    TargetParser names = new TargetParser(step, context.nodes, context.names, true, context.event);
     Target groupA = names.read(GROUPS, groups.getFirst(), IN_GROUP_A);
     Target groupB = names.read(GROUPS, groups.getLast(), IN_GROUP_B);
-    return new StepAction.Partition(groupA, groupB, duration(step, context));
+    return new StepAction.Partition(groupA, groupB, parseDuration(step, context));
   }
 
-  private static StepAction healAll(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseHealAll(Fields step, Context context) throws BadScenarioException {
     String reason =
         step.has("reason")
             ? step.text("reason", FileError.A_REASON.of(), MAX_REASON_CHARS)
@@ -398,39 +417,40 @@ public final class StepKinds {
     return new StepAction.Fixed(new NemesisCommand.HealAll(reason));
   }
 
-  private static StepAction workload(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseWorkload(Fields step, Context context)
+      throws BadScenarioException {
     context.workload = ScenarioParser.workload(step, context.workload);
     return new StepAction.Fixed(new OperatorCommand.SetWorkload(context.workload));
   }
 
-  private static StepAction turnSwitch(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseSwitch(Fields step, Context context) throws BadScenarioException {
     return new StepAction.Fixed(
         new SwitchCommand.SetSwitch(step.constant("name", SwitchName.class), step.yesOrNo("on")));
   }
 
-  private static StepAction write(Fields step, Context context) throws BadScenarioException {
+  private static StepAction parseWrite(Fields step, Context context) throws BadScenarioException {
     String value = step.text("value", FileError.TEXT_OF.of(1, MAX_VALUE_CHARS), MAX_VALUE_CHARS);
-    return new StepAction.Fixed(new OperatorCommand.ClientWrite(key(step), value));
+    return new StepAction.Fixed(new OperatorCommand.ClientWrite(parseKey(step), value));
   }
 
-  private static String key(Fields step) throws BadScenarioException {
+  private static String parseKey(Fields step) throws BadScenarioException {
     return step.text("key", FileError.TEXT_OF.of(1, MAX_KEY_CHARS), MAX_KEY_CHARS);
   }
 
-  static Target target(Fields step, Context context, Set<Target.ByRole> roles)
+  static Target parseTarget(Fields step, Context context, Set<Target.ByRole> roles)
       throws BadScenarioException {
-    Targets names = new Targets(step, context.nodes, context.names, false, context.event);
-    return names.read(TARGET, step.value(TARGET, names.expected(roles)), roles);
+    TargetParser names = new TargetParser(step, context.nodes, context.names, false, context.event);
+    return names.read(TARGET, step.value(TARGET, names.describeExpected(roles)), roles);
   }
 
   /** An optional target. */
-  private static Target target(
+  private static Target parseTarget(
       Fields step, Context context, Set<Target.ByRole> roles, Target otherwise)
       throws BadScenarioException {
-    return step.has(TARGET) ? target(step, context, roles) : otherwise;
+    return step.has(TARGET) ? parseTarget(step, context, roles) : otherwise;
   }
 
-  static long duration(Fields step, Context context) throws BadScenarioException {
+  static long parseDuration(Fields step, Context context) throws BadScenarioException {
     if (!step.has(DURATION)) {
       return 0;
     }
@@ -476,8 +496,8 @@ public final class StepKinds {
     }
 
     /** Reads the ends of a link, which may include the client. */
-    Targets endpoints(Fields step) {
-      return new Targets(step, nodes, names, true, event);
+    TargetParser endpoints(Fields step) {
+      return new TargetParser(step, nodes, names, true, event);
     }
   }
 

@@ -47,16 +47,16 @@ public record StepOrder(
   public static StepOrder of(StepAction action, Finder finder) {
     return switch (action) {
       case StepAction.OnNodes on ->
-          onEach(on.target(), node -> on.verb().command(node, on.durationMs()), finder);
-      case StepAction.OnEach on -> onEach(on.target(), on.command(), finder);
+          forEachNode(on.target(), node -> on.verb().command(node, on.durationMs()), finder);
+      case StepAction.OnEach on -> forEachNode(on.target(), on.command(), finder);
       case StepAction.Restart restart ->
-          onEach(
+          forEachNode(
               restart.target(),
               node -> new OperatorCommand.RestartNode(node, restart.pauseMs()),
               finder);
       case StepAction.Partition cut -> partition(cut, finder);
-      case StepAction.OnLinks on -> onLinks(on, finder);
-      case StepAction.OnPair on -> onPair(on, finder);
+      case StepAction.OnLinks on -> forLinks(on, finder);
+      case StepAction.OnPair on -> forPair(on, finder);
       case StepAction.Revert _, StepAction.AwaitRecovery _ ->
           new StepOrder(List.of(), List.of(), List.of(), null);
       case StepAction.Fixed fixed ->
@@ -64,7 +64,8 @@ public record StepOrder(
     };
   }
 
-  private static StepOrder onEach(Target target, Function<NodeId, Command> command, Finder finder) {
+  private static StepOrder forEachNode(
+      Target target, Function<NodeId, Command> command, Finder finder) {
     List<NodeId> nodes = finder.find(target, Set.of());
     return new StepOrder(
         nodes, List.of(), nodes.stream().map(command).toList(), nodes.isEmpty() ? target : null);
@@ -81,7 +82,7 @@ public record StepOrder(
     return new StepOrder(groupA, groupB, List.of(command), null);
   }
 
-  private static StepOrder onLinks(StepAction.OnLinks on, Finder finder) {
+  private static StepOrder forLinks(StepAction.OnLinks on, Finder finder) {
     Target others = on.to() == null ? EVERYBODY : on.to();
     List<NodeId> from = finder.find(on.from(), Set.of());
     List<NodeId> to = finder.find(others, others.isTheRest() ? Set.copyOf(from) : Set.of());
@@ -102,7 +103,7 @@ public record StepOrder(
     return new StepOrder(from, to, List.of(on.command().apply(links)), null);
   }
 
-  private static StepOrder onPair(StepAction.OnPair on, Finder finder) {
+  private static StepOrder forPair(StepAction.OnPair on, Finder finder) {
     List<NodeId> from = finder.find(on.from(), Set.of());
     List<NodeId> to = finder.find(on.to(), Set.copyOf(from));
     if (from.size() != 1 || to.size() != 1) {

@@ -31,7 +31,7 @@ final class StepRun {
     this.step = step;
   }
 
-  synchronized void asked(List<NodeId> whom, int commands) {
+  synchronized void recordTargets(List<NodeId> whom, int commands) {
     nodes = whom;
     asked = commands;
   }
@@ -40,7 +40,7 @@ final class StepRun {
     return number;
   }
 
-  synchronized void submitted(CommandId command) {
+  synchronized void addCommand(CommandId command) {
     commands.add(command);
   }
 
@@ -49,40 +49,40 @@ final class StepRun {
     return Set.copyOf(commands);
   }
 
-  synchronized void answered(Outcome outcome) {
+  synchronized void addOutcome(Outcome outcome) {
     outcomes.add(outcome);
   }
 
   /** The step had nothing to do, such as starting the killed nodes when there are none. */
-  synchronized void idle(String why) {
+  synchronized void markNoOp(String why) {
     asked = 1;
     outcomes.add(new Outcome.Fail(FailReason.NOTHING_TO_DO, Phrase.verbatim(why)));
   }
 
   /** The step found no node. That is a failure if it should succeed, and no result otherwise. */
-  synchronized void withoutTarget(String why) {
+  synchronized void markNoTarget(String why) {
     if (step.expect() == Step.Expectation.OK) {
-      idle(why);
+      markNoOp(why);
     } else {
-      leftOut(why);
+      markSkipped(why);
     }
   }
 
   /** The step did not run, so the run says nothing about it, whatever was expected. */
-  synchronized void leftOut(String why) {
+  synchronized void markSkipped(String why) {
     asked = 1;
     leftOut = true;
     outcomes.add(new Outcome.Info(Phrase.verbatim(why)));
   }
 
   /** Whether a command of the step has no outcome yet. */
-  synchronized boolean isUnanswered() {
+  synchronized boolean hasPendingCommands() {
     return outcomes.size() < asked;
   }
 
   /** Whether the step's turn has come, and all its commands have an outcome. */
   synchronized boolean isDone() {
-    return asked > 0 && !isUnanswered();
+    return asked > 0 && !hasPendingCommands();
   }
 
   Step step() {
@@ -101,7 +101,8 @@ final class StepRun {
     boolean anyOk = all.stream().anyMatch(Outcome.Ok.class::isInstance);
     String outcome = anyFail ? "fail" : anyInfo ? "not known" : "ok";
     Step.ExpectedValue expected = step.expectValue();
-    boolean other = expected != null && all.stream().anyMatch(one -> returnsOther(one, expected));
+    boolean other =
+        expected != null && all.stream().anyMatch(one -> hasUnexpectedValue(one, expected));
     Verdict asExpected =
         other
             ? Verdict.BROKEN
@@ -109,15 +110,15 @@ final class StepRun {
               case ANY -> verdict(false, leftOut || !isDone());
               // A command that is only partly done has certainly not succeeded.
               case OK -> verdict(anyFail || all.stream().anyMatch(Outcome::isPartlyDone), anyInfo);
-              case FAIL -> verdict(anyOk, all.stream().anyMatch(StepRun::isOpen));
+              case FAIL -> verdict(anyOk, all.stream().anyMatch(StepRun::isIndeterminate));
             };
     String detail =
         all.stream()
-            .map(this::words)
+            .map(this::describe)
             .filter(words -> !words.isEmpty())
             .distinct()
             .collect(Collectors.joining("; "));
-    String said = other && expected != null ? detail + "; " + words(expected) : detail;
+    String said = other && expected != null ? detail + "; " + describe(expected) : detail;
     if (anyFail && anyOk) {
       long failed = all.stream().filter(Outcome.Fail.class::isInstance).count();
       said = failed + " of " + all.size() + " commands failed: " + said;
@@ -125,12 +126,12 @@ final class StepRun {
     return new StepReport(number, step.atMs(), step.word(), nodes, outcome, asExpected, said);
   }
 
-  private static boolean returnsOther(Outcome outcome, Step.ExpectedValue expected) {
+  private static boolean hasUnexpectedValue(Outcome outcome, Step.ExpectedValue expected) {
     ReadAnswer answer = ReadAnswer.of(outcome);
     return answer != null && !Objects.equals(answer.value(), expected.value());
   }
 
-  private static String words(Step.ExpectedValue expected) {
+  private static String describe(Step.ExpectedValue expected) {
     return expected.value() == null
         ? "no value was expected"
         : "\"" + expected.value() + "\" was expected";
@@ -143,7 +144,7 @@ final class StepRun {
             || command instanceof OperatorCommand.LocalRead);
   }
 
-  private static boolean isOpen(Outcome outcome) {
+  private static boolean isIndeterminate(Outcome outcome) {
     return outcome instanceof Outcome.Info && !Outcome.isPartlyDone(outcome);
   }
 
@@ -154,7 +155,7 @@ final class StepRun {
     return open ? Verdict.NOT_KNOWN : Verdict.HOLDS;
   }
 
-  private String words(Outcome outcome) {
+  private String describe(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Ok ok -> isRead() ? "returned " + ok.detail() : "";
       case Outcome.Fail fail ->

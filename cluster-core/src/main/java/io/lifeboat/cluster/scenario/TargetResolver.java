@@ -28,7 +28,7 @@ public final class TargetResolver {
   }
 
   /** Sets the nodes of the event that a step has waited for; null when it has none. */
-  void aimAt(@Nullable NodeId node, @Nullable NodeId peer) {
+  void setEventNodes(@Nullable NodeId node, @Nullable NodeId peer) {
     eventNode = node;
     eventPeer = peer;
   }
@@ -65,7 +65,7 @@ public final class TargetResolver {
         picture.leader() == null
             && action instanceof StepAction.OnEach each
             && each.command().apply(NodeId.of(1)) instanceof OperatorCommand.RebuildNode;
-    return !lacksLeader && !picture.commands().isInTheWayOf(action);
+    return !lacksLeader && !picture.commands().isBlocking(action);
   }
 
   /** The chosen nodes, each at most once; empty when a selector finds none. */
@@ -101,8 +101,8 @@ public final class TargetResolver {
       case FOLLOWER ->
           choose(
               TargetRole.ONE,
-              idle(running.stream().filter(node -> !node.equals(picture.leader())).toList()));
-      case RANDOM -> choose(TargetRole.ONE, idle(running));
+              preferIdle(running.stream().filter(node -> !node.equals(picture.leader())).toList()));
+      case RANDOM -> choose(TargetRole.ONE, preferIdle(running));
       case MINORITY -> choose(TargetRole.MINORITY, running);
       case MAJORITY -> choose(TargetRole.MAJORITY, running);
       case ALL -> choose(TargetRole.ALL, running);
@@ -124,8 +124,8 @@ public final class TargetResolver {
   }
 
   /** The nodes that no command is stopping or changing, if there are any. */
-  private List<NodeId> idle(List<NodeId> running) {
-    List<NodeId> idle = without(running, picture.commands().busy());
+  private List<NodeId> preferIdle(List<NodeId> running) {
+    List<NodeId> idle = without(running, picture.commands().busyNodes());
     return idle.isEmpty() ? running : idle;
   }
 

@@ -13,9 +13,9 @@ public record Trigger(EventKind event, @Nullable NodeId node, long withinMs) {
   static final long DEFAULT_WITHIN_MS = 5_000;
 
   /** Why a step that waited in vain was left out. */
-  String missed() {
+  String skipReason() {
     return "no event \""
-        + event.word()
+        + event.externalName()
         + "\""
         + (node == null ? "" : " of " + node)
         + " within "

@@ -42,7 +42,7 @@ public record Variant(
 
   /** The variant for a tolerance level. */
   public static Variant of(ToleranceLevel level) {
-    return new Variant(word(level), level, level.strategies());
+    return new Variant(lowerCaseName(level), level, level.strategies());
   }
 
   /** The nodes and switches of the level <em>low</em>, with these strategies. */
@@ -52,7 +52,7 @@ public record Variant(
             ? NOTHING
             : Arrays.stream(Strategy.values())
                 .filter(strategies::contains)
-                .map(Variant::word)
+                .map(Variant::lowerCaseName)
                 .collect(Collectors.joining("+"));
     return new Variant(name, ToleranceLevel.LOW, strategies);
   }
@@ -66,20 +66,20 @@ public record Variant(
     Set<Strategy> strategies = EnumSet.noneOf(Strategy.class);
     if (!name.equals(NOTHING)) {
       for (String each : name.split("\\+", -1)) {
-        strategies.add(strategy(each));
+        strategies.add(parseStrategy(each));
       }
     }
     return of(strategies);
   }
 
-  private static Strategy strategy(String word) {
+  private static Strategy parseStrategy(String word) {
     return Arrays.stream(Strategy.values())
-        .filter(strategy -> word(strategy).equals(word))
+        .filter(strategy -> lowerCaseName(strategy).equals(word))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException(word));
   }
 
-  private static String word(Enum<?> constant) {
+  private static String lowerCaseName(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 

@@ -43,7 +43,7 @@ public final class AddressBook {
 
   /** Reverts to the stored identity. */
   public void restore(NodeId node) throws IOException {
-    pin(node, files.open(node.value(), node.number(), now(node)));
+    pin(node, files.loadOrRenew(node.value(), node.number(), now(node)));
   }
 
   /**
@@ -73,22 +73,22 @@ public final class AddressBook {
 
   /** Injects a fault: a key that is neither pinned nor stored. */
   public void replaceKey(NodeId node) {
-    used.put(node, unknown(node.value()));
+    used.put(node, issueUnknownIdentity(node.value()));
   }
 
   /** The credentials of a program that knows the address book but is not in it. */
-  public Credentials ofStranger() {
-    return new Credentials(unknown("stranger"), book(), 0);
+  public Credentials unknownPeerCredentials() {
+    return new Credentials(issueUnknownIdentity("stranger"), nodesByFingerprint(), 0);
   }
 
-  private Identity unknown(String name) {
+  private Identity issueUnknownIdentity(String name) {
     return Identity.issue(
         name,
         time.instant().minus(IdentityFiles.BACKDATED),
         time.instant().plus(Duration.ofDays(90)));
   }
 
-  public void setClockAhead(NodeId node, long seconds) {
+  public void setClockOffset(NodeId node, long seconds) {
     if (seconds == 0) {
       clocksAhead.remove(node);
     } else {
@@ -100,15 +100,17 @@ public final class AddressBook {
     return time.instant().plusSeconds(clocksAhead.getOrDefault(node, 0L));
   }
 
-  private Map<String, NodeId> book() {
+  private Map<String, NodeId> nodesByFingerprint() {
     Map<String, NodeId> book = new HashMap<>();
     pinned.forEach((node, fingerprints) -> fingerprints.forEach(each -> book.put(each, node)));
     return book;
   }
 
-  public Credentials of(NodeId node) {
+  public Credentials credentialsOf(NodeId node) {
     return new Credentials(
-        Objects.requireNonNull(used.get(node)), book(), clocksAhead.getOrDefault(node, 0L));
+        Objects.requireNonNull(used.get(node)),
+        nodesByFingerprint(),
+        clocksAhead.getOrDefault(node, 0L));
   }
 
   /** The certificates of these endpoints, and the links on which they are not accepted. */
@@ -117,7 +119,8 @@ public final class AddressBook {
     List<CertificateInfo> all = new ArrayList<>();
     Set<Link> refused = new LinkedHashSet<>();
     for (NodeId node : endpoints) {
-      Credentials.Shown shown = Credentials.Shown.of(of(node).identity().x509());
+      Credentials.PeerCertificate shown =
+          Credentials.PeerCertificate.of(credentialsOf(node).identity().x509());
       long life = Math.max(1, Duration.between(shown.from(), shown.until()).toMillis());
       all.add(
           new CertificateInfo(
@@ -129,7 +132,7 @@ public final class AddressBook {
                   0,
                   100)));
       for (NodeId other : endpoints) {
-        if (!other.equals(node) && of(other).judge(node, shown, now) != null) {
+        if (!other.equals(node) && credentialsOf(other).refusalReason(node, shown, now) != null) {
           refused.add(new Link(node, other));
           refused.add(new Link(other, node));
         }

@@ -37,7 +37,7 @@ public record AuditCheck(Result result, int line, String signer) {
 
   public static AuditCheck of(String text) {
     List<String> all = text.stripTrailing().lines().toList();
-    boolean cut = !all.isEmpty() && isCut(all.getLast());
+    boolean cut = !all.isEmpty() && isTruncated(all.getLast());
     if (!(cut && all.size() == 1 && all.getFirst().startsWith("{\"time\":"))
         && all.stream().limit(2).noneMatch(line -> parse(line).has(AuditFile.PREVIOUS))) {
       return new AuditCheck(Result.NOT_AN_AUDIT_LOG, 1, "");
@@ -53,15 +53,15 @@ public record AuditCheck(Result result, int line, String signer) {
       }
       previous = AuditFile.hash(lines.get(i));
     }
-    return cut ? new AuditCheck(Result.NOT_CLOSED, lines.size(), "") : signed(lines);
+    return cut ? new AuditCheck(Result.NOT_CLOSED, lines.size(), "") : verifySignature(lines);
   }
 
   /** Whether this is the start of a line, without the hash or the signature that ends each. */
-  private static boolean isCut(String line) {
+  private static boolean isTruncated(String line) {
     return line.startsWith("{") && parse(line).isEmpty() && !LINE_END.matcher(line).find();
   }
 
-  private static AuditCheck signed(List<String> lines) {
+  private static AuditCheck verifySignature(List<String> lines) {
     JsonNode last = parse(lines.getLast());
     if (!last.has(AuditFile.SIGNATURE)) {
       return new AuditCheck(Result.NOT_CLOSED, lines.size(), "");
@@ -75,9 +75,9 @@ public record AuditCheck(Result result, int line, String signer) {
       signature.initVerify(certificate);
       signature.update(chain.getBytes(StandardCharsets.UTF_8));
       if (signature.verify(HexFormat.of().parseHex(signed))
-          && lines.getLast().equals(AuditFile.closing(chain, signed))) {
+          && lines.getLast().equals(AuditFile.closingLine(chain, signed))) {
         return new AuditCheck(
-            Result.INTACT, lines.size(), Credentials.Shown.of(certificate).fingerprint());
+            Result.INTACT, lines.size(), Credentials.PeerCertificate.of(certificate).fingerprint());
       }
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       LOG.debug("The signature cannot be read", e);

@@ -45,7 +45,7 @@ public final class AuditFile implements AutoCloseable {
   public AuditFile(Path folder) throws IOException {
     Instant now = Instant.now();
     // Readers compare its fingerprint with one that they have noted, and ignore its dates.
-    console = new IdentityFiles(folder).keep("console", 0, now);
+    console = new IdentityFiles(folder).loadOrCreate("console", 0, now);
     file =
         FileChannel.open(
             Files.createTempFile(folder, NAME.format(now), ".jsonl"), StandardOpenOption.WRITE);
@@ -81,7 +81,7 @@ public final class AuditFile implements AutoCloseable {
   }
 
   /** The last line. All of its content is signed. */
-  static String closing(String previous, String signature) {
+  static String closingLine(String previous, String signature) {
     return WRITER.writeValueAsString(
         new TreeMap<>(Map.of(EVENT, "closed", PREVIOUS, previous, SIGNATURE, signature)));
   }
@@ -90,7 +90,7 @@ public final class AuditFile implements AutoCloseable {
   public void close() throws IOException {
     try (file) {
       write(
-          closing(
+          closingLine(
               previous,
               HexFormat.of()
                   .formatHex(

@@ -20,10 +20,10 @@ public record Credentials(Identity identity, Map<String, NodeId> book, long cloc
   }
 
   /** The fields of a certificate that are checked. */
-  public record Shown(String fingerprint, Instant from, Instant until) {
-    public static Shown of(X509Certificate certificate) {
+  public record PeerCertificate(String fingerprint, Instant from, Instant until) {
+    public static PeerCertificate of(X509Certificate certificate) {
       try {
-        return new Shown(
+        return new PeerCertificate(
             Identity.sha256(certificate.getEncoded()),
             certificate.getNotBefore().toInstant(),
             certificate.getNotAfter().toInstant());
@@ -38,7 +38,8 @@ public record Credentials(Identity identity, Map<String, NodeId> book, long cloc
    *
    * @param claimed who the other end should be; null when that is not a member
    */
-  public @Nullable RefusalReason judge(@Nullable NodeId claimed, Shown shown, Instant trueTime) {
+  public @Nullable RefusalReason refusalReason(
+      @Nullable NodeId claimed, PeerCertificate shown, Instant trueTime) {
     NodeId owner = book.get(shown.fingerprint());
     if (owner == null) {
       return RefusalReason.UNKNOWN_KEY;

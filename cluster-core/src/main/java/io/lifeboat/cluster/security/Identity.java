@@ -34,7 +34,7 @@ public record Identity(String key, String certificate) {
       Base64.Encoder base64 = Base64.getEncoder();
       return new Identity(
           base64.encodeToString(keys.getPrivate().getEncoded()),
-          base64.encodeToString(SelfSigned.certificate(owner, keys, from, until)));
+          base64.encodeToString(SelfSignedCertificate.create(owner, keys, from, until)));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has the curve P-256", e);
     }
@@ -63,7 +63,7 @@ public record Identity(String key, String certificate) {
     }
   }
 
-  public Instant until() {
+  public Instant notAfter() {
     return x509().getNotAfter().toInstant();
   }
 

@@ -37,20 +37,20 @@ public record IdentityFiles(Path folder) {
    * The stored identity, or a new one if there is none or it has expired. A file that cannot be
    * read is never replaced.
    */
-  public Identity open(String owner, int number, Instant now) throws IOException {
-    Identity identity = keep(owner, number, now);
-    return identity.until().isAfter(now) ? identity : renew(owner, number, now);
+  public Identity loadOrRenew(String owner, int number, Instant now) throws IOException {
+    Identity identity = loadOrCreate(owner, number, now);
+    return identity.notAfter().isAfter(now) ? identity : renew(owner, number, now);
   }
 
-  /** Like {@link #open}, but an identity that has expired stays. */
-  Identity keep(String owner, int number, Instant now) throws IOException {
+  /** Like {@link #loadOrRenew}, but an identity that has expired stays. */
+  Identity loadOrCreate(String owner, int number, Instant now) throws IOException {
     Path file = folder.resolve(owner + ".pem");
     if (Files.notExists(file)) {
       return renew(owner, number, now);
     }
     try (InputStream in = Files.newInputStream(file)) {
       String text = TextFile.read(in, MOST_BYTES);
-      Identity identity = new Identity(section(text, KEY), section(text, CERTIFICATE));
+      Identity identity = new Identity(pemSection(text, KEY), pemSection(text, CERTIFICATE));
       var _ = identity.privateKey();
       return identity;
     } catch (IllegalArgumentException | NotTextException | TextTooLongException e) {
@@ -68,12 +68,13 @@ public record IdentityFiles(Path folder) {
             owner, now.minus(BACKDATED), now.plus(LIFE).plus(STAGGER.multipliedBy(number)));
     // A temporary file is readable only by its owner from the start.
     Path next = Files.createTempFile(Files.createDirectories(folder), owner, ".next");
-    Files.writeString(next, pem(KEY, identity.key()) + pem(CERTIFICATE, identity.certificate()));
+    Files.writeString(
+        next, toPem(KEY, identity.key()) + toPem(CERTIFICATE, identity.certificate()));
     Files.move(next, folder.resolve(owner + ".pem"), StandardCopyOption.ATOMIC_MOVE);
     return identity;
   }
 
-  private static String pem(String name, String base64) {
+  private static String toPem(String name, String base64) {
     return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
         .formatted(
             name,
@@ -82,7 +83,7 @@ public record IdentityFiles(Path folder) {
             name);
   }
 
-  private static String section(String text, String name) {
+  private static String pemSection(String text, String name) {
     Matcher found = Pattern.compile("-----BEGIN " + name + "-----([^-]*)").matcher(text);
     return found.find() ? found.group(1).replaceAll("\\s", "") : "";
   }

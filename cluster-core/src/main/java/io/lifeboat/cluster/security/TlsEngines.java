@@ -14,9 +14,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Creates TLS 1.3 engines for one identity. Their handshake proves only that each end has the key
- * of its certificate. <b>The caller must then ask {@link Credentials#judge}</b> before it sends or
- * accepts a message. In this order the refused end can be given the reason, which a TLS alert
- * cannot carry.
+ * of its certificate. <b>The caller must then ask {@link Credentials#refusalReason}</b> before it
+ * sends or accepts a message. In this order the refused end can be given the reason, which a TLS
+ * alert cannot carry.
  */
 public final class TlsEngines {
   private final SSLContext context;
@@ -25,13 +25,15 @@ public final class TlsEngines {
     try {
       context = SSLContext.getInstance("TLSv1.3");
       context.init(
-          new KeyManager[] {new OneKey(identity)}, new TrustManager[] {new JudgedLater()}, null);
+          new KeyManager[] {new SingleKeyManager(identity)},
+          new TrustManager[] {new DeferredTrustManager()},
+          null);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has TLS 1.3", e);
     }
   }
 
-  public SSLEngine engine(boolean connects) {
+  public SSLEngine createEngine(boolean connects) {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(connects);
     engine.setEnabledProtocols(new String[] {"TLSv1.3"});
@@ -39,12 +41,12 @@ public final class TlsEngines {
     return engine;
   }
 
-  private static final class OneKey extends X509ExtendedKeyManager {
+  private static final class SingleKeyManager extends X509ExtendedKeyManager {
     private static final String ALIAS = "own";
     private final PrivateKey key;
     private final X509Certificate certificate;
 
-    OneKey(Identity identity) {
+    SingleKeyManager(Identity identity) {
       key = identity.privateKey();
       certificate = identity.x509();
     }
@@ -90,7 +92,7 @@ public final class TlsEngines {
     }
   }
 
-  private static final class JudgedLater extends X509ExtendedTrustManager {
+  private static final class DeferredTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) {}
 

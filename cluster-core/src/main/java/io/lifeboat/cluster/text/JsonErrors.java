@@ -105,7 +105,7 @@ public final class JsonErrors {
         format.getValue() instanceof String text
             ? '"' + text + '"'
             : String.valueOf(format.getValue());
-    return FileError.INVALID_VALUE_FOUND.of(field, PlainLine.start(found));
+    return FileError.INVALID_VALUE_FOUND.of(field, PlainLine.abbreviate(found));
   }
 
   private static Rule limit(String what, FileError error) {

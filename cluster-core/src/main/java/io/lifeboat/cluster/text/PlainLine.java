@@ -17,7 +17,7 @@ public final class PlainLine {
 
   /** The whole text. */
   public static String of(String text) {
-    if (text.codePoints().noneMatch(PlainLine::acts)) {
+    if (text.codePoints().noneMatch(PlainLine::isControlCharacter)) {
       return text;
     }
     StringBuilder line = new StringBuilder(text.length());
@@ -25,7 +25,7 @@ public final class PlainLine {
         .codePoints()
         .forEach(
             each -> {
-              if (!acts(each)) {
+              if (!isControlCharacter(each)) {
                 line.appendCodePoint(each);
               } else if (each == '\n' || each == '\t' || each == '\u2028' || each == '\u2029') {
                 line.append(' ');
@@ -39,7 +39,7 @@ public final class PlainLine {
   }
 
   /** A value for a message, shortened to its start. */
-  public static String start(String value) {
+  public static String abbreviate(String value) {
     int length = value.codePointCount(0, value.length());
     if (length <= LONGEST_VALUE) {
       return of(value);
@@ -48,20 +48,20 @@ public final class PlainLine {
   }
 
   /** The same for a message. It keeps its code unless its text has to change. */
-  public static Phrase start(Phrase message) {
-    String start = start(message.toString());
+  public static Phrase abbreviate(Phrase message) {
+    String start = abbreviate(message.toString());
     return start.equals(message.toString()) ? message : Phrase.verbatim(start);
   }
 
-  private static boolean acts(int codePoint) {
+  private static boolean isControlCharacter(int codePoint) {
     return codePoint < ' '
         || (codePoint >= DELETE && codePoint <= LAST_CONTROL)
         || codePoint == 0x2028
         || codePoint == 0x2029
-        || turnsDirection(codePoint);
+        || isBidiControl(codePoint);
   }
 
-  private static boolean turnsDirection(int codePoint) {
+  private static boolean isBidiControl(int codePoint) {
     return codePoint == 0x061C
         || codePoint == 0x200E
         || codePoint == 0x200F

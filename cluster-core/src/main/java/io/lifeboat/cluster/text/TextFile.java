@@ -49,15 +49,15 @@ public final class TextFile {
 
   /** Decodes these bytes, without a byte order mark. */
   public static String decode(byte[] bytes) throws NotTextException {
-    Charset marked = utf16(bytes);
+    Charset marked = detectUtf16(bytes);
     if (marked != null) {
       return decode(bytes, UTF_16BE_MARK.length, marked);
     }
-    return decode(bytes, markLength(bytes), StandardCharsets.UTF_8);
+    return decode(bytes, bomLength(bytes), StandardCharsets.UTF_8);
   }
 
   /** The length of a UTF-8 byte order mark at the start: three or none. */
-  public static int markLength(byte[] bytes) {
+  public static int bomLength(byte[] bytes) {
     return startsWith(bytes, UTF_8_MARK) ? UTF_8_MARK.length : 0;
   }
 
@@ -65,7 +65,7 @@ public final class TextFile {
    * The kind of UTF-16 that a byte order mark at the start stands for, or null; a mark without text
    * after it does not count.
    */
-  public static @Nullable Charset utf16(byte[] bytes) {
+  public static @Nullable Charset detectUtf16(byte[] bytes) {
     if (bytes.length < 4) {
       return null;
     }
@@ -104,12 +104,12 @@ public final class TextFile {
     // UTF-16 without a mark contains many zeros, which no other text has.
     int zero = decoded.indexOf('\0');
     if (result.isError() || zero >= 0) {
-      throw notText(decoded.substring(0, zero >= 0 ? zero : decoded.length()));
+      throw notTextError(decoded.substring(0, zero >= 0 ? zero : decoded.length()));
     }
     return decoded;
   }
 
-  private static NotTextException notText(String before) {
+  private static NotTextException notTextError(String before) {
     int line = 1 + (int) before.chars().filter(each -> each == '\n').count();
     return new NotTextException(line, before.length() - before.lastIndexOf('\n'));
   }

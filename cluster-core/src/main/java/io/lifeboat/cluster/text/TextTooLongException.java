@@ -8,16 +8,16 @@ public final class TextTooLongException extends ExplainedIOException {
   private final int mostBytes;
 
   public TextTooLongException(int mostBytes) {
-    super(FileError.TOO_LONG.of(size(mostBytes)));
+    super(FileError.TOO_LONG.of(formatSize(mostBytes)));
     this.mostBytes = mostBytes;
   }
 
   /** The maximum length with its unit. */
   public Phrase limit() {
-    return size(mostBytes);
+    return formatSize(mostBytes);
   }
 
-  private static Phrase size(int bytes) {
+  private static Phrase formatSize(int bytes) {
     if (bytes % KIB != 0) {
       return FileError.BYTES.of(bytes);
     }

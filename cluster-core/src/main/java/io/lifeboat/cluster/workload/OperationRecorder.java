@@ -53,13 +53,13 @@ public final class OperationRecorder {
   private final LongSupplier nowMicros;
   private final String ownPrefix;
 
-  private final Map<String, FollowedKey> followed = new HashMap<>();
+  private final Map<String, TrackedKey> followed = new HashMap<>();
   private final LinkedHashSet<Call> underWay = new LinkedHashSet<>();
   private final Map<String, ClientNames> clients = new HashMap<>();
   private List<ClientOperation> ended = new ArrayList<>();
   private boolean othersStartAbsent;
   private boolean takesNewKeys = true;
-  private final Allowance allowance = new Allowance(PER_SECOND);
+  private final OperationBudget allowance = new OperationBudget(PER_SECOND);
   private long notFollowed;
   private long number;
 
@@ -79,25 +79,25 @@ public final class OperationRecorder {
   }
 
   /** The data of a followed key. */
-  private static final class FollowedKey {
+  private static final class TrackedKey {
     /** The number of recent operations, to find the busiest keys. */
     long lately;
 
-    final Allowance allowance = new Allowance(PER_SECOND_OF_A_KEY);
+    final OperationBudget allowance = new OperationBudget(PER_SECOND_OF_A_KEY);
   }
 
   /** A token bucket for operations. */
-  private static final class Allowance {
+  private static final class OperationBudget {
     private final int perSecond;
     private double left = IN_A_BURST;
     private long atMicros;
 
-    Allowance(int perSecond) {
+    OperationBudget(int perSecond) {
       this.perSecond = perSecond;
     }
 
     /** Spends one token. If there is none, returns false and grants those of one second. */
-    boolean spend(long now) {
+    boolean tryAcquire(long now) {
       double earned = (now - atMicros) / MICROS_PER_SECOND * perSecond;
       left = Math.min(IN_A_BURST, left + earned) - 1;
       atMicros = now;
@@ -134,8 +134,8 @@ public final class OperationRecorder {
     }
 
     /** Call this once, when the client has its answer or has given up. */
-    public void ended(OperationResult result) {
-      end(this, result);
+    public void complete(OperationResult result) {
+      recordResult(this, result);
     }
   }
 
@@ -144,10 +144,10 @@ public final class OperationRecorder {
    *
    * @param kind the kind of client, such as "operator"
    */
-  public synchronized Call called(String kind, Operation operation) {
+  public synchronized Call recordCall(String kind, Operation operation) {
     ClientNames names = clients.computeIfAbsent(kind, k -> new ClientNames());
     Call call = new Call(names, names.next(kind), operation, nowMicros.getAsLong());
-    if (isOfOneKey(operation) && isFollowed(operation.key())) {
+    if (isSingleKey(operation) && isTracked(operation.key())) {
       underWay.add(call);
     }
     return call;
@@ -158,20 +158,20 @@ public final class OperationRecorder {
    *
    * @param send sends it
    */
-  public CompletableFuture<OperationResult> follow(
+  public CompletableFuture<OperationResult> track(
       String kind, Operation operation, Supplier<CompletableFuture<OperationResult>> send) {
-    Call call = called(kind, operation);
-    return send.get().whenComplete((result, error) -> call.ended(result));
+    Call call = recordCall(kind, operation);
+    return send.get().whenComplete((result, error) -> call.complete(result));
   }
 
-  private static boolean isOfOneKey(Operation operation) {
+  private static boolean isSingleKey(Operation operation) {
     return switch (operation) {
       case Operation.Put _, Operation.CompareAndSet _, Operation.Delete _, Operation.Get _ -> true;
       case Operation.Scan _, Operation.Mark _, Operation.Restore _ -> false;
     };
   }
 
-  private boolean isFollowed(String key) {
+  private boolean isTracked(String key) {
     if (followed.containsKey(key)) {
       return true;
     }
@@ -183,21 +183,21 @@ public final class OperationRecorder {
       takesNewKeys = false;
       return false;
     }
-    followed.put(key, new FollowedKey());
+    followed.put(key, new TrackedKey());
     return true;
   }
 
-  private synchronized void end(Call call, OperationResult result) {
+  private synchronized void recordResult(Call call, OperationResult result) {
     boolean mayActLater = call.operation.isWrite() && result instanceof OperationResult.NotKnown;
     if (!mayActLater) {
       call.names.free.add(call.client);
     }
     if (!underWay.remove(call)) {
-      notFollowed += isOfOneKey(call.operation) ? 1 : 0;
+      notFollowed += isSingleKey(call.operation) ? 1 : 0;
       return;
     }
     long now = nowMicros.getAsLong();
-    ClientOperation operation = operation(call, result, now);
+    ClientOperation operation = toClientOperation(call, result, now);
     if (operation == null) {
       return;
     }
@@ -205,16 +205,16 @@ public final class OperationRecorder {
     if (call.names.equals(clients.get(RESTORE))) {
       return; // a restore writes all keys at once, which does not make them busy
     }
-    FollowedKey key = followed.get(call.operation.key());
+    TrackedKey key = followed.get(call.operation.key());
     if (key != null) {
       key.lately++;
-      if (!key.allowance.spend(now)) {
+      if (!key.allowance.tryAcquire(now)) {
         takesNewKeys = false;
-        leave(Set.of(call.operation.key()));
+        untrack(Set.of(call.operation.key()));
       }
     }
-    if (!allowance.spend(now)) {
-      followFewer();
+    if (!allowance.tryAcquire(now)) {
+      untrackBusiestKeys();
     }
   }
 
@@ -223,24 +223,25 @@ public final class OperationRecorder {
    * operations, reads without an answer, and reads that a replica answered and marked as possibly
    * stale.
    */
-  private @Nullable ClientOperation operation(Call call, OperationResult result, long now) {
+  private @Nullable ClientOperation toClientOperation(Call call, OperationResult result, long now) {
     return switch (result) {
       case OperationResult.Ok ok -> {
         Versioned entry = ok.entry();
         boolean refused = call.operation instanceof Operation.CompareAndSet && entry == null;
-        yield made(
+        yield createOperation(
             call, refused ? OperationEnding.FAILED : OperationEnding.OK, now, entry, ok.leader());
       }
-      case OperationResult.NotKnown _ -> call.operation.isWrite() ? notKnown(call) : null;
+      case OperationResult.NotKnown _ ->
+          call.operation.isWrite() ? indeterminateOperation(call) : null;
       case OperationResult.Fail _, OperationResult.Stale _ -> null;
     };
   }
 
-  private static ClientOperation notKnown(Call call) {
-    return made(call, OperationEnding.NOT_KNOWN, null, null, null);
+  private static ClientOperation indeterminateOperation(Call call) {
+    return createOperation(call, OperationEnding.NOT_KNOWN, null, null, null);
   }
 
-  private static ClientOperation made(
+  private static ClientOperation createOperation(
       Call call,
       OperationEnding ending,
       @Nullable Long endedMicros,
@@ -284,34 +285,34 @@ public final class OperationRecorder {
   // Keys that are not followed
 
   /** Keeps the quietest keys, which together have half of the operations. */
-  private void followFewer() {
+  private void untrackBusiestKeys() {
     takesNewKeys = false;
-    List<Map.Entry<String, FollowedKey>> keys = new ArrayList<>(followed.entrySet());
+    List<Map.Entry<String, TrackedKey>> keys = new ArrayList<>(followed.entrySet());
     keys.sort(
-        Comparator.<Map.Entry<String, FollowedKey>>comparingLong(key -> key.getValue().lately)
+        Comparator.<Map.Entry<String, TrackedKey>>comparingLong(key -> key.getValue().lately)
             .thenComparing(Map.Entry::getKey));
     long all = keys.stream().mapToLong(key -> key.getValue().lately).sum();
     long kept = 0;
     Set<String> leave = new HashSet<>();
-    for (Map.Entry<String, FollowedKey> key : keys) {
+    for (Map.Entry<String, TrackedKey> key : keys) {
       kept += key.getValue().lately;
       if (kept > all / 2) {
         leave.add(key.getKey());
       }
       key.getValue().lately = 0;
     }
-    leave(leave);
+    untrack(leave);
   }
 
   /** Ends the history of these keys. Their open operations may or may not take effect. */
-  private void leave(Set<String> keys) {
+  private void untrack(Set<String> keys) {
     followed.keySet().removeAll(keys);
     List<Call> open =
         underWay.stream().filter(call -> keys.contains(call.operation.key())).toList();
     for (Call call : open) {
       underWay.remove(call);
       if (call.operation.isWrite()) {
-        ended.add(notKnown(call));
+        ended.add(indeterminateOperation(call));
       }
     }
   }
@@ -322,7 +323,7 @@ public final class OperationRecorder {
    *
    * @return takes the result of the commit, once
    */
-  public synchronized Consumer<OperationResult> restores(List<KeyValueEntry> entries) {
+  public synchronized Consumer<OperationResult> recordRestore(List<KeyValueEntry> entries) {
     Map<String, Operation> writes = new TreeMap<>();
     followed.keySet().forEach(key -> writes.put(key, new Operation.Delete(key)));
     for (KeyValueEntry each : entries) {
@@ -335,14 +336,14 @@ public final class OperationRecorder {
         othersStartAbsent = false;
       }
     }
-    List<Call> calls = writes.values().stream().map(write -> called(RESTORE, write)).toList();
-    return result -> calls.forEach(call -> call.ended(result));
+    List<Call> calls = writes.values().stream().map(write -> recordCall(RESTORE, write)).toList();
+    return result -> calls.forEach(call -> call.complete(result));
   }
 
   // The facts
 
   /** The operations that ended since the last call; empty when there is nothing to report. */
-  public synchronized List<Fact.OperationHistory> next() {
+  public synchronized List<Fact.OperationHistory> drainCompleted() {
     long complete = underWay.isEmpty() ? nowMicros.getAsLong() : underWay.getFirst().calledMicros;
     if (ended.isEmpty() && notFollowed == 0 && settled) {
       return List.of();
@@ -364,9 +365,9 @@ public final class OperationRecorder {
   }
 
   /** The remaining operations at the end of the run. Open ones end as not known. */
-  public synchronized List<Fact.OperationHistory> last() {
+  public synchronized List<Fact.OperationHistory> drainRemaining() {
     takesNewKeys = false;
-    leave(Set.copyOf(followed.keySet()));
-    return next();
+    untrack(Set.copyOf(followed.keySet()));
+    return drainCompleted();
   }
 }

@@ -22,12 +22,12 @@ public final class ShortValue {
     if (value.length() <= LONGEST) {
       return value;
     }
-    String folded = withRuns(value);
+    String folded = runLengthEncode(value);
     return folded.length() <= LONGEST ? folded : prefix(value) + "…" + hash(value);
   }
 
   /** Run-length encodes repeated characters. Stops when the result is too long. */
-  private static String withRuns(String value) {
+  private static String runLengthEncode(String value) {
     StringBuilder folded = new StringBuilder(LONGEST);
     int from = 0;
     while (from < value.length() && folded.length() <= LONGEST) {

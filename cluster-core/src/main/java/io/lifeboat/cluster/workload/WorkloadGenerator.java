@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * answered or not, up to {@value #IN_FLIGHT_LIMIT} open ones. A seed determines keys and kinds, but
  * not the time at which an operation reaches the cluster.
  *
- * <p>A light load can be {@linkplain #inBatches sent in batches}. The number of operations is the
+ * <p>A light load can be {@linkplain #setBatched sent in batches}. The number of operations is the
  * same, but the engine replicates several with one message.
  */
 public final class WorkloadGenerator {
@@ -48,7 +48,7 @@ public final class WorkloadGenerator {
   private final AtomicInteger inFlight = new AtomicInteger();
 
   private WorkloadSettings settings;
-  private Strain strain = Strain.NONE;
+  private ExtraLoad strain = ExtraLoad.NONE;
   private boolean held;
   private boolean running;
   private boolean batched;
@@ -86,15 +86,15 @@ public final class WorkloadGenerator {
   /** Changes the settings. */
   public synchronized void apply(WorkloadSettings next) {
     settings = next;
-    begin();
+    restart();
   }
 
   /** Changes the load that faults add. */
-  public synchronized void bear(Strain next) {
+  public synchronized void setExtraLoad(ExtraLoad next) {
     boolean sameRate = next.extraPerSecond() == strain.extraPerSecond();
     strain = next;
     if (!sameRate) {
-      begin();
+      restart();
     }
   }
 
@@ -104,22 +104,22 @@ public final class WorkloadGenerator {
    * @param extraPerSecond additional operations a second, even when the load is off
    * @param hotPercent share of all operations for one key, 0 to 100
    */
-  public record Strain(int extraPerSecond, int hotPercent) {
-    public static final Strain NONE = new Strain(0, 0);
+  public record ExtraLoad(int extraPerSecond, int hotPercent) {
+    public static final ExtraLoad NONE = new ExtraLoad(0, 0);
   }
 
   /** The number of operations that faults have added so far. */
-  public record Borne(long extra, long hot) {}
+  public record ExtraCounts(long extra, long hot) {}
 
-  public synchronized Borne borne() {
-    return new Borne(extraIssued, hotIssued);
+  public synchronized ExtraCounts extraCounts() {
+    return new ExtraCounts(extraIssued, hotIssued);
   }
 
   private int rate() {
     return (settings.enabled() ? settings.operationsPerSecond() : 0) + strain.extraPerSecond();
   }
 
-  private void begin() {
+  private void restart() {
     stop();
     if (rate() > 0 && !held) {
       startedNanos = System.nanoTime();
@@ -130,7 +130,7 @@ public final class WorkloadGenerator {
   }
 
   private void schedule() {
-    cancel();
+    cancelTick();
     if (running && !isBatched()) {
       long tick = rate() <= COARSE_UP_TO_RATE ? COARSE_TICK_MS : FINE_TICK_MS;
       ticking = thread.scheduleAtFixedRate(this::tick, 0, tick, TimeUnit.MILLISECONDS);
@@ -145,7 +145,7 @@ public final class WorkloadGenerator {
    * Sets whether a load of up to {@value #COARSE_UP_TO_RATE} operations a second waits for {@link
    * #sendBatch}. When this ends, the operations that are due are sent at once.
    */
-  public synchronized void inBatches(boolean on) {
+  public synchronized void setBatched(boolean on) {
     boolean before = isBatched();
     batched = on;
     if (isBatched() != before) {
@@ -165,10 +165,10 @@ public final class WorkloadGenerator {
   /** Stops the load. Open operations continue. */
   public synchronized void stop() {
     running = false;
-    cancel();
+    cancelTick();
   }
 
-  private void cancel() {
+  private void cancelTick() {
     if (ticking != null) {
       ticking.cancel(false);
       ticking = null;
@@ -176,15 +176,15 @@ public final class WorkloadGenerator {
   }
 
   /** Pauses the load until it is released, whatever the settings are. */
-  public synchronized void hold() {
+  public synchronized void pause() {
     held = true;
     stop();
   }
 
-  /** Continues after {@link #hold}. */
-  public synchronized void release() {
+  /** Continues after {@link #pause}. */
+  public synchronized void resume() {
     held = false;
-    begin();
+    restart();
   }
 
   /** The number of open operations. */
@@ -210,8 +210,8 @@ public final class WorkloadGenerator {
     boolean extra = strain.extraPerSecond() > 0 && random.nextInt(rate()) < strain.extraPerSecond();
     RequestMix mix = settings.classes();
     boolean allNormal = mix.criticalPercent() + mix.batchPercent() == 0;
-    RequestPriority priority = priority(extra && allNormal ? BURST_PRIORITIES : mix);
-    if (inFlight.get() >= openLimit(priority)) {
+    RequestPriority priority = randomPriority(extra && allNormal ? BURST_PRIORITIES : mix);
+    if (inFlight.get() >= inFlightLimit(priority)) {
       return;
     }
     if (extra) {
@@ -225,15 +225,15 @@ public final class WorkloadGenerator {
     boolean write = random.nextInt(100) < settings.writePercent();
     inFlight.incrementAndGet();
     if (write) {
-      String value = value();
+      String value = nextValue();
       submit(new RequestClass(RequestKind.WRITE, priority), new Operation.Put(key, value))
           .whenComplete(
               (result, error) -> {
-                ledger.note(key, value, result);
+                ledger.recordWrite(key, value, result);
                 inFlight.decrementAndGet();
               });
     } else {
-      RequestKind kind = readKind(mix);
+      RequestKind kind = randomReadKind(mix);
       Operation read =
           kind == RequestKind.SCAN ? new Operation.Scan(keyPrefix) : new Operation.Get(key);
       long floor = ledger.acknowledgedRevision(key);
@@ -241,7 +241,7 @@ public final class WorkloadGenerator {
           .whenComplete(
               (result, error) -> {
                 if (read instanceof Operation.Get) {
-                  ledger.noteRead(floor, result);
+                  ledger.recordRead(floor, result);
                 }
                 inFlight.decrementAndGet();
               });
@@ -249,16 +249,16 @@ public final class WorkloadGenerator {
   }
 
   /** The client must not skip a critical operation for which the gateway has a place. */
-  private int openLimit(RequestPriority priority) {
-    boolean reserved = priority == RequestPriority.CRITICAL && gateway.prioritizes();
+  private int inFlightLimit(RequestPriority priority) {
+    boolean reserved = priority == RequestPriority.CRITICAL && gateway.isPrioritizing();
     return IN_FLIGHT_LIMIT + (reserved ? Gateway.CRITICAL_RESERVE : 0);
   }
 
   private CompletableFuture<OperationResult> submit(RequestClass request, Operation operation) {
-    return recorder.follow(CLIENT, operation, () -> gateway.submit(request, operation));
+    return recorder.track(CLIENT, operation, () -> gateway.submit(request, operation));
   }
 
-  private RequestPriority priority(RequestMix mix) {
+  private RequestPriority randomPriority(RequestMix mix) {
     int draw = random.nextInt(100);
     if (draw < mix.criticalPercent()) {
       return RequestPriority.CRITICAL;
@@ -268,7 +268,7 @@ public final class WorkloadGenerator {
         : RequestPriority.NORMAL;
   }
 
-  private RequestKind readKind(RequestMix mix) {
+  private RequestKind randomReadKind(RequestMix mix) {
     int draw = random.nextInt(100);
     if (draw < mix.scanPercent()) {
       return RequestKind.SCAN;
@@ -278,7 +278,7 @@ public final class WorkloadGenerator {
         : RequestKind.LINEARIZABLE_READ;
   }
 
-  private String value() {
+  private String nextValue() {
     String number = Long.toString(++written);
     return number + ".".repeat(Math.max(0, settings.valueBytes() - number.length()));
   }

@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class WriteLedger {
   private static final int UNANSWERED_KEPT = 64;
 
-  private Book book = new Book(Map.of(), 0);
+  private Generation book = new Generation(Map.of(), 0);
 
   /** The book that applies if the restore in progress takes effect. */
-  private @Nullable Book ifRestored;
+  private @Nullable Generation ifRestored;
 
   private long restores;
   private long linearizable;
@@ -38,7 +38,7 @@ public final class WriteLedger {
   private long behind;
 
   /** The accounts since the start, or since a restore. */
-  private static final class Book {
+  private static final class Generation {
     final Map<String, Account> accounts = new TreeMap<>();
     final Map<String, Long> firstRevisions;
 
@@ -49,7 +49,7 @@ public final class WriteLedger {
     long acknowledged;
     long acknowledgedTwice;
 
-    Book(Map<String, Long> firstRevisions, long replacedUpTo) {
+    Generation(Map<String, Long> firstRevisions, long replacedUpTo) {
       this.firstRevisions = firstRevisions;
       this.replacedUpTo = replacedUpTo;
     }
@@ -71,7 +71,7 @@ public final class WriteLedger {
           acknowledged++;
           if (entry != null) {
             long before = account.acknowledgedTwice;
-            account.acknowledged(ShortValue.of(value), entry);
+            account.recordAcknowledgement(ShortValue.of(value), entry);
             acknowledgedTwice += account.acknowledgedTwice - before;
           }
         }
@@ -101,45 +101,45 @@ public final class WriteLedger {
     final BitSet revisions = new BitSet();
 
     /** The write with the highest revision. Reading a lower revision already proves a loss. */
-    @Nullable Acknowledged highest;
+    @Nullable AcknowledgedWrite highest;
 
     /** The values of the last writes without an answer, which may have taken effect. */
-    final Map<String, Boolean> perhaps = new Latest<>();
+    final Map<String, Boolean> perhaps = new BoundedMap<>();
 
     Account(long firstRevision) {
       this.firstRevision = firstRevision;
       this.highestRevision = firstRevision;
     }
 
-    void acknowledged(String value, Versioned entry) {
+    void recordAcknowledgement(String value, Versioned entry) {
       int revision = (int) entry.revision();
       if (revisions.get(revision)) {
         acknowledgedTwice++;
       }
       revisions.set(revision);
       if (entry.revision() >= highestRevision) {
-        highest = new Acknowledged(entry.version(), value);
+        highest = new AcknowledgedWrite(entry.version(), value);
         highestRevision = entry.revision();
       }
     }
 
-    private @Nullable Acknowledged writeOf(Versioned entry) {
+    private @Nullable AcknowledgedWrite writeOf(Versioned entry) {
       return entry.revision() == highestRevision ? highest : null;
     }
 
     /** Whether the current write replaced an acknowledged one with the same revision. */
     boolean wasReplaced(@Nullable Versioned entry) {
-      Acknowledged write = entry == null ? null : writeOf(entry);
+      AcknowledgedWrite write = entry == null ? null : writeOf(entry);
       return write != null && entry != null && write.version != entry.version();
     }
 
     /** The problem with the current value, or null when it may be the written one. */
-    @Nullable String wrongValue(@Nullable Versioned entry) {
+    @Nullable String describeMismatch(@Nullable Versioned entry) {
       if (entry == null) {
         return null;
       }
       String found = ShortValue.of(entry.value());
-      Acknowledged write = writeOf(entry);
+      AcknowledgedWrite write = writeOf(entry);
       if (write != null) {
         return write.value.equals(found)
             ? null
@@ -152,10 +152,10 @@ public final class WriteLedger {
     }
   }
 
-  private record Acknowledged(long version, String value) {}
+  private record AcknowledgedWrite(long version, String value) {}
 
   /** A bounded map that evicts its oldest entry. */
-  private static final class Latest<K, V> extends LinkedHashMap<K, V> {
+  private static final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
     private static final long serialVersionUID = 1L;
 
     @Override
@@ -169,7 +169,7 @@ public final class WriteLedger {
    *
    * @param value the value that the client wrote, whatever the answer contains
    */
-  public synchronized void note(String key, String value, OperationResult result) {
+  public synchronized void recordWrite(String key, String value, OperationResult result) {
     book.note(key, value, result);
     if (ifRestored != null) {
       ifRestored.note(key, value, result);
@@ -177,15 +177,15 @@ public final class WriteLedger {
   }
 
   /**
-   * Call this before a restore is committed. Until {@link #restoreEnded}, writes are counted for
-   * both of its outcomes.
+   * Call this before a restore is committed. Until {@link #onRestoreFinished}, writes are counted
+   * for both of its outcomes.
    *
    * @param revisions the revisions in the backup, by key; they continue from there
    * @param unchangedSince the restore takes effect only if no write lies between this log index and
    *     its own, so it replaces exactly the writes up to here
    */
-  public synchronized void restoreBegins(Map<String, Long> revisions, long unchangedSince) {
-    Book after = new Book(Map.copyOf(revisions), unchangedSince);
+  public synchronized void onRestoreStarted(Map<String, Long> revisions, long unchangedSince) {
+    Generation after = new Generation(Map.copyOf(revisions), unchangedSince);
     after.restoredOver = book.restoredOver;
     book.accounts.forEach(
         (key, account) -> {
@@ -200,7 +200,7 @@ public final class WriteLedger {
   }
 
   /** The outcome of the restore is certain. */
-  public synchronized void restoreEnded(boolean tookEffect) {
+  public synchronized void onRestoreFinished(boolean tookEffect) {
     if (tookEffect && ifRestored != null) {
       book = ifRestored;
     }
@@ -226,7 +226,7 @@ public final class WriteLedger {
    *
    * @param floor the {@link #acknowledgedRevision} when it started
    */
-  public synchronized void noteRead(long floor, OperationResult result) {
+  public synchronized void recordRead(long floor, OperationResult result) {
     switch (result) {
       case OperationResult.Ok ok -> {
         linearizable++;
@@ -247,13 +247,13 @@ public final class WriteLedger {
   }
 
   /** What is known without reading the keys back: a revision that is given twice proves a loss. */
-  public synchronized Fact.WritesCounted counted() {
+  public synchronized Fact.WritesCounted writeCounts() {
     boolean doubtful = book.restoredOver > 0 || (wrong > 0 && book.acknowledgedTwice == 0);
     return new Fact.WritesCounted(
         book.restoredOver + book.acknowledged, doubtful ? null : (Long) book.acknowledgedTwice);
   }
 
-  public synchronized ReadAudit reads() {
+  public synchronized ReadAudit readAudit() {
     return new ReadAudit(linearizable, wrong, stale, behind);
   }
 
@@ -312,7 +312,7 @@ public final class WriteLedger {
                 + " took effect");
       }
       String wrongValue =
-          missing <= 0 && replaced == 0 && extra <= 0 ? account.wrongValue(entry) : null;
+          missing <= 0 && replaced == 0 && extra <= 0 ? account.describeMismatch(entry) : null;
       if (wrongValue != null) {
         lost++;
         details.add(each.getKey() + ": " + wrongValue);

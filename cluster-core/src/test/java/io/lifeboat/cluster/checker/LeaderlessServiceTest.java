@@ -61,7 +61,7 @@ class LeaderlessServiceTest {
         period(figures(RequestKind.WRITE, 70, 0, 0, 0, 0)),
         period(figures(RequestKind.WRITE, 70, 0, 0, 0, 0)));
     assertThat(service.of(true)).isEqualTo(new Share(1, 30, 5));
-    assertThat(service.of(true).all()).isEqualTo(36);
+    assertThat(service.of(true).total()).isEqualTo(36);
     assertThat(service.of(false)).isEqualTo(NOTHING);
   }
 

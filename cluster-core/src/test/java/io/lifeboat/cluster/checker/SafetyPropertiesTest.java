@@ -38,7 +38,7 @@ class SafetyPropertiesTest {
       model.run(STEPS);
       model.deliverAll();
       for (SafetyFinding finding : check(model.told()).findings()) {
-        assertThat(finding.contradiction()).as("seed %d: %s", seed, finding.words()).isNull();
+        assertThat(finding.contradiction()).as("seed %d: %s", seed, finding.describe()).isNull();
         if (finding.verdict() == Verdict.HOLDS) {
           held.merge(finding.property(), 1, Integer::sum);
         }
@@ -66,7 +66,7 @@ class SafetyPropertiesTest {
                           || (record.sequence() * 31 + chosen) % 3 == 0)
               .toList();
       for (SafetyFinding finding : check(thinned).findings()) {
-        assertThat(finding.contradiction()).as("seed %d: %s", seed, finding.words()).isNull();
+        assertThat(finding.contradiction()).as("seed %d: %s", seed, finding.describe()).isNull();
       }
     }
   }

@@ -100,7 +100,9 @@ class ChecksumLabTest {
       value = ChecksumAlgorithm.class,
       names = {"CRC_32", "CRC_32C"})
   void crcDetectsAllTwoByteSwaps(ChecksumAlgorithm crc) {
-    assertThat(Theory.of(crc, ErrorKind.SWAPPED_BYTES, 0, new byte[200], List.of()).rate())
+    assertThat(
+            TheoreticalMissRate.of(crc, ErrorKind.SWAPPED_BYTES, 0, new byte[200], List.of())
+                .rate())
         .isZero();
     // Every difference of two bytes at every distance; where they stand makes no difference.
     for (int distance = 1; distance < 64; distance++) {
@@ -142,7 +144,8 @@ class ChecksumLabTest {
 
   private static double blocks(ChecksumAlgorithm algorithm, int bytes) {
     return java.util.Objects.requireNonNull(
-        Theory.of(algorithm, ErrorKind.SWAPPED_BLOCKS, 0, new byte[bytes], List.of()).rate());
+        TheoreticalMissRate.of(algorithm, ErrorKind.SWAPPED_BLOCKS, 0, new byte[bytes], List.of())
+            .rate());
   }
 
   private static long quotientByXPlusOne(long polynomial) {
@@ -164,7 +167,7 @@ class ChecksumLabTest {
     List<byte[]> others = List.of(new byte[] {4, 3, 2, 1}, new byte[] {9, 9, 9, 9}, input);
     LabReport report = new ChecksumLab(input, others).run(ErrorKind.MISDIRECTED_WRITE, 0, 10, 1, 0);
     assertThat(row(report, ChecksumAlgorithm.BYTE_SUM).theory())
-        .isEqualTo(new Theory(0.5, Theory.Ground.COUNTED));
+        .isEqualTo(new TheoreticalMissRate(0.5, TheoreticalMissRate.Basis.COUNTED));
     assertThat(row(report, ChecksumAlgorithm.CRC_32).theory().rate()).isZero();
   }
 
@@ -174,7 +177,7 @@ class ChecksumLabTest {
     for (int i = 0; i < TRIALS; i++) {
       byte[] bytes = random(i);
       new ChecksumLab(bytes, List.of())
-          .count(new ErrorModel(bytes, ErrorKind.ZEROED_PAGE, 0, List.of(), i), 1, missed);
+          .countMisses(new ErrorModel(bytes, ErrorKind.ZEROED_PAGE, 0, List.of(), i), 1, missed);
     }
     assertThat(missed[ChecksumAlgorithm.PARITY.ordinal()] / (double) TRIALS)
         .isCloseTo(0.5, within(0.02));

@@ -29,7 +29,7 @@ class DigestVerdictTest {
     DigestVerdict verdict = DigestVerdict.of(reported(digests), digests.length());
     assertThat(verdict.kind()).isEqualTo(kind);
     assertThat(verdict.suspects()).hasToString("[" + suspects + "]");
-    assertThat(String.valueOf(verdict.trusted())).isEqualTo(trusted);
+    assertThat(String.valueOf(verdict.trustedReplica())).isEqualTo(trusted);
   }
 
   static Stream<Arguments> judges() {

@@ -2,8 +2,8 @@ package io.lifeboat.cluster.checksum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.keyvalue.KeptEntry;
-import io.lifeboat.cluster.keyvalue.LeafSums;
+import io.lifeboat.cluster.keyvalue.ChecksummedEntry;
+import io.lifeboat.cluster.keyvalue.LeafDigests;
 import io.lifeboat.cluster.keyvalue.MarkedState;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.KeyDifference;
@@ -59,12 +59,12 @@ class KeyDifferencesTest {
     assertThat(found.differences())
         .extracting(KeyDifference::key)
         .containsExactlyElementsOf(different);
-    Set<Integer> leaves = different.stream().map(LeafSums::leafOf).collect(Collectors.toSet());
+    Set<Integer> leaves = different.stream().map(LeafDigests::leafOf).collect(Collectors.toSet());
     Set<String> all = new TreeSet<>(sound.keySet());
     all.addAll(damaged.keySet());
     assertThat(found.compared())
         .as("only the keys in leaves of keys that differ")
-        .isEqualTo(all.stream().filter(key -> leaves.contains(LeafSums.leafOf(key))).count());
+        .isEqualTo(all.stream().filter(key -> leaves.contains(LeafDigests.leafOf(key))).count());
   }
 
   @Test
@@ -99,8 +99,8 @@ class KeyDifferencesTest {
   }
 
   static ReplicaTree tree(Map<String, Versioned> entries) {
-    TreeMap<String, KeptEntry> kept = new TreeMap<>();
-    entries.forEach((key, entry) -> kept.put(key, KeptEntry.of(key, entry)));
+    TreeMap<String, ChecksummedEntry> kept = new TreeMap<>();
+    entries.forEach((key, entry) -> kept.put(key, ChecksummedEntry.of(key, entry)));
     return ReplicaTree.of(new MarkedState(9, 0, kept));
   }
 }

@@ -112,7 +112,7 @@ class DataDirectoryTest {
   void setAsideDirectorySurvivesOtherStartsUntilRemoved() throws IOException {
     DataDirectory own = DataDirectory.open(null, 5);
     Path claim = own.root().resolveSibling(own.root().getFileName() + ".claim");
-    own.leave();
+    own.keepOnClose();
     own.close();
 
     DataDirectory.open(null, 3).close();

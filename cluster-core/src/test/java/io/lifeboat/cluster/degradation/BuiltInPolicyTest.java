@@ -37,8 +37,8 @@ class BuiltInPolicyTest {
   @Test
   void servesEverythingWhenHealthy() {
     assertThat(BuiltInPolicy.table(health(true, true, 200, 0.02)))
-        .isEqualTo(BuiltInPolicy.everything());
-    assertThat(BuiltInPolicy.everything()).isEqualTo(Tables.all(Treatment.FULL));
+        .isEqualTo(BuiltInPolicy.fullServiceTable());
+    assertThat(BuiltInPolicy.fullServiceTable()).isEqualTo(Tables.all(Treatment.FULL));
   }
 
   @Test

@@ -46,7 +46,7 @@ class DegradeSwitchesTest {
     DecisionTable table = with(Tables.random(seed), name, SwitchPosition.FORCED_OFF);
     // Writes that are all shed are refused, whoever did it: no switch of its own undoes that.
     if (name != DegradeSwitch.READ_ONLY) {
-      assertThat(DegradeSwitches.in(table)).doesNotContain(name);
+      assertThat(DegradeSwitches.activeSwitches(table)).doesNotContain(name);
     }
   }
 
@@ -68,7 +68,7 @@ class DegradeSwitchesTest {
       if (name != DegradeSwitch.QUEUE_WRITES) { // nothing waits while nothing is refused
         DecisionTable table =
             with(Tables.level(ServiceLevel.NORMAL), name, SwitchPosition.FORCED_ON);
-        assertThat(DegradeSwitches.in(table)).as("%s", name).contains(name);
+        assertThat(DegradeSwitches.activeSwitches(table)).as("%s", name).contains(name);
       }
     }
   }
@@ -84,7 +84,7 @@ class DegradeSwitchesTest {
                 DegradeSwitch.QUEUE_WRITES,
                 SwitchPosition.FORCED_ON));
     assertThat(table.treatment(NORMAL_WRITE)).isEqualTo(Treatment.QUEUED);
-    assertThat(DegradeSwitches.in(table))
+    assertThat(DegradeSwitches.activeSwitches(table))
         .contains(DegradeSwitch.QUEUE_WRITES)
         .doesNotContain(DegradeSwitch.READ_ONLY);
   }

@@ -27,12 +27,12 @@ class GatewayRulesTest {
       throws Exception {
     String script = "function decide(r, h) " + body + " end";
     try (Policy policy = ENGINES.load(PolicySource.of("p", PolicyLanguage.LUA, script))) {
-      PolicyAnswer answer = PolicyAnswer.of(policy, health);
+      PolicyResult answer = PolicyResult.of(policy, health);
       return GatewayRules.of(
               Decisions.decide(answer.table(), level, Map.of(), health),
               Decisions.decide(answer.withoutLoad(), level, Map.of(), health),
               health)
-          .atEntry(BATCH_WRITE)
+          .admissionDecision(BATCH_WRITE)
           .treatment();
     }
   }

@@ -62,7 +62,7 @@ class ServiceLevelsTest {
 
   @Test
   void operatorCanSelectMaintenanceLevel() {
-    assertThat(ServiceLevels.of(Decisions.byHand(ServiceLevel.MAINTENANCE, Map.of())))
+    assertThat(ServiceLevels.of(Decisions.decideWithoutPolicy(ServiceLevel.MAINTENANCE, Map.of())))
         .isEqualTo(ServiceLevel.MAINTENANCE);
   }
 }

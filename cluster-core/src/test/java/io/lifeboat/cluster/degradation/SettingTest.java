@@ -19,39 +19,39 @@ class SettingTest {
   @Test
   void isInitiallyUnset() {
     assertThat(setting.current()).isNull();
-    assertThat(setting.inForce(0)).isNull();
+    assertThat(setting.effectiveValue(0)).isNull();
     assertThat(setting.isLocal()).isFalse();
-    assertThat(setting.learn(null)).isNull();
+    assertThat(setting.updateReplicated(null)).isNull();
   }
 
   @Test
   void localValueAppliesUntilReplicatedValueCatchesUp() {
     ChosenLevel here = level(ServiceLevel.EMERGENCY, 1_000, null);
-    setting.learn(level(ServiceLevel.REDUCED, 500, null));
-    setting.turnHere(here);
+    setting.updateReplicated(level(ServiceLevel.REDUCED, 500, null));
+    setting.setLocally(here);
     assertThat(setting.current()).isEqualTo(here);
-    assertThat(setting.toReplicate()).isEqualTo(here);
+    assertThat(setting.unreplicatedValue()).isEqualTo(here);
 
-    assertThat(setting.learn(level(ServiceLevel.NORMAL, 999, null))).isNull();
-    assertThat(setting.learn(null)).isNull();
+    assertThat(setting.updateReplicated(level(ServiceLevel.NORMAL, 999, null))).isNull();
+    assertThat(setting.updateReplicated(null)).isNull();
     assertThat(setting.isLocal()).isTrue();
-    assertThat(setting.inForce(2_000)).isEqualTo(here);
+    assertThat(setting.effectiveValue(2_000)).isEqualTo(here);
 
     ChosenLevel asNew = level(ServiceLevel.NORMAL, 1_000, null);
-    assertThat(setting.learn(asNew)).isEqualTo(here);
+    assertThat(setting.updateReplicated(asNew)).isEqualTo(here);
     assertThat(setting.isLocal()).isFalse();
-    assertThat(setting.toReplicate()).isNull();
+    assertThat(setting.unreplicatedValue()).isNull();
     assertThat(setting.current()).isEqualTo(asNew);
   }
 
   @Test
   void expiredValueIsInactiveButRetained() {
     ChosenLevel here = level(ServiceLevel.EMERGENCY, 1_000, 2_000L);
-    setting.turnHere(here);
-    assertThat(setting.inForce(1_999)).isEqualTo(here);
-    assertThat(setting.inForce(2_000)).isNull();
+    setting.setLocally(here);
+    assertThat(setting.effectiveValue(1_999)).isEqualTo(here);
+    assertThat(setting.effectiveValue(2_000)).isNull();
     assertThat(setting.current()).isEqualTo(here);
-    assertThat(setting.toReplicate()).as("so that others know").isEqualTo(here);
+    assertThat(setting.unreplicatedValue()).as("so that others know").isEqualTo(here);
   }
 
   @Property
@@ -63,10 +63,10 @@ class SettingTest {
     ChosenLevel here = level(ServiceLevel.EMERGENCY, hereSince, null);
     ChosenLevel there = level(ServiceLevel.REDUCED, thereSince, null);
     if (learnedFirst) {
-      one.learn(there);
+      one.updateReplicated(there);
     }
-    one.turnHere(here);
-    one.learn(there);
+    one.setLocally(here);
+    one.updateReplicated(there);
     assertThat(one.current()).isEqualTo(hereSince > thereSince ? here : there);
     assertThat(one.isLocal()).isEqualTo(hereSince > thereSince);
   }

@@ -27,7 +27,7 @@ final class Tables {
   }
 
   static DecisionTable level(ServiceLevel level) {
-    return Decisions.byHand(level, Map.of());
+    return Decisions.decideWithoutPolicy(level, Map.of());
   }
 
   /** Any table, also a senseless one: a policy may return what it likes. */

@@ -20,7 +20,7 @@ class HeartbeatMonitorTest {
   void followerMonitorsOnlyLastHeardLeader() {
     assertThat(hearing.suspicions(MEMBERS, false)).as("it has heard nobody").isEmpty();
     for (int i = 0; i < 20; i++) {
-      hearing.heardLeader(N2);
+      hearing.onLeaderMessage(N2);
       passMs(100);
     }
     assertThat(hearing.suspicions(MEMBERS, false))
@@ -36,7 +36,7 @@ class HeartbeatMonitorTest {
     assertThat(hearing.suspicions(MEMBERS, false).getFirst().phi()).isGreaterThan(8);
     assertThat(hearing.suspicions(List.of(N1, N3), false)).as("it was removed").isEmpty();
 
-    hearing.heardLeader(N3);
+    hearing.onLeaderMessage(N3);
     assertThat(hearing.suspicions(MEMBERS, false))
         .extracting(LinkSuspicion::of)
         .containsExactly(N3);
@@ -44,9 +44,9 @@ class HeartbeatMonitorTest {
 
   @Test
   void leaderSuspectsFollowersSilentSinceElection() {
-    hearing.heardFollower(N2);
+    hearing.onFollowerResponse(N2);
     passMs(60_000);
-    hearing.leads();
+    hearing.onElected();
     assertThat(hearing.suspicions(MEMBERS, true))
         .as("what was before it led tells nothing")
         .allSatisfy(link -> assertThat(link.phi()).isLessThan(1))
@@ -54,7 +54,7 @@ class HeartbeatMonitorTest {
         .containsExactly(N2, N3);
     for (int i = 0; i < 10; i++) {
       passMs(100);
-      hearing.heardFollower(N2);
+      hearing.onFollowerResponse(N2);
     }
     assertThat(hearing.suspicions(MEMBERS, true))
         .satisfiesExactly(

@@ -13,7 +13,7 @@ class FailoverCauseCandidatesTest {
 
   private @Nullable FailoverCause causeAfter(Fact fact) {
     candidates = candidates.next(new FactRecord(1, 0, FactRecord.CONDUCTOR, null, fact));
-    return candidates.of(N1, 0, 0);
+    return candidates.findCause(N1, 0, 0);
   }
 
   @Test

@@ -15,7 +15,7 @@ class ScanFindingsTest {
     Finding tail = finding(FilePart.JOURNAL, FindingKind.TORN_TAIL);
     Finding vote = finding(FilePart.VOTE, FindingKind.BAD_VOTE);
 
-    assertThat(ScanFindings.worstFirst(List.of(harmless, tail, vote)))
+    assertThat(ScanFindings.sortBySeverity(List.of(harmless, tail, vote)))
         .containsExactly(vote, tail, harmless);
   }
 

@@ -82,7 +82,7 @@ class EveryRequestEndsTest {
 
     /** Until nothing is under way any more. */
     void settle(OperationResult answer) throws Exception {
-      gateway.decide(GatewayRules.strict(table(request -> Treatment.FULL)));
+      gateway.setRules(GatewayRules.strict(table(request -> Treatment.FULL)));
       for (int round = 0; round < 50; round++) {
         sessions.answerAll(answer);
         replicas.answerAll(new OperationResult.Stale(null, AskedSessions.N1));
@@ -128,7 +128,7 @@ class EveryRequestEndsTest {
       throws Exception {
     Random random = new Random(seed);
     Run run = new Run();
-    run.gateway.arm(limits, retries);
+    run.gateway.configureLimits(limits, retries);
     try {
       for (int i = 0; i < steps; i++) {
         step(run, random);
@@ -152,15 +152,15 @@ class EveryRequestEndsTest {
             table(request -> Treatment.values()[random.nextInt(Treatment.values().length)]);
         DecisionTable withoutLoad =
             table(request -> random.nextBoolean() ? Treatment.FULL : table.treatment(request));
-        run.gateway.decide(GatewayRules.of(table, withoutLoad, SampleHealth.OVERLOADED.health()));
+        run.gateway.setRules(GatewayRules.of(table, withoutLoad, SampleHealth.OVERLOADED.health()));
       }
-      case 1 -> run.gateway.arm(random.nextBoolean(), random.nextBoolean());
+      case 1 -> run.gateway.configureLimits(random.nextBoolean(), random.nextBoolean());
       case 2 -> run.sessions.passMs(random.nextInt(2_500));
       case 3 -> run.gateway.expire();
       case 4 -> run.timer.runAll();
       case 5 -> run.replicas.answerAll(new OperationResult.Stale(null, AskedSessions.N1));
       case 6 -> {
-        for (int i = random.nextInt(Dispatch.IN_FLIGHT); i >= 0; i--) {
+        for (int i = random.nextInt(RequestDispatcher.IN_FLIGHT); i >= 0; i--) {
           if (run.sessions.underWay() > 0) {
             run.sessions.answer(ANSWERS.get(random.nextInt(ANSWERS.size())));
           }
@@ -188,7 +188,7 @@ class EveryRequestEndsTest {
         .hasSize(run.asked.size())
         .allSatisfy((n, times) -> assertThat(times).isOne());
     // What is limited is told; so it is once more, for the last figures.
-    run.gateway.arm(true, true);
+    run.gateway.configureLimits(true, true);
     run.gateway.report();
     Fact.GatewayFigures figures = last(run.told, Fact.GatewayFigures.class);
     long counted = 0;
@@ -229,7 +229,7 @@ class EveryRequestEndsTest {
             new Clocks(() -> Instant.ofEpochMilli(0), run.sessions::nanos));
     try {
       for (boolean limits : new boolean[] {true, false}) {
-        broken.arm(limits, false);
+        broken.configureLimits(limits, false);
         for (RequestKind kind : RequestKind.values()) {
           run.told.clear();
           CompletableFuture<OperationResult> result =
@@ -265,7 +265,7 @@ class EveryRequestEndsTest {
               run.timer,
               TIMEOUT_MS,
               250);
-      gateway.arm(true, false);
+      gateway.configureLimits(true, false);
       List<Future<Integer>> ended = new ArrayList<>();
       for (int thread = 0; thread < 4; thread++) {
         ended.add(
@@ -287,7 +287,7 @@ class EveryRequestEndsTest {
         assertThat(each.get()).isEqualTo(2_000);
       }
       assertThat(gateway.queueDepth()).isZero();
-      Awaitility.await().until(() -> gateway.underWay() == 0);
+      Awaitility.await().until(() -> gateway.inFlightCount() == 0);
     } finally {
       run.close();
     }
@@ -308,7 +308,7 @@ class EveryRequestEndsTest {
   void rejectsWriteUnderStaleReadTreatment() {
     Run run = new Run();
     try {
-      run.gateway.decide(GatewayRules.strict(table(request -> Treatment.STALE_READ)));
+      run.gateway.setRules(GatewayRules.strict(table(request -> Treatment.STALE_READ)));
       run.submit(new RequestClass(RequestKind.WRITE, RequestPriority.CRITICAL));
       assertThat(run.asked.getFirst())
           .isCompletedWithValue(new OperationResult.Fail(Reason.READ_ONLY, TreatmentCause.POLICY));

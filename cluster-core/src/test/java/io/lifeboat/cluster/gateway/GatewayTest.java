@@ -61,15 +61,16 @@ class GatewayTest {
     answer(NOT_KNOWN);
     write();
     answer(new OperationResult.Fail(OperationResult.Reason.OVERLOADED));
-    gateway.tally();
+    gateway.reportTally();
     gateway.report();
-    gateway.decide(
+    gateway.setRules(
         GatewayRules.strict(
-            Decisions.byHand(null, Map.of(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON))));
+            Decisions.decideWithoutPolicy(
+                null, Map.of(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON))));
     write();
     read();
     answer(new OperationResult.Fail(OperationResult.Reason.NO_LEADER));
-    gateway.tally();
+    gateway.reportTally();
 
     assertThat(facts.of(Fact.ClientTally.class))
         .containsExactly(

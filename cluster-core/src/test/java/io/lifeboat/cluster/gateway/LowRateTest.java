@@ -32,8 +32,8 @@ class LowRateTest {
   private final List<BreakerView> breakerNews = new ArrayList<>();
   private final Breaker breaker =
       new Breaker(() -> Instant.ofEpochMilli(sessions.millis()), breakerNews::add);
-  private final Dispatch dispatch =
-      new Dispatch(
+  private final RequestDispatcher dispatch =
+      new RequestDispatcher(
           sessions,
           read ->
               CompletableFuture.completedFuture(new OperationResult.Stale(null, AskedSessions.N1)),
@@ -51,7 +51,7 @@ class LowRateTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 10})
   void breakerClosesAfterSuccessfulProbesAtAnyRate(int perSecond) {
-    dispatch.arm(true, false);
+    dispatch.configure(true, false);
     openBreaker();
     sessions.answerAtOnce(operation -> OK);
     long refused = 0;
@@ -70,7 +70,7 @@ class LowRateTest {
 
   @Test
   void openBreakerClosesAfterIdlePeriod() {
-    dispatch.arm(true, false);
+    dispatch.configure(true, false);
     openBreaker();
     passMs(10_000);
     assertThat(breaker.view().state()).isEqualTo(BreakerState.OPEN);
@@ -84,7 +84,7 @@ class LowRateTest {
 
   @Test
   void halfOpenBreakerClosesWhenLoadStops() {
-    dispatch.arm(true, false);
+    dispatch.configure(true, false);
     openBreaker();
     passMs(2_100);
     CompletableFuture<OperationResult> probe = write();
@@ -99,7 +99,7 @@ class LowRateTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void everyRequestGetsAllAttemptsDuringLongOutage(int perSecond) throws Exception {
-    dispatch.arm(false, true);
+    dispatch.configure(false, true);
     sessions.answerAtOnce(operation -> NO_LEADER);
     for (int i = 0; i < SECONDS * perSecond; i++) {
       sessions.sent.clear();
@@ -117,14 +117,14 @@ class LowRateTest {
     RetryBudget budget = new RetryBudget(sessions::nanos);
     sessions.passMs(3_600_000);
     int taken = 0;
-    while (budget.take()) {
+    while (budget.tryAcquire()) {
       taken++;
     }
     assertThat(taken).isEqualTo(RetryBudget.LEAST_PER_SECOND);
     sessions.passMs(99);
-    assertThat(budget.take()).isFalse();
+    assertThat(budget.tryAcquire()).isFalse();
     sessions.passMs(1);
-    assertThat(budget.take()).isTrue();
+    assertThat(budget.tryAcquire()).isTrue();
   }
 
   private void openBreaker() {
@@ -144,7 +144,7 @@ class LowRateTest {
   }
 
   private CompletableFuture<OperationResult> write() {
-    return dispatch.carry(
+    return dispatch.submit(
         new RequestClass(RequestKind.WRITE, RequestPriority.NORMAL), new Operation.Put("k", "v"));
   }
 }

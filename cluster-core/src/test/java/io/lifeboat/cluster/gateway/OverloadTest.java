@@ -4,7 +4,7 @@ import static io.lifeboat.cluster.model.ServiceLevel.NORMAL;
 import static io.lifeboat.cluster.model.ServiceLevel.REDUCED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.degradation.PolicyAnswer;
+import io.lifeboat.cluster.degradation.PolicyResult;
 import io.lifeboat.cluster.degradation.ShippedScripts;
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.script.ScriptEngines;
@@ -130,10 +130,10 @@ class OverloadTest {
 
   private static SimulatedBurst run(String name, SimulatedBurst burst) throws Exception {
     if (name.equals("built-in")) {
-      return burst.run(PolicyAnswer::builtIn);
+      return burst.run(PolicyResult::builtIn);
     }
     try (Policy policy = ENGINES.load(ShippedScripts.source(name))) {
-      return burst.run(health -> PolicyAnswer.of(policy, health));
+      return burst.run(health -> PolicyResult.of(policy, health));
     }
   }
 }

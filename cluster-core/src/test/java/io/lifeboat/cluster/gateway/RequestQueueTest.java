@@ -65,8 +65,8 @@ class RequestQueueTest {
     RequestQueue<String> queue = new RequestQueue<>(3, 0);
     queue.offer(NORMAL, "late", 10);
     queue.offer(CRITICAL, "patient", 20);
-    assertThat(queue.expired(9)).isEmpty();
-    assertThat(queue.expired(10)).containsExactly("late");
+    assertThat(queue.removeExpired(9)).isEmpty();
+    assertThat(queue.removeExpired(10)).containsExactly("late");
     assertThat(queue.size()).isEqualTo(1);
   }
 

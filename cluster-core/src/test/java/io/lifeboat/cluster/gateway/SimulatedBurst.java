@@ -5,7 +5,7 @@ import io.lifeboat.cluster.degradation.DecisionTable;
 import io.lifeboat.cluster.degradation.Decisions;
 import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.degradation.Hysteresis;
-import io.lifeboat.cluster.degradation.PolicyAnswer;
+import io.lifeboat.cluster.degradation.PolicyResult;
 import io.lifeboat.cluster.degradation.QueuePeak;
 import io.lifeboat.cluster.degradation.ServiceLevels;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
@@ -45,7 +45,7 @@ final class SimulatedBurst implements FactSink {
   /** A script or the built-in rules. */
   @FunctionalInterface
   interface Decider {
-    PolicyAnswer answer(Health health) throws PolicyFaultException;
+    PolicyResult answer(Health health) throws PolicyFaultException;
   }
 
   /** Takes one protection away, to show that the test notices it. */
@@ -78,7 +78,7 @@ final class SimulatedBurst implements FactSink {
   private final Random random = new Random(1);
   private final QueuePeak queue = new QueuePeak();
   private final Hysteresis hysteresis = new Hysteresis(500);
-  private PolicyAnswer answer = PolicyAnswer.builtIn(SampleHealth.HEALTHY.health());
+  private PolicyResult answer = PolicyResult.builtIn(SampleHealth.HEALTHY.health());
   private ServiceLevel level = ServiceLevel.NORMAL;
   private long levelSinceMs;
   private long dueThousandths;
@@ -105,11 +105,11 @@ final class SimulatedBurst implements FactSink {
   }
 
   SimulatedBurst run(Decider policy) throws Exception {
-    gateway.arm(true, true);
+    gateway.configureLimits(true, true);
     for (long now = 1; now <= END_MS; now++) {
       boolean hasLeader = !killsLeader || now < KILL_AT_MS || now >= KILL_AT_MS + ELECTION_MS;
       if (killsLeader && now == KILL_AT_MS + ELECTION_MS) {
-        gateway.leaderIsReady();
+        gateway.onLeaderReady();
       }
       cluster.passMillisecond(hasLeader);
       if (now % CLIENT_TICK_MS == 1) {
@@ -183,7 +183,7 @@ final class SimulatedBurst implements FactSink {
 
   private Health measure(boolean hasLeader) {
     int depth = gateway.queueDepth();
-    Gateway.Recent recent = gateway.recent();
+    Gateway.RecentResults recent = gateway.recentResults();
     return new Health(
         true,
         hasLeader,
@@ -207,7 +207,7 @@ final class SimulatedBurst implements FactSink {
   private void decide(Decider policy, Health health) throws PolicyFaultException {
     DecisionTable table =
         Decisions.decide(hysteresis.next(answer.table(), nowMicros()), null, switches, health);
-    gateway.decide(
+    gateway.setRules(
         defect == Defect.NO_CLASS_YIELDS
             ? GatewayRules.strict(table)
             : GatewayRules.of(

@@ -37,7 +37,7 @@ class WaitingRequestsTest {
     CompletableFuture<OperationResult> read = hold(READ, "r");
     release(request -> Treatment.QUEUED);
     assertThat(sessions.sent).isEmpty();
-    assertThat(holding.waiting(RequestPriority.NORMAL)).isEqualTo(2);
+    assertThat(holding.queueDepth(RequestPriority.NORMAL)).isEqualTo(2);
 
     release(request -> request.equals(WRITE) ? Treatment.FULL : Treatment.QUEUED);
     assertThat(sessions.sent).extracting(Operation::key).containsExactly("w");
@@ -48,7 +48,7 @@ class WaitingRequestsTest {
     sessions.answer(AskedSessions.NOT_KNOWN);
     assertThat(write).isCompletedWithValue(AskedSessions.OK);
     assertThat(read).isCompletedWithValue(AskedSessions.NOT_KNOWN);
-    assertThat(holding.waiting(RequestPriority.NORMAL)).isZero();
+    assertThat(holding.queueDepth(RequestPriority.NORMAL)).isZero();
   }
 
   @Test

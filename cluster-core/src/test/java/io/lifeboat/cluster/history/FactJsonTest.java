@@ -59,16 +59,16 @@ class FactJsonTest {
             .map(Object::getClass)
             .collect(Collectors.toSet());
 
-    assertThat(seen).containsAll(FactJson.kinds(Fact.class));
-    assertThat(seen).containsAll(FactJson.kinds(Command.class));
-    assertThat(seen).containsAll(FactJson.kinds(Outcome.class));
+    assertThat(seen).containsAll(FactJson.recordTypes(Fact.class));
+    assertThat(seen).containsAll(FactJson.recordTypes(Command.class));
+    assertThat(seen).containsAll(FactJson.recordTypes(Outcome.class));
   }
 
   @Test
   void roundTripsRandomFactsOfEveryKind() throws ReflectiveOperationException {
     RandomFacts random = new RandomFacts(20_260_401);
     for (int round = 1; round <= 40; round++) {
-      for (Class<?> kind : FactJson.kinds(Fact.class)) {
+      for (Class<?> kind : FactJson.recordTypes(Fact.class)) {
         FactRecord fact = random.record(round, kind);
         String line = FactJson.toLine(fact);
 

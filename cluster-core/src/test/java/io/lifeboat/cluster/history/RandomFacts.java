@@ -121,7 +121,7 @@ final class RandomFacts {
       return wanted.getEnumConstants()[random.nextInt(wanted.getEnumConstants().length)];
     }
     if (wanted == Command.class || wanted == Outcome.class) {
-      List<Class<?>> kinds = List.copyOf(FactJson.kinds(wanted));
+      List<Class<?>> kinds = List.copyOf(FactJson.recordTypes(wanted));
       return make(kinds.get(random.nextInt(kinds.size())));
     }
     return make(wanted);

@@ -48,7 +48,7 @@ class HuntTest implements HuntListener {
             });
 
     Finding finding = finished.getFirst();
-    assertThat(finding.plan().written())
+    assertThat(finding.plan().allSteps())
         .extracting(DrawnStep::word)
         .containsExactly("switch", "heal-all");
     assertThat(List.of(finding.reproduced(), finding.tried())).containsExactly(4, 5);
@@ -116,7 +116,7 @@ class HuntTest implements HuntListener {
 
   @Test
   void abandonsRunAtTimeLimit() throws Exception {
-    Plan plan = new PlanGenerator(Algorithm.RAFT, false, null).draw(1);
+    Plan plan = new PlanGenerator(Algorithm.RAFT, false, null).generate(1);
     TrialPool.Runner endless =
         (_, _) -> {
           new CountDownLatch(1).await();
@@ -126,14 +126,14 @@ class HuntTest implements HuntListener {
     try (TrialPool pool = new TrialPool(endless, 1, () -> true)) {
       pool.start(plan, false, 1);
 
-      assertThat(pool.next(60_000)).isEqualTo(Trial.givenUp(plan));
+      assertThat(pool.next(60_000)).isEqualTo(Trial.timedOut(plan));
     }
   }
 
   @Test
   void admitsClustersSequentiallyWhileCpuHasHeadroom() {
     double[] load = {0.1};
-    Headroom headroom = new Headroom(() -> load[0], nanos::get);
+    CpuHeadroom headroom = new CpuHeadroom(() -> load[0], nanos::get);
     List<Boolean> admitted = new ArrayList<>();
 
     for (double used : new double[] {0.1, 1, 1, -1, 0.5}) {
@@ -148,22 +148,24 @@ class HuntTest implements HuntListener {
 
   @Test
   void traceBelongsToRunThatStartedItsThread() throws Exception {
-    StackTraces traces = new StackTraces();
+    StackTraceCollector traces = new StackTraceCollector();
     Thread foreign = new Thread(() -> traces.report(new IllegalStateException(), "foreign"));
-    CompletableFuture<StackTraces.Watch> watched = new CompletableFuture<>();
-    Thread.ofPlatform().start(() -> watched.complete(traces.watch()));
-    try (StackTraces.Watch other = watched.get();
-        StackTraces.Watch own = traces.watch()) {
+    CompletableFuture<StackTraceCollector.Capture> watched = new CompletableFuture<>();
+    Thread.ofPlatform().start(() -> watched.complete(traces.startCapture()));
+    try (StackTraceCollector.Capture other = watched.get();
+        StackTraceCollector.Capture own = traces.startCapture()) {
       Thread.ofPlatform()
           .start(() -> traces.report(new Error(new ArithmeticException()), "own"))
           .join();
       foreign.start();
       foreign.join();
 
-      assertThat(own.certain()).extracting(Symptom::subject).containsExactly("ArithmeticException");
-      assertThat(other.certain()).isEmpty();
-      assertThat(other.uncertain())
-          .isEqualTo(own.uncertain())
+      assertThat(own.attributedTraces())
+          .extracting(Symptom::subject)
+          .containsExactly("ArithmeticException");
+      assertThat(other.attributedTraces()).isEmpty();
+      assertThat(other.ambiguousTraces())
+          .isEqualTo(own.ambiguousTraces())
           .extracting(Symptom::evidence)
           .containsExactly("foreign");
     }
@@ -188,7 +190,7 @@ class HuntTest implements HuntListener {
   }
 
   @Override
-  public void found(Finding finding) {
+  public void onFound(Finding finding) {
     found.add(finding);
     if (interruptAtFinding) {
       Thread.currentThread().interrupt();
@@ -196,19 +198,19 @@ class HuntTest implements HuntListener {
   }
 
   @Override
-  public void finished(Finding finding) {
+  public void onFinished(Finding finding) {
     finished.add(finding);
   }
 
   @Override
-  public void progressed(HuntProgress progress) {}
+  public void onProgress(HuntProgress progress) {}
 
   @Override
-  public void undecided(long seed, String reason) {}
+  public void onUndecided(long seed, String reason) {}
 
   @Override
-  public void shrank(Finding finding) {}
+  public void onShrunk(Finding finding) {}
 
   @Override
-  public void foundAgain(Finding finding) {}
+  public void onFoundAgain(Finding finding) {}
 }

@@ -21,7 +21,7 @@ class PlanGeneratorTest {
 
   @Test
   void sameSeedGivesSamePlan() {
-    Plan again = new PlanGenerator(Algorithm.RAFT, true, null).draw(7);
+    Plan again = new PlanGenerator(Algorithm.RAFT, true, null).generate(7);
 
     assertThat(again).isEqualTo(RAFT.get(7));
     assertThat(again.steps()).isNotEqualTo(RAFT.get(8).steps());
@@ -98,7 +98,7 @@ class PlanGeneratorTest {
             .orElseThrow()
             .without(Set.of(SwitchName.VOTE_GUARD));
 
-    List<DrawnStep> written = plan.written();
+    List<DrawnStep> written = plan.allSteps();
     int level = written.stream().map(DrawnStep::word).toList().indexOf("set-tolerance");
     assertThat(List.of(written.getFirst(), written.get(level + 1)))
         .extracting(DrawnStep::fields)
@@ -107,7 +107,7 @@ class PlanGeneratorTest {
   }
 
   private static List<Plan> plans(PlanGenerator generator, int count) {
-    return LongStream.range(0, count).mapToObj(generator::draw).toList();
+    return LongStream.range(0, count).mapToObj(generator::generate).toList();
   }
 
   private static List<DrawnStep> steps(List<Plan> plans) {

@@ -29,12 +29,12 @@ class RandomFaultsTest {
   @MethodSource("seeds")
   void randomFaultsViolateNoGuarantee(long seed) throws Exception {
     Algorithm algorithm = seed % 3 == 0 ? Algorithm.PAXOS : Algorithm.RAFT;
-    Plan plan = new PlanGenerator(algorithm, false, null).draw(seed);
+    Plan plan = new PlanGenerator(algorithm, false, null).generate(seed);
     Scenario scenario = plan.scenario();
 
     RunResult result =
         new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT.withOutcomeMs(60_000))
-            .examine(scenario, scenario.config(seed), _ -> {}, true);
+            .runWithDetails(scenario, scenario.config(seed), _ -> {}, true);
 
     assertThat(result.report().obstacle()).isNull();
     assertThat(result.report().operations().acknowledgedWrites()).isPositive();

@@ -68,7 +68,7 @@ class ShrinkerTest {
 
   @Test
   void leavesNonReproduciblePlanUnchanged() throws Exception {
-    Plan plan = new PlanGenerator(Algorithm.RAFT, false, null).draw(1);
+    Plan plan = new PlanGenerator(Algorithm.RAFT, false, null).generate(1);
 
     assertThat(shrink(plan, _ -> false)).isEqualTo(plan);
     assertThat(improvements).isEmpty();
@@ -80,14 +80,14 @@ class ShrinkerTest {
         Set.of(),
         new Shrinker.Oracle() {
           @Override
-          public List<Plan> failing(List<Plan> candidates) {
+          public List<Plan> findFailing(List<Plan> candidates) {
             tried += candidates.size();
             assertThat(candidates).allMatch(Plan::isValid);
             return candidates.stream().filter(fails).toList();
           }
 
           @Override
-          public void improved(Plan better) {
+          public void onImproved(Plan better) {
             improvements.add(better);
           }
         });

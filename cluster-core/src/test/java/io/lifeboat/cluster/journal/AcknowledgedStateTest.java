@@ -19,29 +19,29 @@ class AcknowledgedStateTest {
   void latestStateSurvivesRestart() throws IOException {
     assertThat(AcknowledgedState.read(N1, node)).isEmpty();
     AcknowledgedState mark = AcknowledgedState.open(N1, node);
-    mark.isIn(3, NodeId.of(2));
-    mark.has(7);
-    mark.acknowledges(9, 9);
-    mark.acknowledges(4, 9);
+    mark.recordTermAndVote(3, NodeId.of(2));
+    mark.recordAppended(7);
+    mark.recordAcknowledged(9, 9);
+    mark.recordAcknowledged(4, 9);
     assertThat(AcknowledgedState.read(N1, node))
-        .contains(new AcknowledgedState.Said(9, 3L, NodeId.of(2)));
-    mark.gives(5);
-    assertThat(mark.said().acknowledged()).as("a new leader took the rest away").isEqualTo(5);
-    mark.acknowledges(8, 6);
-    assertThat(mark.said().acknowledged()).as("no further than the log").isEqualTo(6);
+        .contains(new AcknowledgedState.State(9, 3L, NodeId.of(2)));
+    mark.recordTruncation(5);
+    assertThat(mark.state().acknowledged()).as("a new leader took the rest away").isEqualTo(5);
+    mark.recordAcknowledged(8, 6);
+    assertThat(mark.state().acknowledged()).as("no further than the log").isEqualTo(6);
     mark.close();
-    mark.has(100);
+    mark.recordAppended(100);
     assertThat(AcknowledgedState.read(N1, node))
-        .contains(new AcknowledgedState.Said(6, 3L, NodeId.of(2)));
-    assertThat(AcknowledgedState.open(N1, node).said())
-        .isEqualTo(new AcknowledgedState.Said(6, 3L, NodeId.of(2)));
+        .contains(new AcknowledgedState.State(6, 3L, NodeId.of(2)));
+    assertThat(AcknowledgedState.open(N1, node).state())
+        .isEqualTo(new AcknowledgedState.State(6, 3L, NodeId.of(2)));
   }
 
   @Test
   void toleratesTornWriteButRejectsTwoDamagedCopies() throws IOException {
     AcknowledgedState mark = AcknowledgedState.open(N1, node);
-    mark.has(1);
-    mark.has(2);
+    mark.recordAppended(1);
+    mark.recordAppended(2);
     Path file = node.resolve("n1.mark");
     byte[] written = Files.readAllBytes(file);
     int newest = 0; // the second of two writes is in the first place
@@ -61,11 +61,13 @@ class AcknowledgedStateTest {
   @Test
   void reportsPossiblyChangedRecordsOnce() throws IOException {
     AcknowledgedState mark = AcknowledgedState.open(N1, node);
-    mark.has(10);
-    assertThat(mark.news()).isEqualTo(new AcknowledgedState.News(Long.MAX_VALUE, 10));
-    mark.gives(4);
-    mark.acknowledges(12, 12);
-    assertThat(mark.news()).isEqualTo(new AcknowledgedState.News(5, 12));
-    assertThat(mark.news()).isEqualTo(new AcknowledgedState.News(Long.MAX_VALUE, 12));
+    mark.recordAppended(10);
+    assertThat(mark.takePendingRange())
+        .isEqualTo(new AcknowledgedState.PendingRange(Long.MAX_VALUE, 10));
+    mark.recordTruncation(4);
+    mark.recordAcknowledged(12, 12);
+    assertThat(mark.takePendingRange()).isEqualTo(new AcknowledgedState.PendingRange(5, 12));
+    assertThat(mark.takePendingRange())
+        .isEqualTo(new AcknowledgedState.PendingRange(Long.MAX_VALUE, 12));
   }
 }

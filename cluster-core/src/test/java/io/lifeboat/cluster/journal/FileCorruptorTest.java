@@ -31,14 +31,18 @@ class FileCorruptorTest {
     }
     Files.writeString(
         node.resolve("n1.vote"), "lifeboat-vote 1\nterm 3\ncandidate n2\ncrc32c d290d7a4\n");
-    assertThat(Sealing.stopped(node, Sealing.Known.NOTHING).scan().findings()).isEmpty();
+    assertThat(
+            ChecksumWriter.storeForStoppedNode(node, ChecksumWriter.EngineState.NOTHING)
+                .scan()
+                .findings())
+        .isEmpty();
   }
 
   private Finding detected(Damage damage, FilePart part) throws IOException {
     assertThat(damage.changedBits()).isPositive();
     assertThat(damage.before()).isNotEqualTo(damage.after());
-    assertThat(damage.isThere()).isTrue();
-    ScanResult result = JournalScanner.scan(node, ScanOptions.stopped());
+    assertThat(damage.isPresentOnDisk()).isTrue();
+    ScanResult result = JournalScanner.scan(node, ScanOptions.forStoppedNode());
     assertThat(result.verdict()).isEqualTo(ScanVerdict.DAMAGED);
     Finding finding = result.findings().getFirst();
     assertThat(finding.part()).isEqualTo(part);
@@ -49,19 +53,19 @@ class FileCorruptorTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 17})
   void flippedBitsAreDetected(int bits) throws IOException {
-    Damage damage = FileCorruptor.flip(node, FileCorruptor.Choice.ANY, bits, 11);
+    Damage damage = FileCorruptor.flipBits(node, FileCorruptor.Choice.ANY, bits, 11);
     assertThat(damage.changedBits()).isEqualTo(bits);
     assertThat(detected(damage, FilePart.JOURNAL).index()).isEqualTo(damage.index());
   }
 
   @Test
   void sameSeedFlipsSameBits() throws IOException {
-    Damage first = FileCorruptor.flip(node, FileCorruptor.Choice.ANY, 3, 99);
+    Damage first = FileCorruptor.flipBits(node, FileCorruptor.Choice.ANY, 3, 99);
     Damage undone =
-        FileCorruptor.flip(
+        FileCorruptor.flipBits(
             node, FileCorruptor.Choice.record(Objects.requireNonNull(first.index())), 3, 99);
     assertThat(undone.offset()).isEqualTo(first.offset());
-    assertThat(first.isThere()).isFalse();
+    assertThat(first.isPresentOnDisk()).isFalse();
   }
 
   @Test
@@ -81,11 +85,11 @@ class FileCorruptorTest {
 
   @Test
   void sameLengthMisdirectedRecordIsDetectedDespiteValidChecksums() throws IOException {
-    Map<Long, RecordPlaces.Place> seen = new java.util.HashMap<>();
-    for (RecordPlaces.Place place : RecordPlaces.of(node)) {
-      RecordPlaces.Place other = seen.putIfAbsent(place.bytes(), place);
+    Map<Long, RecordLocations.Location> seen = new java.util.HashMap<>();
+    for (RecordLocations.Location place : RecordLocations.of(node)) {
+      RecordLocations.Location other = seen.putIfAbsent(place.bytes(), place);
       if (other != null) {
-        Damage damage = FileCorruptor.misdirect(node, other.index(), place.index());
+        Damage damage = FileCorruptor.misdirectWrite(node, other.index(), place.index());
         Finding finding = detected(damage, FilePart.JOURNAL);
         assertThat(finding.kind()).isEqualTo(FindingKind.CHANGED_SINCE_SEALED);
         return;
@@ -96,14 +100,14 @@ class FileCorruptorTest {
 
   @Test
   void differentLengthMisdirectedRecordIsDetectedAsCorrupt() throws IOException {
-    Damage damage = FileCorruptor.misdirect(node, 1, 200);
+    Damage damage = FileCorruptor.misdirectWrite(node, 1, 200);
     assertThat(detected(damage, FilePart.JOURNAL).kind()).isEqualTo(FindingKind.CORRUPT_RECORD);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void snapshotHeaderAndVoteDamageIsDetected(long seed) throws IOException {
-    for (FileCorruptor.SnapshotPlace where : FileCorruptor.SnapshotPlace.values()) {
+    for (FileCorruptor.SnapshotRegion where : FileCorruptor.SnapshotRegion.values()) {
       Damage damage = FileCorruptor.damageSnapshot(node, where, seed);
       assertThat(detected(damage, FilePart.SNAPSHOT).kind()).isEqualTo(FindingKind.BAD_SNAPSHOT);
       FileCorruptor.damageSnapshot(node, where, seed);
@@ -122,17 +126,18 @@ class FileCorruptorTest {
   void corruptsFileMappedByEngine() throws IOException {
     try (TestJournal journal = new TestJournal(node)) {
       assertThat(journal.log().openReader(442).next().index()).isEqualTo(442);
-      FileCorruptor.flip(node, FileCorruptor.Choice.record(442), 1, 1);
+      FileCorruptor.flipBits(node, FileCorruptor.Choice.record(442), 1, 1);
       assertThat(journal.log().openReader(442).hasNext()).as("at once").isFalse();
     }
   }
 
   @Test
   void rejectsMissingRecordAndExcessiveBitCount() {
-    assertThatThrownBy(() -> FileCorruptor.flip(node, FileCorruptor.Choice.record(443), 1, 1))
+    assertThatThrownBy(() -> FileCorruptor.flipBits(node, FileCorruptor.Choice.record(443), 1, 1))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("443");
-    assertThatThrownBy(() -> FileCorruptor.flip(node, FileCorruptor.Choice.record(1), 100_000, 1))
+    assertThatThrownBy(
+            () -> FileCorruptor.flipBits(node, FileCorruptor.Choice.record(1), 100_000, 1))
         .isInstanceOf(IllegalArgumentException.class);
   }
 }

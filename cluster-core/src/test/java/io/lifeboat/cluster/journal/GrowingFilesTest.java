@@ -28,14 +28,14 @@ class GrowingFilesTest {
     try (TestJournal journal = new TestJournal(node, 256 * 1024)) {
       for (long last = 10_000; last <= 60_000; last += 10_000) {
         journal.put(1, 10_000, 8, 8);
-        RecordChecksums.open(N1, node).note(Long.MAX_VALUE, last);
+        RecordChecksums.open(N1, node).storeUpTo(Long.MAX_VALUE, last);
         journal.compact(last - 1_000);
       }
     }
     assertThat(Files.size(node.resolve("n1.crcs"))).isLessThan(30_000L * Integer.BYTES);
     assertThat(RecordChecksums.compare(N1, node, 60_000, List.of())).isEmpty();
 
-    FileCorruptor.misdirect(node, 59_501, 59_500);
+    FileCorruptor.misdirectWrite(node, 59_501, 59_500);
 
     assertThat(RecordChecksums.compare(N1, node, 60_000, List.of()))
         .extracting(Finding::index)
@@ -48,19 +48,24 @@ class GrowingFilesTest {
       journal.put(1, 1_000, 100, 200);
       journal.vote(1, "n2");
     }
-    assertThat(Sealing.stopped(node, new Sealing.Known(1_000, null, null)).sealed()).isTrue();
+    assertThat(
+            ChecksumWriter.storeForStoppedNode(
+                    node, new ChecksumWriter.EngineState(1_000, null, null))
+                .sealed())
+        .isTrue();
 
-    Sealing.opened(node);
+    ChecksumWriter.prepareForOpen(node);
     LastSegment.shrink(node, 64);
 
-    ScanResult scan = JournalScanner.scan(node, ScanOptions.stopped());
+    ScanResult scan = JournalScanner.scan(node, ScanOptions.forStoppedNode());
     assertThat(scan.findings()).isEmpty();
     assertThat(scan.lastIndex()).isEqualTo(1_000);
     try (TestJournal journal = new TestJournal(node, 64 * 1024)) {
       journal.put(1, 20, 100, 200);
     }
     assertThat(SegmentFile.list(node)).hasSize(2);
-    assertThat(JournalScanner.scan(node, ScanOptions.stopped()).lastIndex()).isEqualTo(1_020);
+    assertThat(JournalScanner.scan(node, ScanOptions.forStoppedNode()).lastIndex())
+        .isEqualTo(1_020);
   }
 
   /** A full disk leaves an empty file, and a kill may leave one with zeros. */
@@ -88,10 +93,10 @@ class GrowingFilesTest {
 
   private ScanResult scanAfterAcknowledging(long index) throws IOException {
     try (AcknowledgedState mark = AcknowledgedState.open(N1, node)) {
-      mark.isIn(3, NodeId.of(2));
-      mark.has(index);
+      mark.recordTermAndVote(3, NodeId.of(2));
+      mark.recordAppended(index);
     }
-    return NodeScan.beforeStart(N1, node, ScanOptions.stopped(), true);
+    return NodeScanner.scanBeforeStart(N1, node, ScanOptions.forStoppedNode(), true);
   }
 
   @Test
@@ -105,10 +110,10 @@ class GrowingFilesTest {
             node,
             () -> {
               Files.deleteIfExists(first);
-              ScanResult scan = JournalScanner.scan(node, ScanOptions.stopped());
+              ScanResult scan = JournalScanner.scan(node, ScanOptions.forStoppedNode());
               scans.incrementAndGet();
               try (SnapshotFiles files = new SnapshotFiles(N1, node)) {
-                files.replaceBy(SnapshotImage.of(400, 3, 0, new byte[1]));
+                files.replaceWith(SnapshotImage.of(400, 3, 0, new byte[1]));
               }
               return scan;
             });
@@ -123,7 +128,8 @@ class GrowingFilesTest {
     Files.delete(SegmentFile.list(node).getFirst().file());
 
     assertThat(
-            StableScan.of(node, () -> JournalScanner.scan(node, ScanOptions.stopped())).verdict())
+            StableScan.of(node, () -> JournalScanner.scan(node, ScanOptions.forStoppedNode()))
+                .verdict())
         .isEqualTo(ScanVerdict.DAMAGED);
   }
 }

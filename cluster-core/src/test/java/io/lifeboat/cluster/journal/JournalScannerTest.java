@@ -28,7 +28,7 @@ class JournalScannerTest {
 
   private ScanResult scan() throws IOException {
     Map<String, String> before = TestJournal.hashes(node);
-    ScanResult result = JournalScanner.scan(node, ScanOptions.stopped());
+    ScanResult result = JournalScanner.scan(node, ScanOptions.forStoppedNode());
     assertThat(TestJournal.hashes(node)).as("only read").isEqualTo(before);
     return result;
   }
@@ -54,7 +54,7 @@ class JournalScannerTest {
   @Test
   void folderWithoutJournalIsNotIntact() throws IOException {
     assertThat(scan().verdict()).isEqualTo(ScanVerdict.NO_JOURNAL);
-    assertThat(JournalScanner.scan(node.resolve("nowhere"), ScanOptions.stopped()).verdict())
+    assertThat(JournalScanner.scan(node.resolve("nowhere"), ScanOptions.forStoppedNode()).verdict())
         .isEqualTo(ScanVerdict.NO_JOURNAL);
   }
 
@@ -71,7 +71,7 @@ class JournalScannerTest {
   @Test
   void corruptRecordHidesLaterRecords() throws IOException {
     TestJournal.write(node);
-    FileCorruptor.flip(node, FileCorruptor.Choice.record(100), 1, 5);
+    FileCorruptor.flipBits(node, FileCorruptor.Choice.record(100), 1, 5);
     ScanResult result = scan();
     assertThat(result.verdict()).isEqualTo(ScanVerdict.DAMAGED);
     assertThat(result.findings()).hasSize(1);
@@ -86,7 +86,7 @@ class JournalScannerTest {
   @Test
   void readableIndexMatchesEngineLastIndex() throws IOException {
     TestJournal.write(node);
-    FileCorruptor.flip(node, FileCorruptor.Choice.record(100), 1, 5);
+    FileCorruptor.flipBits(node, FileCorruptor.Choice.record(100), 1, 5);
     ScanResult result = scan();
     try (TestJournal journal = new TestJournal(node)) {
       assertThat(journal.log().writer().getLastIndex()).isEqualTo(result.readableIndex());
@@ -108,7 +108,9 @@ class JournalScannerTest {
   @Test
   void reportsSealedTailAsDamagedNotTorn() throws IOException {
     TestJournal.write(node);
-    assertThat(Sealing.stopped(node, Sealing.Known.NOTHING).sealed()).isTrue();
+    assertThat(
+            ChecksumWriter.storeForStoppedNode(node, ChecksumWriter.EngineState.NOTHING).sealed())
+        .isTrue();
     FileCorruptor.tearTail(node, 3);
     ScanResult result = scan();
     assertThat(result.verdict()).isEqualTo(ScanVerdict.DAMAGED);
@@ -118,8 +120,8 @@ class JournalScannerTest {
   @Test
   void detectsMissingSealedTail() throws IOException {
     TestJournal.write(node);
-    Sealing.stopped(node, Sealing.Known.NOTHING);
-    RecordPlaces.Place last = RecordPlaces.of(node).getLast();
+    ChecksumWriter.storeForStoppedNode(node, ChecksumWriter.EngineState.NOTHING);
+    RecordLocations.Location last = RecordLocations.of(node).getLast();
     try (RandomAccessFile file = new RandomAccessFile(last.file().toFile(), "rw")) {
       file.seek(last.offset());
       file.write(new byte[(int) last.bytes()]);
@@ -163,7 +165,7 @@ class JournalScannerTest {
     assertThat(result.verdict()).as("%s", result.findings()).isEqualTo(ScanVerdict.SOUND);
     assertThat(result.snapshotIndex()).isEqualTo(300);
     assertThat(result.firstIndex()).isBetween(2L, 301L);
-    FileCorruptor.damageSnapshot(node, FileCorruptor.SnapshotPlace.HEADER, 1);
+    FileCorruptor.damageSnapshot(node, FileCorruptor.SnapshotRegion.HEADER, 1);
     assertThat(scan().verdict()).isEqualTo(ScanVerdict.DAMAGED);
     Files.delete(node.resolve("n1-300.snapshot"));
     assertThat(kinds(scan())).containsExactly(FindingKind.MISSING_PREFIX);
@@ -215,7 +217,7 @@ class JournalScannerTest {
   @Test
   void reportsFileTruncatedInLastRecordAsTornTail() throws IOException {
     TestJournal.write(node);
-    RecordPlaces.Place last = RecordPlaces.of(node).getLast();
+    RecordLocations.Location last = RecordLocations.of(node).getLast();
     try (RandomAccessFile file = new RandomAccessFile(last.file().toFile(), "rw")) {
       file.setLength(last.offset() + 11);
     }
@@ -260,9 +262,9 @@ class JournalScannerTest {
   void capsFindingsButCountsAll() throws IOException {
     TestJournal.write(node);
     for (int index = 10; index <= 60; index += 10) {
-      FileCorruptor.flip(node, FileCorruptor.Choice.record(index), 1, index);
+      FileCorruptor.flipBits(node, FileCorruptor.Choice.record(index), 1, index);
     }
-    ScanOptions two = new ScanOptions(Long.MAX_VALUE, false, 8192, 2, ScanProgress.NONE);
+    ScanOptions two = new ScanOptions(Long.MAX_VALUE, false, 8192, 2, ScanProgressListener.NONE);
     ScanResult result = JournalScanner.scan(node, two);
     assertThat(result.findings()).hasSize(2);
     assertThat(result.totalFindings()).isEqualTo(6);
@@ -272,7 +274,7 @@ class JournalScannerTest {
   @Test
   void ignoresRecordsBeyondIndexOnRunningNode() throws IOException {
     TestJournal.write(node);
-    FileCorruptor.flip(node, FileCorruptor.Choice.record(300), 2, 5);
+    FileCorruptor.flipBits(node, FileCorruptor.Choice.record(300), 2, 5);
     assertThat(JournalScanner.scan(node, ScanOptions.running(299)).verdict())
         .isEqualTo(ScanVerdict.SOUND);
     assertThat(JournalScanner.scan(node, ScanOptions.running(300)).verdict())

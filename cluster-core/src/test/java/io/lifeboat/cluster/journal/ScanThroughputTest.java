@@ -38,7 +38,7 @@ class ScanThroughputTest {
     long bytes = 0;
     for (int round = 0; round < ROUNDS; round++) {
       long began = System.nanoTime();
-      ScanResult result = JournalScanner.scan(node, ScanOptions.stopped());
+      ScanResult result = JournalScanner.scan(node, ScanOptions.forStoppedNode());
       long middle = System.nanoTime();
       assertThat(result.verdict()).isEqualTo(ScanVerdict.SOUND);
       assertThat(result.records()).isEqualTo(RECORDS);
@@ -68,7 +68,7 @@ class ScanThroughputTest {
   private long checksum(long bytes, int piece) throws IOException {
     CRC32 crc = new CRC32();
     long left = bytes;
-    for (NodeFiles.Numbered segment : NodeFiles.list(node).segments()) {
+    for (NodeFiles.NumberedFile segment : NodeFiles.list(node).segments()) {
       try (FileChannel channel = FileChannel.open(segment.file(), StandardOpenOption.READ);
           Arena arena = Arena.ofConfined()) {
         long length = Math.min(left, channel.size());

@@ -27,14 +27,14 @@ class ScannerPropertiesTest {
   private static final int BILLION = 1_000_000_000;
   private static Path original;
   private static Path equalLengths;
-  private static List<RecordPlaces.Place> places;
+  private static List<RecordLocations.Location> places;
   private Path node;
 
   @BeforeContainer
   static void write() throws IOException {
     original = Files.createTempDirectory("scanner-original");
     TestJournal.write(original);
-    places = RecordPlaces.of(original);
+    places = RecordLocations.of(original);
     equalLengths = Files.createTempDirectory("scanner-equal");
     try (TestJournal journal = new TestJournal(equalLengths)) {
       journal.put(3, 300, 30, 30);
@@ -77,16 +77,16 @@ class ScannerPropertiesTest {
   void detectsHeaderBitFlipInEqualLengthRecords(
       @ForAll @IntRange(max = BILLION) int which, @ForAll @IntRange(max = 63) int bitOfHeader)
       throws IOException {
-    List<RecordPlaces.Place> equal = RecordPlaces.of(equalLengths);
+    List<RecordLocations.Location> equal = RecordLocations.of(equalLengths);
     flipOneBit(equalLengths, equal.get(which % equal.size()), bitOfHeader);
   }
 
-  private void flipOneBit(Path from, RecordPlaces.Place place, int bit) throws IOException {
+  private void flipOneBit(Path from, RecordLocations.Location place, int bit) throws IOException {
     TestJournal.copy(from, node);
-    long records = RecordPlaces.of(from).size();
+    long records = RecordLocations.of(from).size();
     int at = (int) (bit % (place.bytes() * 8));
     flip(node.resolve(place.file().getFileName()), place.offset() + at / 8, at % 8);
-    ScanResult result = JournalScanner.scan(node, ScanOptions.stopped());
+    ScanResult result = JournalScanner.scan(node, ScanOptions.forStoppedNode());
     assertThat(result.verdict()).isEqualTo(ScanVerdict.DAMAGED);
     assertThat(result.findings()).hasSize(1);
     Finding finding = result.findings().getFirst();
@@ -106,11 +106,11 @@ class ScannerPropertiesTest {
       @ForAll long seed)
       throws IOException {
     TestJournal.copy(original, node);
-    RecordPlaces.Place place = places.get(which % places.size());
+    RecordLocations.Location place = places.get(which % places.size());
     Damage damage =
-        FileCorruptor.flip(node, FileCorruptor.Choice.record(place.index()), bits, seed);
+        FileCorruptor.flipBits(node, FileCorruptor.Choice.record(place.index()), bits, seed);
     assertThat(damage.changedBits()).isEqualTo(bits);
-    ScanResult result = JournalScanner.scan(node, ScanOptions.stopped());
+    ScanResult result = JournalScanner.scan(node, ScanOptions.forStoppedNode());
     boolean isLast = place.index() == places.size();
     assertThat(result.verdict())
         .isIn(ScanVerdict.DAMAGED, isLast ? ScanVerdict.TORN_TAIL : ScanVerdict.DAMAGED);
@@ -127,15 +127,17 @@ class ScannerPropertiesTest {
     }
     Files.writeString(
         node.resolve("n1.vote"), "lifeboat-vote 1\nterm 3\ncandidate n2\ncrc32c d290d7a4\n");
-    assertThat(Sealing.stopped(node, Sealing.Known.NOTHING).sealed()).isTrue();
-    assertThat(JournalScanner.scan(node, ScanOptions.stopped()).verdict())
+    assertThat(
+            ChecksumWriter.storeForStoppedNode(node, ChecksumWriter.EngineState.NOTHING).sealed())
+        .isTrue();
+    assertThat(JournalScanner.scan(node, ScanOptions.forStoppedNode()).verdict())
         .isEqualTo(ScanVerdict.SOUND);
     List<String> names = List.copyOf(TestJournal.hashes(node).keySet());
     String name = names.get(file % names.size());
     long bytes = name.endsWith(".log") ? SegmentHeader.BYTES : Files.size(node.resolve(name));
     long at = bit % (bytes * 8);
     flip(node.resolve(name), at / 8, (int) (at % 8));
-    ScanResult result = JournalScanner.scan(node, ScanOptions.stopped());
+    ScanResult result = JournalScanner.scan(node, ScanOptions.forStoppedNode());
     assertThat(result.verdict()).as(name).isEqualTo(ScanVerdict.DAMAGED);
     assertThat(result.findings()).as(name).anyMatch(finding -> finding.file().equals(name));
   }
@@ -145,13 +147,13 @@ class ScannerPropertiesTest {
       @ForAll @IntRange(max = BILLION) int which, @ForAll @IntRange(max = BILLION) int where)
       throws IOException {
     TestJournal.copy(original, node);
-    Sealing.stopped(node, Sealing.Known.NOTHING);
-    List<NodeFiles.Numbered> segments = NodeFiles.list(node).segments();
+    ChecksumWriter.storeForStoppedNode(node, ChecksumWriter.EngineState.NOTHING);
+    List<NodeFiles.NumberedFile> segments = NodeFiles.list(node).segments();
     Path file = segments.get(which % segments.size()).file();
     try (RandomAccessFile cut = new RandomAccessFile(file.toFile(), "rw")) {
       cut.setLength(where % cut.length());
     }
-    ScanResult result = JournalScanner.scan(node, ScanOptions.stopped());
+    ScanResult result = JournalScanner.scan(node, ScanOptions.forStoppedNode());
     assertThat(result.verdict())
         .as("%s at %d: %s", file, where, result)
         .isIn(ScanVerdict.DAMAGED, ScanVerdict.TORN_TAIL);
@@ -170,7 +172,7 @@ class ScannerPropertiesTest {
     try (RandomAccessFile cut = new RandomAccessFile(file.toFile(), "rw")) {
       cut.setLength(length);
     }
-    ScanResult result = JournalScanner.scan(node, ScanOptions.stopped());
+    ScanResult result = JournalScanner.scan(node, ScanOptions.forStoppedNode());
     assertThat(result.verdict())
         .isIn(length % 1024 == 0 ? ScanVerdict.DAMAGED : ScanVerdict.TORN_TAIL);
     assertThat(result.lastIndex()).isLessThan(places.size());

@@ -23,16 +23,17 @@ class SnapshotImageTest {
     TestJournal.write(node);
     Path file = node.resolve("n1-400.snapshot");
     try (SnapshotFiles files = new SnapshotFiles(NodeId.of(1), node)) {
-      files.replaceBy(IMAGE);
+      files.replaceWith(IMAGE);
     }
-    assertThat(JournalScanner.scan(node, ScanOptions.stopped()).snapshotIndex()).isEqualTo(400);
+    assertThat(JournalScanner.scan(node, ScanOptions.forStoppedNode()).snapshotIndex())
+        .isEqualTo(400);
 
     for (int bit = 0; bit < IMAGE.fileBytes().length * Byte.SIZE; bit++) {
       byte[] bytes = IMAGE.fileBytes();
       bytes[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
       Files.write(file, bytes);
 
-      ScanResult scan = JournalScanner.scan(node, ScanOptions.stopped());
+      ScanResult scan = JournalScanner.scan(node, ScanOptions.forStoppedNode());
       assertThat(scan.snapshotIndex()).as("bit %d", bit).isZero();
       assertThat(scan.findings().getFirst().kind())
           .isIn(FindingKind.BAD_SNAPSHOT, FindingKind.INCOMPLETE_SNAPSHOT);
@@ -50,14 +51,15 @@ class SnapshotImageTest {
     assertThat(old.index()).isEqualTo(400);
     assertThat(old.term()).isZero();
     SnapshotImage received =
-        SnapshotImage.received(400, old.timeMs(), old.withTrailer(old.content()));
+        SnapshotImage.fromReceived(400, old.timeMs(), old.withTrailer(old.content()));
     assertThat(received.isIntact()).isTrue();
     assertThat(received.content()).isNotEmpty().isEqualTo(old.content());
   }
 
   @Test
   void receivedSnapshotWithoutTrailerIsNotIntact() {
-    assertThat(SnapshotImage.received(400, IMAGE.timeMs(), IMAGE.content()).isIntact()).isFalse();
-    assertThat(SnapshotImage.received(400, IMAGE.timeMs(), new byte[100]).isIntact()).isFalse();
+    assertThat(SnapshotImage.fromReceived(400, IMAGE.timeMs(), IMAGE.content()).isIntact())
+        .isFalse();
+    assertThat(SnapshotImage.fromReceived(400, IMAGE.timeMs(), new byte[100]).isIntact()).isFalse();
   }
 }

@@ -147,7 +147,7 @@ final class TestJournal implements AutoCloseable {
     Map<String, String> hashes = new TreeMap<>();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
-        Seals.Whole whole = FileHash.of(file);
+        StoredChecksums.FileChecksum whole = FileHash.of(file);
         hashes.put(whole.file(), whole.bytes() + " " + whole.sha256());
       }
     }

@@ -106,15 +106,15 @@ class ChangedMemoryTest {
   @Test
   void probeNotifiesLateListenerAndRejectsFurtherReads() {
     ReplicaProbe probe = new ReplicaProbe();
-    KeyValueState state = new KeyValueState(probe::changed);
-    probe.serves(state);
+    KeyValueState state = new KeyValueState(probe::reportCorruption);
+    probe.attach(state);
     state.put("key", "value", 1);
     state.put("other", "sound", 2);
     state.changeSilently("key", new Versioned("Value", 1, 1));
     assertThat(probe.get("other")).isNotNull();
     assertThatThrownBy(() -> probe.get("key")).isInstanceOf(REFUSED);
     assertThatThrownBy(() -> probe.get("other")).isInstanceOf(REFUSED);
-    probe.onChanged(told::add);
+    probe.onCorruption(told::add);
     assertThat(told).extracting(ChangedEntry::key).containsExactly("key");
     state.changeSilently("other", new Versioned("Sound", 2, 1));
     assertThatThrownBy(() -> state.get("other")).isInstanceOf(REFUSED);
@@ -124,8 +124,8 @@ class ChangedMemoryTest {
   @Test
   void doesNotDetectMisappliedWrite() {
     KeyValueState state = state();
-    StateTamper tamper = new StateTamper();
-    assertThat(tamper.applyNextPutWrongly(null, change -> {})).isTrue();
+    StateCorruptor tamper = new StateCorruptor();
+    assertThat(tamper.corruptNextPut(null, change -> {})).isTrue();
     tamper.put(state, "key", "abc", 9);
     assertThat(state.get("key")).isEqualTo(new Versioned("cba", 9, 1));
     assertThat(told).isEmpty();

@@ -12,8 +12,8 @@ class KeyValueCodecTest {
   @Test
   void roundTripsResults() {
     Versioned entry = new Versioned("wert 值", 42, 7);
-    assertThat(KeyValueCodec.decodeResult(KeyValueCodec.result(entry))).isEqualTo(entry);
-    assertThat(KeyValueCodec.decodeResult(KeyValueCodec.result(null))).isNull();
+    assertThat(KeyValueCodec.decodeResult(KeyValueCodec.encodeResult(entry))).isEqualTo(entry);
+    assertThat(KeyValueCodec.decodeResult(KeyValueCodec.encodeResult(null))).isNull();
   }
 
   @Test
@@ -29,23 +29,27 @@ class KeyValueCodecTest {
             stage,
             new RestoreStep.Commit(5, -1, 9),
             new RestoreStep.Abort(5))) {
-      var in = KeyValueCodec.reader(KeyValueCodec.restore(step));
-      assertThat(KeyValueCodec.restoreStep(KeyValueCodec.required(in), in)).isEqualTo(step);
+      var in = KeyValueCodec.reader(KeyValueCodec.encodeRestoreStep(step));
+      assertThat(KeyValueCodec.decodeRestoreStep(KeyValueCodec.readRequiredString(in), in))
+          .isEqualTo(step);
     }
-    assertThat(KeyValueCodec.words("restore", KeyValueCodec.restore(stage)))
+    assertThat(KeyValueCodec.describeOperation("restore", KeyValueCodec.encodeRestoreStep(stage)))
         .isEqualTo("restore stage, 2 entries");
-    assertThat(KeyValueCodec.words("restore-chunk", StagedRestoreTest.releasedChunk(true, entries)))
+    assertThat(
+            KeyValueCodec.describeOperation(
+                "restore-chunk", StagedRestoreTest.releasedChunk(true, entries)))
         .isEqualTo("restore-chunk b1, the first 2 entries");
     assertThat(
-            KeyValueCodec.words(
+            KeyValueCodec.describeOperation(
                 "restore-chunk", StagedRestoreTest.releasedChunk(false, entries.subList(0, 1))))
         .isEqualTo("restore-chunk b1, 1 entry");
-    assertThat(KeyValueCodec.words("mark", KeyValueCodec.mark(77))).isEqualTo("mark 77");
+    assertThat(KeyValueCodec.describeOperation("mark", KeyValueCodec.encodeMark(77)))
+        .isEqualTo("mark 77");
   }
 
   @Test
   void rejectsTruncatedResult() {
-    byte[] whole = KeyValueCodec.result(new Versioned("value", 1, 1));
+    byte[] whole = KeyValueCodec.encodeResult(new Versioned("value", 1, 1));
     byte[] cut = java.util.Arrays.copyOf(whole, whole.length - 9);
     assertThatThrownBy(() -> KeyValueCodec.decodeResult(cut))
         .isInstanceOf(UncheckedIOException.class);

@@ -13,7 +13,7 @@ class ReplicaProbeTest {
     ReplicaProbe probe = new ReplicaProbe();
     int commands = ReplicaProbe.CAPACITY + 100;
     for (int i = 1; i <= commands; i++) {
-      probe.applied(3L * i, i);
+      probe.onApplied(3L * i, i);
     }
     assertThat(probe.lastIndex()).isEqualTo(3L * commands);
     assertThat(probe.digestAt(3L * commands)).hasValue(commands);
@@ -25,8 +25,8 @@ class ReplicaProbeTest {
   @Test
   void snapshotReplacesDigestHistory() {
     ReplicaProbe probe = new ReplicaProbe();
-    probe.applied(5, 50);
-    probe.restored(90, 900);
+    probe.onApplied(5, 50);
+    probe.onRestored(90, 900);
     assertThat(probe.digestAt(5)).isEmpty();
     assertThat(probe.digestAt(90)).hasValue(900);
     assertThat(probe.lastIndex()).isEqualTo(90);
@@ -35,9 +35,9 @@ class ReplicaProbeTest {
   @Test
   void reappliedIndexDiscardsLaterDigests() {
     ReplicaProbe probe = new ReplicaProbe();
-    probe.applied(5, 50);
-    probe.applied(6, 60);
-    probe.applied(5, 51);
+    probe.onApplied(5, 50);
+    probe.onApplied(6, 60);
+    probe.onApplied(5, 51);
     assertThat(probe.digestAt(5)).hasValue(51);
     assertThat(probe.digestAt(6)).isEmpty();
   }
@@ -46,26 +46,26 @@ class ReplicaProbeTest {
   void copiesMarkedStateOnlyWhenAwaited() {
     ReplicaProbe probe = new ReplicaProbe();
     MarkedState copy = new MarkedState(7, 0, new TreeMap<>());
-    var waiting = probe.expect(42);
-    probe.marked(41, () -> new MarkedState(Long.parseLong("nobody asks"), 0, new TreeMap<>()));
+    var waiting = probe.expectMark(42);
+    probe.onMark(41, () -> new MarkedState(Long.parseLong("nobody asks"), 0, new TreeMap<>()));
     assertThat(waiting).isNotDone();
-    probe.marked(42, () -> copy);
+    probe.onMark(42, () -> copy);
     assertThat(waiting).isCompletedWithValue(copy);
 
-    var given = probe.expect(43);
-    probe.forget(43);
-    probe.marked(43, () -> copy);
+    var given = probe.expectMark(43);
+    probe.forgetMark(43);
+    probe.onMark(43, () -> copy);
     assertThat(given).isNotDone();
   }
 
   @Test
   void correctionIsConsumedOnceAndClearedBySnapshot() {
     ReplicaProbe probe = new ReplicaProbe();
-    probe.correct(5);
+    probe.correctDigest(5);
     assertThat(probe.takeCorrection()).isEqualTo(5);
     assertThat(probe.takeCorrection()).isZero();
-    probe.correct(5);
-    probe.restored(9, 90);
+    probe.correctDigest(5);
+    probe.onRestored(9, 90);
     assertThat(probe.takeCorrection()).isZero();
   }
 }

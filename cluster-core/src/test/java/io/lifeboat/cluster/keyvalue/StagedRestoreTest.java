@@ -19,7 +19,7 @@ class StagedRestoreTest {
   private static final long DIGEST = RestoreStep.digestOf(List.of(A, B));
 
   private final ReplicaProbe probe = new ReplicaProbe();
-  private final KeyValueMachine machine = new KeyValueMachine(probe);
+  private final KeyValueStateMachine machine = new KeyValueStateMachine(probe);
   private long index = 10;
 
   /** An entry of a restore as released versions wrote it. */
@@ -37,7 +37,7 @@ class StagedRestoreTest {
   }
 
   private RestoreAnswer apply(RestoreStep step) {
-    return answer(machine.apply(++index, "restore", KeyValueCodec.restore(step)));
+    return answer(machine.apply(++index, "restore", KeyValueCodec.encodeRestoreStep(step)));
   }
 
   private long staged() {
@@ -48,7 +48,7 @@ class StagedRestoreTest {
   }
 
   private void put(String key) {
-    machine.apply(++index, "put", KeyValueCodec.put(key, "new"));
+    machine.apply(++index, "put", KeyValueCodec.encodePut(key, "new"));
   }
 
   private List<String> keys() {
@@ -110,7 +110,7 @@ class StagedRestoreTest {
     assertThat(apply(new RestoreStep.Commit(aborted, DIGEST, index)).status())
         .isEqualTo(Status.DROPPED);
     assertThat(keys()).containsExactly("c");
-    assertThat(machine.restores()).as("nothing stays staged").containsOnly(0);
+    assertThat(machine.encodeRestoreState()).as("nothing stays staged").containsOnly(0);
   }
 
   @Test
@@ -166,7 +166,11 @@ class StagedRestoreTest {
     return answer(
         service.apply(
             new DefaultCommit<>(
-                ++index, KeyValueOperations.RESTORE, KeyValueCodec.restore(step), null, 0)));
+                ++index,
+                KeyValueOperations.RESTORE,
+                KeyValueCodec.encodeRestoreStep(step),
+                null,
+                0)));
   }
 
   private static void install(KeyValueService service, Consumer<BackupOutput> snapshot) {

@@ -7,7 +7,7 @@ public final class TestProbes {
   public static ReplicaProbe at(long... indices) {
     ReplicaProbe probe = new ReplicaProbe();
     for (long index : indices) {
-      probe.applied(index, index);
+      probe.onApplied(index, index);
     }
     return probe;
   }

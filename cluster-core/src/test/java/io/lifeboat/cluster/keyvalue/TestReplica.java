@@ -6,7 +6,7 @@ public final class TestReplica {
   private final ReplicaProbe probe = new ReplicaProbe();
 
   public TestReplica() {
-    probe.serves(state);
+    probe.attach(state);
   }
 
   public ReplicaProbe probe() {
@@ -16,19 +16,19 @@ public final class TestReplica {
   /** Applies a write at this log index. */
   public Versioned put(String key, String value, long index) {
     Versioned entry = state.put(key, value, index);
-    probe.applied(index, state.digest());
+    probe.onApplied(index, state.digest());
     return entry;
   }
 
   /** Has applied up to here. */
   public TestReplica at(long index) {
-    probe.applied(index, state.digest());
+    probe.onApplied(index, state.digest());
     return this;
   }
 
   /** An entry was found changed. */
   public TestReplica damaged() {
-    probe.changed(new ChangedEntry("k", 1, 2));
+    probe.reportCorruption(new ChangedEntry("k", 1, 2));
     return this;
   }
 }

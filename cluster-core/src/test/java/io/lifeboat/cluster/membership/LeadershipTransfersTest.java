@@ -27,10 +27,10 @@ class LeadershipTransfersTest {
   @Test
   void failureWithoutReasonReportsLagIfAny() {
     NodeReport leader = report(1, Role.LEADER, 50);
-    assertThat(LeadershipTransfers.failure(noReason, report(3, Role.FOLLOWER, 20), leader))
+    assertThat(LeadershipTransfers.toFailureOutcome(noReason, report(3, Role.FOLLOWER, 20), leader))
         .isEqualTo(
             new Outcome.Fail(FailReason.BEHIND, Explanation.LACKS_ENTRIES.with("n3", 30, "n1")));
-    assertThat(LeadershipTransfers.failure(noReason, report(3, Role.FOLLOWER, 50), leader))
+    assertThat(LeadershipTransfers.toFailureOutcome(noReason, report(3, Role.FOLLOWER, 50), leader))
         .as("the leader may have stepped down")
         .isEqualTo(
             new Outcome.Info(Explanation.TRANSFER_NOT_COMPLETED.with("n3", noReason.getMessage())));

@@ -22,8 +22,8 @@ class DamagedReplicasTest {
     List<NodeId> members = IntStream.rangeClosed(1, size).mapToObj(NodeId::of).toList();
     for (int attempt : attempts) {
       NodeId node = NodeId.of((attempt - 1) % size + 1);
-      if (copies.mayDamage(node, members)) {
-        copies.damaged(node);
+      if (copies.canDamage(node, members)) {
+        copies.markFilesDamaged(node);
       }
     }
     long sound = members.stream().filter(node -> !copies.isDamaged(node)).count();
@@ -34,15 +34,15 @@ class DamagedReplicasTest {
   void tracksStateAndFileDamageSeparately() {
     DamagedReplicas copies = new DamagedReplicas();
     List<NodeId> members = List.of(N1, N2, NodeId.of(3));
-    copies.stateDamaged(N1);
-    assertThat(copies.mayDamage(N1, members)).as("the same once more").isTrue();
-    assertThat(copies.mayDamage(N2, members)).isFalse();
-    copies.stateSound(N1);
-    assertThat(copies.mayDamage(N2, members)).isTrue();
-    copies.damaged(N1);
-    copies.stateSound(N1);
-    assertThat(copies.mayDamage(N2, members)).isFalse();
-    copies.filesSound(N1);
-    assertThat(copies.mayDamage(N2, members)).isTrue();
+    copies.markStateDamaged(N1);
+    assertThat(copies.canDamage(N1, members)).as("the same once more").isTrue();
+    assertThat(copies.canDamage(N2, members)).isFalse();
+    copies.markStateIntact(N1);
+    assertThat(copies.canDamage(N2, members)).isTrue();
+    copies.markFilesDamaged(N1);
+    copies.markStateIntact(N1);
+    assertThat(copies.canDamage(N2, members)).isFalse();
+    copies.markFilesIntact(N1);
+    assertThat(copies.canDamage(N2, members)).isTrue();
   }
 }

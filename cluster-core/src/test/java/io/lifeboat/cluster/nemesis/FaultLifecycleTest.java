@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.datadir.DataDirectory;
-import io.lifeboat.cluster.engine.atomix.RaftMessages;
+import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.FaultKind;
@@ -44,7 +44,8 @@ class FaultLifecycleTest {
                 new Sink(),
                 data,
                 TcpEndpoints.open(List.of()),
-                new ClusterNetwork(Map.of(), thread, new RaftMessages(), () -> 0, 1_000, 1),
+                new ClusterNetwork(
+                    Map.of(), thread, new RaftMessageClassifier(), () -> 0, 1_000, 1),
                 thread));
   }
 
@@ -87,9 +88,9 @@ class FaultLifecycleTest {
   @Test
   void partiallyAppliedFaultIsRevertedThenFails() {
     Undone injection = new Undone();
-    ActiveFault fault = faults.open(FaultKind.SPLIT_VOTE, List.of(), C1, 0, injection);
-    faults.runs(fault);
-    faults.undoFailed(fault.id(), Phrase.verbatim("the leader did not step down"), C1);
+    ActiveFault fault = faults.register(FaultKind.SPLIT_VOTE, List.of(), C1, 0, injection);
+    faults.markRunning(fault);
+    faults.rollBack(fault.id(), Phrase.verbatim("the leader did not step down"), C1);
     assertThat(phases())
         .containsExactly(FaultPhase.INJECTING, FaultPhase.RUNNING, FaultPhase.REVERTING);
 
@@ -104,7 +105,7 @@ class FaultLifecycleTest {
                 FaultPhase.FAILED,
                 null,
                 "the leader did not step down"));
-    faults.undoFailed(fault.id(), Phrase.verbatim("again"), C1);
+    faults.rollBack(fault.id(), Phrase.verbatim("again"), C1);
     assertThat(phases()).hasSize(4);
   }
 }

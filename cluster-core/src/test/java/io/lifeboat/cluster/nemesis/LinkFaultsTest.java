@@ -8,7 +8,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.datadir.DataDirectory;
-import io.lifeboat.cluster.engine.atomix.RaftMessages;
+import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.Link;
@@ -47,7 +47,7 @@ class LinkFaultsTest {
         new ClusterNetwork(
             Map.of(NodeId.CLIENT, at(10), N1, at(11), N2, at(12)),
             thread,
-            new RaftMessages(),
+            new RaftMessageClassifier(),
             () -> 0,
             1_000,
             1);
@@ -59,8 +59,8 @@ class LinkFaultsTest {
             TcpEndpoints.open(List.of()),
             network,
             thread);
-    context.open(N1);
-    context.open(N2);
+    context.addNode(N1);
+    context.addNode(N2);
     faults = new FaultLifecycle(context);
     links = new LinkFaults(context, faults);
   }
@@ -91,7 +91,7 @@ class LinkFaultsTest {
 
   private void thirdIsAdded() {
     network.add(N3, at(13));
-    links.endpointAdded(N3, C1);
+    links.onEndpointAdded(N3, C1);
   }
 
   @Test

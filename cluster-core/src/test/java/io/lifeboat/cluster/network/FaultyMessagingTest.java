@@ -46,16 +46,16 @@ class FaultyMessagingTest {
             () -> System.nanoTime() / 1_000,
             LIMIT_MS,
             1);
-    network.accept(N1);
-    network.accept(N2);
-    one = new FaultyMessaging(N1, network, tcp.wire(N1));
-    two = new FaultyMessaging(N2, network, tcp.wire(N2));
+    network.acceptConnections(N1);
+    network.acceptConnections(N2);
+    one = new FaultyMessaging(N1, network, tcp.messagingService(N1));
+    two = new FaultyMessaging(N2, network, tcp.messagingService(N2));
   }
 
-  private static final class EverythingIsRaft implements MessageSorter {
+  private static final class EverythingIsRaft implements MessageClassifier {
     @Override
-    public Sorted sort(String type, byte[] payload) {
-      return new Sorted(MessageKind.APPEND, 1L);
+    public Classification classify(String type, byte[] payload) {
+      return new Classification(MessageKind.APPEND, 1L);
     }
 
     @Override
@@ -72,27 +72,31 @@ class FaultyMessagingTest {
 
   private CompletableFuture<byte[]> ask(long timeoutMs) {
     return one.sendAndReceive(
-        tcp.wire(N2).address(), TYPE, new byte[] {1}, true, Duration.ofMillis(timeoutMs));
+        tcp.messagingService(N2).address(),
+        TYPE,
+        new byte[] {1},
+        true,
+        Duration.ofMillis(timeoutMs));
   }
 
-  private LinkFaultRule.Deeds deedsOf(String fault) {
-    return network.matrix().rule(fault).orElseThrow().deeds();
+  private LinkFaultRule.Impact deedsOf(String fault) {
+    return network.matrix().rule(fault).orElseThrow().impact();
   }
 
   @Test
   void transportErrorPropagatesImmediatelyAndIsNotAttributedToCut() {
-    network.change(matrix -> matrix.with("f1", Set.of(new Link(N2, N1))));
+    network.updateMatrix(matrix -> matrix.with("f1", Set.of(new Link(N2, N1))));
 
     // nobody has registered for it there
     assertThatThrownBy(() -> ask(LIMIT_MS).get(LIMIT_MS / 2, TimeUnit.MILLISECONDS))
         .isInstanceOf(ExecutionException.class)
         .hasMessageContaining("NoRemoteHandler");
-    assertThat(deedsOf("f1").any()).isFalse();
+    assertThat(deedsOf("f1").hasAny()).isFalse();
   }
 
   @Test
   void cutDropsAndCountsResponse() {
-    network.change(matrix -> matrix.with("f1", Set.of(new Link(N2, N1))));
+    network.updateMatrix(matrix -> matrix.with("f1", Set.of(new Link(N2, N1))));
     two.registerHandler(TYPE, (sender, asked) -> CompletableFuture.completedFuture(asked));
 
     CompletableFuture<byte[]> answer = ask(LIMIT_MS);
@@ -102,8 +106,8 @@ class FaultyMessagingTest {
 
   @Test
   void deliversMessageOverHealthyLink() throws Exception {
-    network.change(matrix -> matrix.with("f1", LinkShapes.between(Set.of(N1), Set.of(N2))));
-    network.change(matrix -> matrix.without("f1"));
+    network.updateMatrix(matrix -> matrix.with("f1", LinkShapes.between(Set.of(N1), Set.of(N2))));
+    network.updateMatrix(matrix -> matrix.without("f1"));
     two.registerHandler(TYPE, (sender, asked) -> CompletableFuture.completedFuture(asked));
 
     assertThat(ask(LIMIT_MS).get(LIMIT_MS, TimeUnit.MILLISECONDS)).containsExactly(1);

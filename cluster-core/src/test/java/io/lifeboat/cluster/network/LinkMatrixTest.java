@@ -47,11 +47,11 @@ class LinkMatrixTest {
             .with("f2", Set.of(new Link(N1, N2)))
             .with("f3", Set.of(new Link(N2, N1)));
 
-    matrix.at(N1, N2).countCut();
+    matrix.faultsOn(N1, N2).countCut();
 
-    assertThat(matrix.rule("f1").orElseThrow().deeds().lost()).isEqualTo(1);
-    assertThat(matrix.rule("f2").orElseThrow().deeds().toPhrase()).hasToString("messages: 1 lost");
-    assertThat(matrix.rule("f3").orElseThrow().deeds().any()).isFalse();
+    assertThat(matrix.rule("f1").orElseThrow().impact().lost()).isEqualTo(1);
+    assertThat(matrix.rule("f2").orElseThrow().impact().toPhrase()).hasToString("messages: 1 lost");
+    assertThat(matrix.rule("f3").orElseThrow().impact().hasAny()).isFalse();
   }
 
   @Test
@@ -67,7 +67,7 @@ class LinkMatrixTest {
         .containsValue(
             java.util.List.of(
                 new LinkDisturbance("f1", Set.of(MessageKind.VOTE), LinkEffect.CUT, false)));
-    assertThat(matrix.without("f1").at(N1, N2)).isNull();
+    assertThat(matrix.without("f1").faultsOn(N1, N2)).isNull();
   }
 
   @Test
@@ -77,22 +77,22 @@ class LinkMatrixTest {
     Set<Link> toTheClient = Set.of(new Link(N1, NodeId.CLIENT), new Link(NodeId.CLIENT, N1));
     Set<MessageKind> votes = Set.of(MessageKind.VOTE);
 
-    assertThat(LinkMatrix.WHOLE.with("f1", link).separates(nodes)).isTrue();
+    assertThat(LinkMatrix.WHOLE.with("f1", link).isPartitioned(nodes)).isTrue();
     assertThat(
             LinkMatrix.WHOLE
                 .with(new LinkFaultRule("f1", link, votes, LinkEffect.CUT, false))
-                .separates(nodes))
+                .isPartitioned(nodes))
         .isTrue();
     assertThat(
             LinkMatrix.WHOLE
                 .with(new LinkFaultRule("f1", link, Set.of(), LinkEffect.NONE, true))
-                .separates(nodes))
+                .isPartitioned(nodes))
         .isTrue();
     assertThat(
             LinkMatrix.WHOLE
                 .with(new LinkFaultRule("f1", link, Set.of(), LinkEffect.NONE.withLoss(10), false))
                 .with("f2", toTheClient)
-                .separates(nodes))
+                .isPartitioned(nodes))
         .isFalse();
   }
 
@@ -100,10 +100,10 @@ class LinkMatrixTest {
   void ruleKeepsCountsWhenExtendedToMoreLinks() {
     LinkFaultRule rule = LinkFaultRule.cut("f1", Set.of(new Link(N1, N2)));
     rule.countLost();
-    LinkFaultRule more = rule.andAgainst(Set.of(new Link(N1, N3)));
+    LinkFaultRule more = rule.withAdditionalLinks(Set.of(new Link(N1, N3)));
     more.countLost();
 
-    assertThat(more.deeds().lost()).isEqualTo(2);
+    assertThat(more.impact().lost()).isEqualTo(2);
     LinkMatrix matrix = LinkMatrix.WHOLE.with(rule).with(more);
     assertThat(matrix.cutLinks()).containsExactlyInAnyOrder(new Link(N1, N2), new Link(N1, N3));
   }

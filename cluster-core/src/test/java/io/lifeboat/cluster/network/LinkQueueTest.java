@@ -56,14 +56,14 @@ class LinkQueueTest {
             number,
             N1,
             N2,
-            new MessageSorter.Sorted(kind, 3L),
+            new MessageClassifier.Classification(kind, 3L),
             answer,
             100,
             System.nanoTime(),
             0,
             () -> arrived.add(number));
     return lane.send(
-        parcel, () -> List.of(rules), each -> trap != null && trap.awaits(each) ? trap : null);
+        parcel, () -> List.of(rules), each -> trap != null && trap.matches(each) ? trap : null);
   }
 
   private boolean send(LinkFaultRule... rules) {
@@ -72,7 +72,7 @@ class LinkQueueTest {
 
   private List<InFlightMessage> seen() {
     List<InFlightMessage> seen = new ArrayList<>();
-    lane.addSeen(seen);
+    lane.collectInFlight(seen);
     return seen;
   }
 
@@ -83,7 +83,7 @@ class LinkQueueTest {
       assertThat(send(nothing)).isTrue();
     }
     assertThat(arrived).hasSize(1_000).isSorted();
-    assertThat(nothing.deeds().any()).isFalse();
+    assertThat(nothing.impact().hasAny()).isFalse();
     assertThat(lane.isIdle()).isTrue();
   }
 
@@ -99,7 +99,7 @@ class LinkQueueTest {
     await().atMost(SOON).until(() -> arrived.size() == 50);
     assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofMillis(70));
     assertThat(arrived).isSorted();
-    assertThat(slow.deeds().late()).isEqualTo(50);
+    assertThat(slow.impact().late()).isEqualTo(50);
   }
 
   @Test
@@ -109,13 +109,13 @@ class LinkQueueTest {
     send(minute, hold);
     assertThat(seen()).singleElement().satisfies(m -> assertThat(m.dueMicros()).isNull());
 
-    lane.rule(Set.of("f1"));
+    lane.retainFaults(Set.of("f1"));
     assertThat(seen())
         .singleElement()
         .satisfies(m -> assertThat(m.dueMicros()).isEqualTo(60_000_000));
     assertThat(arrived).isEmpty();
 
-    lane.rule(Set.of());
+    lane.retainFaults(Set.of());
     assertThat(arrived).containsExactly(1);
     assertThat(lane.isIdle()).isTrue();
   }
@@ -155,7 +155,7 @@ class LinkQueueTest {
             seen -> caught.add(seen.id()));
     assertThat(send(trap, MessageKind.APPEND, false)).isFalse();
     assertThat(caught).isEmpty();
-    lane.rule(Set.of());
+    lane.retainFaults(Set.of());
     assertThat(send(trap, MessageKind.APPEND, false)).isTrue();
     assertThat(caught).containsExactly((long) sent);
     assertThat(seen()).singleElement().satisfies(m -> assertThat(m.id()).isEqualTo(sent));
@@ -174,7 +174,7 @@ class LinkQueueTest {
     LinkFaultRule loss = rule("f1", LinkEffect.CUT);
     assertThat(send(trap, MessageKind.APPEND, false, loss)).isFalse();
     assertThat(caught).containsExactly(1L);
-    assertThat(loss.deeds().any()).isFalse();
+    assertThat(loss.impact().hasAny()).isFalse();
   }
 
   @Test
@@ -184,7 +184,7 @@ class LinkQueueTest {
     assertThat(send(MessageKind.VOTE, false, votes)).isFalse();
     assertThat(send(MessageKind.APPEND, false, votes)).isTrue();
     assertThat(arrived).containsExactly(2);
-    assertThat(votes.deeds().lost()).isEqualTo(1);
+    assertThat(votes.impact().lost()).isEqualTo(1);
   }
 
   @Test
@@ -208,7 +208,7 @@ class LinkQueueTest {
                         number,
                         N1,
                         N2,
-                        new MessageSorter.Sorted(MessageKind.CLIENT, null),
+                        new MessageClassifier.Classification(MessageKind.CLIENT, null),
                         false,
                         10,
                         System.nanoTime(),
@@ -225,7 +225,7 @@ class LinkQueueTest {
     send(MessageKind.CLIENT, false, doubling);
     send(MessageKind.CLIENT, true, doubling);
     assertThat(arrived).containsExactly(1, 1, 2);
-    assertThat(doubling.deeds().doubled()).isEqualTo(1);
+    assertThat(doubling.impact().doubled()).isEqualTo(1);
   }
 
   @Test
@@ -256,13 +256,13 @@ class LinkQueueTest {
     LinkFaultRule slow = rule("f1", LinkEffect.NONE.withDelay(200, 0, DelayShape.UNIFORM));
     send(slow);
     send(slow);
-    assertThat(lane.act(1, parcel -> parcel.hold(DelayedMessage.BY_HAND))).isPresent();
+    assertThat(lane.updateMessage(1, parcel -> parcel.hold(DelayedMessage.BY_HAND))).isPresent();
 
     await().atMost(SOON).until(() -> arrived.size() == 1);
     assertThat(arrived).containsExactly(2);
-    assertThat(lane.act(1, DelayedMessage::release)).isPresent();
+    assertThat(lane.updateMessage(1, DelayedMessage::release)).isPresent();
     assertThat(arrived).containsExactly(2, 1);
-    assertThat(lane.act(1, DelayedMessage::release)).isEmpty();
+    assertThat(lane.updateMessage(1, DelayedMessage::release)).isEmpty();
   }
 
   @Test
@@ -271,23 +271,23 @@ class LinkQueueTest {
     send(minute);
     send(minute);
     send(minute);
-    assertThat(lane.act(2, DelayedMessage::release)).isPresent();
+    assertThat(lane.updateMessage(2, DelayedMessage::release)).isPresent();
 
     assertThat(arrived).containsExactly(2);
-    lane.rule(Set.of());
+    lane.retainFaults(Set.of());
     assertThat(arrived).containsExactly(2, 1, 3);
   }
 
   @Test
   void faultEndingDuringSendDoesNotHoldMessage() {
     LinkFaultRule hold = new LinkFaultRule("f1", LINK, Set.of(), LinkEffect.NONE, true);
-    Thread ending = new Thread(() -> lane.rule(Set.of()));
+    Thread ending = new Thread(() -> lane.retainFaults(Set.of()));
     DelayedMessage parcel =
         new DelayedMessage(
             1,
             N1,
             N2,
-            new MessageSorter.Sorted(MessageKind.APPEND, 3L),
+            new MessageClassifier.Classification(MessageKind.APPEND, 3L),
             false,
             100,
             System.nanoTime(),
@@ -330,15 +330,15 @@ class LinkQueueTest {
       assertThat(send(hold)).isTrue();
     }
     assertThat(send(hold)).isFalse();
-    assertThat(hold.deeds().lost()).isEqualTo(1);
+    assertThat(hold.impact().lost()).isEqualTo(1);
     LinkFaultRule votes =
         new LinkFaultRule("f2", LINK, Set.of(MessageKind.VOTE), LinkEffect.CUT, false);
     LinkFaultRule seldom = rule("f3", LinkEffect.NONE.withDuplicates(0.000_001));
     assertThat(send(hold, votes, seldom)).isFalse();
-    assertThat(hold.deeds().lost()).isEqualTo(2);
-    assertThat(votes.deeds().any()).as("it touches votes only").isFalse();
-    assertThat(seldom.deeds().any()).as("it makes no queue").isFalse();
-    lane.rule(Set.of());
+    assertThat(hold.impact().lost()).isEqualTo(2);
+    assertThat(votes.impact().hasAny()).as("it touches votes only").isFalse();
+    assertThat(seldom.impact().hasAny()).as("it makes no queue").isFalse();
+    lane.retainFaults(Set.of());
     assertThat(arrived).hasSize(LinkQueue.MESSAGES).isSorted();
   }
 }

@@ -26,14 +26,14 @@ class ProtectedEndpointTest {
     try {
       NodeId node = NodeId.of(1);
       Identity identity = Identity.issue("n1", Instant.EPOCH, Instant.now().plusSeconds(3_600));
-      Protection protection =
-          new Protection(
+      TlsProtection protection =
+          new TlsProtection(
               node,
               new Credentials(identity, Map.of(identity.fingerprint(), node), 0),
               port -> node,
               refusal -> {});
-      one.protect(protection);
-      other.protect(protection);
+      one.setProtection(protection);
+      other.setProtection(protection);
       List<Integer> arrived = new CopyOnWriteArrayList<>();
       other.registerHandler(
           "echo",

@@ -161,15 +161,15 @@ class TcpEndpointTest {
   /** Waking a thread for each request was what the engine's own service spent its time on. */
   @Test
   void typicalTimeoutDoesNotWakeWatchdogThread() {
-    PendingAnswers pending = new PendingAnswers();
+    PendingRequests pending = new PendingRequests();
     assertThat(pending.add(1, call(), 1_000)).isFalse();
     assertThat(pending.add(2, call(), 1_000)).isFalse();
 
     assertThat(pending.add(3, call(), 1)).as("it would wait too long").isTrue();
   }
 
-  private PendingAnswers.Call call() {
-    return new PendingAnswers.Call(new CompletableFuture<>(), Runnable::run, null);
+  private PendingRequests.Call call() {
+    return new PendingRequests.Call(new CompletableFuture<>(), Runnable::run, null);
   }
 
   private static void assertFails(

@@ -16,7 +16,7 @@ class ChildProcessTest {
     List<String> lines = new CopyOnWriteArrayList<>();
     String script = "echo Welcome; printf 'last login {today}'; echo '{\"is\":\"Hello\"}'";
 
-    new ChildProcess("login", List.of("sh", "-c", script), lines::add).exit().join();
+    new ChildProcess("login", List.of("sh", "-c", script), lines::add).onExit().join();
 
     assertThat(lines).containsExactly("{\"is\":\"Hello\"}");
   }

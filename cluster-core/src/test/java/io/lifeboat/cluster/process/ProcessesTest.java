@@ -95,7 +95,7 @@ class ProcessesTest {
             27_400,
             List.of("/bin/sh", "-c", "no-such-lifeboat agent"),
             List.of());
-    assertThatThrownBy(() -> new OtherMachine(host).await())
+    assertThatThrownBy(() -> new RemoteMachine(host).awaitReady())
         .hasMessage(Explanation.HOST_WITHOUT_LIFEBOAT.with("b"));
   }
 

@@ -10,9 +10,9 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.network.Binding;
 import io.lifeboat.cluster.network.NetworkMap;
-import io.lifeboat.cluster.network.Protection;
 import io.lifeboat.cluster.network.RefusedException;
 import io.lifeboat.cluster.network.TcpEndpoints;
+import io.lifeboat.cluster.network.TlsProtection;
 import io.lifeboat.cluster.security.Credentials;
 import io.lifeboat.cluster.security.Identity;
 import java.nio.file.Path;
@@ -159,11 +159,11 @@ class WrongCertificatesTest {
             suspect);
     TcpEndpoints peer = TcpEndpoints.open(PEER, Binding.LOOPBACK);
     try {
-      peer.protect(
+      peer.setProtection(
           PEER,
           with.ofPeer() == null
               ? null
-              : new Protection(
+              : new TlsProtection(
                   PEER, new Credentials(with.ofPeer(), book, 0), any -> NODE, refusal -> {}));
       send(
           new ToNode.Network(
@@ -177,7 +177,7 @@ class WrongCertificatesTest {
       assertThat(fromNode.take()).isInstanceOf(FromNode.Answer.class);
       long start = System.nanoTime();
       Throwable error =
-          peer.wire(PEER)
+          peer.messagingService(PEER)
               .sendAndReceive(
                   Address.from(Binding.LOOPBACK.host(), port),
                   "none",

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.lifeboat.cluster.checksum.MerkleTree;
 import io.lifeboat.cluster.keyvalue.KeyValueEntry;
-import io.lifeboat.cluster.keyvalue.LeafSums;
+import io.lifeboat.cluster.keyvalue.LeafDigests;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.BackupInfo;
 import java.io.IOException;
@@ -141,7 +141,7 @@ class BackupFolderTest {
     }
     flip(backups.resolve("20261123-120200-i2").resolve("manifest.json"), 100);
     Files.createDirectories(backups.resolve("not-a-backup"));
-    writer.keepLastScheduled(3);
+    writer.pruneScheduled(3);
     assertThat(BackupFolder.list(backups))
         .as("i1 was asked for, i2 is damaged, i3 was the oldest")
         .containsExactly(
@@ -173,11 +173,11 @@ class BackupFolderTest {
       entries.add(new KeyValueEntry("k" + i, new Versioned(value, i + 1, 1)));
     }
     List<List<KeyValueEntry>> chunks = new ArrayList<>();
-    RestoreChunks packing = new RestoreChunks(chunk -> chunks.add(List.copyOf(chunk)), 120);
+    RestoreChunker packing = new RestoreChunker(chunk -> chunks.add(List.copyOf(chunk)), 120);
     for (KeyValueEntry entry : entries) {
-      packing.use(entry);
+      packing.accept(entry);
     }
-    packing.end();
+    packing.flush();
 
     assertThat(chunks.stream().flatMap(List::stream).toList()).isEqualTo(entries);
     assertThat(chunks)
@@ -205,7 +205,7 @@ class BackupFolderTest {
   }
 
   private static String root(SortedMap<String, Versioned> state) {
-    LeafSums sums = new LeafSums();
+    LeafDigests sums = new LeafDigests();
     state.forEach(sums::add);
     return MerkleTree.of(sums.leaves()).root();
   }

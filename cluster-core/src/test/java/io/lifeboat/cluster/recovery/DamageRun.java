@@ -10,7 +10,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.journal.RecordPlaces;
+import io.lifeboat.cluster.journal.RecordLocations;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -310,14 +310,14 @@ final class DamageRun {
   /** The stored checksum of the record that was damaged, which is in front of its content. */
   private byte[] checksum(NodeId node, String evidence) throws IOException {
     long index = index(evidence);
-    List<RecordPlaces.Place> before =
-        RecordPlaces.of(directory.resolve(node.value())).stream()
+    List<RecordLocations.Location> before =
+        RecordLocations.of(directory.resolve(node.value())).stream()
             .filter(place -> place.index() < index)
             .toList();
     if (index == 0 || before.isEmpty() || before.getLast().index() != index - 1) {
       return new byte[0];
     }
-    RecordPlaces.Place last = before.getLast();
+    RecordLocations.Location last = before.getLast();
     Matcher words = EVIDENCE.matcher(evidence);
     Path file = directory.resolve(node.value()).resolve(words.matches() ? words.group(1) : "");
     long at = last.file().equals(file) ? last.offset() + last.bytes() : FIRST_RECORD;
@@ -339,8 +339,8 @@ final class DamageRun {
       if (other == node.number()) {
         continue;
       }
-      for (RecordPlaces.Place place :
-          RecordPlaces.of(directory.resolve(NodeId.of(other).value()))) {
+      for (RecordLocations.Location place :
+          RecordLocations.of(directory.resolve(NodeId.of(other).value()))) {
         long at = place.offset() + Integer.BYTES;
         if (place.index() == index
             && Arrays.equals(checksum, bytes(place.file(), at, at + Integer.BYTES))) {

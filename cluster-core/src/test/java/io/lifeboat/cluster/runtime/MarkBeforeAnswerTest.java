@@ -6,7 +6,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.journal.AcknowledgedState;
-import io.lifeboat.cluster.journal.RecordPlaces;
+import io.lifeboat.cluster.journal.RecordLocations;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ class MarkBeforeAnswerTest {
   /** The last record that holds this text. */
   private static long indexOf(Path directory, String text) throws Exception {
     long index = 0;
-    for (RecordPlaces.Place place : RecordPlaces.of(directory)) {
+    for (RecordLocations.Location place : RecordLocations.of(directory)) {
       if (new String(place.content(), java.nio.charset.StandardCharsets.ISO_8859_1)
           .contains(text)) {
         index = place.index();

@@ -3,7 +3,7 @@ package io.lifeboat.cluster.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.checker.Verdict;
-import io.lifeboat.cluster.checker.linearizability.JudgedOperations;
+import io.lifeboat.cluster.checker.linearizability.LinearizabilityFacts;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityMonitor;
 import io.lifeboat.cluster.checker.linearizability.StartingValue;
 import io.lifeboat.cluster.engine.Operation;
@@ -51,7 +51,7 @@ class OperationJudgeCostTest {
         operation(recorder, load);
       }
       now = second * TICK_MICROS;
-      recorder.next().forEach(fact -> report(fact, monitor));
+      recorder.drainCompleted().forEach(fact -> report(fact, monitor));
     }
     double share = (cpuNanos() - startedNanos) / (MINUTES * 60 * 1e9);
 
@@ -75,11 +75,11 @@ class OperationJudgeCostTest {
       String number = Long.toString(++written);
       String value = number + ".".repeat(load.valueBytes() - number.length());
       Versioned after = new Versioned(value, written, before == null ? 1 : before.revision() + 1);
-      OperationRecorder.Call call = recorder.called("client", new Operation.Put(key, value));
+      OperationRecorder.Call call = recorder.recordCall("client", new Operation.Put(key, value));
       store.put(key, after);
-      call.ended(ok(after));
+      call.complete(ok(after));
     } else {
-      recorder.called("client", new Operation.Get(key)).ended(ok(before));
+      recorder.recordCall("client", new Operation.Get(key)).complete(ok(before));
     }
   }
 
@@ -90,7 +90,7 @@ class OperationJudgeCostTest {
   private void report(Fact.OperationHistory history, LinearizabilityMonitor monitor) {
     bytes += line(history);
     monitor.add(history.operations(), history.completeUntilMicros());
-    bytes += line(JudgedOperations.asFact(monitor.result(), 0, false, now));
+    bytes += line(LinearizabilityFacts.asFact(monitor.result(), 0, false, now));
   }
 
   private static int line(Fact fact) {

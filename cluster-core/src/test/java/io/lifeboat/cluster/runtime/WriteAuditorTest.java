@@ -96,11 +96,11 @@ class WriteAuditorTest {
   @Test
   void retriesReadsAfterInterveningRestore() throws Exception {
     Versioned restored = new Versioned("v", 1, 1);
-    writes.note("a", "w", new OperationResult.Ok(new Versioned("w", 2, 2), NodeId.of(1), 1));
+    writes.recordWrite("a", "w", new OperationResult.Ok(new Versioned("w", 2, 2), NodeId.of(1), 1));
     CompletableFuture<WriteAudit> audit =
         new WriteAuditor((read, timeoutMs) -> begun(), workload, writes, timer).audit();
-    writes.restoreBegins(Map.of("a", 1L), 2);
-    writes.restoreEnded(true);
+    writes.onRestoreStarted(Map.of("a", 1L), 2);
+    writes.onRestoreFinished(true);
     underWay.getFirst().complete(new OperationResult.Ok(new Versioned("w", 2, 2), NodeId.of(1), 1));
     await().until(() -> underWay.size() == 2);
     underWay.getLast().complete(new OperationResult.Ok(restored, NodeId.of(1), 1));

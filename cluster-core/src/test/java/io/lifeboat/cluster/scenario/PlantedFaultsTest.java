@@ -7,9 +7,9 @@ import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.SafetyProperty;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.WriteAudit;
-import io.lifeboat.cluster.checker.linearizability.JudgedOperations;
-import io.lifeboat.cluster.checker.linearizability.JudgingLimits;
+import io.lifeboat.cluster.checker.linearizability.CheckLimits;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityChecker;
+import io.lifeboat.cluster.checker.linearizability.LinearizabilityFacts;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
@@ -164,7 +164,7 @@ class PlantedFaultsTest {
     WriteLedger ledger = new WriteLedger();
     for (int i = 1; i <= written.length; i++) {
       Versioned entry = new Versioned(written[i - 1], i, i);
-      ledger.note("k", written[i - 1], new OperationResult.Ok(entry, N1, 1));
+      ledger.recordWrite("k", written[i - 1], new OperationResult.Ok(entry, N1, 1));
     }
     WriteAudit audit = ledger.audit(Map.of("k", new WriteLedger.ReadBack.Found(found)));
     return new Planted(
@@ -188,9 +188,9 @@ class PlantedFaultsTest {
 
   private static Planted operations(String fault, ClientOperation... history) {
     LinearizabilityResult result =
-        LinearizabilityChecker.judge(List.of(history), JudgingLimits.STANDARD);
-    Fact.OperationsJudged judged = JudgedOperations.asFact(result, 0, false, 10);
-    assertThat(JudgedOperations.conflict(judged).orElseThrow()).isEqualTo(result.conflict());
+        LinearizabilityChecker.check(List.of(history), CheckLimits.STANDARD);
+    Fact.OperationsJudged judged = LinearizabilityFacts.asFact(result, 0, false, 10);
+    assertThat(LinearizabilityFacts.conflict(judged).orElseThrow()).isEqualTo(result.conflict());
     return new Planted(fault, new Check.Linearizable().evaluate(run(null, judged, List.of())));
   }
 
@@ -239,7 +239,7 @@ class PlantedFaultsTest {
         new Planted("an outage", new Check.UnavailableAtMost(1_000).evaluate(away)),
         new Planted("reads in vain", new Check.LeaderlessReads(90).evaluate(unserved)),
         new Planted("writes in vain", new Check.LeaderlessWrites(90).evaluate(unserved)),
-        new Planted("a refused step", ScenarioRun.stepsCarriedOut(List.of(refused))));
+        new Planted("a refused step", ScenarioRun.checkStepsExecuted(List.of(refused))));
   }
 
   @Test
@@ -290,11 +290,13 @@ class PlantedFaultsTest {
   /** {@link RecoversCheckTest} plants these in a cluster. */
   private static Stream<Planted> recoveryFaults() {
     return Stream.of(
-            Recovery.Stage.NO_LEADER, Recovery.Stage.NO_WRITE, Recovery.Stage.MEMBER_BEHIND)
+            RecoveryResult.Stage.NO_LEADER,
+            RecoveryResult.Stage.NO_WRITE,
+            RecoveryResult.Stage.MEMBER_BEHIND)
         .map(stage -> new Planted(stage.name(), new Check.Recovers(1).evaluate(endingAt(stage))));
   }
 
-  private static RunEvidence endingAt(Recovery.Stage stage) {
+  private static RunEvidence endingAt(RecoveryResult.Stage stage) {
     RunEvidence run = run();
     return new RunEvidence(
         run.safety(),
@@ -308,7 +310,7 @@ class PlantedFaultsTest {
         null,
         "",
         0,
-        List.of(new Recovery(stage, "", false, 1, 0)),
+        List.of(new RecoveryResult(stage, "", false, 1, 0)),
         true,
         List.of());
   }
@@ -358,7 +360,7 @@ class PlantedFaultsTest {
         state.unavailableMs(0, 60_000_000),
         state.operations(),
         state.leaderless(),
-        state.factsMissing(),
+        state.missingFactCount(),
         judged,
         "",
         0,

@@ -54,7 +54,7 @@ class RecentEventsTest {
   }
 
   private RecentEvents.Event first(EventKind kind, long after) {
-    return events.first(new Trigger(kind, null, 1), after);
+    return events.findFirst(new Trigger(kind, null, 1), after);
   }
 
   private long tell(Fact fact, CommandId cause) {

@@ -50,14 +50,15 @@ class RecoversCheckTest {
   void detectsMajorityThatElectsNoLeader() throws Exception {
     RunResult result = run(KILL_LEADER, SHORT_MS, c -> c.afterStart = () -> c.elects = false);
 
-    assertFailed(result, Recovery.Stage.NO_LEADER, "there was no leader.");
+    assertFailed(result, RecoveryResult.Stage.NO_LEADER, "there was no leader.");
   }
 
   @Test
   void detectsLeaderThatAcceptsNoWrites() throws Exception {
     written = new Outcome.Fail(FailReason.ENGINE, "stuck");
 
-    assertFailed(run("", SHORT_MS, _ -> {}), Recovery.Stage.NO_WRITE, "no write was acknowledged");
+    assertFailed(
+        run("", SHORT_MS, _ -> {}), RecoveryResult.Stage.NO_WRITE, "no write was acknowledged");
   }
 
   @Test
@@ -68,7 +69,7 @@ class RecoversCheckTest {
 
     assertFailed(
         result,
-        Recovery.Stage.MEMBER_BEHIND,
+        RecoveryResult.Stage.MEMBER_BEHIND,
         "but n2 holds another configuration, n3 is at index 0.");
   }
 
@@ -93,8 +94,8 @@ class RecoversCheckTest {
     RunResult result = run(steps, PATIENT_MS, c -> c.afterStart = () -> c.elects = false);
 
     assertThat(result.recoveries())
-        .extracting(Recovery::reached)
-        .containsExactly(Recovery.Stage.NO_LEADER, Recovery.Stage.RECOVERED);
+        .extracting(RecoveryResult::reached)
+        .containsExactly(RecoveryResult.Stage.NO_LEADER, RecoveryResult.Stage.RECOVERED);
     assertThat(result.report().checks().getFirst().verdict()).isNotEqualTo(Verdict.HOLDS);
   }
 
@@ -117,7 +118,7 @@ class RecoversCheckTest {
         .endsWith("Faults are still active: partition.");
     assertThat(List.of(down, split))
         .flatExtracting(RunResult::recoveries)
-        .noneMatch(Recovery::breaksPromise);
+        .noneMatch(RecoveryResult::isViolation);
   }
 
   @Test
@@ -137,7 +138,7 @@ class RecoversCheckTest {
                       c.tell(damage);
                     });
 
-    assertThat(result.recoveries().getFirst().breaksPromise()).isFalse();
+    assertThat(result.recoveries().getFirst().isViolation()).isFalse();
     assertThat(result.recoveries().getFirst().evidence())
         .endsWith("No majority with intact files is up: 1 of 3 voters.");
   }
@@ -156,18 +157,20 @@ class RecoversCheckTest {
 
   @Test
   void failureOnOverloadedMachineIsInconclusive() {
-    Recovery idle = new Recovery(Recovery.Stage.NO_LEADER, "No leader.", false, 10_000, 999);
-    Recovery busy = new Recovery(Recovery.Stage.NO_LEADER, "No leader.", false, 10_000, 1_000);
+    RecoveryResult idle =
+        new RecoveryResult(RecoveryResult.Stage.NO_LEADER, "No leader.", false, 10_000, 999);
+    RecoveryResult busy =
+        new RecoveryResult(RecoveryResult.Stage.NO_LEADER, "No leader.", false, 10_000, 1_000);
 
     assertThat(idle.verdict()).isEqualTo(Verdict.BROKEN);
     assertThat(busy.verdict()).isEqualTo(Verdict.NOT_KNOWN);
-    assertThat(busy.breaksPromise()).isFalse();
-    assertThat(busy.words()).contains("too busy", "1000 ms late");
+    assertThat(busy.isViolation()).isFalse();
+    assertThat(busy.describe()).contains("too busy", "1000 ms late");
   }
 
   /** The verdict is "broken" unless the machine of the test is overloaded. */
-  private static void assertFailed(RunResult result, Recovery.Stage stage, String words) {
-    Recovery recovery = result.recoveries().getFirst();
+  private static void assertFailed(RunResult result, RecoveryResult.Stage stage, String words) {
+    RecoveryResult recovery = result.recoveries().getFirst();
     assertThat(recovery.reached()).isEqualTo(stage);
     assertThat(recovery.explained()).isFalse();
     CheckResult check = result.report().checks().getFirst();
@@ -216,6 +219,6 @@ class RecoversCheckTest {
               return cluster;
             },
             LIMITS);
-    return runner.examine(scenario, scenario.config(1), _ -> {}, false);
+    return runner.runWithDetails(scenario, scenario.config(1), _ -> {}, false);
   }
 }

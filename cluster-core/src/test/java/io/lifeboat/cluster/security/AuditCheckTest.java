@@ -111,11 +111,14 @@ class AuditCheckTest {
     NodeId node = NodeId.of(1);
     AddressBook book = new AddressBook(new IdentityFiles(folder), InstantSource.system());
     book.enrol(node);
-    Credentials.Shown first = Credentials.Shown.of(book.of(node).identity().x509());
+    Credentials.PeerCertificate first =
+        Credentials.PeerCertificate.of(book.credentialsOf(node).identity().x509());
     book.renew(node);
-    assertThat(book.of(node).judge(node, first, Instant.now().minusSeconds(3_000))).isNull();
+    assertThat(
+            book.credentialsOf(node).refusalReason(node, first, Instant.now().minusSeconds(3_000)))
+        .isNull();
     book.renew(node);
-    assertThat(book.of(node).judge(node, first, Instant.now()))
+    assertThat(book.credentialsOf(node).refusalReason(node, first, Instant.now()))
         .isEqualTo(RefusalReason.UNKNOWN_KEY);
   }
 }

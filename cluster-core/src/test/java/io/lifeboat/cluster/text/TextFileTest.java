@@ -59,7 +59,7 @@ class TextFileTest {
     Path file = folder.resolve("a.json");
     for (String text : new String[] {"first", "second"}) {
       Files.writeString(file, text);
-      RefusedFile.putAside(file);
+      RejectedFile.moveAside(file);
     }
 
     assertThat(file).doesNotExist();

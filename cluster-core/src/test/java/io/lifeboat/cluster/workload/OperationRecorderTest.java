@@ -32,15 +32,15 @@ class OperationRecorderTest {
   }
 
   private Call put(String key, String value) {
-    return recorder.called("client", new Operation.Put(key, value));
+    return recorder.recordCall("client", new Operation.Put(key, value));
   }
 
   private Call get(String key) {
-    return recorder.called("client", new Operation.Get(key));
+    return recorder.recordCall("client", new Operation.Get(key));
   }
 
   private List<ClientOperation> reported() {
-    return operations(recorder.next());
+    return operations(recorder.drainCompleted());
   }
 
   private static List<ClientOperation> operations(List<Fact.OperationHistory> facts) {
@@ -51,8 +51,8 @@ class OperationRecorderTest {
   void recordsOneCallAndOneCompletionPerOperation() {
     Call write = put("run/1", "a");
     Call read = get("run/1");
-    write.ended(ok("a"));
-    read.ended(ok("a"));
+    write.complete(ok("a"));
+    read.complete(ok("a"));
     assertThat(reported())
         .containsExactly(
             new ClientOperation(
@@ -79,28 +79,28 @@ class OperationRecorderTest {
                 4L,
                 3L,
                 N1));
-    assertThat(recorder.next()).isEmpty();
+    assertThat(recorder.drainCompleted()).isEmpty();
   }
 
   @Test
   void recordsWrittenValueNotResponseValue() {
-    put("run/1", "12345").ended(ok("54321"));
+    put("run/1", "12345").complete(ok("54321"));
     assertThat(reported()).extracting(ClientOperation::argument).containsExactly("12345");
   }
 
   @Test
   void omitsOperationsThatRevealNothingAboutKey() {
-    put("run/1", "a").ended(new OperationResult.Fail(OperationResult.Reason.READ_ONLY));
-    get("run/1").ended(SILENCE);
-    get("run/1").ended(new OperationResult.Stale(null, N1));
-    recorder.called("client", new Operation.Scan("run/")).ended(ok("5"));
+    put("run/1", "a").complete(new OperationResult.Fail(OperationResult.Reason.READ_ONLY));
+    get("run/1").complete(SILENCE);
+    get("run/1").complete(new OperationResult.Stale(null, N1));
+    recorder.recordCall("client", new Operation.Scan("run/")).complete(ok("5"));
     assertThat(reported()).isEmpty();
   }
 
   @Test
   void unansweredWriteStaysOpenAndRetiresClientId() {
-    put("run/1", "a").ended(SILENCE);
-    put("run/1", "b").ended(ok("b"));
+    put("run/1", "a").complete(SILENCE);
+    put("run/1", "b").complete(ok("b"));
     assertThat(reported())
         .extracting(ClientOperation::client, ClientOperation::ending, ClientOperation::endedMicros)
         .containsExactly(
@@ -110,9 +110,9 @@ class OperationRecorderTest {
 
   @Test
   void recordsCompareAndSetAndDelete() {
-    recorder.called("a", new Operation.CompareAndSet("k", null, "x")).ended(ok("x"));
-    recorder.called("a", new Operation.CompareAndSet("k", "y", "z")).ended(ok(null));
-    recorder.called("a", new Operation.Delete("k")).ended(ok("x"));
+    recorder.recordCall("a", new Operation.CompareAndSet("k", null, "x")).complete(ok("x"));
+    recorder.recordCall("a", new Operation.CompareAndSet("k", "y", "z")).complete(ok(null));
+    recorder.recordCall("a", new Operation.Delete("k")).complete(ok("x"));
     assertThat(reported())
         .extracting(
             ClientOperation::action,
@@ -128,15 +128,15 @@ class OperationRecorderTest {
 
   @Test
   void reportIncludesCompleteUntilTimestamp() {
-    put("run/1", "a").ended(ok("a"));
+    put("run/1", "a").complete(ok("a"));
     Call slow = put("run/2", "b");
-    get("run/1").ended(ok("a"));
-    assertThat(recorder.next())
+    get("run/1").complete(ok("a"));
+    assertThat(recorder.drainCompleted())
         .singleElement()
         .extracting(Fact.OperationHistory::completeUntilMicros)
         .isEqualTo(3L);
-    slow.ended(ok("b"));
-    Fact.OperationHistory rest = recorder.next().getFirst();
+    slow.complete(ok("b"));
+    Fact.OperationHistory rest = recorder.drainCompleted().getFirst();
     assertThat(rest.number()).isEqualTo(2);
     assertThat(rest.completeUntilMicros()).isGreaterThan(6);
   }
@@ -144,9 +144,9 @@ class OperationRecorderTest {
   @Test
   void doesNotTrackPossiblyPreexistingKeys() {
     OperationRecorder kept = new OperationRecorder(() -> ++now, "run/", false);
-    kept.called("operator", new Operation.Get("greeting")).ended(ok("hello"));
-    kept.called("client", new Operation.Get("run/1")).ended(ok(null));
-    Fact.OperationHistory fact = kept.next().getFirst();
+    kept.recordCall("operator", new Operation.Get("greeting")).complete(ok("hello"));
+    kept.recordCall("client", new Operation.Get("run/1")).complete(ok(null));
+    Fact.OperationHistory fact = kept.drainCompleted().getFirst();
     assertThat(fact.operations()).extracting(ClientOperation::key).containsExactly("run/1");
     assertThat(fact.notFollowed()).isEqualTo(1);
   }
@@ -154,19 +154,19 @@ class OperationRecorderTest {
   @Test
   void overloadStopsTrackingHottestKeysButKeepsEarlierHistory() {
     for (int i = 0; i < 100; i++) {
-      put("run/" + i, "a").ended(ok("a"));
+      put("run/" + i, "a").complete(ok("a"));
     }
     Call underWay = put("run/hot", "last");
     int calls = 0;
     for (; calls < OperationRecorder.IN_A_BURST + 100; calls++) {
-      put("run/hot", "b" + calls).ended(ok("b" + calls));
+      put("run/hot", "b" + calls).complete(ok("b" + calls));
     }
-    underWay.ended(ok("last"));
-    get("run/hot").ended(ok("last"));
-    get("run/1").ended(ok("a"));
-    get("run/new").ended(ok(null));
+    underWay.complete(ok("last"));
+    get("run/hot").complete(ok("last"));
+    get("run/1").complete(ok("a"));
+    get("run/new").complete(ok(null));
 
-    List<Fact.OperationHistory> facts = recorder.next();
+    List<Fact.OperationHistory> facts = recorder.drainCompleted();
     List<ClientOperation> all = operations(facts);
     List<ClientOperation> hot = new ArrayList<>(all);
     hot.removeIf(operation -> !operation.key().equals("run/hot"));
@@ -179,14 +179,15 @@ class OperationRecorderTest {
 
   @Test
   void recordsRestoreAsWriteToEveryTrackedKey() {
-    put("greeting", "a").ended(ok("a"));
-    put("run/1", "a").ended(ok("a"));
+    put("greeting", "a").complete(ok("a"));
+    put("run/1", "a").complete(ok("a"));
     reported();
     Versioned old = new Versioned("b", 1, 1);
     recorder
-        .restores(List.of(new KeyValueEntry("greeting", old), new KeyValueEntry("foreign", old)))
+        .recordRestore(
+            List.of(new KeyValueEntry("greeting", old), new KeyValueEntry("foreign", old)))
         .accept(ok(null));
-    get("foreign").ended(ok("b"));
+    get("foreign").complete(ok("b"));
     assertThat(reported())
         .extracting(each -> each.action() + " " + each.key() + " " + each.argument())
         .containsExactly("WRITE greeting b", "DELETE run/1 null");
@@ -196,7 +197,7 @@ class OperationRecorderTest {
   void inFlightOperationsAreUnknownAtEnd() {
     put("run/1", "a");
     get("run/1");
-    Fact.OperationHistory rest = recorder.last().getFirst();
+    Fact.OperationHistory rest = recorder.drainRemaining().getFirst();
     assertThat(rest.operations())
         .extracting(ClientOperation::ending)
         .containsExactly(OperationEnding.NOT_KNOWN);
@@ -221,11 +222,11 @@ class OperationRecorderTest {
   void lateReportIsSplitAndNoPartClaimsLaterOperations() {
     Call slow = put("run/slow", "a");
     for (int i = 0; i < OperationRecorder.IN_A_FACT; i++) {
-      put("run/" + i % 100, "v" + i).ended(ok("v" + i));
+      put("run/" + i % 100, "v" + i).complete(ok("v" + i));
     }
-    slow.ended(ok("a"));
+    slow.complete(ok("a"));
 
-    List<Fact.OperationHistory> facts = recorder.next();
+    List<Fact.OperationHistory> facts = recorder.drainCompleted();
     assertThat(facts)
         .extracting(Fact.OperationHistory::number, fact -> fact.operations().size())
         .containsExactly(tuple(1L, OperationRecorder.IN_A_FACT), tuple(2L, 1));
@@ -237,8 +238,8 @@ class OperationRecorderTest {
   private long notFollowed(int perSecond, int keys) {
     for (int i = 0; i < 60 * perSecond; i++) {
       now = i * 1_000_000L / perSecond;
-      put("run/" + i % keys, "v").ended(ok("v"));
+      put("run/" + i % keys, "v").complete(ok("v"));
     }
-    return recorder.next().getLast().notFollowed();
+    return recorder.drainCompleted().getLast().notFollowed();
   }
 }

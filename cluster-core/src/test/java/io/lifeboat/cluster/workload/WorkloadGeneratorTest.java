@@ -71,7 +71,7 @@ class WorkloadGeneratorTest {
 
   @Test
   void lightLoadWaitsForBatch() {
-    load.inBatches(true);
+    load.setBatched(true);
     load.apply(WorkloadSettings.DEFAULT);
     assertThat(timer.getTaskCount()).isZero();
 
@@ -82,17 +82,17 @@ class WorkloadGeneratorTest {
 
   @Test
   void resumesAutomaticallyWhenBatchingEnds() {
-    load.inBatches(true);
+    load.setBatched(true);
     load.apply(WorkloadSettings.DEFAULT);
 
-    load.inBatches(false);
+    load.setBatched(false);
 
     await().atMost(PATIENCE).until(load::inFlight, count -> count >= 10);
   }
 
   @Test
   void heavyLoadIsNeverBatched() {
-    load.inBatches(true);
+    load.setBatched(true);
     load.apply(WorkloadSettings.DEFAULT.withOperationsPerSecond(101));
 
     await().atMost(PATIENCE).until(load::inFlight, count -> count >= 10);
@@ -100,12 +100,12 @@ class WorkloadGeneratorTest {
 
   @Test
   void heldLoadSendsNothingWithOrWithoutBatching() {
-    load.hold();
+    load.pause();
     load.apply(WorkloadSettings.DEFAULT);
 
-    load.inBatches(true);
+    load.setBatched(true);
     await().during(Duration.ofMillis(200)).atMost(PATIENCE).until(() -> inFlightAfterABatch() == 0);
-    load.inBatches(false);
+    load.setBatched(false);
 
     assertThat(timer.getTaskCount()).isZero();
   }
@@ -113,10 +113,11 @@ class WorkloadGeneratorTest {
   @Test
   void burstOnUnprioritizedLoadUsesAllPriorities() {
     Set<RequestPriority> seen = EnumSet.noneOf(RequestPriority.class);
-    gateway.arm(false, true);
-    gateway.decide(GatewayRules.strict(Decisions.byHand(ServiceLevel.MAINTENANCE, Map.of())));
+    gateway.configureLimits(false, true);
+    gateway.setRules(
+        GatewayRules.strict(Decisions.decideWithoutPolicy(ServiceLevel.MAINTENANCE, Map.of())));
 
-    load.bear(new WorkloadGenerator.Strain(5_000, 0));
+    load.setExtraLoad(new WorkloadGenerator.ExtraLoad(5_000, 0));
 
     await()
         .atMost(PATIENCE)
@@ -130,7 +131,7 @@ class WorkloadGeneratorTest {
 
   @Test
   void criticalOperationsUseGatewayReserve() {
-    gateway.arm(true, false);
+    gateway.configureLimits(true, false);
 
     load.apply(
         WorkloadSettings.DEFAULT

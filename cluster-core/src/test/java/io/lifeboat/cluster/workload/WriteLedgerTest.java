@@ -35,7 +35,7 @@ class WriteLedgerTest {
   @Test
   void indeterminateWriteMayOrMayNotApply() {
     acknowledge("a", 2);
-    ledger.note("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
+    ledger.recordWrite("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     assertThat(audit("a", 2).lost() + audit("a", 2).doubled()).isZero();
     assertThat(audit("a", 3).lost() + audit("a", 3).doubled()).isZero();
     assertThat(audit("a", 4).doubled()).isEqualTo(1);
@@ -45,8 +45,8 @@ class WriteLedgerTest {
   void restoreResetsBaselineWithoutCountingReplacedWritesAsLost() {
     acknowledge("a", 5);
     acknowledge("b", 2);
-    ledger.restoreBegins(Map.of("a", 3L), 3);
-    ledger.restoreEnded(true);
+    ledger.onRestoreStarted(Map.of("a", 3L), 3);
+    ledger.onRestoreFinished(true);
     assertThat(audit("a", 3).lost() + audit("a", 3).doubled()).isZero();
     assertThat(audit("a", 3).restoredOver()).isEqualTo(7);
     assertThat(audit("a", 3).acknowledged()).isEqualTo(7);
@@ -59,8 +59,8 @@ class WriteLedgerTest {
 
   @Test
   void lateAcknowledgedWriteReplacedByRestoreIsNotLost() {
-    ledger.restoreBegins(Map.of("a", 1L), 5);
-    ledger.restoreEnded(true);
+    ledger.onRestoreStarted(Map.of("a", 1L), 5);
+    ledger.onRestoreFinished(true);
     acknowledgeAtRevision("a", 2);
     assertThat(audit("a", 1))
         .extracting(WriteAudit::lost, WriteAudit::restoredOver)
@@ -75,7 +75,7 @@ class WriteLedgerTest {
 
   @Test
   void countsRollbackOfObservedRevisionAsLost() {
-    ledger.note("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
+    ledger.recordWrite("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     acknowledgeAtRevision("a", 2);
     assertThat(audit("a", 1).lost()).isEqualTo(1);
   }
@@ -83,7 +83,7 @@ class WriteLedgerTest {
   @Test
   void indeterminateWriteDoesNotMaskLostWrite() {
     acknowledge("a", 3);
-    ledger.note("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
+    ledger.recordWrite("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     Versioned another = new Versioned("other", 99, 3);
     WriteAudit audit = ledger.audit(Map.of("a", new ReadBack.Found(another)));
     assertThat(audit.lost()).as("the write of revision 3 is another one now").isEqualTo(1);
@@ -93,7 +93,7 @@ class WriteLedgerTest {
   void revisionAcknowledgedTwiceCountsFirstWriteAsLost() {
     acknowledge("a", 3);
     acknowledgeAtRevision("a", 3);
-    ledger.note("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
+    ledger.recordWrite("a", "v", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     assertThat(audit("a", 4).lost()).isEqualTo(1);
   }
 
@@ -108,7 +108,8 @@ class WriteLedgerTest {
 
   @Test
   void comparesAgainstWrittenValueNotResponseValue() {
-    ledger.note("a", "v", new OperationResult.Ok(new Versioned("wrong", 1, 1), NodeId.of(1), 1));
+    ledger.recordWrite(
+        "a", "v", new OperationResult.Ok(new Versioned("wrong", 1, 1), NodeId.of(1), 1));
     Versioned wrong = new Versioned("wrong", 1, 1);
     assertThat(ledger.audit(Map.of("a", new ReadBack.Found(wrong))).lost()).isEqualTo(1);
   }
@@ -116,7 +117,8 @@ class WriteLedgerTest {
   @Test
   void comparesLongValues() {
     String value = "12345" + ".".repeat(995);
-    ledger.note("a", value, new OperationResult.Ok(new Versioned(value, 1, 1), NodeId.of(1), 1));
+    ledger.recordWrite(
+        "a", value, new OperationResult.Ok(new Versioned(value, 1, 1), NodeId.of(1), 1));
     String backwards = new StringBuilder(value).reverse().toString();
     assertThat(lostOf(value)).isZero();
     assertThat(lostOf(backwards)).isEqualTo(1);
@@ -125,7 +127,7 @@ class WriteLedgerTest {
   @Test
   void countsValueUnexplainedByIndeterminateWritesAsLost() {
     acknowledge("a", 1);
-    ledger.note("a", "perhaps", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
+    ledger.recordWrite("a", "perhaps", new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     assertThat(lost(new Versioned("perhaps", 2, 2))).isZero();
     assertThat(lost(new Versioned("never", 2, 2))).isEqualTo(1);
   }
@@ -140,7 +142,7 @@ class WriteLedgerTest {
 
   @Test
   void ignoresRejectedWrite() {
-    ledger.note("a", "v", new OperationResult.Fail(OperationResult.Reason.READ_ONLY));
+    ledger.recordWrite("a", "v", new OperationResult.Fail(OperationResult.Reason.READ_ONLY));
     WriteAudit audit = ledger.audit(Map.of("a", new ReadBack.Found(null)));
     assertThat(audit.acknowledged() + audit.lost() + audit.doubled() + audit.notKnown()).isZero();
   }
@@ -160,27 +162,27 @@ class WriteLedgerTest {
     long floor = ledger.acknowledgedRevision("a");
     assertThat(floor).isEqualTo(3);
 
-    ledger.noteRead(floor, ok(3));
-    ledger.noteRead(floor, ok(4));
-    assertThat(ledger.reads()).isEqualTo(new ReadAudit(2, 0, 0, 0));
-    ledger.noteRead(floor, ok(2));
-    ledger.noteRead(floor, new OperationResult.Ok(null, NodeId.of(1), 1));
-    assertThat(ledger.reads()).isEqualTo(new ReadAudit(4, 2, 0, 0));
-    ledger.noteRead(floor, stale(3));
-    ledger.noteRead(floor, stale(2));
-    ledger.noteRead(floor, new OperationResult.Stale(null, NodeId.of(2)));
-    assertThat(ledger.reads()).isEqualTo(new ReadAudit(4, 2, 3, 2));
+    ledger.recordRead(floor, ok(3));
+    ledger.recordRead(floor, ok(4));
+    assertThat(ledger.readAudit()).isEqualTo(new ReadAudit(2, 0, 0, 0));
+    ledger.recordRead(floor, ok(2));
+    ledger.recordRead(floor, new OperationResult.Ok(null, NodeId.of(1), 1));
+    assertThat(ledger.readAudit()).isEqualTo(new ReadAudit(4, 2, 0, 0));
+    ledger.recordRead(floor, stale(3));
+    ledger.recordRead(floor, stale(2));
+    ledger.recordRead(floor, new OperationResult.Stale(null, NodeId.of(2)));
+    assertThat(ledger.readAudit()).isEqualTo(new ReadAudit(4, 2, 3, 2));
   }
 
   @Test
   void unansweredOrEarlierReadIsNotViolation() {
     long floor = ledger.acknowledgedRevision("a");
     acknowledge("a", 1);
-    ledger.noteRead(floor, new OperationResult.Ok(null, NodeId.of(1), 1));
-    ledger.noteRead(floor, new OperationResult.Stale(null, NodeId.of(1)));
-    ledger.noteRead(1, new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
-    ledger.noteRead(1, new OperationResult.Fail(OperationResult.Reason.NO_LEADER));
-    assertThat(ledger.reads()).isEqualTo(new ReadAudit(1, 0, 1, 0));
+    ledger.recordRead(floor, new OperationResult.Ok(null, NodeId.of(1), 1));
+    ledger.recordRead(floor, new OperationResult.Stale(null, NodeId.of(1)));
+    ledger.recordRead(1, new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
+    ledger.recordRead(1, new OperationResult.Fail(OperationResult.Reason.NO_LEADER));
+    assertThat(ledger.readAudit()).isEqualTo(new ReadAudit(1, 0, 1, 0));
   }
 
   private static OperationResult ok(long revision) {
@@ -198,7 +200,7 @@ class WriteLedgerTest {
   }
 
   private void acknowledgeAtRevision(String key, long revision) {
-    ledger.note(
+    ledger.recordWrite(
         key, "v", new OperationResult.Ok(new Versioned("v", revision, revision), NodeId.of(1), 1));
   }
 
@@ -209,24 +211,24 @@ class WriteLedgerTest {
   @Test
   void countsDuplicateRevisionAsLostImmediately() {
     acknowledge("a", 3);
-    assertThat(ledger.counted()).isEqualTo(new Fact.WritesCounted(3, 0L));
+    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(3, 0L));
 
     acknowledgeAtRevision("a", 3);
-    assertThat(ledger.counted()).isEqualTo(new Fact.WritesCounted(4, 1L));
+    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(4, 1L));
   }
 
   @Test
   void lossCountIsUnknownAfterReadMissesWrite() {
     acknowledge("a", 3);
-    ledger.noteRead(3, new OperationResult.Ok(null, NodeId.of(1), 1));
-    assertThat(ledger.counted().lost()).isNull();
+    ledger.recordRead(3, new OperationResult.Ok(null, NodeId.of(1), 1));
+    assertThat(ledger.writeCounts().lost()).isNull();
   }
 
   @Test
   void lossCountIsUnknownAfterRestore() {
     acknowledge("a", 5);
-    ledger.restoreBegins(Map.of("a", 3L), 3);
-    ledger.restoreEnded(true);
-    assertThat(ledger.counted()).isEqualTo(new Fact.WritesCounted(5, null));
+    ledger.onRestoreStarted(Map.of("a", 3L), 3);
+    ledger.onRestoreFinished(true);
+    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(5, null));
   }
 }

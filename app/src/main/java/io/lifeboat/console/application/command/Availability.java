@@ -27,7 +27,7 @@ public record Availability(@Nullable Refusal refusal) {
   }
 
   /** This refusal, or the result of the next check. */
-  Availability then(Supplier<Availability> next) {
+  Availability andThen(Supplier<Availability> next) {
     return isAllowed() ? next.get() : this;
   }
 

@@ -41,18 +41,21 @@ final class CommandCheck {
           FailReason.WRONG_STATE, FactsMsg.CANNOT_NOT_OFFERED, new Phrases.Key(missing.get()));
     }
     return switch (command) {
-      case OperatorCommand c -> operator(c, state);
-      case NemesisCommand.Inject c -> ready(c, state).then(() -> fault(c, state));
-      case NemesisCommand c -> mending(c, state);
-      case SwitchCommand.SetSwitch c -> changes(state.switchesOn().contains(c.name()) != c.on());
+      case OperatorCommand c -> checkOperatorCommand(c, state);
+      case NemesisCommand.Inject c ->
+          checkFaultsAllowed(c, state).andThen(() -> checkFault(c, state));
+      case NemesisCommand c -> checkHealing(c, state);
+      case SwitchCommand.SetSwitch c ->
+          requireChange(state.switchesOn().contains(c.name()) != c.on());
       case SwitchCommand c -> DegradationChecks.of(c, state);
       case LogbookCommand _ -> ALLOWED;
     };
   }
 
   /** The checks for every fault. */
-  private static Availability ready(NemesisCommand.Inject command, ConsoleState state) {
-    String blocked = state.blockedReason();
+  private static Availability checkFaultsAllowed(
+      NemesisCommand.Inject command, ConsoleState state) {
+    String blocked = state.lockReason();
     if (blocked != null) {
       Object reason = blocked.isBlank() ? Text.of(FactsMsg.NO_REASON) : blocked;
       return refused(FailReason.FAULTS_BLOCKED, FactsMsg.CANNOT_BLOCKED, reason);
@@ -62,23 +65,26 @@ final class CommandCheck {
         : ALLOWED;
   }
 
-  private static Availability operator(OperatorCommand command, ConsoleState state) {
+  private static Availability checkOperatorCommand(OperatorCommand command, ConsoleState state) {
     return switch (command) {
-      case OperatorCommand.StartNode c -> NodeChecks.of(c.node(), state, NodeChecks::start);
-      case OperatorCommand.StopNode c -> NodeChecks.of(c.node(), state, NodeChecks::stop);
+      case OperatorCommand.StartNode c -> NodeChecks.of(c.node(), state, NodeChecks::checkStart);
+      case OperatorCommand.StopNode c -> NodeChecks.of(c.node(), state, NodeChecks::checkStop);
       case OperatorCommand.RestartNode c ->
-          pause(c.pauseMs()).then(() -> NodeChecks.of(c.node(), state, NodeChecks::running));
+          checkPause(c.pauseMs())
+              .andThen(() -> NodeChecks.of(c.node(), state, NodeChecks::requireRunning));
       case OperatorCommand.RollingRestart c ->
-          pause(c.pauseMs()).then(() -> NodeChecks.rollingRestart(c, state));
+          checkPause(c.pauseMs()).andThen(() -> NodeChecks.checkRollingRestart(c, state));
       case OperatorCommand.TransferLeadership c ->
-          NodeChecks.of(c.node(), state, node -> NodeChecks.transfer(node, state));
-      case OperatorCommand.CompactLog c -> NodeChecks.of(c.node(), state, NodeChecks::running);
-      case OperatorCommand.LocalRead c -> NodeChecks.of(c.node(), state, NodeChecks::running);
+          NodeChecks.of(c.node(), state, node -> NodeChecks.checkTransfer(node, state));
+      case OperatorCommand.CompactLog c ->
+          NodeChecks.of(c.node(), state, NodeChecks::requireRunning);
+      case OperatorCommand.LocalRead c ->
+          NodeChecks.of(c.node(), state, NodeChecks::requireRunning);
       case OperatorCommand.InspectLog c ->
-          atLeast(c.fromIndex(), 1, FactsMsg.FIELD_INDEX)
-              .then(() -> inRange(c.count(), 1, MOST_ENTRIES, FactsMsg.FIELD_COUNT))
-              .then(() -> NodeChecks.of(c.node(), state, NodeChecks::hasLog));
-      case OperatorCommand.ScrubNode c -> NodeChecks.of(c.node(), state, NodeChecks::hasLog);
+          requireAtLeast(c.fromIndex(), 1, FactsMsg.FIELD_INDEX)
+              .andThen(() -> requireInRange(c.count(), 1, MOST_ENTRIES, FactsMsg.FIELD_COUNT))
+              .andThen(() -> NodeChecks.of(c.node(), state, NodeChecks::requireLog));
+      case OperatorCommand.ScrubNode c -> NodeChecks.of(c.node(), state, NodeChecks::requireLog);
       case OperatorCommand.CompareReplicas _,
           OperatorCommand.InspectRecords _,
           OperatorCommand.RebuildNode _,
@@ -87,11 +93,11 @@ final class CommandCheck {
           OperatorCommand.VerifyBackup _,
           OperatorCommand.RestoreBackup _ ->
           RecoveryChecks.of(command, state);
-      case OperatorCommand.RenewCertificates _ -> secure(state);
-      case OperatorCommand.AddNode c -> MemberChecks.add(c.node(), state);
-      case OperatorCommand.RemoveNode c -> MemberChecks.remove(c, state);
-      case OperatorCommand.ReplaceNode c -> MemberChecks.replace(c, state);
-      case OperatorCommand.SetWorkload c -> changes(!c.settings().equals(state.workload()));
+      case OperatorCommand.RenewCertificates _ -> requireTls(state);
+      case OperatorCommand.AddNode c -> MemberChecks.checkAdd(c.node(), state);
+      case OperatorCommand.RemoveNode c -> MemberChecks.checkRemove(c, state);
+      case OperatorCommand.ReplaceNode c -> MemberChecks.checkReplace(c, state);
+      case OperatorCommand.SetWorkload c -> requireChange(!c.settings().equals(state.workload()));
       case OperatorCommand.ClientWrite _, OperatorCommand.ClientRead _ ->
           state.phase() == ConsoleState.Phase.BLANK
               ? refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_NOT_UP)
@@ -100,73 +106,74 @@ final class CommandCheck {
     };
   }
 
-  private static Availability fault(NemesisCommand.Inject command, ConsoleState state) {
+  private static Availability checkFault(NemesisCommand.Inject command, ConsoleState state) {
     return switch (command) {
-      case NemesisCommand.KillNode c -> NodeChecks.of(c.node(), state, NodeChecks::kill);
-      case NemesisCommand.FreezeNode c -> NodeChecks.of(c.node(), state, NodeChecks::running);
+      case NemesisCommand.KillNode c -> NodeChecks.of(c.node(), state, NodeChecks::checkKill);
+      case NemesisCommand.FreezeNode c ->
+          NodeChecks.of(c.node(), state, NodeChecks::requireRunning);
       case NemesisCommand.IsolateNode c ->
-          NodeChecks.of(c.node(), state, node -> LinkChecks.isolate(node.node(), state));
-      case NemesisCommand.PartitionNodes c -> LinkChecks.partition(c, state);
-      case NemesisCommand.BridgeNodes c -> LinkChecks.bridge(c.bridge(), state);
-      case NemesisCommand.MajoritiesRing _ -> LinkChecks.ring(state);
-      case NemesisCommand.DisturbLinks c -> LinkChecks.links(c.links(), c.kinds(), state);
-      case NemesisCommand.HoldMessages c -> LinkChecks.links(c.links(), c.kinds(), state);
-      case NemesisCommand.CatchMessage c -> LinkChecks.catchNext(c, state);
-      case NemesisCommand.ActOnMessage c -> LinkChecks.act(c, state);
-      case NemesisCommand.StepDown c -> NodeChecks.of(c.node(), state, NodeChecks::stepDown);
+          NodeChecks.of(c.node(), state, node -> LinkChecks.checkIsolate(node.node(), state));
+      case NemesisCommand.PartitionNodes c -> LinkChecks.checkPartition(c, state);
+      case NemesisCommand.BridgeNodes c -> LinkChecks.checkBridge(c.bridge(), state);
+      case NemesisCommand.MajoritiesRing _ -> LinkChecks.checkRing(state);
+      case NemesisCommand.DisturbLinks c -> LinkChecks.checkLinks(c.links(), c.kinds(), state);
+      case NemesisCommand.HoldMessages c -> LinkChecks.checkLinks(c.links(), c.kinds(), state);
+      case NemesisCommand.CatchMessage c -> LinkChecks.checkCatchMessage(c, state);
+      case NemesisCommand.ActOnMessage c -> LinkChecks.checkMessageAction(c, state);
+      case NemesisCommand.StepDown c -> NodeChecks.of(c.node(), state, NodeChecks::checkStepDown);
       case NemesisCommand.ForceElection c ->
-          NodeChecks.of(c.node(), state, node -> NodeChecks.stand(node, state));
-      case NemesisCommand.SplitVote _ -> NodeChecks.splitVote(state);
+          NodeChecks.of(c.node(), state, node -> NodeChecks.checkCandidacy(node, state));
+      case NemesisCommand.SplitVote _ -> NodeChecks.checkSplitVote(state);
       case NemesisCommand.FlapLeader c ->
-          inRange(c.periodMs(), 1, LONGEST_PAUSE_MS, FactsMsg.FIELD_PERIOD);
+          requireInRange(c.periodMs(), 1, LONGEST_PAUSE_MS, FactsMsg.FIELD_PERIOD);
       case NemesisCommand.LoadBurst c ->
-          inRange(c.operationsPerSecond(), 1, HIGHEST_RATE, FactsMsg.FIELD_RATE);
+          requireInRange(c.operationsPerSecond(), 1, HIGHEST_RATE, FactsMsg.FIELD_RATE);
       case NemesisCommand.SlowClient c ->
-          LinkChecks.delay(c.delayMs()).then(() -> LinkChecks.delay(c.jitterMs()));
-      case NemesisCommand.HotKey c -> inRange(c.percent(), 1, 100, FactsMsg.FIELD_PERCENT);
-      case NemesisCommand.DamageFiles c -> RecoveryChecks.damage(c, state);
+          LinkChecks.checkDelay(c.delayMs()).andThen(() -> LinkChecks.checkDelay(c.jitterMs()));
+      case NemesisCommand.HotKey c -> requireInRange(c.percent(), 1, 100, FactsMsg.FIELD_PERCENT);
+      case NemesisCommand.DamageFiles c -> RecoveryChecks.checkDamage(c, state);
       case NemesisCommand.ChangeState c ->
-          NodeChecks.of(c.node(), state, NodeChecks::running)
-              .then(() -> RecoveryChecks.soundLeft(c.node(), c.evenIfLast(), state));
+          NodeChecks.of(c.node(), state, NodeChecks::requireRunning)
+              .andThen(() -> RecoveryChecks.requireIntactMajority(c.node(), c.evenIfLast(), state));
       case NemesisCommand.CauseHazard c ->
-          (c.hazard().needsSecurity() ? secure(state) : ALLOWED)
-              .then(
+          (c.hazard().needsSecurity() ? requireTls(state) : ALLOWED)
+              .andThen(
                   () ->
                       c.hazard() == Hazard.LOSE_HOST
                           ? ALLOWED
-                          : NodeChecks.of(c.node(), state, NodeChecks::running));
+                          : NodeChecks.of(c.node(), state, NodeChecks::requireRunning));
       case NemesisCommand.ApplyWrongly c ->
-          NodeChecks.of(c.node(), state, NodeChecks::running)
-              .then(() -> RecoveryChecks.soundLeft(c.node(), c.evenIfLast(), state));
+          NodeChecks.of(c.node(), state, NodeChecks::requireRunning)
+              .andThen(() -> RecoveryChecks.requireIntactMajority(c.node(), c.evenIfLast(), state));
       default -> ALLOWED;
     };
   }
 
-  private static Availability mending(NemesisCommand command, ConsoleState state) {
+  private static Availability checkHealing(NemesisCommand command, ConsoleState state) {
     return switch (command) {
       case NemesisCommand.UnfreezeNode c ->
           NodeChecks.of(
               c.node(),
               state,
-              state.ledger().hidden() ? NodeChecks::running : NodeChecks::unfreeze);
-      case NemesisCommand.RejoinNode c -> NodeChecks.of(c.node(), state, LinkChecks::rejoin);
+              state.ledger().hidden() ? NodeChecks::requireRunning : NodeChecks::checkUnfreeze);
+      case NemesisCommand.RejoinNode c -> NodeChecks.of(c.node(), state, LinkChecks::checkRejoin);
       case NemesisCommand.RevertFault c ->
           state.faults().stream().anyMatch(fault -> fault.id().equals(c.fault()))
               ? ALLOWED
               : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOTHING_TO_HEAL);
       case NemesisCommand.HealAll _ ->
-          state.faultsBlocked() && state.faults().isEmpty() && state.cutLinks().isEmpty()
+          state.areFaultsLocked() && state.faults().isEmpty() && state.cutLinks().isEmpty()
               ? refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOTHING_TO_HEAL)
               : ALLOWED;
       case NemesisCommand.RearmFaults _ ->
-          state.faultsBlocked()
+          state.areFaultsLocked()
               ? ALLOWED
               : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOT_BLOCKED);
       default -> ALLOWED;
     };
   }
 
-  private static Availability secure(ConsoleState state) {
+  private static Availability requireTls(ConsoleState state) {
     return state.run().surroundings().isSecure()
         ? ALLOWED
         : refused(
@@ -175,21 +182,21 @@ final class CommandCheck {
             new Phrases.Key(Explanation.NEEDS_SECURITY));
   }
 
-  static Availability changes(boolean differs) {
+  static Availability requireChange(boolean differs) {
     return differs ? ALLOWED : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_SAME_SETTING);
   }
 
-  private static Availability pause(long ms) {
-    return inRange(ms, 0, LONGEST_PAUSE_MS, FactsMsg.FIELD_PAUSE);
+  private static Availability checkPause(long ms) {
+    return requireInRange(ms, 0, LONGEST_PAUSE_MS, FactsMsg.FIELD_PAUSE);
   }
 
-  private static Availability atLeast(long value, long least, FactsMsg field) {
+  private static Availability requireAtLeast(long value, long least, FactsMsg field) {
     return value >= least
         ? ALLOWED
         : refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_LESS, Text.of(field), least);
   }
 
-  static Availability inRange(long value, long least, long most, FactsMsg field) {
+  static Availability requireInRange(long value, long least, long most, FactsMsg field) {
     return value >= least && value <= most
         ? ALLOWED
         : refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_RANGE, Text.of(field), least, most);

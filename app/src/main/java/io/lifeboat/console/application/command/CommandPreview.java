@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.command;
 
-import static io.lifeboat.console.application.state.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -35,19 +35,19 @@ final class CommandPreview {
     }
     List<Command> all = List.copyOf(commands);
     Text said = null;
-    for (List<Command> alike : alike(all)) {
-      Text next = PreviewWords.what(alike, state);
-      said = said == null ? next : sentences(said, next);
+    for (List<Command> alike : groupSimilar(all)) {
+      Text next = PreviewFormatter.describe(alike, state);
+      said = said == null ? next : joinSentences(said, next);
     }
-    Text what = sentences(Objects.requireNonNull(said), quorum(all, state));
+    Text what = joinSentences(Objects.requireNonNull(said), describeQuorum(all, state));
     return withRevert(what, all);
   }
 
   /** Groups of successive commands that do the same to different nodes. */
-  private static List<List<Command>> alike(List<Command> commands) {
+  private static List<List<Command>> groupSimilar(List<Command> commands) {
     List<List<Command>> groups = new ArrayList<>();
     for (Command command : commands) {
-      if (!groups.isEmpty() && isAlike(groups.getLast().getFirst(), command)) {
+      if (!groups.isEmpty() && isSimilar(groups.getLast().getFirst(), command)) {
         groups.getLast().add(command);
       } else {
         groups.add(new ArrayList<>(List.of(command)));
@@ -56,13 +56,13 @@ final class CommandPreview {
     return groups;
   }
 
-  private static boolean isAlike(Command one, Command other) {
-    return one.getClass() == other.getClass() && PreviewWords.nodeOf(one) != null;
+  private static boolean isSimilar(Command one, Command other) {
+    return one.getClass() == other.getClass() && PreviewFormatter.nodeOf(one) != null;
   }
 
-  private static Text quorum(List<Command> commands, ConsoleState state) {
+  private static Text describeQuorum(List<Command> commands, ConsoleState state) {
     QuorumForecast forecast = QuorumForecast.of(commands, state);
-    if (!forecast.isKnown() && forecast.quorumHolds()) {
+    if (!forecast.isKnown() && forecast.hasQuorum()) {
       return Text.of(FactsMsg.QUORUM_NOT_KNOWN);
     }
     QuorumChange.Effect strongest =
@@ -71,15 +71,16 @@ final class CommandPreview {
             .max(Enum::compareTo)
             .orElse(QuorumChange.Effect.NONE);
     return switch (strongest) {
-      case NONE -> QuorumWords.same(forecast);
-      case PAUSE -> Text.of(CommandMsg.PREVIEW_MEANWHILE, QuorumWords.left(forecast));
-      case BACK -> QuorumWords.back(forecast);
-      case LOSS -> QuorumWords.left(forecast);
+      case NONE -> QuorumFormatter.describeUnchanged(forecast);
+      case PAUSE -> Text.of(CommandMsg.PREVIEW_MEANWHILE, QuorumFormatter.describeLoss(forecast));
+      case BACK -> QuorumFormatter.describeRecovery(forecast);
+      case LOSS -> QuorumFormatter.describeLoss(forecast);
       case SIDES ->
           forecast.isContested()
-              ? sentences(QuorumWords.sides(forecast), Text.of(CommandMsg.PREVIEW_WANDERS))
-              : QuorumWords.sides(forecast);
-      case MEMBERS -> QuorumWords.voters(forecast);
+              ? joinSentences(
+                  QuorumFormatter.describePartition(forecast), Text.of(CommandMsg.PREVIEW_WANDERS))
+              : QuorumFormatter.describePartition(forecast);
+      case MEMBERS -> QuorumFormatter.describeVoters(forecast);
     };
   }
 

@@ -84,10 +84,10 @@ public final class CommandService {
    * A trainee can neither inject nor revert faults, because the task is to find them.
    */
   public static CommandService ofTrainee(Cluster cluster, Supplier<ConsoleState> latest) {
-    return new CommandService(cluster, latest, CommandService::isTrainees);
+    return new CommandService(cluster, latest, CommandService::checkTraineePermission);
   }
 
-  private static Availability isTrainees(Command command) {
+  private static Availability checkTraineePermission(Command command) {
     return AccessRole.OPERATOR.refusal(command).isEmpty()
         ? Availability.ALLOWED
         : Availability.refused(
@@ -99,7 +99,7 @@ public final class CommandService {
 
   /** Whether the command is possible in this state. */
   public Availability check(Command command, ConsoleState state) {
-    return ever.apply(command).then(() -> CommandCheck.check(command, state));
+    return ever.apply(command).andThen(() -> CommandCheck.check(command, state));
   }
 
   /** Describes what the command would do in this state. */

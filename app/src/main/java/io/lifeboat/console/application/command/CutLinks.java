@@ -24,7 +24,7 @@ final class CutLinks {
       case NemesisCommand.BridgeNodes c -> LinkShapes.bridge(members, c.bridge());
       case NemesisCommand.MajoritiesRing _ -> LinkShapes.majoritiesRing(members);
       case NemesisCommand.DisturbLinks c ->
-          c.kinds().isEmpty() && LinkPreview.losesAll(c.effect()) ? c.links() : Set.of();
+          c.kinds().isEmpty() && LinkPreview.isTotalLoss(c.effect()) ? c.links() : Set.of();
       case NemesisCommand.HoldMessages c -> c.kinds().isEmpty() ? c.links() : Set.of();
       default -> Set.of();
     };

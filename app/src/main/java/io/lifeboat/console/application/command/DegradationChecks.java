@@ -12,7 +12,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.DegradationMsg;
 import org.jspecify.annotations.Nullable;
 
@@ -27,59 +27,59 @@ final class DegradationChecks {
   static Availability of(SwitchCommand command, ConsoleState state) {
     return switch (command) {
       case ForceSwitch c ->
-          reason(c.reason())
-              .then(() -> duration(c.durationMs()))
-              .then(() -> CommandCheck.changes(changes(c, state)))
-              .then(() -> replicable(c.local(), state));
+          checkReason(c.reason())
+              .andThen(() -> checkDuration(c.durationMs()))
+              .andThen(() -> CommandCheck.requireChange(wouldChange(c, state)))
+              .andThen(() -> checkReplicable(c.local(), state));
       case ChooseLevel c ->
-          reason(c.reason())
-              .then(() -> duration(c.durationMs()))
-              .then(() -> CommandCheck.changes(changes(c, state)))
-              .then(() -> replicable(c.local(), state));
+          checkReason(c.reason())
+              .andThen(() -> checkDuration(c.durationMs()))
+              .andThen(() -> CommandCheck.requireChange(wouldChange(c, state)))
+              .andThen(() -> checkReplicable(c.local(), state));
       case SwitchCommand.ActivatePolicy _ -> ALLOWED;
       case SwitchCommand.SetTolerance c ->
-          CommandCheck.changes(state.degradation().tolerance() != c.level());
+          CommandCheck.requireChange(state.degradation().tolerance() != c.level());
       case SwitchCommand.SetSwitch _ ->
           throw new IllegalArgumentException(command + " is checked elsewhere");
     };
   }
 
-  private static Availability reason(String reason) {
+  private static Availability checkReason(String reason) {
     return reason.length() <= LONGEST_REASON
         ? ALLOWED
         : refused(FailReason.BAD_ARGUMENT, DegradationMsg.CANNOT_LONG_REASON, LONGEST_REASON);
   }
 
-  private static Availability duration(@Nullable Long ms) {
+  private static Availability checkDuration(@Nullable Long ms) {
     return ms == null || (ms >= SHORTEST_MS && ms <= LONGEST_MS)
         ? ALLOWED
         : refused(
             FailReason.BAD_ARGUMENT,
             DegradationMsg.CANNOT_DURATION,
-            DegradationWords.span(SHORTEST_MS),
-            DegradationWords.span(LONGEST_MS));
+            DegradationFormatter.formatDuration(SHORTEST_MS),
+            DegradationFormatter.formatDuration(LONGEST_MS));
   }
 
   /**
    * Whether the command changes the switch position or its expiry. An expired position does not
    * count.
    */
-  private static boolean changes(ForceSwitch command, ConsoleState state) {
+  private static boolean wouldChange(ForceSwitch command, ConsoleState state) {
     SwitchView now = state.degradation().switches().get(command.name());
     SwitchPosition position =
-        now == null || isOver(now.untilMicros(), state) ? SwitchPosition.AUTO : now.position();
+        now == null || hasExpired(now.untilMicros(), state) ? SwitchPosition.AUTO : now.position();
     boolean endless = command.durationMs() == null && (now == null || now.untilMillis() == null);
     return position != command.position() || (position != SwitchPosition.AUTO && !endless);
   }
 
-  private static boolean changes(ChooseLevel command, ConsoleState state) {
+  private static boolean wouldChange(ChooseLevel command, ConsoleState state) {
     LevelView now = state.degradation().level();
-    ServiceLevel chosen = now == null || isOver(now.untilMicros(), state) ? null : now.chosen();
+    ServiceLevel chosen = now == null || hasExpired(now.untilMicros(), state) ? null : now.chosen();
     boolean endless = command.durationMs() == null && (now == null || now.untilMillis() == null);
     return chosen != command.level() || (chosen != null && !endless);
   }
 
-  private static boolean isOver(@Nullable Long untilMicros, ConsoleState state) {
+  private static boolean hasExpired(@Nullable Long untilMicros, ConsoleState state) {
     return untilMicros != null && untilMicros <= state.nowMicros();
   }
 
@@ -87,7 +87,7 @@ final class DegradationChecks {
    * A command that goes through Raft needs a quorum. While the state is unknown, the cluster
    * decides.
    */
-  private static Availability replicable(boolean local, ConsoleState state) {
+  private static Availability checkReplicable(boolean local, ConsoleState state) {
     boolean lost = state.service().voters() > 0 && state.service().margin() < 0;
     return local || !lost
         ? ALLOWED

@@ -1,13 +1,13 @@
 package io.lifeboat.console.application.command;
 
-import static io.lifeboat.console.application.state.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Text;
 import org.jspecify.annotations.Nullable;
@@ -18,44 +18,49 @@ final class DegradationPreview {
 
   static Text of(SwitchCommand command, ConsoleState state) {
     return switch (command) {
-      case ForceSwitch c -> ending(switchPreview(c, state), c.durationMs(), c.local());
-      case SwitchCommand.ChooseLevel c -> ending(level(c.level()), c.durationMs(), c.local());
+      case ForceSwitch c ->
+          withDurationAndScope(describeSwitch(c, state), c.durationMs(), c.local());
+      case SwitchCommand.ChooseLevel c ->
+          withDurationAndScope(describeLevel(c.level()), c.durationMs(), c.local());
       case SwitchCommand.ActivatePolicy c ->
-          Text.of(CommandMsg.PREVIEW_ACTIVATE, DegradationWords.of(c.policy()));
+          Text.of(CommandMsg.PREVIEW_ACTIVATE, DegradationFormatter.of(c.policy()));
       case SwitchCommand.SetTolerance c ->
-          Text.of(CommandMsg.PREVIEW_TOLERANCE, DegradationWords.meaning(c.level()));
+          Text.of(CommandMsg.PREVIEW_TOLERANCE, DegradationFormatter.explain(c.level()));
       case SwitchCommand.SetSwitch _ ->
           throw new IllegalArgumentException(command + " is previewed elsewhere");
     };
   }
 
-  private static Text switchPreview(ForceSwitch command, ConsoleState state) {
+  private static Text describeSwitch(ForceSwitch command, ConsoleState state) {
     if (command.position() != SwitchPosition.AUTO) {
-      return DegradationWords.meaning(
+      return DegradationFormatter.explain(
           command.name(), command.position() == SwitchPosition.FORCED_ON);
     }
-    Text name = DegradationWords.of(command.name());
+    Text name = DegradationFormatter.of(command.name());
     return state
         .degradation()
         .switchOf(command.name())
         .map(
             now ->
-                Text.of(CommandMsg.PREVIEW_AUTO, name, DegradationWords.standing(now.computedOn())))
+                Text.of(
+                    CommandMsg.PREVIEW_AUTO, name, DegradationFormatter.onOrOff(now.computedOn())))
         .orElseGet(() -> Text.of(CommandMsg.PREVIEW_AUTO_UNKNOWN, name));
   }
 
-  private static Text level(@Nullable ServiceLevel level) {
+  private static Text describeLevel(@Nullable ServiceLevel level) {
     return level == null
         ? Text.of(CommandMsg.PREVIEW_RELEASE_LEVEL)
-        : DegradationWords.meaning(level);
+        : DegradationFormatter.explain(level);
   }
 
-  private static Text ending(Text what, @Nullable Long durationMs, boolean local) {
+  private static Text withDurationAndScope(Text what, @Nullable Long durationMs, boolean local) {
     Text said =
         durationMs == null
             ? what
-            : sentences(what, Text.of(CommandMsg.PREVIEW_FOR, DegradationWords.span(durationMs)));
-    return sentences(
+            : joinSentences(
+                what,
+                Text.of(CommandMsg.PREVIEW_FOR, DegradationFormatter.formatDuration(durationMs)));
+    return joinSentences(
         said, Text.of(local ? CommandMsg.PREVIEW_LOCAL : CommandMsg.PREVIEW_REPLICATED));
   }
 }

@@ -29,20 +29,20 @@ final class LinkChecks {
 
   private LinkChecks() {}
 
-  static Availability isolate(NodeId node, ConsoleState state) {
+  static Availability checkIsolate(NodeId node, ConsoleState state) {
     boolean already = state.topology().withIsolated(node).cut().equals(state.cutLinks());
     return already
         ? refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_ISOLATED_ALREADY, node)
         : ALLOWED;
   }
 
-  static Availability rejoin(NodeView node) {
+  static Availability checkRejoin(NodeView node) {
     return node.cutOff() || node.partlyCut()
         ? ALLOWED
         : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOT_ISOLATED, node.node());
   }
 
-  static Availability partition(NemesisCommand.PartitionNodes c, ConsoleState state) {
+  static Availability checkPartition(NemesisCommand.PartitionNodes c, ConsoleState state) {
     if (c.groupA().isEmpty() || c.groupB().isEmpty()) {
       return refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_GROUP_EMPTY);
     }
@@ -59,13 +59,13 @@ final class LinkChecks {
     return ALLOWED;
   }
 
-  static Availability bridge(NodeId bridge, ConsoleState state) {
+  static Availability checkBridge(NodeId bridge, ConsoleState state) {
     return state.members().all().size() < LinkShapes.LEAST_FOR_BRIDGE
         ? refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_BRIDGE, LinkShapes.LEAST_FOR_BRIDGE)
         : NodeChecks.of(bridge, state, _ -> ALLOWED);
   }
 
-  static Availability ring(ConsoleState state) {
+  static Availability checkRing(ConsoleState state) {
     return state.members().all().size() < LinkShapes.LEAST_FOR_RING
         ? refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_RING, LinkShapes.LEAST_FOR_RING)
         : ALLOWED;
@@ -75,7 +75,7 @@ final class LinkChecks {
    * Checks that there is at least one link, that both ends of each exist, and that messages of
    * these kinds can occur on one of them.
    */
-  static Availability links(Set<Link> links, Set<MessageKind> kinds, ConsoleState state) {
+  static Availability checkLinks(Set<Link> links, Set<MessageKind> kinds, ConsoleState state) {
     if (links.isEmpty()) {
       return refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_NO_LINKS);
     }
@@ -103,14 +103,14 @@ final class LinkChecks {
 
   // Single messages
 
-  static Availability catchNext(NemesisCommand.CatchMessage c, ConsoleState state) {
+  static Availability checkCatchMessage(NemesisCommand.CatchMessage c, ConsoleState state) {
     return c.action() == MessageAction.RELEASE
         ? refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_ACTION, KindNames.verb(c.action()))
-        : links(Set.of(new Link(c.from(), c.to())), Set.of(c.kind()), state);
+        : checkLinks(Set.of(new Link(c.from(), c.to())), Set.of(c.kind()), state);
   }
 
   /** The message must be in flight, unless the list of these messages is incomplete. */
-  static Availability act(NemesisCommand.ActOnMessage c, ConsoleState state) {
+  static Availability checkMessageAction(NemesisCommand.ActOnMessage c, ConsoleState state) {
     Object id = Long.toString(c.message());
     InFlightMessage message = state.links().message(c.message()).orElse(null);
     if (message == null) {
@@ -127,7 +127,7 @@ final class LinkChecks {
         : ALLOWED;
   }
 
-  static Availability delay(int ms) {
-    return CommandCheck.inRange(ms, 0, LONGEST_DELAY_MS, FactsMsg.FIELD_DELAY);
+  static Availability checkDelay(int ms) {
+    return CommandCheck.requireInRange(ms, 0, LONGEST_DELAY_MS, FactsMsg.FIELD_DELAY);
   }
 }

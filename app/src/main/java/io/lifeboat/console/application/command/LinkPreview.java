@@ -38,15 +38,15 @@ final class LinkPreview {
       return Text.of(CommandMsg.PREVIEW_CLIENT_ONLY);
     }
     NodeId leader = state.service().leader();
-    Set<NodeId> followers = fromLeader(links, leader, state.topology());
+    Set<NodeId> followers = affectedFollowers(links, leader, state.topology());
     if (leader == null || followers.isEmpty()) {
       return null;
     }
     if (kinds.isEmpty() || kinds.containsAll(LIFE_SIGNS)) {
       return effectOnHeartbeats(leader, followers, effect, state);
     }
-    return kinds.contains(MessageKind.APPEND) && losesAll(effect)
-        ? entries(leader, followers, state.topology())
+    return kinds.contains(MessageKind.APPEND) && isTotalLoss(effect)
+        ? effectOnReplication(leader, followers, state.topology())
         : null;
   }
 
@@ -56,11 +56,11 @@ final class LinkPreview {
         || links.stream().allMatch(link -> link.from().isClient() || link.to().isClient());
   }
 
-  static boolean losesAll(LinkEffect effect) {
+  static boolean isTotalLoss(LinkEffect effect) {
     return effect.cut() || effect.lossPercent() >= PERCENT;
   }
 
-  private static Set<NodeId> fromLeader(
+  private static Set<NodeId> affectedFollowers(
       Set<Link> links, @Nullable NodeId leader, Topology topology) {
     Set<NodeId> followers = new TreeSet<>();
     for (Link link : links) {
@@ -74,15 +74,15 @@ final class LinkPreview {
 
   private static @Nullable Text effectOnHeartbeats(
       NodeId leader, Set<NodeId> followers, LinkEffect effect, ConsoleState state) {
-    if (losesAll(effect)) {
+    if (isTotalLoss(effect)) {
       return Text.of(CommandMsg.PREVIEW_SILENT, leader, Wording.of(followers));
     }
     int timeout = state.electionTimeoutMs();
     if (effect.delayMs() > 0 || effect.jitterMs() > 0) {
       CommandMsg key =
-          leastMs(effect) >= 2 * timeout
+          minDelayMs(effect) >= 2 * timeout
               ? CommandMsg.PREVIEW_TOO_LATE
-              : mostMs(effect) >= timeout
+              : maxDelayMs(effect) >= timeout
                   ? CommandMsg.PREVIEW_MAYBE_TOO_LATE
                   : CommandMsg.PREVIEW_IN_TIME;
       return Text.of(
@@ -100,7 +100,7 @@ final class LinkPreview {
   }
 
   /** The delay that nearly all messages exceed; 98 % for a normal distribution. */
-  private static int leastMs(LinkEffect effect) {
+  private static int minDelayMs(LinkEffect effect) {
     return switch (effect.shape()) {
       case UNIFORM -> effect.delayMs() - effect.jitterMs();
       case NORMAL -> effect.delayMs() - 2 * effect.jitterMs();
@@ -109,7 +109,7 @@ final class LinkPreview {
   }
 
   /** The delay that only one message in a thousand exceeds. */
-  private static int mostMs(LinkEffect effect) {
+  private static int maxDelayMs(LinkEffect effect) {
     return switch (effect.shape()) {
       case UNIFORM -> effect.delayMs() + effect.jitterMs();
       case NORMAL -> effect.delayMs() + 3 * effect.jitterMs();
@@ -120,8 +120,8 @@ final class LinkPreview {
   /**
    * Heartbeats arrive but entries do not, so there is no election, and perhaps no commit either.
    */
-  private static Text entries(NodeId leader, Set<NodeId> without, Topology topology) {
-    Set<NodeId> reached = new TreeSet<>(topology.reach(leader));
+  private static Text effectOnReplication(NodeId leader, Set<NodeId> without, Topology topology) {
+    Set<NodeId> reached = new TreeSet<>(topology.reachableFrom(leader));
     reached.removeAll(without);
     int voters = topology.members().size();
     int quorum = topology.quorum();

@@ -21,39 +21,39 @@ final class MemberChecks {
     return state.members().voters().contains(node);
   }
 
-  static Availability add(NodeId node, ConsoleState state) {
+  static Availability checkAdd(NodeId node, ConsoleState state) {
     if (node.isClient()) {
       return refused(FailReason.BAD_ARGUMENT, FactsMsg.CANNOT_BE_MEMBER);
     }
     if (state.members().isMember(node)) {
       return refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_MEMBER_ALREADY, node);
     }
-    return changeable(state);
+    return checkChangeAllowed(state);
   }
 
-  static Availability remove(OperatorCommand.RemoveNode command, ConsoleState state) {
-    return member(command.node(), state)
-        .then(
+  static Availability checkRemove(OperatorCommand.RemoveNode command, ConsoleState state) {
+    return requireMember(command.node(), state)
+        .andThen(
             () ->
                 isVoter(command.node(), state) && state.members().voters().size() == 1
                     ? refused(FailReason.UNSAFE, FactsMsg.CANNOT_LAST_VOTER, command.node())
                     : ALLOWED)
-        .then(() -> changeable(state))
-        .then(() -> keepsQuorum(command, state));
+        .andThen(() -> checkChangeAllowed(state))
+        .andThen(() -> requireQuorumAfter(command, state));
   }
 
-  static Availability replace(OperatorCommand.ReplaceNode command, ConsoleState state) {
-    return member(command.node(), state)
-        .then(() -> add(command.with(), state))
-        .then(() -> keepsQuorum(command, state));
+  static Availability checkReplace(OperatorCommand.ReplaceNode command, ConsoleState state) {
+    return requireMember(command.node(), state)
+        .andThen(() -> checkAdd(command.with(), state))
+        .andThen(() -> requireQuorumAfter(command, state));
   }
 
-  private static Availability member(NodeId node, ConsoleState state) {
+  private static Availability requireMember(NodeId node, ConsoleState state) {
     return state.members().isMember(node) ? ALLOWED : NodeChecks.noSuchNode(node);
   }
 
   /** A membership change is a log entry, so it needs a leader. Only one is possible at a time. */
-  private static Availability changeable(ConsoleState state) {
+  private static Availability checkChangeAllowed(ConsoleState state) {
     MembersView.Change change = state.members().change();
     if (change != null) {
       return refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_WHILE_CHANGING, Wording.of(change));
@@ -62,7 +62,7 @@ final class MemberChecks {
       return refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_WHILE_UNCOMMITTED);
     }
     Topology now = state.topology();
-    int available = now.available(state.service().leader());
+    int available = now.availableCount(state.service().leader());
     if (available < now.quorum()) {
       return refused(
           FailReason.UNSAFE,
@@ -76,9 +76,9 @@ final class MemberChecks {
         : ALLOWED;
   }
 
-  private static Availability keepsQuorum(Command command, ConsoleState state) {
+  private static Availability requireQuorumAfter(Command command, ConsoleState state) {
     QuorumForecast forecast = QuorumForecast.of(command, state);
-    return forecast.quorumHolds()
+    return forecast.hasQuorum()
         ? ALLOWED
         : refused(
             FailReason.UNSAFE,

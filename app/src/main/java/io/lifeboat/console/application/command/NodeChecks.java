@@ -32,7 +32,7 @@ final class NodeChecks {
     return refused(FailReason.WRONG_STATE, key, node.node());
   }
 
-  static Availability start(NodeView node) {
+  static Availability checkStart(NodeView node) {
     return switch (node.status()) {
       case NEW, STOPPED, KILLED, QUARANTINED -> ALLOWED;
       case STARTING, RUNNING -> wrongState(FactsMsg.CANNOT_RUNS_ALREADY, node);
@@ -42,7 +42,7 @@ final class NodeChecks {
   }
 
   /** A graceful stop needs the node's threads, so a frozen node cannot do it. */
-  static Availability stop(NodeView node) {
+  static Availability checkStop(NodeView node) {
     return switch (node.status()) {
       case STARTING, RUNNING -> ALLOWED;
       case FROZEN -> wrongState(FactsMsg.CANNOT_FROZEN, node);
@@ -51,24 +51,24 @@ final class NodeChecks {
     };
   }
 
-  static Availability running(NodeView node) {
+  static Availability requireRunning(NodeView node) {
     return node.status() == NodeStatus.STARTING
         ? wrongState(FactsMsg.CANNOT_STARTING, node)
-        : stop(node);
+        : checkStop(node);
   }
 
-  static Availability kill(NodeView node) {
-    return node.status() == NodeStatus.FROZEN ? ALLOWED : stop(node);
+  static Availability checkKill(NodeView node) {
+    return node.status() == NodeStatus.FROZEN ? ALLOWED : checkStop(node);
   }
 
-  static Availability unfreeze(NodeView node) {
+  static Availability checkUnfreeze(NodeView node) {
     return node.status() == NodeStatus.FROZEN
         ? ALLOWED
         : wrongState(FactsMsg.CANNOT_NOT_FROZEN, node);
   }
 
   /** A journal can be read even when the node is stopped. */
-  static Availability hasLog(NodeView node) {
+  static Availability requireLog(NodeView node) {
     return node.status() == NodeStatus.REMOVED
         ? wrongState(FactsMsg.CANNOT_REMOVED, node)
         : ALLOWED;
@@ -77,7 +77,8 @@ final class NodeChecks {
   /**
    * A rolling restart needs all nodes running and connected, and a quorum without any one of them.
    */
-  static Availability rollingRestart(OperatorCommand.RollingRestart command, ConsoleState state) {
+  static Availability checkRollingRestart(
+      OperatorCommand.RollingRestart command, ConsoleState state) {
     for (NodeView node : state.nodes()) {
       if (node.status() != NodeStatus.RUNNING && node.status() != NodeStatus.REMOVED) {
         return refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_ALL_UP, node.node());
@@ -88,17 +89,17 @@ final class NodeChecks {
             .filter(node -> node.status() != NodeStatus.REMOVED)
             .map(NodeView::node)
             .toList();
-    if (state.links().separates(members)) {
+    if (state.links().hasBlockedLinkAmong(members)) {
       return refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_LINKS_CUT);
     }
-    return QuorumForecast.of(command, state).quorumHolds()
+    return QuorumForecast.of(command, state).hasQuorum()
         ? ALLOWED
         : refused(FailReason.UNSAFE, FactsMsg.CANNOT_MARGIN);
   }
 
   // Leadership
 
-  static Availability transfer(NodeView node, ConsoleState state) {
+  static Availability checkTransfer(NodeView node, ConsoleState state) {
     NodeId leader = state.service().leader();
     if (leader == null) {
       return refused(FailReason.NO_LEADER, FactsMsg.CANNOT_NO_LEADER);
@@ -109,12 +110,12 @@ final class NodeChecks {
     if (!state.topology().isLinked(leader, node.node())) {
       return refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_UNREACHABLE, node.node(), leader);
     }
-    return stand(node, state);
+    return checkCandidacy(node, state);
   }
 
-  static Availability stepDown(NodeView node) {
-    return running(node)
-        .then(
+  static Availability checkStepDown(NodeView node) {
+    return requireRunning(node)
+        .andThen(
             () ->
                 node.role() == Role.LEADER
                     ? ALLOWED
@@ -122,16 +123,16 @@ final class NodeChecks {
   }
 
   /** Only a running voter can become a candidate. */
-  static Availability stand(NodeView node, ConsoleState state) {
-    return running(node)
-        .then(
+  static Availability checkCandidacy(NodeView node, ConsoleState state) {
+    return requireRunning(node)
+        .andThen(
             () ->
                 MemberChecks.isVoter(node.node(), state)
                     ? ALLOWED
                     : wrongState(FactsMsg.CANNOT_NO_VOTE, node));
   }
 
-  static Availability splitVote(ConsoleState state) {
+  static Availability checkSplitVote(ConsoleState state) {
     return state.topology().running().size() < LEAST_FOR_SPLIT_VOTE
         ? refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_SPLIT_VOTE, LEAST_FOR_SPLIT_VOTE)
         : ALLOWED;

@@ -17,11 +17,11 @@ public final class OperatorName {
   }
 
   /** Sets the name. A blank name restores the pseudonym. */
-  public static void choose(String name) {
-    chosen = of(name);
+  public static void set(String name) {
+    chosen = sanitize(name);
   }
 
-  static String of(String asked) {
+  static String sanitize(String asked) {
     String name = asked.replaceAll("\\p{Cntrl}+", " ").strip();
     if (name.isEmpty()) {
       return UNNAMED;

@@ -53,7 +53,7 @@ record QuorumChange(Effect effect, Topology after) {
   private static QuorumChange of(OperatorCommand command, Topology now, ConsoleState state) {
     return switch (command) {
       case OperatorCommand.StartNode c -> new QuorumChange(Effect.BACK, now.withRunning(c.node()));
-      case OperatorCommand.RenewCertificates _ -> renewed(now, state);
+      case OperatorCommand.RenewCertificates _ -> afterRenewal(now, state);
       case OperatorCommand.StopNode c ->
           new QuorumChange(Effect.LOSS, now.withoutRunning(c.node()));
       case OperatorCommand.RestartNode c ->
@@ -61,7 +61,7 @@ record QuorumChange(Effect effect, Topology after) {
       case OperatorCommand.RebuildNode c ->
           new QuorumChange(Effect.PAUSE, now.withoutRunning(c.node()));
       case OperatorCommand.RollingRestart _ ->
-          new QuorumChange(Effect.PAUSE, atItsWorst(now, state.service().leader()));
+          new QuorumChange(Effect.PAUSE, worstCaseTopology(now, state.service().leader()));
       case OperatorCommand.AddNode c -> new QuorumChange(Effect.MEMBERS, now.withMember(c.node()));
       case OperatorCommand.RemoveNode c ->
           new QuorumChange(Effect.MEMBERS, now.withoutMember(c.node()));
@@ -93,8 +93,8 @@ record QuorumChange(Effect effect, Topology after) {
           new QuorumChange(Effect.BACK, now.withRunning(c.node()));
       case NemesisCommand.RejoinNode c -> new QuorumChange(Effect.BACK, now.withRejoined(c.node()));
       case NemesisCommand.RevertFault c ->
-          new QuorumChange(Effect.BACK, reverted(c.fault(), now, state));
-      case NemesisCommand.HealAll _ -> new QuorumChange(Effect.BACK, healed(now, state));
+          new QuorumChange(Effect.BACK, afterRevert(c.fault(), now, state));
+      case NemesisCommand.HealAll _ -> new QuorumChange(Effect.BACK, afterHealing(now, state));
       default -> {
         Set<Link> cut = CutLinks.by(command, state.members().all());
         yield new QuorumChange(cut.isEmpty() ? Effect.NONE : Effect.SIDES, now.withCutLinks(cut));
@@ -103,21 +103,21 @@ record QuorumChange(Effect effect, Topology after) {
   }
 
   /** The point in a rolling restart at which the fewest nodes can work together. */
-  private static Topology atItsWorst(Topology now, @Nullable NodeId leader) {
+  private static Topology worstCaseTopology(Topology now, @Nullable NodeId leader) {
     return now.running().stream()
         .sorted()
         .map(now::withoutRunning)
-        .min(Comparator.comparingInt(left -> left.available(leader)))
+        .min(Comparator.comparingInt(left -> left.availableCount(leader)))
         .orElse(now);
   }
 
   /** The state without the effects of one fault. Links that other active faults cut stay cut. */
-  private static Topology reverted(String id, Topology now, ConsoleState state) {
+  private static Topology afterRevert(String id, Topology now, ConsoleState state) {
     Set<Link> staysCut = new HashSet<>();
     Topology next = now;
     for (FaultView fault : state.faults()) {
       if (fault.id().equals(id)) {
-        next = processesBack(next, fault);
+        next = withProcessesRestored(next, fault);
       } else {
         Command command = commandOf(fault, state);
         if (command == null) {
@@ -139,15 +139,15 @@ record QuorumChange(Effect effect, Topology after) {
   }
 
   /** The state without any fault: all links work, and killed and frozen nodes run again. */
-  private static Topology healed(Topology now, ConsoleState state) {
+  private static Topology afterHealing(Topology now, ConsoleState state) {
     Topology next = new Topology(now.members(), now.running(), Set.of());
     for (FaultView fault : state.faults()) {
-      next = processesBack(next, fault);
+      next = withProcessesRestored(next, fault);
     }
     return next;
   }
 
-  private static Topology processesBack(Topology topology, FaultView fault) {
+  private static Topology withProcessesRestored(Topology topology, FaultView fault) {
     return fault.kind() == FaultKind.KILL || fault.kind() == FaultKind.FREEZE
         ? withAllRunning(topology, fault)
         : topology;
@@ -165,7 +165,7 @@ record QuorumChange(Effect effect, Topology after) {
    * New certificates are backdated by an hour, so a node whose clock is further off sees them as
    * not yet valid.
    */
-  private static QuorumChange renewed(Topology now, ConsoleState state) {
+  private static QuorumChange afterRenewal(Topology now, ConsoleState state) {
     Topology next = new Topology(now.members(), now.running(), state.cutLinks());
     for (Map.Entry<NodeId, Long> clock :
         state.run().surroundings().certificates().clocksAhead().entrySet()) {

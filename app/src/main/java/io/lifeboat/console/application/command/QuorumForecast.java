@@ -58,21 +58,21 @@ public record QuorumForecast(
 
   /** How many members could then work together. */
   public int available() {
-    return after.available(leader);
+    return after.availableCount(leader);
   }
 
   public int margin() {
     return Quorum.margin(voters(), available());
   }
 
-  public boolean quorumHolds() {
+  public boolean hasQuorum() {
     return margin() >= 0;
   }
 
   /** The members with the quorum; empty when there is none. */
   public Set<NodeId> majority() {
-    if (leader != null && after.reachesQuorum(leader)) {
-      return after.reach(leader);
+    if (leader != null && after.canReachQuorum(leader)) {
+      return after.reachableFrom(leader);
     }
     Set<NodeId> group = after.largestGroup(leader);
     return group.size() >= quorum() ? group : Set.of();
@@ -82,18 +82,19 @@ public record QuorumForecast(
   boolean isContested() {
     NodeId leads = leader;
     return leads != null
-        && after.reachesQuorum(leads)
+        && after.canReachQuorum(leads)
         && after.running().stream()
-            .anyMatch(node -> !after.reach(leads).contains(node) && after.reachesQuorum(node));
+            .anyMatch(
+                node -> !after.reachableFrom(leads).contains(node) && after.canReachQuorum(node));
   }
 
   /** Whether the leader would be among the members with the quorum. */
-  public boolean leaderStays() {
+  public boolean isLeaderInMajority() {
     return leader != null && majority().contains(leader);
   }
 
   /** Whether the client could reach a member with the quorum. */
-  public boolean clientReachesMajority() {
+  public boolean canClientReachMajority() {
     return majority().stream().anyMatch(node -> after.isLinked(node, NodeId.CLIENT));
   }
 }

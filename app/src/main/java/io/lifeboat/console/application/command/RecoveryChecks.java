@@ -30,57 +30,59 @@ final class RecoveryChecks {
       case OperatorCommand.InspectRecords c ->
           c.count() < 1 || c.count() > MOST_RECORDS
               ? refused(FailReason.BAD_ARGUMENT, DetectionMsg.CANNOT_RECORD_COUNT)
-              : NodeChecks.of(c.node(), state, NodeChecks::hasLog);
+              : NodeChecks.of(c.node(), state, NodeChecks::requireLog);
       case OperatorCommand.RebuildNode c when state.run().algorithm() == Algorithm.PAXOS ->
-          NodeChecks.of(c.node(), state, node -> rebuildWithPaxos(node, state));
+          NodeChecks.of(c.node(), state, node -> checkPaxosRebuild(node, state));
       case OperatorCommand.RebuildNode c ->
-          NodeChecks.of(c.node(), state, NodeChecks::hasLog)
-              .then(() -> MemberChecks.remove(new OperatorCommand.RemoveNode(c.node()), state));
+          NodeChecks.of(c.node(), state, NodeChecks::requireLog)
+              .andThen(
+                  () -> MemberChecks.checkRemove(new OperatorCommand.RemoveNode(c.node()), state));
       case OperatorCommand.RepairRecords c ->
-          NodeChecks.of(c.node(), state, node -> repairable(node, state));
-      case OperatorCommand.VerifyBackup c -> named(c.name());
-      case OperatorCommand.RestoreBackup c -> named(c.name()).then(() -> led(state));
-      case OperatorCommand.CompareReplicas _, OperatorCommand.BackUp _ -> led(state);
+          NodeChecks.of(c.node(), state, node -> checkRepairable(node, state));
+      case OperatorCommand.VerifyBackup c -> requireBackupName(c.name());
+      case OperatorCommand.RestoreBackup c ->
+          requireBackupName(c.name()).andThen(() -> requireLeader(state));
+      case OperatorCommand.CompareReplicas _, OperatorCommand.BackUp _ -> requireLeader(state);
       default -> throw new IllegalArgumentException(command + " is checked elsewhere");
     };
   }
 
   /** A running voter keeps its promises. Any other node is wiped and must ask the others. */
-  private static Availability rebuildWithPaxos(NodeView node, ConsoleState state) {
+  private static Availability checkPaxosRebuild(NodeView node, ConsoleState state) {
     if (node.status() == NodeStatus.STARTING || node.status() == NodeStatus.FROZEN) {
       return refused(
           FailReason.WRONG_STATE, new Phrases.Key(Explanation.PAXOS_NOT_READY), node.node());
     }
-    if (votes(node)) {
+    if (isRunningVoter(node)) {
       return ALLOWED;
     }
-    int needed = Quorum.meeting(state.nodes().size());
-    long voters = state.nodes().stream().filter(RecoveryChecks::votes).count();
+    int needed = Quorum.blockingSize(state.nodes().size());
+    long voters = state.nodes().stream().filter(RecoveryChecks::isRunningVoter).count();
     return voters >= needed
         ? ALLOWED
         : refused(
             FailReason.UNSAFE, new Phrases.Key(Explanation.PAXOS_TOO_FEW_VOTERS), needed, voters);
   }
 
-  private static boolean votes(NodeView node) {
+  private static boolean isRunningVoter(NodeView node) {
     return node.status() == NodeStatus.RUNNING && node.role() != Role.PROMOTABLE;
   }
 
-  private static Availability named(String backup) {
+  private static Availability requireBackupName(String backup) {
     return backup.isBlank()
         ? refused(FailReason.BAD_ARGUMENT, DetectionMsg.CANNOT_NO_NAME)
         : ALLOWED;
   }
 
-  private static Availability led(ConsoleState state) {
+  private static Availability requireLeader(ConsoleState state) {
     return state.service().leader() == null
         ? refused(FailReason.NO_LEADER, FactsMsg.CANNOT_NO_LEADER)
         : ALLOWED;
   }
 
-  private static Availability repairable(NodeView node, ConsoleState state) {
+  private static Availability checkRepairable(NodeView node, ConsoleState state) {
     if (node.status() == NodeStatus.REMOVED) {
-      return NodeChecks.hasLog(node);
+      return NodeChecks.requireLog(node);
     }
     if (node.status().isUp() || node.status() == NodeStatus.FROZEN) {
       return refused(FailReason.WRONG_STATE, DetectionMsg.CANNOT_REPAIR_RUNNING, node.node());
@@ -90,17 +92,17 @@ final class RecoveryChecks {
         : refused(FailReason.NOTHING_TO_DO, DetectionMsg.CANNOT_NOTHING_DAMAGED, node.node());
   }
 
-  static Availability damage(DamageFiles command, ConsoleState state) {
+  static Availability checkDamage(DamageFiles command, ConsoleState state) {
     if (command.bits() < 1 || command.bits() > MOST_BITS) {
       return refused(FailReason.BAD_ARGUMENT, DetectionMsg.CANNOT_BITS);
     }
-    return NodeChecks.of(command.node(), state, NodeChecks::hasLog)
-        .then(() -> soundLeft(command.node(), command.evenIfLast(), state));
+    return NodeChecks.of(command.node(), state, NodeChecks::requireLog)
+        .andThen(() -> requireIntactMajority(command.node(), command.evenIfLast(), state));
   }
 
   /** A fault must not damage the last majority of intact copies, unless the user confirms it. */
-  static Availability soundLeft(NodeId node, boolean evenIfLast, ConsoleState state) {
-    int sound = state.detection().soundAmong(state.topology().members(), node);
+  static Availability requireIntactMajority(NodeId node, boolean evenIfLast, ConsoleState state) {
+    int sound = state.detection().intactCountWithout(state.topology().members(), node);
     return evenIfLast || sound >= state.topology().quorum()
         ? ALLOWED
         : refused(

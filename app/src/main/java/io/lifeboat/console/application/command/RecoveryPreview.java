@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.command;
 
-import static io.lifeboat.console.application.state.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -29,7 +29,7 @@ final class RecoveryPreview {
     };
   }
 
-  static Text damage(DamageFiles command, ConsoleState state) {
+  static Text describeDamage(DamageFiles command, ConsoleState state) {
     NodeId node = command.node();
     Text what =
         switch (command.damage()) {
@@ -49,23 +49,25 @@ final class RecoveryPreview {
           case CORRUPT_VOTE -> Text.of(CommandMsg.PREVIEW_CORRUPT_VOTE, node);
         };
     boolean runs = state.node(node).filter(v -> v.status() == NodeStatus.RUNNING).isPresent();
-    Text left = copiesLeft(node, state);
+    Text left = describeIntactCopies(node, state);
     return runs
-        ? sentences(what, Text.of(CommandMsg.PREVIEW_ENGINE_BLIND), left)
-        : sentences(what, left);
+        ? joinSentences(what, Text.of(CommandMsg.PREVIEW_ENGINE_BLIND), left)
+        : joinSentences(what, left);
   }
 
-  static Text change(NodeId node, ConsoleState state) {
-    return sentences(Text.of(CommandMsg.PREVIEW_CHANGE_STATE, node), copiesLeft(node, state));
+  static Text describeStateChange(NodeId node, ConsoleState state) {
+    return joinSentences(
+        Text.of(CommandMsg.PREVIEW_CHANGE_STATE, node), describeIntactCopies(node, state));
   }
 
-  static Text applyWrongly(NodeId node, ConsoleState state) {
-    return sentences(Text.of(CommandMsg.PREVIEW_APPLY_WRONGLY, node), copiesLeft(node, state));
+  static Text describeWrongApply(NodeId node, ConsoleState state) {
+    return joinSentences(
+        Text.of(CommandMsg.PREVIEW_APPLY_WRONGLY, node), describeIntactCopies(node, state));
   }
 
-  private static Text copiesLeft(NodeId node, ConsoleState state) {
+  private static Text describeIntactCopies(NodeId node, ConsoleState state) {
     int all = state.topology().members().size();
-    int sound = state.detection().soundAmong(state.topology().members(), node);
+    int sound = state.detection().intactCountWithout(state.topology().members(), node);
     return Text.of(
         sound >= state.topology().quorum()
             ? CommandMsg.PREVIEW_SOUND_LEFT

@@ -19,7 +19,7 @@ public final class SwitchForecast {
   private SwitchForecast() {}
 
   /** The new handling of each class that would change; empty while the present one is not known. */
-  public static Map<RequestClass, Treatment> ofFlipping(DegradeSwitch name, DegradationView view) {
+  public static Map<RequestClass, Treatment> afterToggle(DegradeSwitch name, DegradationView view) {
     Map<RequestClass, Decision> now = new HashMap<>();
     for (ClassTreatment each : view.treatments()) {
       now.put(

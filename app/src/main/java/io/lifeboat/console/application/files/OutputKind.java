@@ -52,12 +52,12 @@ public enum OutputKind {
    * Whether a file of this kind may be written here. The target must be missing, empty, a device, a
    * pipe or a file of the same kind.
    */
-  public boolean mayReplace(Path file) throws IOException {
+  public boolean canOverwrite(Path file) throws IOException {
     if (!Files.isRegularFile(file) || Files.size(file) == 0) {
       return true;
     }
     try (InputStream in = Files.newInputStream(file)) {
-      String head = text(in.readNBytes(HEAD_BYTES));
+      String head = decodeHead(in.readNBytes(HEAD_BYTES));
       return start.matcher(head).lookingAt() && (this != JSON_REPORT || mayBeReport(head));
     }
   }
@@ -82,22 +82,22 @@ public enum OutputKind {
   }
 
   /** The first characters, without a byte order mark. The last one may be incomplete. */
-  private static String text(byte[] head) {
-    Charset marked = TextFile.utf16(head);
-    int from = marked == null ? TextFile.markLength(head) : 2;
+  private static String decodeHead(byte[] head) {
+    Charset marked = TextFile.detectUtf16(head);
+    int from = marked == null ? TextFile.bomLength(head) : 2;
     return new String(
         head, from, head.length - from, marked == null ? StandardCharsets.UTF_8 : marked);
   }
 
   /** Whether both paths refer to the same file, following links, even if it does not exist yet. */
-  public static boolean isSame(Path one, Path other) throws IOException {
+  public static boolean isSameFile(Path one, Path other) throws IOException {
     if (Files.exists(one) && Files.exists(other)) {
       return Files.isSameFile(one, other);
     }
-    return place(one).equals(place(other));
+    return canonicalPath(one).equals(canonicalPath(other));
   }
 
-  private static Path place(Path file) throws IOException {
+  private static Path canonicalPath(Path file) throws IOException {
     Path whole = file.toAbsolutePath().normalize();
     Path parent = whole.getParent();
     Path name = whole.getFileName();

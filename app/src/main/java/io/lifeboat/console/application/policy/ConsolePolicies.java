@@ -38,7 +38,7 @@ public final class ConsolePolicies implements Measurements, PolicyActivation {
   }
 
   /** The active policy according to the facts. */
-  public Optional<PolicyInForce> active() {
+  public Optional<ActivePolicyInfo> active() {
     PolicyView policy = latest.get().degradation().policy();
     PolicySource source = policy.source();
     Long since = policy.sinceMillis();
@@ -47,7 +47,8 @@ public final class ConsolePolicies implements Measurements, PolicyActivation {
     }
     String by = policy.by();
     return Optional.of(
-        new PolicyInForce(source, Instant.ofEpochMilli(since), by == null ? FROM_THE_START : by));
+        new ActivePolicyInfo(
+            source, Instant.ofEpochMilli(since), by == null ? FROM_THE_START : by));
   }
 
   @Override

@@ -31,14 +31,14 @@ final class Debouncer {
     last = nanos.getAsLong();
     if (!armed) {
       armed = true;
-      timer.accept(quietMs, this::rings);
+      timer.accept(quietMs, this::onTimer);
     }
   }
 
-  private void rings() {
+  private void onTimer() {
     long left = quietMs - TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - last);
     if (left > 0) {
-      timer.accept(left, this::rings);
+      timer.accept(left, this::onTimer);
     } else {
       armed = false;
       then.run();

@@ -20,10 +20,10 @@ public record Draft(String name, ScriptLanguage language, String text) {
     return new Draft(source.name(), ScriptLanguage.of(source.language()), source.text());
   }
 
-  /** One of {@link ShippedPolicies#NAMES}. */
-  public static Draft shipped(String name, ScriptLanguage language) {
+  /** One of {@link BuiltInPolicies#NAMES}. */
+  public static Draft builtIn(String name, ScriptLanguage language) {
     return SHIPPED.computeIfAbsent(
-        name + language.suffix(), file -> of(ShippedPolicies.source(name, language.language())));
+        name + language.suffix(), file -> of(BuiltInPolicies.source(name, language.language())));
   }
 
   /** The shortest valid policy, which serves all requests in full. */

@@ -14,10 +14,13 @@ import io.lifeboat.console.application.text.PolicyMsg;
 public record DraftFault(int line, PolicyMsg kind, String message, boolean isOwn) {
   static DraftFault of(PolicyFault fault) {
     return new DraftFault(
-        fault.line(), word(fault.kind()), fault.message(), fault.kind() != PolicyFault.Kind.ENGINE);
+        fault.line(),
+        messageKey(fault.kind()),
+        fault.message(),
+        fault.kind() != PolicyFault.Kind.ENGINE);
   }
 
-  private static PolicyMsg word(PolicyFault.Kind kind) {
+  private static PolicyMsg messageKey(PolicyFault.Kind kind) {
     return switch (kind) {
       case SYNTAX -> PolicyMsg.FAULT_SYNTAX;
       case REJECTED -> PolicyMsg.FAULT_REJECTED;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.policy;
 
 import io.lifeboat.cluster.text.JsonMappers;
-import io.lifeboat.cluster.text.RefusedFile;
+import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
@@ -23,7 +23,7 @@ final class DraftStore {
   private static final int MAX_BYTES = 1024 * 1024;
   private static final ObjectReader READER =
       JsonMappers.INDENTED
-          .readerFor(Unsaved.class)
+          .readerFor(UnsavedDraft.class)
           .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
@@ -39,28 +39,29 @@ final class DraftStore {
    * @param kept the text when it was last opened or saved
    * @param file the file in which it was saved; empty when there is none
    */
-  record Unsaved(String name, ScriptLanguage language, String text, String kept, String file) {}
+  record UnsavedDraft(
+      String name, ScriptLanguage language, String text, String kept, String file) {}
 
   /** The stored text, or the problem with it; both null when there was none. */
-  record Loaded(@Nullable Unsaved unsaved, @Nullable Text problem) {}
+  record LoadResult(@Nullable UnsavedDraft unsaved, @Nullable Text problem) {}
 
-  Loaded load() {
+  LoadResult load() {
     try {
-      Unsaved unsaved = READER.readValue(TextFile.read(file, MAX_BYTES));
+      UnsavedDraft unsaved = READER.readValue(TextFile.read(file, MAX_BYTES));
       new Draft(unsaved.name(), unsaved.language(), unsaved.text()).source();
-      return new Loaded(unsaved, null);
+      return new LoadResult(unsaved, null);
     } catch (NoSuchFileException e) {
-      return new Loaded(null, null);
+      return new LoadResult(null, null);
     } catch (IOException | JacksonException | IllegalArgumentException e) {
       log.warn("What was not saved cannot be read: {}: {}", file, e.getMessage());
       log.debug("Not read", e);
-      return new Loaded(null, Text.of(PolicyMsg.UNSAVED_REFUSED, aside().toString()));
+      return new LoadResult(null, Text.of(PolicyMsg.UNSAVED_REFUSED, moveAside().toString()));
     }
   }
 
-  private Path aside() {
+  private Path moveAside() {
     try {
-      return RefusedFile.putAside(file);
+      return RejectedFile.moveAside(file);
     } catch (IOException e) {
       log.warn("It cannot be put aside either: {}", file, e);
       return file;
@@ -68,7 +69,7 @@ final class DraftStore {
   }
 
   /** Replaces the stored text, or deletes it when everything is saved. */
-  void save(@Nullable Unsaved unsaved) {
+  void save(@Nullable UnsavedDraft unsaved) {
     try {
       if (unsaved == null) {
         Files.deleteIfExists(file);

@@ -138,15 +138,15 @@ public final class Highlighter {
     while (at < text.length()) {
       char c = text.charAt(at);
       if (isComment()) {
-        comment();
+        scanComment();
       } else if (c == '"' || c == '\'') {
-        string(c);
-      } else if (language == ScriptLanguage.LUA && c == '[' && longLevel(at) >= 0) {
-        add(Kind.STRING, longEnd(at));
+        scanString(c);
+      } else if (language == ScriptLanguage.LUA && c == '[' && longBracketLevel(at) >= 0) {
+        add(Kind.STRING, longBracketEnd(at));
       } else if (isDigit(c)) {
         add(Kind.NUMBER, numberEnd());
       } else if (isWordStart(c)) {
-        word();
+        scanWord();
       } else {
         at++;
       }
@@ -166,9 +166,9 @@ public final class Highlighter {
     };
   }
 
-  private void comment() {
-    boolean isLong = language == ScriptLanguage.LUA && longLevel(at + 2) >= 0;
-    add(Kind.COMMENT, isLong ? longEnd(at + 2) : lineEnd(at));
+  private void scanComment() {
+    boolean isLong = language == ScriptLanguage.LUA && longBracketLevel(at + 2) >= 0;
+    add(Kind.COMMENT, isLong ? longBracketEnd(at + 2) : lineEnd(at));
   }
 
   private int lineEnd(int from) {
@@ -179,7 +179,7 @@ public final class Highlighter {
   /**
    * The number of equals signs in an opening such as {@code [==[}; -1 if there is no such opening.
    */
-  private int longLevel(int from) {
+  private int longBracketLevel(int from) {
     if (from >= text.length() || text.charAt(from) != '[') {
       return -1;
     }
@@ -190,13 +190,13 @@ public final class Highlighter {
     return i < text.length() && text.charAt(i) == '[' ? i - from - 1 : -1;
   }
 
-  private int longEnd(int from) {
-    String close = "]" + "=".repeat(longLevel(from)) + "]";
+  private int longBracketEnd(int from) {
+    String close = "]" + "=".repeat(longBracketLevel(from)) + "]";
     int end = text.indexOf(close, from);
     return end < 0 ? text.length() : end + close.length();
   }
 
-  private void string(char quote) {
+  private void scanString(char quote) {
     String three = String.valueOf(quote).repeat(3);
     if (language == ScriptLanguage.PYTHON && text.startsWith(three, at)) {
       int end = text.indexOf(three, at + 3);
@@ -215,7 +215,7 @@ public final class Highlighter {
 
   private int numberEnd() {
     int end = at;
-    while (end < text.length() && (isWord(text.charAt(end)) || text.charAt(end) == '.')) {
+    while (end < text.length() && (isWordPart(text.charAt(end)) || text.charAt(end) == '.')) {
       boolean exponent = "eE".indexOf(text.charAt(end)) >= 0 && !text.startsWith("0x", at);
       end++;
       if (exponent && end < text.length() && "+-".indexOf(text.charAt(end)) >= 0) {
@@ -225,9 +225,9 @@ public final class Highlighter {
     return end;
   }
 
-  private void word() {
+  private void scanWord() {
     int end = at;
-    while (end < text.length() && isWord(text.charAt(end))) {
+    while (end < text.length() && isWordPart(text.charAt(end))) {
       end++;
     }
     String word = text.substring(at, end);
@@ -254,7 +254,7 @@ public final class Highlighter {
     return c == '_' || Character.isLetter(c);
   }
 
-  private static boolean isWord(char c) {
+  private static boolean isWordPart(char c) {
     return c == '_' || Character.isLetterOrDigit(c);
   }
 }

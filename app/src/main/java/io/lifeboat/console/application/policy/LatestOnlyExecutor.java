@@ -33,7 +33,7 @@ final class LatestOnlyExecutor<Q, A> {
     this.then = then;
   }
 
-  void ask(Q question) {
+  void submit(Q question) {
     if (busy) {
       waiting = question;
     } else {
@@ -42,7 +42,7 @@ final class LatestOnlyExecutor<Q, A> {
   }
 
   /** Drops the waiting request. One that is in progress is still answered. */
-  void forget() {
+  void cancelPending() {
     waiting = null;
   }
 
@@ -50,12 +50,12 @@ final class LatestOnlyExecutor<Q, A> {
     busy = true;
     away.execute(
         () -> {
-          Runnable told = this::next;
+          Runnable told = this::startNext;
           try {
             A found = answer.apply(question);
             told =
                 () -> {
-                  next();
+                  startNext();
                   then.accept(question, found);
                 };
           } finally {
@@ -64,7 +64,7 @@ final class LatestOnlyExecutor<Q, A> {
         });
   }
 
-  private void next() {
+  private void startNext() {
     busy = false;
     Q newest = waiting;
     waiting = null;

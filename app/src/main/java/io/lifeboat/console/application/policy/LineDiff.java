@@ -48,7 +48,7 @@ public final class LineDiff {
     for (int i = 0; i < head; i++) {
       lines.add(new Line(Change.SAME, i + 1, i + 1, a.get(i)));
     }
-    between(a, b, head, tail, lines);
+    diffMiddle(a, b, head, tail, lines);
     for (int i = tail; i > 0; i--) {
       int left = a.size() - i;
       lines.add(new Line(Change.SAME, left + 1, b.size() - i + 1, a.get(left)));
@@ -61,13 +61,14 @@ public final class LineDiff {
     return lines.stream().anyMatch(line -> line.change() != Change.SAME);
   }
 
-  private static void between(List<String> a, List<String> b, int head, int tail, List<Line> out) {
+  private static void diffMiddle(
+      List<String> a, List<String> b, int head, int tail, List<Line> out) {
     int rows = a.size() - head - tail;
     int columns = b.size() - head - tail;
     int[][] common =
         (long) rows * columns > MOST_CELLS
             ? new int[0][0]
-            : lengths(a.subList(head, head + rows), b.subList(head, head + columns));
+            : lcsLengths(a.subList(head, head + rows), b.subList(head, head + columns));
     int i = 0;
     int j = 0;
     while (i < rows || j < columns) {
@@ -88,7 +89,7 @@ public final class LineDiff {
   }
 
   /** The length of the longest common subsequence from each pair of lines onwards. */
-  private static int[][] lengths(List<String> a, List<String> b) {
+  private static int[][] lcsLengths(List<String> a, List<String> b) {
     int[][] common = new int[a.size() + 1][b.size() + 1];
     for (int i = a.size() - 1; i >= 0; i--) {
       for (int j = b.size() - 1; j >= 0; j--) {

@@ -16,7 +16,7 @@ public record PolicyComparison(Health health, PolicyResults mine, @Nullable Poli
     return other == null ? List.of() : mine.differences(other);
   }
 
-  public boolean differs() {
-    return other != null && mine.differs(other);
+  public boolean hasDifferences() {
+    return other != null && mine.differsFrom(other);
   }
 }

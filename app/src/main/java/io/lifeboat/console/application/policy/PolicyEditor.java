@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class PolicyEditor {
   private final Debouncer quiet;
   private final LatestOnlyExecutor<Draft, List<DraftFault>> checks;
-  private final PythonStart python;
+  private final PythonStarter python;
   private Document document;
   private @Nullable Document pending;
   private CheckState state = CheckState.WAITING;
@@ -49,12 +49,12 @@ public final class PolicyEditor {
     }
   }
 
-  PolicyEditor(Draft first, PolicyBench bench, PolicyThreads threads, PythonStart python) {
+  PolicyEditor(Draft first, PolicyEvaluator bench, PolicyThreads threads, PythonStarter python) {
     this.document = Document.opened(first, null);
     this.python = python;
-    this.quiet = threads.quiet(this::check);
+    this.quiet = threads.debounce(this::check);
     this.checks =
-        new LatestOnlyExecutor<>(bench::check, threads.away(), threads.home(), this::judged);
+        new LatestOnlyExecutor<>(bench::check, threads.away(), threads.home(), this::onChecked);
   }
 
   /** Sets a listener for all changes except those of the text itself. */
@@ -71,7 +71,7 @@ public final class PolicyEditor {
    * Sets a listener that is called when the check has a new result, or an edit invalidates the old
    * one.
    */
-  void setOnJudged(Runnable listener) {
+  void setOnChecked(Runnable listener) {
     onJudged = listener;
   }
 
@@ -91,12 +91,12 @@ public final class PolicyEditor {
   // The text
 
   /** Called when the user changes the text. */
-  public void type(String text) {
+  public void onTextEdited(String text) {
     if (text.equals(draft().text())) {
       return;
     }
     document = new Document(draft().withText(text), document.kept(), document.file());
-    unjudged();
+    invalidateCheck();
     quiet.touch();
   }
 
@@ -106,14 +106,14 @@ public final class PolicyEditor {
       return;
     }
     boolean example =
-        document.file() == null && !isChanged() && ShippedPolicies.NAMES.contains(draft().name());
-    if (example && draft().equals(Draft.shipped(draft().name(), draft().language()))) {
-      replace(Document.opened(Draft.shipped(draft().name(), language), null));
+        document.file() == null && !isChanged() && BuiltInPolicies.NAMES.contains(draft().name());
+    if (example && draft().equals(Draft.builtIn(draft().name(), draft().language()))) {
+      replace(Document.opened(Draft.builtIn(draft().name(), language), null));
       return;
     }
     document = new Document(draft().withLanguage(language), document.kept(), null);
     onReplaced.accept(draft());
-    judgeNow();
+    checkNow();
   }
 
   /** Opens another text, and first asks about unsaved text. */
@@ -140,13 +140,13 @@ public final class PolicyEditor {
   }
 
   /** Keeps the current text at the user's request. */
-  public void keep() {
+  public void keepCurrent() {
     pending = null;
     onChange.run();
   }
 
   /** Records that the text was saved. */
-  public void saved(Draft as, Path file) {
+  public void markSaved(Draft as, Path file) {
     document = new Document(as.withText(draft().text()), as.text(), file);
     Document next = pending;
     pending = null;
@@ -163,14 +163,14 @@ public final class PolicyEditor {
     replace(new Document(draft, kept, file));
   }
 
-  String kept() {
+  String savedText() {
     return document.kept();
   }
 
   private void replace(Document next) {
     document = next;
     onReplaced.accept(draft());
-    judgeNow();
+    checkNow();
   }
 
   // The check
@@ -185,30 +185,30 @@ public final class PolicyEditor {
   }
 
   /** Checks the text at once. */
-  public void judgeNow() {
-    unjudged();
+  public void checkNow() {
+    invalidateCheck();
     check();
   }
 
-  private void unjudged() {
+  private void invalidateCheck() {
     state = CheckState.WAITING;
-    checks.forget();
+    checks.cancelPending();
     onJudged.run();
     onChange.run();
   }
 
   private void check() {
     if (python.isReadyFor(draft().language())) {
-      checks.ask(draft());
+      checks.submit(draft());
     } else {
       state = CheckState.PYTHON_STARTS;
       faults = List.of();
-      python.whenReady(this::judgeNow);
+      python.whenReady(this::checkNow);
       onChange.run();
     }
   }
 
-  private void judged(Draft asked, List<DraftFault> found) {
+  private void onChecked(Draft asked, List<DraftFault> found) {
     if (!asked.equals(draft())) {
       return;
     }

@@ -42,7 +42,7 @@ public final class PolicyFiles {
       this.why = why;
     }
 
-    public Text why() {
+    public Text refusalReason() {
       return why;
     }
   }
@@ -54,9 +54,10 @@ public final class PolicyFiles {
         ScriptLanguage.ofFile(fileName)
             .orElseThrow(() -> new RefusedException(Text.of(PolicyMsg.FILE_ENDING, fileName)));
     try {
-      return new Draft(name(fileName, language), language, text(file).replace("\r\n", "\n"));
+      return new Draft(
+          policyName(fileName, language), language, readText(file).replace("\r\n", "\n"));
     } catch (TextTooLongException e) {
-      RefusedException refused = tooLarge(fileName);
+      RefusedException refused = tooLargeError(fileName);
       refused.initCause(e);
       throw refused;
     } catch (NotTextException e) {
@@ -73,7 +74,7 @@ public final class PolicyFiles {
    * @throws NotTextException when the encoding is not supported
    * @throws TextTooLongException when it is too long for a policy
    */
-  public static String text(Path file) throws IOException {
+  public static String readText(Path file) throws IOException {
     String text = TextFile.read(file, MAX_READ);
     if (text.getBytes(StandardCharsets.UTF_8).length > PolicySource.MAX_BYTES) {
       throw new TextTooLongException(PolicySource.MAX_BYTES);
@@ -81,13 +82,13 @@ public final class PolicyFiles {
     return text;
   }
 
-  private static RefusedException tooLarge(String fileName) {
+  private static RefusedException tooLargeError(String fileName) {
     return new RefusedException(
         Text.of(PolicyMsg.FILE_TOO_LARGE, fileName, PolicySource.MAX_BYTES));
   }
 
   /** The file for a text that the user wants to save, with the extension of its language. */
-  public static Path target(Path chosen, ScriptLanguage language) throws RefusedException {
+  public static Path targetFile(Path chosen, ScriptLanguage language) throws RefusedException {
     String fileName = String.valueOf(chosen.getFileName());
     Optional<ScriptLanguage> told = ScriptLanguage.ofFile(fileName);
     if (told.isPresent() && told.get() != language) {
@@ -115,14 +116,14 @@ public final class PolicyFiles {
     String fileName = String.valueOf(file.getFileName());
     byte[] bytes = draft.text().getBytes(StandardCharsets.UTF_8);
     if (bytes.length > PolicySource.MAX_BYTES) {
-      throw tooLarge(fileName);
+      throw tooLargeError(fileName);
     }
     try {
       replace(file, draft.text());
     } catch (IOException e) {
       throw new RefusedException(Text.of(PolicyMsg.FILE_NOT_WRITTEN, fileName, reason(e)), e);
     }
-    return new Draft(name(fileName, draft.language()), draft.language(), draft.text());
+    return new Draft(policyName(fileName, draft.language()), draft.language(), draft.text());
   }
 
   /** Other programs see the old or the new file, never an incomplete one. */
@@ -150,7 +151,7 @@ public final class PolicyFiles {
     }
   }
 
-  private static String name(String fileName, ScriptLanguage language) {
+  private static String policyName(String fileName, ScriptLanguage language) {
     String stem = fileName.substring(0, fileName.length() - language.suffix().length());
     String name = stem.isBlank() ? "policy" : stem;
     return name.length() > MAX_NAME ? name.substring(0, MAX_NAME) : name;

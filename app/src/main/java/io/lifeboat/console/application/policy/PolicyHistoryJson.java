@@ -46,13 +46,13 @@ final class PolicyHistoryJson {
       for (Located each :
           fields.list(
               VERSIONS, FileError.LIST_OF.of(FileError.VERSIONS.of()), 0, Integer.MAX_VALUE)) {
-        versions.add(version(new Fields(file, each, FileError.A_VERSION.of(), FIELDS)));
+        versions.add(readVersion(new Fields(file, each, FileError.A_VERSION.of(), FIELDS)));
       }
     }
     return new PolicyHistory(versions);
   }
 
-  private static PolicyVersion version(Fields fields) throws BadScenarioException {
+  private static PolicyVersion readVersion(Fields fields) throws BadScenarioException {
     try {
       PolicySource source =
           new PolicySource(

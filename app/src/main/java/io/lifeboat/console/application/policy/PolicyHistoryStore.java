@@ -4,7 +4,7 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.Phrase;
-import io.lifeboat.cluster.text.RefusedFile;
+import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.cluster.text.TextTooLongException;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -41,29 +41,29 @@ public final class PolicyHistoryStore {
   }
 
   /** A store without a file, which has no versions and stores none. */
-  static PolicyHistoryStore ofNothing() {
+  static PolicyHistoryStore withoutFile() {
     return new PolicyHistoryStore(Optional.empty());
   }
 
   /** The versions, and the problem with the file, or null. */
-  record Loaded(PolicyHistory history, @Nullable Text problem) {}
+  record LoadResult(PolicyHistory history, @Nullable Text problem) {}
 
-  Loaded load() {
-    return kept.map(this::load).orElseGet(() -> new Loaded(PolicyHistory.none(), null));
+  LoadResult load() {
+    return kept.map(this::load).orElseGet(() -> new LoadResult(PolicyHistory.none(), null));
   }
 
-  private Loaded load(Path file) {
+  private LoadResult load(Path file) {
     try {
-      return new Loaded(
+      return new LoadResult(
           PolicyHistoryJson.read(file.toString(), TextFile.read(file, MAX_BYTES)), null);
     } catch (NoSuchFileException e) {
-      return new Loaded(PolicyHistory.none(), null);
+      return new LoadResult(PolicyHistory.none(), null);
     } catch (TextTooLongException e) {
-      return refused(file, 1, 1, e.phrase());
+      return rejectFile(file, 1, 1, e.phrase());
     } catch (NotTextException e) {
-      return refused(file, e.line(), e.column(), FileError.UTF_8.of());
+      return rejectFile(file, e.line(), e.column(), FileError.UTF_8.of());
     } catch (BadScenarioException e) {
-      return refused(file, e.line(), e.column(), e.phrase());
+      return rejectFile(file, e.line(), e.column(), e.phrase());
     } catch (IOException e) {
       log.warn("The versions of policies cannot be read: {}", file, e);
       unread = true;
@@ -71,8 +71,8 @@ public final class PolicyHistoryStore {
     }
   }
 
-  private Loaded refused(Path file, int line, int column, Phrase error) {
-    Path aside = keep(file);
+  private LoadResult rejectFile(Path file, int line, int column, Phrase error) {
+    Path aside = moveAside(file);
     log.warn("Versions of policies refused: {}:{}:{}: {}", file, line, column, error);
     return failed(
         Text.of(
@@ -84,14 +84,14 @@ public final class PolicyHistoryStore {
             aside.toString()));
   }
 
-  private static Loaded failed(Text why) {
-    return new Loaded(PolicyHistory.none(), why);
+  private static LoadResult failed(Text why) {
+    return new LoadResult(PolicyHistory.none(), why);
   }
 
   /** The new path of the refused file, where the next save will not overwrite it. */
-  private static Path keep(Path file) {
+  private static Path moveAside(Path file) {
     try {
-      return RefusedFile.putAside(file);
+      return RejectedFile.moveAside(file);
     } catch (IOException e) {
       log.warn("A file of versions with a mistake cannot be put aside: {}", file, e);
       return file;
@@ -101,7 +101,7 @@ public final class PolicyHistoryStore {
   void save(PolicyHistory history) throws IOException {
     if (kept.isPresent()) {
       if (unread && Files.exists(kept.get())) {
-        log.warn("Versions that cannot be read are now {}", RefusedFile.putAside(kept.get()));
+        log.warn("Versions that cannot be read are now {}", RejectedFile.moveAside(kept.get()));
       }
       unread = false;
       PolicyFiles.replace(kept.get(), PolicyHistoryJson.write(history));

@@ -27,7 +27,7 @@ public record PolicyResults(Map<RequestClass, Treatment> treatments, @Nullable D
   }
 
   /** Whether there is a result. */
-  public boolean isSaid() {
+  public boolean hasResult() {
     return fault == null;
   }
 
@@ -38,7 +38,7 @@ public record PolicyResults(Map<RequestClass, Treatment> treatments, @Nullable D
 
   /** The classes with different treatments; empty when one of the policies failed. */
   public List<RequestClass> differences(PolicyResults other) {
-    if (!isSaid() || !other.isSaid()) {
+    if (!hasResult() || !other.hasResult()) {
       return List.of();
     }
     return RequestClass.values().stream()
@@ -47,7 +47,7 @@ public record PolicyResults(Map<RequestClass, Treatment> treatments, @Nullable D
   }
 
   /** Whether a class differs, or one of the policies failed. */
-  public boolean differs(PolicyResults other) {
-    return isSaid() != other.isSaid() || !differences(other).isEmpty();
+  public boolean differsFrom(PolicyResults other) {
+    return hasResult() != other.hasResult() || !differences(other).isEmpty();
   }
 }

@@ -28,7 +28,7 @@ public record PolicyThreads(
             CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS, home).execute(task));
   }
 
-  Debouncer quiet(Runnable then) {
+  Debouncer debounce(Runnable then) {
     return new Debouncer(QUIET_MS, nanos, timer, then);
   }
 }

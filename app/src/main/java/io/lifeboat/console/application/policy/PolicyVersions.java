@@ -30,7 +30,7 @@ public final class PolicyVersions {
     this.store = store;
     this.away = threads.away();
     this.home = threads.home();
-    this.saves = new LatestOnlyExecutor<>(this::save, away, home, this::saved);
+    this.saves = new LatestOnlyExecutor<>(this::save, away, home, this::onSaved);
   }
 
   public void setOnChange(Runnable listener) {
@@ -41,7 +41,7 @@ public final class PolicyVersions {
   void load() {
     away.execute(
         () -> {
-          PolicyHistoryStore.Loaded read = store.load();
+          PolicyHistoryStore.LoadResult read = store.load();
           home.execute(
               () -> {
                 loaded = true;
@@ -53,7 +53,7 @@ public final class PolicyVersions {
   }
 
   /** Reports the active policy, which is stored if it is new. */
-  void seen(PolicyInForce active) {
+  void recordActive(ActivePolicyInfo active) {
     if (!loaded) {
       return;
     }
@@ -61,7 +61,7 @@ public final class PolicyVersions {
         history.with(new PolicyVersion(Draft.of(active.source()), active.at(), active.by()));
     if (!next.equals(history)) {
       history = next;
-      saves.ask(next);
+      saves.submit(next);
       onChange.run();
     }
   }
@@ -76,7 +76,7 @@ public final class PolicyVersions {
     }
   }
 
-  private void saved(PolicyHistory next, boolean done) {
+  private void onSaved(PolicyHistory next, boolean done) {
     if (!done) {
       problem = Text.of(PolicyMsg.VERSIONS_NOT_KEPT);
       onChange.run();
@@ -98,11 +98,11 @@ public final class PolicyVersions {
     return problem;
   }
 
-  public @Nullable PolicyVersion chosen() {
+  public @Nullable PolicyVersion selected() {
     return chosen;
   }
 
-  public void choose(@Nullable PolicyVersion version) {
+  public void select(@Nullable PolicyVersion version) {
     chosen = version;
     onChange.run();
   }

@@ -48,7 +48,7 @@ public record RecordingSummary(
   }
 
   /** A short description of the run: its first fault and the number of others, or the leaders. */
-  public Text about() {
+  public Text description() {
     if (facts == 0) {
       return Text.of(RecordingMsg.ABOUT_NOTHING);
     }
@@ -63,7 +63,7 @@ public record RecordingSummary(
   }
 
   /** Whether its run is probably still in progress. */
-  public boolean mayGoOn() {
+  public boolean mayBeInProgress() {
     return end != History.End.CLOSED && end != History.End.DAMAGED && fresh;
   }
 
@@ -72,7 +72,8 @@ public record RecordingSummary(
     return switch (end) {
       case CLOSED ->
           Text.of(shortOfSpace ? RecordingMsg.STATE_SHORT_OF_SPACE : RecordingMsg.STATE_CLOSED);
-      case OPEN, TORN -> Text.of(mayGoOn() ? RecordingMsg.STATE_GOES_ON : RecordingMsg.STATE_TORN);
+      case OPEN, TORN ->
+          Text.of(mayBeInProgress() ? RecordingMsg.STATE_GOES_ON : RecordingMsg.STATE_TORN);
       case DAMAGED ->
           damage == null
               ? Text.of(RecordingMsg.STATE_TORN)

@@ -46,9 +46,9 @@ public final class Recordings {
   private final long mostBytesEach;
   private final InstantSource clock;
   private final Executor background;
-  private final Map<Path, Known> known = new HashMap<>();
+  private final Map<Path, CachedSummary> known = new HashMap<>();
 
-  private record Known(long bytes, long modifiedMs, RecordingSummary summary) {}
+  private record CachedSummary(long bytes, long modifiedMs, RecordingSummary summary) {}
 
   public Recordings(Path folder) {
     this(
@@ -76,7 +76,7 @@ public final class Recordings {
    * Records this cluster in a new file. Old recordings are deleted in the background, because each
    * must be searched for bookmarks first, which takes seconds for a long one.
    */
-  public Recorder begin(Cluster cluster) throws IOException {
+  public Recorder startRecording(Cluster cluster) throws IOException {
     Files.createDirectories(folder);
     List<Path> earlier = files();
     Recorder recorder = Recorder.of(cluster, newFile(cluster.config().seed()), mostBytesEach);
@@ -111,19 +111,19 @@ public final class Recordings {
         beyond.add(file);
       }
     }
-    beyond.reversed().forEach(this::deleteIfExpendable);
+    beyond.reversed().forEach(this::deleteIfAllowed);
   }
 
-  private void deleteIfExpendable(Path file) {
+  private void deleteIfAllowed(Path file) {
     try {
-      if (!isMarked(SideNotes.of(file)) && isExpendable(summary(file))) {
+      if (!isMarked(SideNotes.of(file)) && isDeletable(summary(file))) {
         long bytes = Files.size(file);
         delete(file);
         log.info(
             "Recording {} was deleted: the newest {} bytes are kept",
             file.getFileName(),
             mostBytes);
-        remember(file, bytes);
+        logDeletion(file, bytes);
       }
     } catch (IOException e) {
       // An unreadable file may be valuable.
@@ -132,14 +132,14 @@ public final class Recordings {
   }
 
   private static boolean isMarked(SideNotes notes) {
-    return notes.bookmarks() > 0 || !notes.title().isEmpty();
+    return notes.bookmarkCount() > 0 || !notes.title().isEmpty();
   }
 
-  private static boolean isExpendable(RecordingSummary old) {
-    return old.bookmarks() == 0 && old.end() != History.End.DAMAGED && !old.mayGoOn();
+  private static boolean isDeletable(RecordingSummary old) {
+    return old.bookmarks() == 0 && old.end() != History.End.DAMAGED && !old.mayBeInProgress();
   }
 
-  private void remember(Path file, long bytes) throws IOException {
+  private void logDeletion(Path file, long bytes) throws IOException {
     List<String> lines = new ArrayList<>(deleted());
     lines.add(clock.instant() + " " + file.getFileName() + " " + bytes);
     int from = Math.max(0, lines.size() - DELETED_KEPT);
@@ -193,7 +193,7 @@ public final class Recordings {
     long bytes = Files.size(file);
     long modified = Files.getLastModifiedTime(file).toMillis();
     synchronized (known) {
-      Known before = known.get(file);
+      CachedSummary before = known.get(file);
       if (before != null && before.bytes == bytes && before.modifiedMs == modified) {
         return before.summary;
       }
@@ -201,7 +201,7 @@ public final class Recordings {
     RecordingSummary summary = SummaryReader.of(file, notes(file), clock);
     synchronized (known) {
       if (!summary.fresh()) {
-        known.put(file, new Known(bytes, modified, summary));
+        known.put(file, new CachedSummary(bytes, modified, summary));
       }
     }
     return summary;
@@ -217,15 +217,15 @@ public final class Recordings {
   }
 
   /** Sets its title. An empty one removes it. */
-  public void entitle(Path recording, String title) throws IOException {
-    SideNotes.of(recording).withTitle(title).keep(recording);
-    forget(recording);
+  public void setTitle(Path recording, String title) throws IOException {
+    SideNotes.of(recording).withTitle(title).save(recording);
+    evictSummary(recording);
   }
 
   /** Copies it with its notes to a new file. */
   public void export(Path recording, Path to) throws IOException {
-    Path notes = SideNotes.beside(recording);
-    Path copied = SideNotes.beside(to);
+    Path notes = SideNotes.fileFor(recording);
+    Path copied = SideNotes.fileFor(to);
     if (Files.exists(notes) && Files.exists(copied)) {
       throw new FileAlreadyExistsException(copied.toString());
     }
@@ -238,11 +238,11 @@ public final class Recordings {
   /** Deletes it with its notes. */
   public void delete(Path recording) throws IOException {
     Files.deleteIfExists(recording);
-    Files.deleteIfExists(SideNotes.beside(recording));
-    forget(recording);
+    Files.deleteIfExists(SideNotes.fileFor(recording));
+    evictSummary(recording);
   }
 
-  private void forget(Path recording) {
+  private void evictSummary(Path recording) {
     synchronized (known) {
       known.remove(recording);
     }

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.recording;
 
-import io.lifeboat.console.application.settings.Places;
+import io.lifeboat.console.application.settings.UserDirectories;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,7 +44,7 @@ public final class Redaction implements UnaryOperator<String> {
     }
     places.put(Path.of(System.getProperty("java.io.tmpdir", "")), "tmp");
     places.put(Path.of(System.getProperty("user.home", "")), "home");
-    places.put(Places.home(), "home");
+    places.put(UserDirectories.home(), "home");
     places.put(Path.of(System.getProperty("user.dir", "")), "here");
     return of(places);
   }
@@ -55,7 +55,7 @@ public final class Redaction implements UnaryOperator<String> {
     words.forEach(
         (path, word) -> {
           String plain = path.toAbsolutePath().normalize().toString();
-          for (String form : List.of(escaped(plain), escaped(plain.replace('\\', '/')))) {
+          for (String form : List.of(escapeJson(plain), escapeJson(plain.replace('\\', '/')))) {
             if (form.length() >= SHORTEST) {
               found.add(Map.entry(form, "‹" + word + "›"));
             }
@@ -68,7 +68,7 @@ public final class Redaction implements UnaryOperator<String> {
   }
 
   /** The path as it appears in a JSON string. */
-  private static String escaped(String text) {
+  private static String escapeJson(String text) {
     return text.replace("\\", "\\\\").replace("\"", "\\\"");
   }
 

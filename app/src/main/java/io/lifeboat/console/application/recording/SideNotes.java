@@ -5,10 +5,10 @@ import io.lifeboat.cluster.text.JsonErrors;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.PlainLine;
-import io.lifeboat.cluster.text.RefusedFile;
+import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.cluster.text.TextTooLongException;
-import io.lifeboat.console.application.files.FileReason;
+import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -56,7 +56,7 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
   public record SideNote(long atMicros, String text, boolean bookmark) {}
 
   /** The file for the notes of this recording. */
-  public static Path beside(Path recording) {
+  public static Path fileFor(Path recording) {
     return recording.resolveSibling(recording.getFileName() + SUFFIX);
   }
 
@@ -66,7 +66,7 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
    * @throws IOException when the file cannot be read or contains anything else
    */
   public static SideNotes of(Path recording) throws IOException {
-    Path file = beside(recording);
+    Path file = fileFor(recording);
     try {
       SideNotes read = MAPPER.readValue(TextFile.read(file, MOST_BYTES), SideNotes.class);
       if (read == null || read.lifeboatNotes != VERSION) {
@@ -86,10 +86,10 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
    * Replaces the whole file, or deletes it when there are no notes. An unreadable file is renamed
    * first.
    */
-  public void keep(Path recording) throws IOException {
-    Path file = beside(recording);
-    if (!canBeRead(recording)) {
-      log.warn("{} cannot be read and is now {}", file, RefusedFile.putAside(file));
+  public void save(Path recording) throws IOException {
+    Path file = fileFor(recording);
+    if (!isReadable(recording)) {
+      log.warn("{} cannot be read and is now {}", file, RejectedFile.moveAside(file));
     }
     if (title.isEmpty() && notes.isEmpty()) {
       Files.deleteIfExists(file);
@@ -105,7 +105,7 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
   }
 
   /** Whether there are no notes, or all of them can be read. */
-  private static boolean canBeRead(Path recording) {
+  private static boolean isReadable(Path recording) {
     try {
       return of(recording) != null;
     } catch (IOException e) {
@@ -134,17 +134,18 @@ public record SideNotes(int lifeboatNotes, String title, List<SideNote> notes) {
     return new SideNotes(lifeboatNotes, title, all);
   }
 
-  public long bookmarks() {
+  public long bookmarkCount() {
     return notes.stream().filter(SideNote::bookmark).count();
   }
 
   /** Why {@link #of} failed, in the user's language and without the name of the file. */
-  public static Text problem(IOException e) {
+  public static Text describeError(IOException e) {
     return switch (e.getCause()) {
-      case JacksonException json -> FileReason.of(PlainLine.start(JsonErrors.describe(json)));
-      case NotTextException _ -> FileReason.of(FileError.UTF_8.of());
-      case IOException cause -> FileReason.of(cause);
-      case null, default -> FileReason.of(e);
+      case JacksonException json ->
+          FileErrorText.of(PlainLine.abbreviate(JsonErrors.describe(json)));
+      case NotTextException _ -> FileErrorText.of(FileError.UTF_8.of());
+      case IOException cause -> FileErrorText.of(cause);
+      case null, default -> FileErrorText.of(e);
     };
   }
 }

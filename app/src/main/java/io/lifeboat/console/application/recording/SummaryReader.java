@@ -59,7 +59,7 @@ final class SummaryReader {
     Damage damage = null;
     try (HistoryTape tape = HistoryTape.open(file)) {
       startedAt = tape.header().startedAt();
-      skim.through(tape);
+      skim.readAll(tape);
     } catch (HistoryDamagedException e) {
       damage = e.damage();
       skim.end = History.End.DAMAGED;
@@ -77,25 +77,26 @@ final class SummaryReader {
         Math.max(0, skim.elected - 1),
         skim.faults,
         skim.firstFault,
-        skim.bookmarks + notes.bookmarks(),
+        skim.bookmarks + notes.bookmarkCount(),
         skim.end,
         skim.shortOfSpace,
         damage,
         written.plus(STILL_FRESH).isAfter(clock.instant()));
   }
 
-  private void through(HistoryTape tape) throws IOException {
-    boolean torn = tape.readThrough((bytes, from, to, line) -> one(tape, bytes, from, to, line));
+  private void readAll(HistoryTape tape) throws IOException {
+    boolean torn =
+        tape.readThrough((bytes, from, to, line) -> readLine(tape, bytes, from, to, line));
     if (torn && end == History.End.OPEN) {
       end = History.End.TORN;
     }
   }
 
-  private void one(HistoryTape tape, byte[] bytes, int from, int to, long line)
+  private void readLine(HistoryTape tape, byte[] bytes, int from, int to, long line)
       throws HistoryDamagedException {
-    int kind = isAt(bytes, from, to, FACT) ? find(bytes, from, to, KIND) : -1;
+    int kind = matchesAt(bytes, from, to, FACT) ? find(bytes, from, to, KIND) : -1;
     if (kind >= 0) {
-      fact(tape, bytes, from, to, kind + KIND.length, line);
+      readFact(tape, bytes, from, to, kind + KIND.length, line);
       return;
     }
     // Another program saved the file in a different layout.
@@ -113,18 +114,18 @@ final class SummaryReader {
     }
   }
 
-  private void fact(HistoryTape tape, byte[] bytes, int from, int to, int kind, long line)
+  private void readFact(HistoryTape tape, byte[] bytes, int from, int to, int kind, long line)
       throws HistoryDamagedException {
     facts++;
     int at = find(bytes, from, to, AT);
     if (at >= 0) {
-      lastMicros = Math.max(lastMicros, number(bytes, at + AT.length, to));
+      lastMicros = Math.max(lastMicros, parseNumber(bytes, at + AT.length, to));
     }
-    if (isAt(bytes, kind, to, ELECTED)) {
+    if (matchesAt(bytes, kind, to, ELECTED)) {
       elected++;
-    } else if (isAt(bytes, kind, to, STARTING)
-        || isAt(bytes, kind, to, FAULT)
-        || (isAt(bytes, kind, to, REQUESTED) && find(bytes, kind, to, SAID) >= 0)) {
+    } else if (matchesAt(bytes, kind, to, STARTING)
+        || matchesAt(bytes, kind, to, FAULT)
+        || (matchesAt(bytes, kind, to, REQUESTED) && find(bytes, kind, to, SAID) >= 0)) {
       if (tape.parse(bytes, from, to, line) instanceof HistoryLine.OfFact read) {
         count(read.fact().fact());
       }
@@ -153,7 +154,7 @@ final class SummaryReader {
     }
   }
 
-  private static long number(byte[] bytes, int from, int to) {
+  private static long parseNumber(byte[] bytes, int from, int to) {
     long value = 0;
     for (int i = from; i < to && bytes[i] >= '0' && bytes[i] <= '9'; i++) {
       value = value * 10 + (bytes[i] - '0');
@@ -163,14 +164,14 @@ final class SummaryReader {
 
   private static int find(byte[] bytes, int from, int to, byte[] wanted) {
     for (int i = from; i <= to - wanted.length; i++) {
-      if (isAt(bytes, i, to, wanted)) {
+      if (matchesAt(bytes, i, to, wanted)) {
         return i;
       }
     }
     return -1;
   }
 
-  private static boolean isAt(byte[] bytes, int from, int to, byte[] wanted) {
+  private static boolean matchesAt(byte[] bytes, int from, int to, byte[] wanted) {
     if (from < 0 || to - from < wanted.length) {
       return false;
     }

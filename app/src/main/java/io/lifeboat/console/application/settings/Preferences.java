@@ -22,7 +22,7 @@ public record Preferences(
     ThemeChoice theme,
     double textScale,
     boolean reduceMotion,
-    @Nullable WindowPlace window,
+    @Nullable WindowBounds window,
     Map<String, List<Double>> dividers,
     Map<String, String> decks,
     boolean tourSeen) {
@@ -41,9 +41,9 @@ public record Preferences(
   }
 
   /** The defaults for a user with this locale. */
-  public static Preferences standard(Locale user) {
+  public static Preferences defaults(Locale user) {
     return new Preferences(
-        Language.suiting(user), ThemeChoice.SYSTEM, 1, false, null, Map.of(), Map.of(), false);
+        Language.forLocale(user), ThemeChoice.SYSTEM, 1, false, null, Map.of(), Map.of(), false);
   }
 
   public Preferences withTourSeen(boolean next) {
@@ -70,7 +70,7 @@ public record Preferences(
     return new Preferences(language, theme, textScale, next, window, dividers, decks, tourSeen);
   }
 
-  public Preferences withWindow(@Nullable WindowPlace next) {
+  public Preferences withWindow(@Nullable WindowBounds next) {
     return new Preferences(
         language, theme, textScale, reduceMotion, next, dividers, decks, tourSeen);
   }
@@ -83,7 +83,7 @@ public record Preferences(
   }
 
   /** Changes the selected panel of one tab group. */
-  public Preferences withDeck(String deck, String content) {
+  public Preferences withSelectedTab(String deck, String content) {
     Map<String, String> next = new TreeMap<>(decks);
     next.put(deck, content);
     return new Preferences(

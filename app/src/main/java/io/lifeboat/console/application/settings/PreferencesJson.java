@@ -39,7 +39,7 @@ final class PreferencesJson {
     json.put("theme", name(p.theme()));
     json.put("textScale", p.textScale());
     json.put("reduceMotion", p.reduceMotion());
-    WindowPlace w = p.window();
+    WindowBounds w = p.window();
     if (w != null) {
       Map<String, Object> window = new LinkedHashMap<>();
       window.put("x", w.x());
@@ -60,21 +60,21 @@ final class PreferencesJson {
     Fields fields =
         new Fields(file, Located.parse(file, json), FileError.THE_SETTINGS.of(), SETTINGS);
     return new Preferences(
-        fields.has("language") ? language(fields) : standard.language(),
+        fields.has("language") ? readLanguage(fields) : standard.language(),
         fields.has("theme") ? fields.constant("theme", ThemeChoice.class) : standard.theme(),
         fields.has("textScale")
             ? fields.number("textScale", Preferences.LEAST_TEXT_SCALE, Preferences.MOST_TEXT_SCALE)
             : standard.textScale(),
         fields.yesOrNo("reduceMotion", standard.reduceMotion()),
         fields.has("window")
-            ? window(fields.object("window", named("window"), WINDOW))
+            ? readWindow(fields.object("window", named("window"), WINDOW))
             : standard.window(),
-        fields.has("dividers") ? dividers(open(file, fields, "dividers")) : standard.dividers(),
-        fields.has("decks") ? decks(open(file, fields, "decks")) : standard.decks(),
+        fields.has("dividers") ? readDividers(open(file, fields, "dividers")) : standard.dividers(),
+        fields.has("decks") ? readSelectedTabs(open(file, fields, "decks")) : standard.decks(),
         fields.yesOrNo("tourSeen", standard.tourSeen()));
   }
 
-  private static Language language(Fields fields) throws BadScenarioException {
+  private static Language readLanguage(Fields fields) throws BadScenarioException {
     List<String> tags = Stream.of(Language.values()).map(Language::tag).toList();
     return Language.ofTag(fields.word("language", tags)).orElseThrow();
   }
@@ -83,8 +83,8 @@ final class PreferencesJson {
     return theme.name().toLowerCase(Locale.ROOT);
   }
 
-  private static WindowPlace window(Fields window) throws BadScenarioException {
-    return new WindowPlace(
+  private static WindowBounds readWindow(Fields window) throws BadScenarioException {
+    return new WindowBounds(
         window.number("x", -FAR, FAR),
         window.number("y", -FAR, FAR),
         window.number("width", SMALLEST_WINDOW, FAR),
@@ -92,7 +92,7 @@ final class PreferencesJson {
         window.yesOrNo("maximized", false));
   }
 
-  private static Map<String, List<Double>> dividers(Fields panes) throws BadScenarioException {
+  private static Map<String, List<Double>> readDividers(Fields panes) throws BadScenarioException {
     Map<String, List<Double>> dividers = new TreeMap<>();
     for (String pane : panes.names()) {
       List<Double> positions = new ArrayList<>();
@@ -105,7 +105,7 @@ final class PreferencesJson {
     return dividers;
   }
 
-  private static Map<String, String> decks(Fields fields) throws BadScenarioException {
+  private static Map<String, String> readSelectedTabs(Fields fields) throws BadScenarioException {
     Map<String, String> decks = new TreeMap<>();
     for (String deck : fields.names()) {
       decks.put(deck, fields.text(deck));

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.Phrase;
-import io.lifeboat.cluster.text.RefusedFile;
+import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
@@ -37,46 +37,46 @@ public final class PreferencesStore {
   }
 
   /** A file with this name in the same directory. */
-  public Path beside(String name) {
+  public Path siblingFile(String name) {
     return file.resolveSibling(name);
   }
 
   /** The settings to use, and the problem with the file, or null. */
-  public record Loaded(Preferences preferences, @Nullable Problem problem) {}
+  public record LoadResult(Preferences preferences, @Nullable Problem problem) {}
 
   /** The message for the user: what happened, then the details. */
   public record Problem(Text title, Text explanation) {}
 
   /** Reads the file. If there is none, returns the defaults for this locale. */
-  public Loaded load(Locale user) {
-    Preferences standard = Preferences.standard(user);
+  public LoadResult load(Locale user) {
+    Preferences standard = Preferences.defaults(user);
     try {
-      return new Loaded(
+      return new LoadResult(
           PreferencesJson.read(file.toString(), TextFile.read(file, MOST_BYTES), standard), null);
     } catch (NoSuchFileException e) {
-      return new Loaded(standard, null);
+      return new LoadResult(standard, null);
     } catch (NotTextException e) {
-      return new Loaded(standard, refused(e.line(), e.column(), FileError.UTF_8.of()));
+      return new LoadResult(standard, rejectFile(e.line(), e.column(), FileError.UTF_8.of()));
     } catch (BadScenarioException e) {
-      return new Loaded(standard, refused(e.line(), e.column(), e.phrase()));
+      return new LoadResult(standard, rejectFile(e.line(), e.column(), e.phrase()));
     } catch (IOException e) {
       log.warn("Settings cannot be read: {}", file, e);
       unread = true;
-      return new Loaded(standard, problem(Text.of(FactsMsg.SETTINGS_UNREADABLE_WHY, file)));
+      return new LoadResult(standard, problem(Text.of(FactsMsg.SETTINGS_UNREADABLE_WHY, file)));
     }
   }
 
-  private Problem refused(int line, int column, Phrase error) {
-    Path aside = keep();
+  private Problem rejectFile(int line, int column, Phrase error) {
+    Path aside = moveAside();
     log.warn("Settings refused: {}:{}:{}: {}", file, line, column, error);
     return problem(
         Text.of(FactsMsg.SETTINGS_REFUSED_WHY, file, line, column, Phrases.toText(error), aside));
   }
 
   /** The new path of the refused file, where the next save will not overwrite it. */
-  private Path keep() {
+  private Path moveAside() {
     try {
-      return RefusedFile.putAside(file);
+      return RejectedFile.moveAside(file);
     } catch (IOException e) {
       log.warn("A settings file with a mistake cannot be put aside: {}", file, e);
       return file;
@@ -95,20 +95,20 @@ public final class PreferencesStore {
     }
     if (unread && Files.exists(file)) {
       // The user may still be able to make the file readable.
-      log.warn("Settings that cannot be read are now {}", RefusedFile.putAside(file));
+      log.warn("Settings that cannot be read are now {}", RejectedFile.moveAside(file));
     }
     unread = false;
     Files.createDirectories(directory);
     Path written = Files.createTempFile(directory, "preferences", ".tmp");
     try {
       Files.writeString(written, PreferencesJson.write(preferences));
-      moveOver(written);
+      replaceWith(written);
     } finally {
       Files.deleteIfExists(written);
     }
   }
 
-  private void moveOver(Path written) throws IOException {
+  private void replaceWith(Path written) throws IOException {
     try {
       Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (AtomicMoveNotSupportedException e) {

@@ -27,7 +27,7 @@ public record ClusterEvent(
     long untilMicros,
     int count,
     Category category,
-    Weight weight,
+    Severity weight,
     Text title,
     Text explanation,
     Set<NodeId> nodes,
@@ -47,7 +47,7 @@ public record ClusterEvent(
       long sequence,
       long atMicros,
       Category category,
-      Weight weight,
+      Severity weight,
       Text title,
       Text explanation,
       Set<NodeId> nodes,
@@ -85,7 +85,7 @@ public record ClusterEvent(
   }
 
   /** The marks of events. Grey is normal, and a colour means abnormal. */
-  public enum Weight {
+  public enum Severity {
     NORMAL,
     NOTICE,
     ABNORMAL

@@ -61,12 +61,12 @@ public record ConsoleState(
   }
 
   /** The state before the first fact. */
-  public static final ConsoleState BLANK = blank(FaultsView.NONE);
+  public static final ConsoleState BLANK = empty(FaultsView.NONE);
 
   /** The trainee's state before the first fact. */
-  public static final ConsoleState BLANK_OF_TRAINEE = blank(FaultsView.OF_TRAINEE);
+  public static final ConsoleState BLANK_OF_TRAINEE = empty(FaultsView.OF_TRAINEE);
 
-  private static ConsoleState blank(FaultsView ledger) {
+  private static ConsoleState empty(FaultsView ledger) {
     return new ConsoleState(
         RunView.NONE,
         0,
@@ -121,8 +121,8 @@ public record ConsoleState(
   }
 
   /** The alarms to show, one for each cause. A trainee must also acknowledge brief ones. */
-  public AlarmsView shownAlarms() {
-    return alarms.folded(ledger.hidden());
+  public AlarmsView visibleAlarms() {
+    return alarms.groupedByCause(ledger.hidden());
   }
 
   public Phase phase() {
@@ -157,21 +157,21 @@ public record ConsoleState(
     return ledger.active();
   }
 
-  public @Nullable String blockedReason() {
+  public @Nullable String lockReason() {
     return ledger.blockedReason();
   }
 
-  public boolean faultsBlocked() {
+  public boolean areFaultsLocked() {
     return ledger.blockedReason() != null;
   }
 
-  public List<ClusterEvent> occurrences() {
+  public List<ClusterEvent> events() {
     return record.occurrences();
   }
 
   /** How many older events were dropped. */
-  public long occurrencesDropped() {
-    return record.occurrences().dropped();
+  public long droppedEventCount() {
+    return record.occurrences().droppedCount();
   }
 
   public List<Failover> failovers() {
@@ -196,9 +196,9 @@ public record ConsoleState(
     return new Topology(
         members.voters(),
         nodes.stream()
-            .filter(node -> node.countsWith(run.algorithm()))
+            .filter(node -> node.canCountTowardQuorum(run.algorithm()))
             .map(NodeView::node)
             .collect(Collectors.toSet()),
-        run.surroundings().unusable(links.cut()));
+        run.surroundings().unusableLinks(links.cut()));
   }
 }

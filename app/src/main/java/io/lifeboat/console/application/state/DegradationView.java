@@ -113,10 +113,10 @@ public record DegradationView(
   }
 
   /** One measurement for policies. */
-  public record HealthAt(long atMicros, Health health) {}
+  public record HealthSnapshot(long atMicros, Health health) {}
 
   /** The latest measurements, oldest first, at most {@value #HEALTHS}, which is five minutes. */
-  public record HealthView(Chronicle<HealthAt> recent) {
+  public record HealthView(Chronicle<HealthSnapshot> recent) {
 
     public @Nullable Health latest() {
       return recent.isEmpty() ? null : recent.getLast().health();
@@ -124,7 +124,7 @@ public record DegradationView(
   }
 
   /** The gateway's figures of one period. */
-  public record FiguresAt(long atMicros, Fact.GatewayFigures figures) {}
+  public record GatewaySample(long atMicros, Fact.GatewayFigures figures) {}
 
   /**
    * The gateway's own reports.
@@ -132,19 +132,19 @@ public record DegradationView(
    * @param breaker the last state of the circuit breaker, or null
    * @param recent the latest figures, oldest first, at most {@value #FIGURES}
    */
-  public record GatewayView(@Nullable BreakerView breaker, Chronicle<FiguresAt> recent) {
+  public record GatewayView(@Nullable BreakerView breaker, Chronicle<GatewaySample> recent) {
 
-    public Optional<FiguresAt> latest() {
+    public Optional<GatewaySample> latest() {
       return recent.isEmpty() ? Optional.empty() : Optional.of(recent.getLast());
     }
 
-    public boolean isOpen() {
+    public boolean isBreakerOpen() {
       return breaker != null && breaker.state() != BreakerState.CLOSED;
     }
   }
 
   /** A current fault of the policy. */
-  public record TroubleView(PolicyFault fault, long atMicros) {}
+  public record PolicyFaultView(PolicyFault fault, long atMicros) {}
 
   /**
    * The active policy.
@@ -158,7 +158,7 @@ public record DegradationView(
       @Nullable PolicySource source,
       @Nullable String by,
       @Nullable Long sinceMillis,
-      @Nullable TroubleView trouble) {}
+      @Nullable PolicyFaultView trouble) {}
 
   /**
    * A change in the handling of a class of requests.

@@ -52,7 +52,7 @@ public record DetectionView(
   }
 
   /** The three values of a verdict. */
-  public enum Soundness {
+  public enum Integrity {
     SOUND,
     DAMAGED,
     NOT_KNOWN
@@ -67,19 +67,19 @@ public record DetectionView(
    *     the node is restarted, whatever comparisons say
    */
   public record StateVerdict(
-      Soundness soundness, long index, long atMicros, @Nullable String changedKey) {
-    static final StateVerdict NONE = new StateVerdict(Soundness.NOT_KNOWN, 0, 0, null);
+      Integrity soundness, long index, long atMicros, @Nullable String changedKey) {
+    static final StateVerdict NONE = new StateVerdict(Integrity.NOT_KNOWN, 0, 0, null);
 
     /** The result of a comparison. */
-    public StateVerdict compared(Soundness verdict, long at, long micros) {
+    public StateVerdict withComparison(Integrity verdict, long at, long micros) {
       return new StateVerdict(
-          changedKey == null ? verdict : Soundness.DAMAGED, at, micros, changedKey);
+          changedKey == null ? verdict : Integrity.DAMAGED, at, micros, changedKey);
     }
 
     /** A read found a changed entry. */
-    public StateVerdict changed(String key, long micros) {
+    public StateVerdict withChangedEntry(String key, long micros) {
       return new StateVerdict(
-          Soundness.DAMAGED, index, micros, changedKey == null ? key : changedKey);
+          Integrity.DAMAGED, index, micros, changedKey == null ? key : changedKey);
     }
   }
 
@@ -112,15 +112,15 @@ public record DetectionView(
   }
 
   /** The verdict on one part of a node. */
-  public Soundness soundness(NodeId node, FilePart part) {
-    return part == FilePart.STATE ? stateOf(node).soundness() : filesOf(node).soundness(part);
+  public Integrity integrity(NodeId node, FilePart part) {
+    return part == FilePart.STATE ? stateOf(node).soundness() : filesOf(node).integrity(part);
   }
 
   /** A node with at least this φ counts as failed (Hayashibara et al. 2004). */
   public static final double SUSPECTED_PHI = 8;
 
   /** The nodes that another node suspects. */
-  public Set<NodeId> suspected() {
+  public Set<NodeId> suspectedNodes() {
     NodeSet suspected = NodeSet.NONE;
     for (LinkSuspicion link : suspicions) {
       suspected = link.phi() >= SUSPECTED_PHI ? suspected.plus(link.of()) : suspected;
@@ -130,11 +130,11 @@ public record DetectionView(
 
   /** Whether this node has known damage that is not repaired. */
   public boolean isDamaged(NodeId node) {
-    return filesOf(node).isDamaged() || stateOf(node).soundness() == Soundness.DAMAGED;
+    return filesOf(node).isDamaged() || stateOf(node).soundness() == Integrity.DAMAGED;
   }
 
   /** How many of these nodes would have no known damage if one more were damaged. */
-  public int soundAmong(Collection<NodeId> members, NodeId without) {
+  public int intactCountWithout(Collection<NodeId> members, NodeId without) {
     return (int) members.stream().filter(node -> !node.equals(without) && !isDamaged(node)).count();
   }
 }

@@ -20,7 +20,7 @@ public record ElectionsView(
     List<VoteRoundView> running,
     Chronicle<VoteRoundView> ended,
     @Nullable SplitVote splitVote,
-    Map<NodeId, LeaderHeardView> heard) {
+    Map<NodeId, LeaderContactView> heard) {
 
   /** How many earlier rounds are kept. */
   public static final int ROUNDS = 128;

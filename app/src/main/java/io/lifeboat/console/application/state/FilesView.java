@@ -5,7 +5,7 @@ import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind.Weight;
 import io.lifeboat.cluster.model.ScanVerdict;
-import io.lifeboat.console.application.state.DetectionView.Soundness;
+import io.lifeboat.console.application.state.DetectionView.Integrity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,11 +39,11 @@ public record FilesView(
    * The result is unknown before the first scan. An incomplete last record does not count as
    * damage.
    */
-  Soundness soundness(FilePart part) {
+  Integrity integrity(FilePart part) {
     if (findings.stream().anyMatch(f -> f.part() == part && f.kind().weight() == Weight.DAMAGE)) {
-      return Soundness.DAMAGED;
+      return Integrity.DAMAGED;
     }
-    return scan == null ? Soundness.NOT_KNOWN : Soundness.SOUND;
+    return scan == null ? Integrity.NOT_KNOWN : Integrity.SOUND;
   }
 
   public boolean isDamaged() {
@@ -52,24 +52,24 @@ public record FilesView(
         || (scan != null && scan.verdict() == ScanVerdict.DAMAGED);
   }
 
-  public FilesView scanning(Fact.ScrubProgress next) {
+  public FilesView withScanProgress(Fact.ScrubProgress next) {
     return new FilesView(scan, scannedMicros, next, findings, total, foundMicros, quarantine);
   }
 
   /** A scan without problems clears earlier ones. */
-  public FilesView scanned(Fact.NodeScrubbed next, long atMicros) {
+  public FilesView withScanResult(Fact.NodeScrubbed next, long atMicros) {
     return next.findings() == 0
         ? new FilesView(next, atMicros, null, List.of(), 0, null, quarantine)
         : new FilesView(next, atMicros, null, findings, total, foundMicros, quarantine);
   }
 
-  public FilesView found(Fact.DamageFound damage, long atMicros) {
+  public FilesView withDamage(Fact.DamageFound damage, long atMicros) {
     Long since = foundMicros == null ? atMicros : foundMicros;
     return new FilesView(
         scan, scannedMicros, null, damage.findings(), damage.total(), since, quarantine);
   }
 
-  public FilesView quarantined(@Nullable String reason) {
+  public FilesView withQuarantine(@Nullable String reason) {
     return new FilesView(scan, scannedMicros, null, findings, total, foundMicros, reason);
   }
 }

@@ -34,7 +34,7 @@ public enum HealthField {
     this.grain = grain;
   }
 
-  private double number(Health health) {
+  private double numericValue(Health health) {
     return switch (this) {
       case QUORUM -> health.hasQuorum() ? 1 : 0;
       case LEADER -> health.leaderKnown() ? 1 : 0;
@@ -51,13 +51,13 @@ public enum HealthField {
   }
 
   /** The fields that differ by at least a quarter and by more than a minimum amount. */
-  public static List<HealthField> differing(Health one, Health other) {
-    return Arrays.stream(values()).filter(field -> field.differs(one, other)).toList();
+  public static List<HealthField> changedFields(Health one, Health other) {
+    return Arrays.stream(values()).filter(field -> field.hasChanged(one, other)).toList();
   }
 
-  private boolean differs(Health one, Health other) {
-    double before = number(one);
-    double after = number(other);
+  private boolean hasChanged(Health one, Health other) {
+    double before = numericValue(one);
+    double after = numericValue(other);
     double difference = Math.abs(after - before);
     return difference > grain
         && (grain == 0 || difference >= SHARE * Math.max(Math.abs(before), Math.abs(after)));
@@ -68,8 +68,8 @@ public enum HealthField {
   }
 
   /** The value with its unit. */
-  public Text value(Health health) {
-    double value = number(health);
+  public Text formatValue(Health health) {
+    double value = numericValue(health);
     return switch (this) {
       case QUORUM, LEADER ->
           Text.of(value > 0 ? DegradationMsg.VALUE_YES : DegradationMsg.VALUE_NO);
@@ -81,7 +81,7 @@ public enum HealthField {
   }
 
   /** "quorum yes → no". */
-  public Text change(Health before, Health after) {
-    return Text.of(DegradationMsg.HEALTH_CHANGE, label(), value(before), value(after));
+  public Text describeChange(Health before, Health after) {
+    return Text.of(DegradationMsg.HEALTH_CHANGE, label(), formatValue(before), formatValue(after));
   }
 }

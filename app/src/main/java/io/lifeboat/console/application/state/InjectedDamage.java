@@ -12,7 +12,7 @@ import io.lifeboat.cluster.model.NodeId;
 public record InjectedDamage(FaultKind kind, NodeId node, long atMicros) {
 
   /** Whether a fault of this kind leaves damage. */
-  public static boolean isLeftBy(FaultKind kind) {
+  public static boolean isCausedBy(FaultKind kind) {
     return kind == FaultKind.FILES || isInMemory(kind);
   }
 

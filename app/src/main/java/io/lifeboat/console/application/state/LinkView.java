@@ -32,13 +32,13 @@ public record LinkView(
     disturbances = List.copyOf(disturbances);
   }
 
-  public static LinkView blank(Link link) {
+  public static LinkView empty(Link link) {
     return new LinkView(
         link, false, List.of(), MessageCounts.NONE, MessageCounts.NONE, 0, 0, null, null);
   }
 
   /** Whether the link has no faults. */
-  public boolean isWhole() {
+  public boolean isHealthy() {
     return !cut && disturbances.isEmpty();
   }
 }

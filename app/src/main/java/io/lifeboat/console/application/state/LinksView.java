@@ -44,7 +44,7 @@ public record LinksView(
    * Whether a fault cuts a link between these nodes, or holds messages on it, at least of some
    * kinds.
    */
-  public boolean separates(Collection<NodeId> nodes) {
+  public boolean hasBlockedLinkAmong(Collection<NodeId> nodes) {
     return cut.stream().anyMatch(link -> isAmong(link, nodes))
         || known.values().stream()
             .filter(view -> isAmong(view.link(), nodes))
@@ -53,7 +53,7 @@ public record LinksView(
   }
 
   /** Whether all client requests and responses in this direction are lost. */
-  public boolean stopsClients(NodeId from, NodeId to) {
+  public boolean isClientTrafficBlocked(NodeId from, NodeId to) {
     LinkView view = link(from, to);
     return view.cut()
         || view.disturbances().stream()
@@ -71,6 +71,6 @@ public record LinksView(
   public LinkView link(NodeId from, NodeId to) {
     Link link = new Link(from, to);
     LinkView view = known.get(link);
-    return view == null ? LinkView.blank(link) : view;
+    return view == null ? LinkView.empty(link) : view;
   }
 }

@@ -37,7 +37,7 @@ public record LogsView(
   /** The log of this node; an empty one without reports. */
   public NodeLog log(NodeId node) {
     NodeLog log = logs.get(node);
-    return log == null ? NodeLog.blank(node) : log;
+    return log == null ? NodeLog.empty(node) : log;
   }
 
   /** This leader's information about the other members, or null. */

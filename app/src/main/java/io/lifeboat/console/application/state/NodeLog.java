@@ -30,7 +30,7 @@ public record NodeLog(
     runs = List.copyOf(runs);
   }
 
-  static NodeLog blank(NodeId node) {
+  static NodeLog empty(NodeId node) {
     return new NodeLog(node, 0, 0, 0, 0, 0, List.of(), FetchedEntries.NONE);
   }
 

@@ -48,17 +48,19 @@ public record NodeView(
    * Whether it can take part in Raft now. A node counts from its first role on, because an election
    * may end before the node's start is reported as complete.
    */
-  public boolean takesPart() {
+  public boolean canParticipate() {
     return status == NodeStatus.RUNNING || (status == NodeStatus.STARTING && role != Role.INACTIVE);
   }
 
   /** Whether it can contribute to a majority, as far as is known. */
-  public boolean counts() {
-    return takesPart() && !unreachable;
+  public boolean isAvailable() {
+    return canParticipate() && !unreachable;
   }
 
-  /** Like {@link #counts}. A Paxos node stays a member while it recovers, but does not vote. */
-  public boolean countsWith(Algorithm algorithm) {
-    return counts() && (algorithm == Algorithm.RAFT || role != Role.PROMOTABLE);
+  /**
+   * Like {@link #isAvailable}. A Paxos node stays a member while it recovers, but does not vote.
+   */
+  public boolean canCountTowardQuorum(Algorithm algorithm) {
+    return isAvailable() && (algorithm == Algorithm.RAFT || role != Role.PROMOTABLE);
   }
 }

@@ -20,7 +20,7 @@ public record RequestRates(double served, double refused, double all) {
     List<Fact.GatewayFigures> recent =
         state.degradation().gateway().recent().stream()
             .filter(each -> state.nowMicros() - each.atMicros() < WINDOW_MICROS)
-            .map(DegradationView.FiguresAt::figures)
+            .map(DegradationView.GatewaySample::figures)
             .toList();
     double seconds = recent.stream().mapToLong(Fact.GatewayFigures::periodMs).sum() / 1_000.0;
     if (seconds <= 0) {

@@ -44,12 +44,12 @@ public record RunView(
   }
 
   /** Whether the cluster is still starting, so that missing service does not count yet. */
-  public boolean isComingUp() {
+  public boolean isStarting() {
     return phase == ConsoleState.Phase.STARTING
         || (phase == ConsoleState.Phase.RUNNING && unserved);
   }
 
-  public RunView paused(long atMicros, Fact.MachinePaused f) {
+  public RunView withPause(long atMicros, Fact.MachinePaused f) {
     Pause last = new Pause(atMicros, f.pausedMs());
     return new RunView(
         phase,
@@ -68,12 +68,12 @@ public record RunView(
    * Records whether clients send requests. Only requests sent before the first leader exists can be
    * waiting for the first answer.
    */
-  public RunView asked(boolean clientsAsk) {
+  public RunView withClientRequests(boolean clientsAsk) {
     boolean waits = clientsAsk && (unserved || phase == ConsoleState.Phase.STARTING);
     return waits == unserved ? this : withUnserved(waits);
   }
 
-  public RunView served() {
+  public RunView withClientsServed() {
     return unserved ? withUnserved(false) : this;
   }
 
@@ -91,7 +91,7 @@ public record RunView(
         surroundings);
   }
 
-  public RunView in(ConsoleState.Phase next) {
+  public RunView withPhase(ConsoleState.Phase next) {
     return new RunView(
         next,
         electionTimeoutMs,
@@ -105,7 +105,7 @@ public record RunView(
         surroundings);
   }
 
-  public RunView resting(boolean now) {
+  public RunView withHousekeeping(boolean now) {
     return new RunView(
         phase,
         electionTimeoutMs,

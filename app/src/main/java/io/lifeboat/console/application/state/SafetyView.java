@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param conflict the operations without a legal order; null unless linearizability is violated
  */
-public record SafetyView(List<Judgement> judgements, @Nullable HistoryConflict conflict) {
+public record SafetyView(List<PropertyResult> judgements, @Nullable HistoryConflict conflict) {
 
   /** The properties in Raft's Figure 3, and linearizability. */
   public enum Property {
@@ -56,14 +56,14 @@ public record SafetyView(List<Judgement> judgements, @Nullable HistoryConflict c
    * @param sequences the facts that prove the violation; empty without one
    * @param brokenAtMicros when the violation was found, or null
    */
-  public record Judgement(
+  public record PropertyResult(
       Property property,
       Verdict verdict,
       long compared,
       Text evidence,
       List<Long> sequences,
       @Nullable Long brokenAtMicros) {
-    public Judgement {
+    public PropertyResult {
       sequences = List.copyOf(sequences);
     }
   }
@@ -72,7 +72,7 @@ public record SafetyView(List<Judgement> judgements, @Nullable HistoryConflict c
   public static final SafetyView NONE = new SafetyView(List.of());
 
   /** The verdicts without a conflict between operations. */
-  public SafetyView(List<Judgement> judgements) {
+  public SafetyView(List<PropertyResult> judgements) {
     this(judgements, null);
   }
 
@@ -84,13 +84,13 @@ public record SafetyView(List<Judgement> judgements, @Nullable HistoryConflict c
   public Verdict verdict(Property property) {
     return judgements.stream()
         .filter(judgement -> judgement.property() == property)
-        .map(Judgement::verdict)
+        .map(PropertyResult::verdict)
         .findFirst()
         .orElse(Verdict.NOT_KNOWN);
   }
 
-  public boolean isBroken() {
-    for (Judgement judgement : judgements) {
+  public boolean hasViolation() {
+    for (PropertyResult judgement : judgements) {
       if (judgement.verdict() == Verdict.BROKEN) {
         return true;
       }

@@ -40,8 +40,8 @@ public final class SurroundingsRows {
                         clock.errorMicros() / 1_000.0)));
     Fact.ProcessFigures f = around.processes().get(node);
     if (f != null
-        && !around.isSilent(node)
-        && state.node(node).filter(NodeView::takesPart).isPresent()) {
+        && !around.isUnresponsive(node)
+        && state.node(node).filter(NodeView::canParticipate).isPresent()) {
       Long resident = f.residentBytes();
       row.put(
           SurroundingsMsg.PROCESS, Text.of(SurroundingsMsg.PROCESS_IS, f.pid(), f.cpuPercent()));
@@ -112,7 +112,7 @@ public final class SurroundingsRows {
     Topology now = state.topology();
     List<String> needed =
         now.running().stream()
-            .filter(node -> around.withoutHostOf(node, now).available(null) < now.quorum())
+            .filter(node -> around.withoutHostOf(node, now).availableCount(null) < now.quorum())
             .map(node -> around.hosts().getOrDefault(node, ""))
             .distinct()
             .sorted()

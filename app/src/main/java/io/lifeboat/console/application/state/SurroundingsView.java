@@ -62,7 +62,7 @@ public record SurroundingsView(
   }
 
   /** Returns a copy in which this node's process answers, or does not. */
-  public SurroundingsView answering(NodeId node, boolean answers) {
+  public SurroundingsView withResponsive(NodeId node, boolean answers) {
     NodeSet others = NodeSet.copyOf(silent).minus(node);
     return new SurroundingsView(
         placement, hosts, processes, clocks, certificates, answers ? others : others.plus(node));
@@ -81,7 +81,7 @@ public record SurroundingsView(
   /**
    * Whether the node's process or machine does not answer, so that the node cannot be counted on.
    */
-  public boolean isSilent(NodeId node) {
+  public boolean isUnresponsive(NodeId node) {
     return silent.contains(node)
         || (!hosts.isEmpty() && clockOf(node).filter(clock -> !clock.answers()).isPresent());
   }
@@ -106,7 +106,7 @@ public record SurroundingsView(
   }
 
   /** These cut links, and those on which a certificate is refused. */
-  public Set<Link> unusable(Set<Link> cut) {
+  public Set<Link> unusableLinks(Set<Link> cut) {
     if (certificates.refused().isEmpty()) {
       return cut;
     }

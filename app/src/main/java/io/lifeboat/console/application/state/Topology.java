@@ -39,7 +39,7 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
    * The running members that this one can reach in both directions, itself included; empty when it
    * is not running.
    */
-  public Set<NodeId> reach(NodeId node) {
+  public Set<NodeId> reachableFrom(NodeId node) {
     if (!running.contains(node)) {
       return NodeSet.NONE;
     }
@@ -50,8 +50,8 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
     return reached;
   }
 
-  public boolean reachesQuorum(NodeId node) {
-    return reach(node).size() >= quorum();
+  public boolean canReachQuorum(NodeId node) {
+    return reachableFrom(node).size() >= quorum();
   }
 
   /**
@@ -70,9 +70,9 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
       if (count < best.size()) {
         continue;
       }
-      Set<NodeId> group = pick(up, subset);
+      Set<NodeId> group = selectSubset(up, subset);
       boolean better = count > best.size() || isPreferred(group, best, leader);
-      if (better && isMutuallyLinked(group)) {
+      if (better && isFullyConnected(group)) {
         best = group;
       }
     }
@@ -96,7 +96,7 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
     return false;
   }
 
-  private static Set<NodeId> pick(List<NodeId> from, int subset) {
+  private static Set<NodeId> selectSubset(List<NodeId> from, int subset) {
     NodeSet picked = NodeSet.NONE;
     for (int i = 0; i < from.size(); i++) {
       picked = (subset & 1 << i) == 0 ? picked : picked.plus(from.get(i));
@@ -104,7 +104,7 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
     return picked;
   }
 
-  private boolean isMutuallyLinked(Set<NodeId> group) {
+  private boolean isFullyConnected(Set<NodeId> group) {
     List<NodeId> nodes = List.copyOf(group);
     for (int i = 0; i < nodes.size(); i++) {
       for (int j = i + 1; j < nodes.size(); j++) {
@@ -120,13 +120,13 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
    * How many members can work together: the largest fully connected group, or the members that the
    * leader reaches if they are more, because Raft only needs connections to the leader.
    */
-  public int available(@Nullable NodeId leader) {
-    int reached = leader == null ? 0 : reach(leader).size();
+  public int availableCount(@Nullable NodeId leader) {
+    int reached = leader == null ? 0 : reachableFrom(leader).size();
     return Math.max(reached, largestGroup(leader).size());
   }
 
   public int margin(@Nullable NodeId leader) {
-    return Quorum.margin(members.size(), available(leader));
+    return Quorum.margin(members.size(), availableCount(leader));
   }
 
   /** Whether all links between this node and the other members are cut in both directions. */

@@ -47,7 +47,7 @@ public record VoteRoundView(
     late = NodeMap.copyOf(late);
   }
 
-  public static VoteRoundView begin(
+  public static VoteRoundView start(
       NodeId candidate, MessageKind kind, long term, int voters, NodeId asked, long atMicros) {
     return new VoteRoundView(
         candidate,
@@ -65,25 +65,25 @@ public record VoteRoundView(
   }
 
   public boolean continuesWith(MessageKind nextKind, long nextTerm, NodeId nextAsked) {
-    return isOf(nextKind, nextTerm) && !asked.contains(nextAsked);
+    return matches(nextKind, nextTerm) && !asked.contains(nextAsked);
   }
 
-  private boolean isOf(MessageKind someKind, long someTerm) {
+  private boolean matches(MessageKind someKind, long someTerm) {
     return kind == someKind && term == someTerm;
   }
 
   /** Whether it sent this request to this node. */
-  public boolean hasAsked(MessageKind someKind, long someTerm, NodeId node) {
-    return isOf(someKind, someTerm) && asked.contains(node);
+  public boolean hasRequested(MessageKind someKind, long someTerm, NodeId node) {
+    return matches(someKind, someTerm) && asked.contains(node);
   }
 
-  public VoteRoundView plusAsked(NodeId node) {
+  public VoteRoundView withRequest(NodeId node) {
     return with(draft -> draft.asked = plus(asked, node));
   }
 
   /** Adds a response, if it belongs to this round. */
-  public VoteRoundView plusAnswer(MessageKind ofKind, long ofTerm, NodeId node, boolean yes) {
-    if (!hasAsked(ofKind, ofTerm, node)) {
+  public VoteRoundView withResponse(MessageKind ofKind, long ofTerm, NodeId node, boolean yes) {
+    if (!hasRequested(ofKind, ofTerm, node)) {
       return this;
     }
     return yes
@@ -91,13 +91,13 @@ public record VoteRoundView(
         : with(draft -> draft.refused = plus(refused, node));
   }
 
-  public VoteRoundView plusUnanswered(MessageKind ofKind, long ofTerm, NodeId node) {
-    return hasAsked(ofKind, ofTerm, node)
+  public VoteRoundView withUnanswered(MessageKind ofKind, long ofTerm, NodeId node) {
+    return hasRequested(ofKind, ofTerm, node)
         ? with(draft -> draft.unanswered = plus(unanswered, node))
         : this;
   }
 
-  public VoteRoundView ended(long atMicros, boolean asWon) {
+  public VoteRoundView withResult(long atMicros, boolean asWon) {
     return with(
         draft -> {
           draft.endedAtMicros = atMicros;
@@ -106,7 +106,7 @@ public record VoteRoundView(
   }
 
   /** Adds a response after the end of the round. Only the first one of a node counts. */
-  public VoteRoundView plusLate(NodeId node, boolean yes) {
+  public VoteRoundView withLateResponse(NodeId node, boolean yes) {
     if (granted.contains(node) || refused.contains(node) || late.containsKey(node)) {
       return this;
     }
@@ -164,7 +164,7 @@ public record VoteRoundView(
   }
 
   /** The nodes without any response, as far as is known. */
-  public Set<NodeId> silent() {
+  public Set<NodeId> nodesWithoutResponse() {
     Set<NodeId> nodes = new TreeSet<>(unanswered);
     nodes.removeAll(late.keySet());
     return nodes;
@@ -175,16 +175,16 @@ public record VoteRoundView(
   }
 
   /** How many votes it needs, including its own. */
-  public int needed() {
+  public int votesNeeded() {
     return Quorum.of(voters);
   }
 
   public boolean hasMajority() {
-    return granted.size() >= needed();
+    return granted.size() >= votesNeeded();
   }
 
   /** The nodes that were asked and may still respond in time. */
-  public Set<NodeId> awaited() {
+  public Set<NodeId> pendingNodes() {
     Set<NodeId> open = new TreeSet<>(asked);
     open.removeAll(granted);
     open.removeAll(refused);
@@ -194,7 +194,7 @@ public record VoteRoundView(
 
   /** Whether it has won, or can still win with the missing responses. */
   public boolean canWin() {
-    boolean stillOpen = isRunning() && voters - refused.size() - unanswered.size() >= needed();
+    boolean stillOpen = isRunning() && voters - refused.size() - unanswered.size() >= votesNeeded();
     return won || hasMajority() || stillOpen;
   }
 }

@@ -28,7 +28,7 @@ public enum Language {
   }
 
   /** The name in the language itself. */
-  public String ownName() {
+  public String nativeName() {
     return ownName;
   }
 
@@ -42,7 +42,7 @@ public enum Language {
   }
 
   /** The language for a locale: Chinese for any kind of Chinese, English for all others. */
-  public static Language suiting(Locale user) {
+  public static Language forLocale(Locale user) {
     return user.getLanguage().equals(CHINESE.locale.getLanguage()) ? CHINESE : ENGLISH;
   }
 }

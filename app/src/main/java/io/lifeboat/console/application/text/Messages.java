@@ -60,7 +60,7 @@ public final class Messages {
   }
 
   /** Returns messages that use this algorithm's terminology. */
-  public Messages about(Algorithm other) {
+  public Messages forAlgorithm(Algorithm other) {
     return other == algorithm ? this : new Messages(language, strict, other);
   }
 
@@ -87,16 +87,16 @@ public final class Messages {
     try {
       MessageFormat format = formats.get(key);
       if (format == null) {
-        format = new MessageFormat(ShortcutKey.named(pattern(key)), locale());
+        format = new MessageFormat(ShortcutKey.adaptToPlatform(pattern(key)), locale());
         formats.put(key, format);
       }
-      Object[] inThisLanguage = arguments.stream().map(this::put).toArray();
+      Object[] inThisLanguage = arguments.stream().map(this::formatArgument).toArray();
       // Formats are not thread-safe.
       synchronized (format) {
         return typeset(format.format(inThisLanguage));
       }
     } catch (MissingResourceException | IllegalArgumentException e) {
-      return unsayable(key, arguments, e);
+      return fallbackText(key, arguments, e);
     }
   }
 
@@ -117,19 +117,19 @@ public final class Messages {
     return ResourceBundle.getBundle(PACKAGE + name, locale(), loader, noOtherLanguage);
   }
 
-  private Object put(Object argument) {
+  private Object formatArgument(Object argument) {
     return switch (argument) {
       case Text text -> format(text);
       case MessageKey key -> format(key, List.of());
-      case Collection<?> several -> enumerate(several);
+      case Collection<?> several -> formatList(several);
       case Translated text -> text.in(language);
-      case Duration duration -> length(duration);
+      case Duration duration -> formatDuration(duration);
       default -> argument;
     };
   }
 
   /** "640 ms", "1.2 s", "74 s". Durations of a second or more are shown in seconds. */
-  private String length(Duration duration) {
+  private String formatDuration(Duration duration) {
     long millis = duration.toMillis();
     if (millis < MS_PER_SECOND) {
       return format(FactsMsg.MILLISECONDS, List.of(millis));
@@ -140,19 +140,19 @@ public final class Messages {
   }
 
   /** "n1, n2 and n3". */
-  private String enumerate(Collection<?> several) {
+  private String formatList(Collection<?> several) {
     String said = "";
     int left = several.size();
     for (Object one : several) {
       FactsMsg joint = --left == 0 ? FactsMsg.LIST_LAST : FactsMsg.LIST_MORE;
-      String name = String.valueOf(put(one));
+      String name = String.valueOf(formatArgument(one));
       said = said.isEmpty() ? name : format(joint, List.of(said, name));
     }
     return said;
   }
 
   /** An invalid message must not stop the window. It is shown as missing. */
-  private String unsayable(MessageKey key, List<Object> arguments, RuntimeException cause) {
+  private String fallbackText(MessageKey key, List<Object> arguments, RuntimeException cause) {
     String name = key.bundle() + "." + key.key();
     if (strict) {
       throw new IllegalStateException("no message " + name + " in " + language.tag(), cause);

@@ -11,11 +11,11 @@ public final class ShortcutKey {
   private ShortcutKey() {}
 
   /** The text with the key's name on this system. */
-  public static String named(String text) {
-    return named(text, System.getProperty("os.name"));
+  public static String adaptToPlatform(String text) {
+    return adaptToPlatform(text, System.getProperty("os.name"));
   }
 
-  static String named(String text, String operatingSystem) {
+  static String adaptToPlatform(String text, String operatingSystem) {
     return operatingSystem.startsWith("Mac") ? CTRL.matcher(text).replaceAll("Cmd") : text;
   }
 }

@@ -2,13 +2,13 @@ package io.lifeboat.console.cli.audit;
 
 import io.lifeboat.cluster.security.AuditCheck;
 import io.lifeboat.cluster.text.TextFile;
-import io.lifeboat.console.application.settings.Places;
+import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.PathArgument;
+import io.lifeboat.console.cli.common.UserErrorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +37,8 @@ public final class AuditCommands extends BaseCommand {
   }
 
   @Override
-  protected int run() throws UserMistakeException {
-    Path folder = Places.ofThisUser().audit();
+  protected int run() throws UserErrorException {
+    Path folder = UserDirectories.ofCurrentUser().audit();
     try (Stream<Path> files = Files.notExists(folder) ? Stream.empty() : Files.list(folder)) {
       List<Path> logs = files.filter(file -> file.toString().endsWith(".jsonl")).sorted().toList();
       logs.forEach(terminal.out()::println);
@@ -47,7 +47,7 @@ public final class AuditCommands extends BaseCommand {
       }
       return ExitCode.HOLDS;
     } catch (IOException e) {
-      throw UserMistakeException.unreadable(folder.toString(), e);
+      throw UserErrorException.unreadable(folder.toString(), e);
     }
   }
 
@@ -74,12 +74,12 @@ public final class AuditCommands extends BaseCommand {
     }
 
     @Override
-    protected int run() throws UserMistakeException {
+    protected int run() throws UserErrorException {
       AuditCheck check;
       try {
-        check = AuditCheck.of(TextFile.read(GivenPath.of(asked), MOST_BYTES));
+        check = AuditCheck.of(TextFile.read(PathArgument.of(asked), MOST_BYTES));
       } catch (IOException e) {
-        throw UserMistakeException.unreadable(asked, e);
+        throw UserErrorException.unreadable(asked, e);
       }
       return switch (check.result()) {
         case INTACT -> print(SurroundingsMsg.AUDIT_INTACT, asked, check, ExitCode.HOLDS);
@@ -87,7 +87,7 @@ public final class AuditCommands extends BaseCommand {
         case NOT_CLOSED ->
             print(SurroundingsMsg.AUDIT_NOT_CLOSED, asked, check, ExitCode.NOT_KNOWN);
         case NOT_AN_AUDIT_LOG ->
-            throw new UserMistakeException(SurroundingsMsg.AUDIT_OTHER_FILE, asked);
+            throw new UserErrorException(SurroundingsMsg.AUDIT_OTHER_FILE, asked);
       };
     }
 

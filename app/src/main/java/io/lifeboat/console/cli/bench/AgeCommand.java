@@ -2,8 +2,8 @@ package io.lifeboat.console.cli.bench;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.console.application.diagnostics.bench.AgeStep;
-import io.lifeboat.console.application.diagnostics.bench.Ageing;
+import io.lifeboat.console.application.diagnostics.bench.AgeingBenchmark;
+import io.lifeboat.console.application.diagnostics.bench.AgeingMeasurement;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.Columns;
@@ -66,16 +66,16 @@ final class AgeCommand extends BaseCommand {
 
   @Override
   protected int run() {
-    Ageing.Plan plan = new Ageing.Plan(writes, rate);
+    AgeingBenchmark.Plan plan = new AgeingBenchmark.Plan(writes, rate);
     ClusterConfig config = ClusterConfig.defaults(anySeed()).withAlgorithm(algorithm);
-    long seconds = plan.writes() / plan.rate() + (Ageing.STEPS + 1L) * SECONDS_TO_MEASURE;
+    long seconds = plan.writes() / plan.rate() + (AgeingBenchmark.STEPS + 1L) * SECONDS_TO_MEASURE;
     terminal
         .err()
         .println(
             messages.get(
                 BenchMsg.AGE_RUNNING, Math.ceilDiv(seconds, 60), String.valueOf(config.seed())));
 
-    List<AgeStep> steps = new CopyOnWriteArrayList<>();
+    List<AgeingMeasurement> steps = new CopyOnWriteArrayList<>();
     ConsoleOptions.Bench bench =
         new ConsoleOptions.Bench.Age(
             plan,
@@ -89,7 +89,7 @@ final class AgeCommand extends BaseCommand {
     if (json) {
       terminal.out().println(JsonOutput.of(steps));
     }
-    if (code == ExitCode.HOLDS && steps.size() <= Ageing.STEPS) {
+    if (code == ExitCode.HOLDS && steps.size() <= AgeingBenchmark.STEPS) {
       terminal.err().println(messages.get(BenchMsg.AGE_INCOMPLETE));
       return ExitCode.NOT_KNOWN;
     }
@@ -97,7 +97,7 @@ final class AgeCommand extends BaseCommand {
   }
 
   /** The head of the table and one row. The head is wider than any figure, so all rows align. */
-  private List<String> lines(AgeStep step) {
+  private List<String> lines(AgeingMeasurement step) {
     List<String> head =
         Stream.of(
                 BenchMsg.HEAD_WRITES,
@@ -116,25 +116,25 @@ final class AgeCommand extends BaseCommand {
     Long openFiles = step.openFiles();
     List<String> row =
         List.of(
-            Columns.right(whole(step.writes()), whole(MOST_WRITES).length()),
-            whole(step.failoverMs()),
-            whole(step.afterDetectionMs()),
-            whole(step.terms()),
-            whole(step.restartMs()),
-            whole(step.clusterRestartMs()),
-            mib(step.heapBytes()),
-            mib(step.diskBytes()),
-            whole(step.threads()),
-            openFiles == null ? messages.get(BenchMsg.NOT_KNOWN) : whole(openFiles),
-            mib(step.recordingBytes()));
-    return Columns.table(List.of(head, row));
+            Columns.padLeft(formatInteger(step.writes()), formatInteger(MOST_WRITES).length()),
+            formatInteger(step.failoverMs()),
+            formatInteger(step.afterDetectionMs()),
+            formatInteger(step.terms()),
+            formatInteger(step.restartMs()),
+            formatInteger(step.clusterRestartMs()),
+            formatMib(step.heapBytes()),
+            formatMib(step.diskBytes()),
+            formatInteger(step.threads()),
+            openFiles == null ? messages.get(BenchMsg.NOT_KNOWN) : formatInteger(openFiles),
+            formatMib(step.recordingBytes()));
+    return Columns.formatTable(List.of(head, row));
   }
 
-  private String whole(Number number) {
+  private String formatInteger(Number number) {
     return messages.get(BenchMsg.WHOLE, number);
   }
 
-  private String mib(long bytes) {
+  private String formatMib(long bytes) {
     return messages.get(BenchMsg.COUNT, bytes / BYTES_PER_MIB);
   }
 }

@@ -35,7 +35,7 @@ final class CostTable {
             .map(messages::get)
             .toList());
     cost.rows().forEach(row -> rows.add(cells(row)));
-    List<String> lines = new ArrayList<>(Columns.table(rows));
+    List<String> lines = new ArrayList<>(Columns.formatTable(rows));
     lines.add("");
     lines.add(
         messages.get(BenchMsg.START, cost.windowMs() / MS_PER_SECOND, cost.firstCoreSeconds()));

@@ -64,7 +64,7 @@ public abstract class BaseCommand implements Callable<Integer> {
   }
 
   /** Carries out the command and returns the exit code. */
-  protected abstract int run() throws UserMistakeException, BadScenarioException;
+  protected abstract int run() throws UserErrorException, BadScenarioException;
 
   protected List<BaseCommand> subcommands() {
     return List.of();
@@ -94,7 +94,7 @@ public abstract class BaseCommand implements Callable<Integer> {
   }
 
   @Override
-  public final Integer call() throws UserMistakeException, BadScenarioException {
+  public final Integer call() throws UserErrorException, BadScenarioException {
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
       if (!ignores(option.longestName())) {
         OptionValues.check(option);

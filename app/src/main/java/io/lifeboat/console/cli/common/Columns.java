@@ -15,7 +15,7 @@ public final class Columns {
   private Columns() {}
 
   /** The width in terminal columns. A Chinese character or punctuation mark takes two. */
-  public static int of(String text) {
+  public static int width(String text) {
     return text.codePoints().map(point -> isWide(point) ? 2 : 1).sum();
   }
 
@@ -26,32 +26,32 @@ public final class Columns {
   }
 
   /** Pads the text on the right. */
-  public static String left(String text, int width) {
+  public static String padRight(String text, int width) {
     return text + spaces(text, width);
   }
 
   /** Pads the text on the left. */
-  public static String right(String text, int width) {
+  public static String padLeft(String text, int width) {
     return spaces(text, width) + text;
   }
 
   private static String spaces(String text, int width) {
-    return " ".repeat(Math.max(0, width - of(text)));
+    return " ".repeat(Math.max(0, width - width(text)));
   }
 
   /** Formats rows of equal length, with names aligned left and figures aligned right. */
-  public static List<String> table(List<List<String>> rows) {
+  public static List<String> formatTable(List<List<String>> rows) {
     int[] widths = new int[rows.getFirst().size()];
     for (List<String> row : rows) {
       for (int i = 0; i < widths.length; i++) {
-        widths[i] = Math.max(widths[i], of(row.get(i)));
+        widths[i] = Math.max(widths[i], width(row.get(i)));
       }
     }
     List<String> lines = new ArrayList<>();
     for (List<String> row : rows) {
-      StringBuilder line = new StringBuilder(GAP).append(left(row.getFirst(), widths[0]));
+      StringBuilder line = new StringBuilder(GAP).append(padRight(row.getFirst(), widths[0]));
       for (int i = 1; i < widths.length; i++) {
-        line.append(GAP).append(right(row.get(i), widths[i]));
+        line.append(GAP).append(padLeft(row.get(i), widths[i]));
       }
       lines.add(line.toString());
     }

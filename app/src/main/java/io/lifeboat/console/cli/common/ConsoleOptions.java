@@ -1,8 +1,8 @@
 package io.lifeboat.console.cli.common;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.console.application.diagnostics.bench.AgeStep;
-import io.lifeboat.console.application.diagnostics.bench.Ageing;
+import io.lifeboat.console.application.diagnostics.bench.AgeingBenchmark;
+import io.lifeboat.console.application.diagnostics.bench.AgeingMeasurement;
 import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
 import io.lifeboat.console.application.text.Language;
@@ -63,7 +63,7 @@ public record ConsoleOptions(
     record Idle(Duration each, Consumer<ConsoleCost> result) implements Bench {}
 
     /** Ages the console. */
-    record Age(Ageing.Plan plan, Consumer<AgeStep> measured) implements Bench {}
+    record Age(AgeingBenchmark.Plan plan, Consumer<AgeingMeasurement> measured) implements Bench {}
   }
 
   /** A copy that runs the benchmark. */
@@ -79,19 +79,19 @@ public record ConsoleOptions(
   }
 
   /** A copy that opens this file. */
-  public ConsoleOptions opening(Path chosen) {
+  public ConsoleOptions withFile(Path chosen) {
     return new ConsoleOptions(
         cluster, language, theme, operator, records, chosen, drill, led, smoke, bench, joined);
   }
 
   /** A copy that starts this drill. */
-  public ConsoleOptions beginning(DrillChoice chosen) {
+  public ConsoleOptions withDrill(DrillChoice chosen) {
     return new ConsoleOptions(
         cluster, language, theme, operator, records, file, chosen, led, smoke, bench, joined);
   }
 
   /** A copy that starts an exercise. */
-  public ConsoleOptions leading() {
+  public ConsoleOptions asInstructor() {
     return new ConsoleOptions(
         cluster, language, theme, operator, records, file, drill, true, smoke, bench, joined);
   }
@@ -106,7 +106,7 @@ public record ConsoleOptions(
   public record DrillChoice(Drill drill, long seed) {}
 
   /** A copy that joins an exercise as a trainee. The other machine records the exercise. */
-  public ConsoleOptions joining(JoinedExercise.Target target) {
+  public ConsoleOptions withJoinTarget(JoinedExercise.Target target) {
     return new ConsoleOptions(
         cluster, language, theme, operator, false, file, drill, led, smoke, bench, target);
   }

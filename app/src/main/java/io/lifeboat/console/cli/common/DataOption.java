@@ -20,21 +20,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record DataOption(@Nullable Path directory, @Nullable StoredCluster stored) {
 
-  public static DataOption of(@Nullable String asked, Hosting hosting) throws UserMistakeException {
+  public static DataOption of(@Nullable String asked, Hosting hosting) throws UserErrorException {
     if (asked == null) {
       return new DataOption(null, null);
     }
-    Path path = GivenPath.of(asked);
+    Path path = PathArgument.of(asked);
     if (Files.exists(path) && !Files.isDirectory(path)) {
-      throw new UserMistakeException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
     }
     if (hosting.placement() == Placement.HOSTS) {
-      throw new UserMistakeException(SurroundingsMsg.HOSTS_KEEP_NO_DATA);
+      throw new UserErrorException(SurroundingsMsg.HOSTS_KEEP_NO_DATA);
     }
     try {
-      return new DataOption(path, StoredCluster.in(path).orElse(null));
+      return new DataOption(path, StoredCluster.read(path).orElse(null));
     } catch (IOException e) {
-      throw UserMistakeException.unreadable(asked, e);
+      throw UserErrorException.unreadable(asked, e);
     }
   }
 
@@ -43,9 +43,9 @@ public record DataOption(@Nullable Path directory, @Nullable StoredCluster store
    *
    * @param explicit whether the user asked for this number
    */
-  public int nodes(int wanted, boolean explicit) throws UserMistakeException {
+  public int nodes(int wanted, boolean explicit) throws UserErrorException {
     if (stored != null && explicit && stored.nodes() != wanted) {
-      throw new UserMistakeException(
+      throw new UserErrorException(
           CliMsg.MISTAKE_DATA_NODES, String.valueOf(directory), stored.nodes(), wanted);
     }
     return stored == null ? wanted : stored.nodes();
@@ -56,9 +56,9 @@ public record DataOption(@Nullable Path directory, @Nullable StoredCluster store
    *
    * @param explicit whether the user asked for this one
    */
-  public Algorithm algorithm(Algorithm wanted, boolean explicit) throws UserMistakeException {
+  public Algorithm algorithm(Algorithm wanted, boolean explicit) throws UserErrorException {
     if (stored != null && explicit && stored.algorithm() != wanted) {
-      throw new UserMistakeException(
+      throw new UserErrorException(
           CliMsg.MISTAKE_DATA_ALGORITHM,
           String.valueOf(directory),
           stored.algorithm().title(),

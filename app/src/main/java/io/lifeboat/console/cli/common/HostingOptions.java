@@ -16,14 +16,15 @@ public final class HostingOptions {
   @Option(names = "--hosts", paramLabel = "FILE", description = "${surroundings.option-hosts}")
   private @Nullable String asked;
 
-  public Hosting orElse(Hosting byDefault) throws UserMistakeException, BadScenarioException {
+  public Hosting orElse(Hosting byDefault) throws UserErrorException, BadScenarioException {
     if (asked == null) {
       return processes ? Hosting.PROCESSES : byDefault;
     }
     try {
-      return HostsFile.load(GivenPath.find(asked, List.of(".json")).orElse(GivenPath.of(asked)));
+      return HostsFile.load(
+          PathArgument.find(asked, List.of(".json")).orElse(PathArgument.of(asked)));
     } catch (IOException e) {
-      throw UserMistakeException.unreadable(asked, e);
+      throw UserErrorException.unreadable(asked, e);
     }
   }
 }

@@ -9,7 +9,7 @@ public final class Logging {
   private Logging() {}
 
   /** With {@code --verbose}, raises the log level of the engine, the network and Lifeboat. */
-  public static void verbosity(boolean verbose) {
+  public static void applyVerbosity(boolean verbose) {
     if (verbose && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.getLogger("io.atomix").setLevel(Level.INFO);
       context.getLogger("io.netty").setLevel(Level.INFO);

@@ -1,7 +1,7 @@
 package io.lifeboat.console.cli.common;
 
 import io.lifeboat.cluster.checksum.ErrorKind;
-import io.lifeboat.cluster.text.Words;
+import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.text.Language;
 import java.lang.reflect.Field;
@@ -44,13 +44,13 @@ public final class OptionValues {
   }
 
   /** Refuses a value that does not fit the type of its option's field, or its {@link Range}. */
-  static void check(OptionSpec option) throws UserMistakeException {
+  static void check(OptionSpec option) throws UserErrorException {
     String name = option.longestName();
     Class<?> type = option.type();
     for (String typed : option.stringValues()) {
       if (type == Language.class) {
         if (languageOf(typed).isEmpty()) {
-          throw new UserMistakeException(CliMsg.MISTAKE_WORD, name, "en", "zh", typed);
+          throw new UserErrorException(CliMsg.MISTAKE_WORD, name, "en", "zh", typed);
         }
       } else if (type.isEnum()) {
         constant(name, type, typed);
@@ -58,7 +58,7 @@ public final class OptionValues {
         long value =
             number(typed)
                 .orElseThrow(
-                    () -> new UserMistakeException(CliMsg.MISTAKE_NOT_A_NUMBER, name, typed));
+                    () -> new UserErrorException(CliMsg.MISTAKE_NOT_A_NUMBER, name, typed));
         Range range = ((Field) option.userObject()).getAnnotation(Range.class);
         if (range != null) {
           inRange(name, value, range.min(), range.max());
@@ -68,9 +68,9 @@ public final class OptionValues {
   }
 
   public static int inRange(String option, long value, int least, int most)
-      throws UserMistakeException {
+      throws UserErrorException {
     if (value < least || value > most) {
-      throw new UserMistakeException(
+      throw new UserErrorException(
           CliMsg.MISTAKE_RANGE,
           option,
           String.valueOf(least),
@@ -82,7 +82,7 @@ public final class OptionValues {
 
   /** The constant of an enum that the user typed as a value of this option. */
   public static <T> T constant(String option, Class<T> type, String typed)
-      throws UserMistakeException {
+      throws UserErrorException {
     Optional<T> found = find(type, typed);
     if (found.isPresent()) {
       return found.get();
@@ -90,19 +90,19 @@ public final class OptionValues {
     List<String> words = words(type);
     String allButLast = String.join(", ", words.subList(0, words.size() - 1));
     throw ONE_OF.contains(type)
-        ? new UserMistakeException(CliMsg.MISTAKE_ONE_OF, option, String.join(", ", words), typed)
-        : new UserMistakeException(CliMsg.MISTAKE_WORD, option, allButLast, words.getLast(), typed);
+        ? new UserErrorException(CliMsg.MISTAKE_ONE_OF, option, String.join(", ", words), typed)
+        : new UserErrorException(CliMsg.MISTAKE_WORD, option, allButLast, words.getLast(), typed);
   }
 
   /** The constants of an enum as they are typed. */
   public static List<String> words(Class<?> type) {
     return Stream.of(type.getEnumConstants())
-        .map(each -> Words.plain(((Enum<?>) each).name()))
+        .map(each -> KeywordMatcher.normalize(((Enum<?>) each).name()))
         .toList();
   }
 
   private static <T> Optional<T> find(Class<T> type, String typed) {
-    int index = words(type).indexOf(Words.plain(typed));
+    int index = words(type).indexOf(KeywordMatcher.normalize(typed));
     return index < 0 ? Optional.empty() : Optional.of(type.getEnumConstants()[index]);
   }
 
@@ -127,15 +127,15 @@ public final class OptionValues {
         return asked.get();
       }
     }
-    return Language.suiting(Locale.getDefault());
+    return Language.forLocale(Locale.getDefault());
   }
 
   private static Optional<Language> languageOf(String word) {
-    String plain = Words.plain(word);
+    String plain = KeywordMatcher.normalize(word);
     return plain.equals("zh")
         ? Optional.of(Language.CHINESE)
         : Stream.of(Language.values())
-            .filter(each -> Words.plain(each.tag()).equals(plain))
+            .filter(each -> KeywordMatcher.normalize(each.tag()).equals(plain))
             .findFirst();
   }
 }

@@ -30,14 +30,14 @@ public final class ProgressLine {
    *
    * @param isOver whether to erase the line
    */
-  public void tell(String line, boolean isOver) {
+  public void update(String line, boolean isOver) {
     long now = System.nanoTime();
     if (!shown || (!isOver && now - told < PAUSE_NS)) {
       return;
     }
     told = now;
-    out.print('\r' + Columns.left(isOver ? "" : line, width) + (isOver ? "\r" : ""));
+    out.print('\r' + Columns.padRight(isOver ? "" : line, width) + (isOver ? "\r" : ""));
     out.flush();
-    width = isOver ? 0 : Columns.of(line);
+    width = isOver ? 0 : Columns.width(line);
   }
 }

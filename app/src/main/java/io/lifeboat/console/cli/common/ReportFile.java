@@ -37,12 +37,12 @@ public final class ReportFile {
    *
    * @param name the name as the user gave it, or null for no report
    * @param inputs the other files that the command reads or writes
-   * @throws UserMistakeException if it is already certain that the report cannot be written or
-   *     would replace an unrelated file
+   * @throws UserErrorException if it is already certain that the report cannot be written or would
+   *     replace an unrelated file
    */
   public static ReportFile of(
       @Nullable String name, OutputKind kind, List<Path> inputs, Terminal terminal)
-      throws UserMistakeException {
+      throws UserErrorException {
     return new ReportFile(
         name == null || name.equals(STANDARD_OUTPUT)
             ? name
@@ -52,37 +52,37 @@ public final class ReportFile {
 
   /** Resolves the destination before the run, so that errors appear early. */
   public static Path require(String file, OutputKind kind, List<Path> inputs)
-      throws UserMistakeException {
-    Path path = GivenPath.of(file);
+      throws UserErrorException {
+    Path path = PathArgument.of(file);
     requireFile(file, path);
     try {
       for (Path input : inputs) {
-        if (OutputKind.isSame(path, input)) {
-          throw new UserMistakeException(CliMsg.MISTAKE_OWN_INPUT, file);
+        if (OutputKind.isSameFile(path, input)) {
+          throw new UserErrorException(CliMsg.MISTAKE_OWN_INPUT, file);
         }
       }
-      if (!kind.mayReplace(path)) {
-        throw new UserMistakeException(CliMsg.MISTAKE_OTHER_KIND, file);
+      if (!kind.canOverwrite(path)) {
+        throw new UserErrorException(CliMsg.MISTAKE_OTHER_KIND, file);
       }
       return path;
     } catch (IOException e) {
-      throw notWritten(file, e);
+      throw writeError(file, e);
     }
   }
 
-  private static void requireFile(String file, Path path) throws UserMistakeException {
+  private static void requireFile(String file, Path path) throws UserErrorException {
     Path parent = path.toAbsolutePath().getParent();
     if (Files.isDirectory(path)) {
-      throw new UserMistakeException(CliMsg.MISTAKE_IS_DIRECTORY, file);
+      throw new UserErrorException(CliMsg.MISTAKE_IS_DIRECTORY, file);
     }
     if (parent == null || !Files.isDirectory(parent)) {
-      throw new UserMistakeException(CliMsg.MISTAKE_NO_DIRECTORY, file);
+      throw new UserErrorException(CliMsg.MISTAKE_NO_DIRECTORY, file);
     }
   }
 
-  public static UserMistakeException notWritten(String file, IOException e) {
-    UserMistakeException mistake =
-        new UserMistakeException(CliMsg.MISTAKE_NOT_WRITTEN, file, Mistakes.reason(e));
+  public static UserErrorException writeError(String file, IOException e) {
+    UserErrorException mistake =
+        new UserErrorException(CliMsg.MISTAKE_NOT_WRITTEN, file, UserErrorPrinter.reason(e));
     mistake.initCause(e);
     return mistake;
   }
@@ -93,19 +93,19 @@ public final class ReportFile {
   }
 
   /** Writes what is known so far; standard output waits for {@link #finish}. */
-  public void keep(String json) throws UserMistakeException {
+  public void writePartial(String json) throws UserErrorException {
     if (name == null || name.equals(STANDARD_OUTPUT)) {
       return;
     }
     try {
       replace(Path.of(name), json);
     } catch (IOException e) {
-      throw notWritten(name, e);
+      throw writeError(name, e);
     }
   }
 
   /** Writes the complete report and prints its location. */
-  public void finish(String json, Messages messages) throws UserMistakeException {
+  public void finish(String json, Messages messages) throws UserErrorException {
     finish(json, "", messages);
   }
 
@@ -114,12 +114,12 @@ public final class ReportFile {
    *
    * @param mark the prefix for files
    */
-  public void finish(String json, String mark, Messages messages) throws UserMistakeException {
+  public void finish(String json, String mark, Messages messages) throws UserErrorException {
     if (STANDARD_OUTPUT.equals(name)) {
       terminal.out().print(json);
       terminal.out().flush();
     } else if (name != null) {
-      keep(mark + json);
+      writePartial(mark + json);
       console().println(messages.get(CliMsg.REPORT_WRITTEN, name));
     }
   }

@@ -27,7 +27,7 @@ public record Terminal(PrintWriter out, PrintWriter err) {
    * The final exit code. A failed write to standard output is an error, unless the reader closed
    * the pipe.
    */
-  public int delivered(int exitCode, Messages messages) {
+  public int finalExitCode(int exitCode, Messages messages) {
     out.flush();
     if (exitCode != ExitCode.HOLDS || !out.checkError()) {
       return exitCode;
@@ -36,14 +36,14 @@ public record Terminal(PrintWriter out, PrintWriter err) {
     if (failure != null && String.valueOf(failure.getMessage()).contains("Broken pipe")) {
       return exitCode;
     }
-    Object why = failure == null ? "I/O" : Mistakes.reason(failure);
-    Mistakes.print(this, messages.get(CliMsg.MISTAKE_OUTPUT, why));
+    Object why = failure == null ? "I/O" : UserErrorPrinter.reason(failure);
+    UserErrorPrinter.print(this, messages.get(CliMsg.MISTAKE_OUTPUT, why));
     return ExitCode.USAGE;
   }
 
   private static PrintWriter writer(FileDescriptor descriptor, String encoding) {
     return new SystemWriter(
-        new RememberingOutput(new FileOutputStream(descriptor)),
+        new FailureRecordingOutput(new FileOutputStream(descriptor)),
         charset(System.getProperty(encoding, "")));
   }
 
@@ -58,10 +58,10 @@ public record Terminal(PrintWriter out, PrintWriter err) {
   }
 
   /** Remembers the cause of a failed write, which a print writer discards. */
-  private static final class RememberingOutput extends FilterOutputStream {
+  private static final class FailureRecordingOutput extends FilterOutputStream {
     private volatile @Nullable IOException failure;
 
-    RememberingOutput(OutputStream out) {
+    FailureRecordingOutput(OutputStream out) {
       super(out);
     }
 
@@ -82,10 +82,10 @@ public record Terminal(PrintWriter out, PrintWriter err) {
   }
 
   private static final class SystemWriter extends PrintWriter {
-    private final RememberingOutput output;
+    private final FailureRecordingOutput output;
 
-    SystemWriter(RememberingOutput output, Charset charset) {
-      super(new PlainSymbols(output, charset), true);
+    SystemWriter(FailureRecordingOutput output, Charset charset) {
+      super(new AsciiFallbackWriter(output, charset), true);
       this.output = output;
     }
 

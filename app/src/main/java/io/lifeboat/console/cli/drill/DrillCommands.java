@@ -11,7 +11,7 @@ import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Logging;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -61,11 +61,11 @@ public abstract class DrillCommands extends BaseCommand {
     }
 
     @Override
-    protected int run() throws UserMistakeException, BadScenarioException {
+    protected int run() throws UserErrorException, BadScenarioException {
       if (asked.isEmpty()) {
         return usage();
       }
-      Logging.verbosity(verbose);
+      Logging.applyVerbosity(verbose);
       return open(DrillFinder.beginning(DrillFinder.find(asked), seed, processes, language, theme));
     }
   }
@@ -84,15 +84,15 @@ public abstract class DrillCommands extends BaseCommand {
     }
 
     @Override
-    protected int run() throws UserMistakeException, BadScenarioException {
-      Logging.verbosity(verbose);
+    protected int run() throws UserErrorException, BadScenarioException {
+      Logging.applyVerbosity(verbose);
       Hosting hosting = processes ? Hosting.PROCESSES : Hosting.THREADS;
       ConsoleOptions options =
           asked.isEmpty()
               ? new ConsoleOptions(
                   ClusterConfig.defaults(seed).withHosting(hosting), language, theme)
               : DrillFinder.beginning(DrillFinder.find(asked), seed, processes, language, theme);
-      return open(options.leading());
+      return open(options.asInstructor());
     }
   }
 
@@ -114,7 +114,7 @@ public abstract class DrillCommands extends BaseCommand {
     }
 
     @Override
-    protected int run() throws UserMistakeException, BadScenarioException {
+    protected int run() throws UserErrorException, BadScenarioException {
       Drill drill = DrillFinder.load(file);
       terminal
           .out()
@@ -125,7 +125,7 @@ public abstract class DrillCommands extends BaseCommand {
                   drill.id(),
                   drill.grade().label(),
                   drill.tasks().size(),
-                  drill.points()));
+                  drill.totalPoints()));
       return ExitCode.HOLDS;
     }
   }

@@ -4,18 +4,18 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.text.Words;
+import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillCluster;
 import io.lifeboat.console.application.training.drill.DrillParser;
-import io.lifeboat.console.application.training.drill.ShippedDrills;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
-import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.PathArgument;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import io.lifeboat.console.cli.policy.PolicyCommands;
 import io.lifeboat.console.cli.recording.RecordingFile;
 import java.io.IOException;
@@ -26,15 +26,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds drills, and the options of a console that begins with one. */
 public final class DrillFinder {
-  private static final List<String> ENDINGS = List.of(".drill.json", ShippedDrills.SUFFIX);
+  private static final List<String> ENDINGS = List.of(".drill.json", BuiltInDrills.SUFFIX);
 
   private DrillFinder() {}
 
   /** Whether a file has a drill's extension and is not a scenario. */
-  public static boolean isDrill(String file) throws UserMistakeException {
-    String name = String.valueOf(GivenPath.of(file).getFileName()).toLowerCase(Locale.ROOT);
-    return (name.endsWith(ShippedDrills.SUFFIX) || name.endsWith(".lifeboat-drill"))
-        && !RecordingFile.isScenario(GivenPath.of(file));
+  public static boolean isDrill(String file) throws UserErrorException {
+    String name = String.valueOf(PathArgument.of(file).getFileName()).toLowerCase(Locale.ROOT);
+    return (name.endsWith(BuiltInDrills.SUFFIX) || name.endsWith(".lifeboat-drill"))
+        && !RecordingFile.isScenario(PathArgument.of(file));
   }
 
   public static ConsoleOptions beginning(
@@ -43,12 +43,12 @@ public final class DrillFinder {
       boolean processes,
       @Nullable Language language,
       @Nullable ThemeChoice theme)
-      throws UserMistakeException {
+      throws UserErrorException {
     ClusterConfig config =
         DrillCluster.config(drill, seed)
             .orElseThrow(
                 () ->
-                    new UserMistakeException(
+                    new UserErrorException(
                         CliMsg.MISTAKE_NO_SUCH_POLICY,
                         String.valueOf(drill.beginning().policy()),
                         PolicyCommands.allFiles()));
@@ -58,36 +58,36 @@ public final class DrillFinder {
                 .withHosting(processes ? Hosting.PROCESSES : config.hosting()),
             language,
             theme)
-        .beginning(new ConsoleOptions.DrillChoice(drill, seed));
+        .withDrill(new ConsoleOptions.DrillChoice(drill, seed));
   }
 
   /** Finds a drill in the file system, then among the built-in drills. */
-  static Drill find(String asked) throws UserMistakeException, BadScenarioException {
-    if (GivenPath.find(asked, ENDINGS).isPresent()) {
+  static Drill find(String asked) throws UserErrorException, BadScenarioException {
+    if (PathArgument.find(asked, ENDINGS).isPresent()) {
       return load(asked);
     }
     String typed = asked.strip();
     String name =
-        typed.toLowerCase(Locale.ROOT).endsWith(ShippedDrills.SUFFIX)
-            ? typed.substring(0, typed.length() - ShippedDrills.SUFFIX.length())
+        typed.toLowerCase(Locale.ROOT).endsWith(BuiltInDrills.SUFFIX)
+            ? typed.substring(0, typed.length() - BuiltInDrills.SUFFIX.length())
             : typed;
-    Optional<String> shipped = Words.find(name, ShippedDrills.NAMES);
+    Optional<String> shipped = KeywordMatcher.find(name, BuiltInDrills.NAMES);
     if (shipped.isPresent()) {
-      return ShippedDrills.shipped(shipped.get());
+      return BuiltInDrills.load(shipped.get());
     }
-    Optional<String> near = GivenPath.nearest(asked, ShippedDrills.NAMES);
+    Optional<String> near = PathArgument.suggestSimilar(asked, BuiltInDrills.NAMES);
     throw near.isPresent()
-        ? new UserMistakeException(CliMsg.MISTAKE_NEAREST_DRILL, asked, near.get())
-        : new UserMistakeException(
-            CliMsg.MISTAKE_NO_SUCH_DRILL, asked, List.copyOf(ShippedDrills.NAMES));
+        ? new UserErrorException(CliMsg.MISTAKE_NEAREST_DRILL, asked, near.get())
+        : new UserErrorException(
+            CliMsg.MISTAKE_NO_SUCH_DRILL, asked, List.copyOf(BuiltInDrills.NAMES));
   }
 
-  public static Drill load(String file) throws UserMistakeException, BadScenarioException {
+  public static Drill load(String file) throws UserErrorException, BadScenarioException {
     try {
-      return DrillParser.load(GivenPath.find(file, ENDINGS).orElse(GivenPath.of(file)));
+      return DrillParser.load(PathArgument.find(file, ENDINGS).orElse(PathArgument.of(file)));
     } catch (IOException e) {
-      UserMistakeException mistake =
-          new UserMistakeException(CliMsg.MISTAKE_CANNOT_BE_READ, file, Mistakes.reason(e));
+      UserErrorException mistake =
+          new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, file, UserErrorPrinter.reason(e));
       mistake.initCause(e);
       throw mistake;
     }

@@ -1,7 +1,7 @@
 package io.lifeboat.console.cli.drill;
 
+import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.ShippedDrills;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -19,8 +19,8 @@ public final class DrillsCommand extends BaseCommand {
 
   @Override
   protected int run() {
-    for (String name : ShippedDrills.NAMES) {
-      Drill drill = ShippedDrills.shipped(name);
+    for (String name : BuiltInDrills.NAMES) {
+      Drill drill = BuiltInDrills.load(name);
       String line =
           messages.get(
               CliMsg.DRILL_LINE,
@@ -33,7 +33,7 @@ public final class DrillsCommand extends BaseCommand {
       terminal.out().println("    " + drill.story().in(messages.language()));
     }
     terminal.out().println();
-    terminal.out().println(messages.get(CliMsg.DRILLS_HINT, ShippedDrills.NAMES.getFirst()));
+    terminal.out().println(messages.get(CliMsg.DRILLS_HINT, BuiltInDrills.NAMES.getFirst()));
     return ExitCode.HOLDS;
   }
 }

@@ -5,20 +5,20 @@ import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.DrillReducer;
 import io.lifeboat.console.application.training.drill.DrillScore;
-import io.lifeboat.console.application.training.drill.DrillWords;
 import io.lifeboat.console.application.training.drill.RecordedScore;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.Columns;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
 import io.lifeboat.console.cli.common.JsonOutput;
-import io.lifeboat.console.cli.common.Mistakes;
+import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -75,8 +75,8 @@ public final class ScoreCommand extends BaseCommand {
   record Line(String kind, String subject, int points, int of, String why) {}
 
   @Override
-  protected int run() throws UserMistakeException {
-    Path path = GivenPath.find(file, List.of(Recordings.SUFFIX)).orElse(GivenPath.of(file));
+  protected int run() throws UserErrorException {
+    Path path = PathArgument.find(file, List.of(Recordings.SUFFIX)).orElse(PathArgument.of(file));
     ReportFile report = ReportFile.of(reportName, OutputKind.JSON_REPORT, List.of(path), terminal);
     RecordedScore recorded = read(file, path);
     PrintWriter console = report.console();
@@ -90,10 +90,10 @@ public final class ScoreCommand extends BaseCommand {
               damage.column(),
               Phrases.toText(damage.phrase())));
     }
-    DrillReducer.Course course = recorded.course();
+    DrillReducer.DrillProgress course = recorded.course();
     DrillScore score = recorded.score().orElse(null);
     if (course == null || score == null) {
-      Mistakes.print(terminal, messages.get(CliMsg.SCORE_NO_DRILL, file));
+      UserErrorPrinter.print(terminal, messages.get(CliMsg.SCORE_NO_DRILL, file));
       return ExitCode.NOT_KNOWN;
     }
     print(console, course, score);
@@ -104,56 +104,57 @@ public final class ScoreCommand extends BaseCommand {
     if (recorded.thinned()) {
       console.println(messages.get(CliMsg.SCORE_THINNED));
     }
-    report.finish(JsonOutput.of(json(score, missing)) + "\n", messages);
+    report.finish(JsonOutput.of(toReport(score, missing)) + "\n", messages);
     return score.end() == null || missing > 0 || recorded.thinned()
         ? ExitCode.NOT_KNOWN
         : ExitCode.HOLDS;
   }
 
-  private RecordedScore read(String file, Path path) throws UserMistakeException {
+  private RecordedScore read(String file, Path path) throws UserErrorException {
     try {
       return RecordedScore.of(path);
     } catch (IOException e) {
-      UserMistakeException mistake =
-          new UserMistakeException(CliMsg.MISTAKE_CANNOT_BE_READ, file, Mistakes.reason(e));
+      UserErrorException mistake =
+          new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, file, UserErrorPrinter.reason(e));
       mistake.initCause(e);
       throw mistake;
     }
   }
 
-  private void print(PrintWriter console, DrillReducer.Course course, DrillScore score) {
+  private void print(PrintWriter console, DrillReducer.DrillProgress course, DrillScore score) {
     console.println(
         messages.get(
             CliMsg.SCORE_HEAD,
             PlainLine.of(course.drill().title().in(messages.language())),
             score.drill(),
             String.valueOf(score.seed())));
-    console.println(messages.format(DrillWords.end(score.end())));
+    console.println(messages.format(DrillFormatter.endReason(score.end())));
     console.println();
     List<List<String>> rows = new ArrayList<>();
     for (DrillScore.Line line : score.lines()) {
       String of = line.of() == 0 ? "" : messages.get(CliMsg.SCORE_OF, line.of());
-      rows.add(List.of(messages.format(DrillWords.subject(line)), points(line), of));
+      rows.add(List.of(messages.format(DrillFormatter.lineTitle(line)), points(line), of));
     }
     rows.add(
         List.of(
             messages.get(CliMsg.SCORE_TOTAL),
             String.valueOf(score.points()),
             messages.get(CliMsg.SCORE_OF, score.of())));
-    List<String> table = Columns.table(rows);
+    List<String> table = Columns.formatTable(rows);
     for (int i = 0; i < score.lines().size(); i++) {
       console.println(table.get(i) + "   " + messages.format(score.lines().get(i).why()));
     }
     console.println(table.getLast() + "   " + messages.get(CliMsg.SCORE_PERCENT, score.percent()));
     console.println();
-    DrillWords.times(score.times()).forEach(line -> console.println("  " + messages.format(line)));
+    DrillFormatter.times(score.times())
+        .forEach(line -> console.println("  " + messages.format(line)));
   }
 
   private static String points(DrillScore.Line line) {
     return line.points() > 0 ? "+" + line.points() : String.valueOf(line.points());
   }
 
-  private Report json(DrillScore score, long missing) {
+  private Report toReport(DrillScore score, long missing) {
     return new Report(
         score.drill(),
         String.valueOf(score.seed()),

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.hunt.Symptom;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.cli.common.ShellWord;
+import io.lifeboat.console.cli.common.ShellQuoter;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -62,7 +62,7 @@ final class FindingFiles {
     List<String> lines = describe(finding);
     Symptom symptom = finding.symptom();
     String trace = symptom.kind() == Symptom.Kind.STACK_TRACE ? "\n" + symptom.evidence() : "";
-    String sentence = messages.format(FindingWords.sentence(symptom));
+    String sentence = messages.format(FindingFormatter.describeSymptom(symptom));
     replace(folder.resolve(name + TEXT), sentence + "\n" + String.join("\n", lines) + "\n" + trace);
   }
 
@@ -70,13 +70,14 @@ final class FindingFiles {
   List<String> describe(Finding finding) {
     String name = name(finding);
     return List.of(
-        messages.format(FindingWords.figures(finding)),
+        messages.format(FindingFormatter.figures(finding)),
         messages.get(
             HuntMsg.RUN_IT,
-            ShellWord.of(folder.resolve(name + SCENARIO).toString()),
+            ShellQuoter.quote(folder.resolve(name + SCENARIO).toString()),
             String.valueOf(finding.plan().seed())),
         messages.get(
-            HuntMsg.OPEN_IT, ShellWord.of(folder.resolve(name + Recordings.SUFFIX).toString())));
+            HuntMsg.OPEN_IT,
+            ShellQuoter.quote(folder.resolve(name + Recordings.SUFFIX).toString())));
   }
 
   private String name(Finding finding) {
@@ -85,9 +86,9 @@ final class FindingFiles {
 
   private static String description(Finding finding, Language language) {
     Messages words = Messages.of(language);
-    return words.format(FindingWords.sentence(finding.symptom()))
+    return words.format(FindingFormatter.describeSymptom(finding.symptom()))
         + " "
-        + words.format(FindingWords.figures(finding));
+        + words.format(FindingFormatter.figures(finding));
   }
 
   private String freeName(Finding finding) {

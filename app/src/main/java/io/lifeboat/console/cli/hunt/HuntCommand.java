@@ -3,20 +3,20 @@ package io.lifeboat.console.cli.hunt;
 import io.lifeboat.cluster.hunt.Guards;
 import io.lifeboat.cluster.hunt.Hunt;
 import io.lifeboat.cluster.hunt.HuntSettings;
-import io.lifeboat.cluster.hunt.StackTraces;
+import io.lifeboat.cluster.hunt.StackTraceCollector;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.cluster.text.Words;
-import io.lifeboat.console.application.settings.Places;
+import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Interruption;
+import io.lifeboat.console.cli.common.InterruptHandler;
+import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,21 +97,22 @@ public final class HuntCommand extends BaseCommand {
     return List.of(
         Text.of(HuntMsg.OPTION_MINUTES, MOST_MINUTES, DEFAULT_MINUTES),
         Text.of(HuntMsg.OPTION_RUNS, MOST_RUNS),
-        Text.of(HuntMsg.OPTION_OFF, String.join(", ", guardWords())));
+        Text.of(HuntMsg.OPTION_OFF, String.join(", ", guardNames())));
   }
 
   @Override
-  protected int run() throws UserMistakeException {
+  protected int run() throws UserErrorException {
     Duration time =
         minutes == null && runs != null
             ? null
             : Duration.ofMinutes(minutes == null ? DEFAULT_MINUTES : minutes);
-    HuntSettings settings = new HuntSettings(seed, time, runs, algorithm, nodes, processes, off());
+    HuntSettings settings =
+        new HuntSettings(seed, time, runs, algorithm, nodes, processes, disabledGuards());
     Path folder = folder();
     terminal.out().println(headline(settings));
     terminal.out().flush();
     try {
-      return Interruption.covered(() -> hunt(settings, folder));
+      return InterruptHandler.runInterruptibly(() -> hunt(settings, folder));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return ExitCode.INTERRUPTED;
@@ -119,29 +120,29 @@ public final class HuntCommand extends BaseCommand {
   }
 
   private int hunt(HuntSettings settings, Path folder)
-      throws InterruptedException, UserMistakeException {
+      throws InterruptedException, UserErrorException {
     HuntOutput output = new HuntOutput(terminal.out(), messages, folder, verbose);
-    StackTraces traces = new StackTraces();
-    try (Scratch scratch = new Scratch(Files.createTempDirectory("lifeboat-hunt-"));
-        LoggedTraces _ = new LoggedTraces(traces, verbose)) {
+    StackTraceCollector traces = new StackTraceCollector();
+    try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("lifeboat-hunt-"));
+        StackTraceInterceptor _ = new StackTraceInterceptor(traces, verbose)) {
       Hunt hunt =
           Hunt.of(settings, context.clusters(), context.limits(), traces, scratch.folder(), output);
       try {
         hunt.run();
       } catch (InterruptedException e) {
-        output.interrupted();
-        output.summary(hunt.progress(), settings.seed());
+        output.printInterrupted();
+        output.printSummary(hunt.progress(), settings.seed());
         throw e;
       }
-      output.summary(hunt.progress(), settings.seed());
+      output.printSummary(hunt.progress(), settings.seed());
       return ExitCode.of(hunt.progress().verdict());
     } catch (IOException e) {
-      throw ReportFile.notWritten(folder.toString(), e);
+      throw ReportFile.writeError(folder.toString(), e);
     }
   }
 
   /** The folder of the recordings of runs in progress. */
-  private record Scratch(Path folder) implements AutoCloseable {
+  private record ScratchFolder(Path folder) implements AutoCloseable {
     @Override
     public void close() throws IOException {
       try (Stream<Path> files = Files.list(folder)) {
@@ -160,21 +161,20 @@ public final class HuntCommand extends BaseCommand {
         .toList();
   }
 
-  private static List<String> guardWords() {
-    return guards().stream().map(Guards::word).toList();
+  private static List<String> guardNames() {
+    return guards().stream().map(Guards::externalName).toList();
   }
 
-  private Set<SwitchName> off() throws UserMistakeException {
+  private Set<SwitchName> disabledGuards() throws UserErrorException {
     Set<SwitchName> off = EnumSet.noneOf(SwitchName.class);
-    List<String> words = guardWords();
+    List<String> words = guardNames();
     for (String asked : guardsOff) {
-      int index = words.indexOf(Words.plain(asked));
+      int index = words.indexOf(KeywordMatcher.normalize(asked));
       if (index < 0) {
-        throw new UserMistakeException(HuntMsg.UNKNOWN_GUARD, words, asked);
+        throw new UserErrorException(HuntMsg.UNKNOWN_GUARD, words, asked);
       }
       if (!Guards.of(algorithm).contains(guards().get(index))) {
-        throw new UserMistakeException(
-            HuntMsg.GUARD_NOT_OFFERED, algorithm.word(), words.get(index));
+        throw new UserErrorException(HuntMsg.GUARD_NOT_OFFERED, algorithm.word(), words.get(index));
       }
       off.add(guards().get(index));
     }
@@ -182,20 +182,20 @@ public final class HuntCommand extends BaseCommand {
   }
 
   /** A folder that the user names is tried at once, not when the first finding is to be written. */
-  private Path folder() throws UserMistakeException {
+  private Path folder() throws UserErrorException {
     if (out == null) {
       String now = FOLDER_NAME.format(LocalDateTime.now(ZoneId.systemDefault()));
-      return Places.ofThisUser().hunts().resolve(now + "-" + seed);
+      return UserDirectories.ofCurrentUser().hunts().resolve(now + "-" + seed);
     }
-    Path folder = GivenPath.of(out);
+    Path folder = PathArgument.of(out);
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
-      throw new UserMistakeException(HuntMsg.NOT_A_FOLDER, out);
+      throw new UserErrorException(HuntMsg.NOT_A_FOLDER, out);
     }
     try {
       Files.createDirectories(folder);
       Files.delete(Files.createTempFile(folder, "hunt-", ".part"));
     } catch (IOException e) {
-      throw ReportFile.notWritten(out, e);
+      throw ReportFile.writeError(out, e);
     }
     return folder;
   }
@@ -210,7 +210,8 @@ public final class HuntCommand extends BaseCommand {
         settings.off().isEmpty()
             ? Text.of(HuntMsg.GUARDS_ON)
             : Text.of(
-                HuntMsg.GUARDS_OFF, settings.off().stream().sorted().map(Guards::word).toList());
+                HuntMsg.GUARDS_OFF,
+                settings.off().stream().sorted().map(Guards::externalName).toList());
     return messages.get(
         HuntMsg.HEADLINE,
         settings.algorithm().word(),

@@ -43,7 +43,7 @@ final class HuntOutput implements HuntListener {
   }
 
   @Override
-  public void progressed(HuntProgress progress) {
+  public void onProgress(HuntProgress progress) {
     elapsedMs = progress.elapsedMs();
     String words =
         unfinished.values().stream()
@@ -66,7 +66,7 @@ final class HuntOutput implements HuntListener {
                         progress.findings(),
                         progress.atOnce()));
     if (line.isShown()) {
-      line.tell(words, false);
+      line.update(words, false);
     } else if (elapsedMs - printedMs >= LINE_EVERY_MS) {
       printedMs = elapsedMs;
       print(words);
@@ -74,38 +74,38 @@ final class HuntOutput implements HuntListener {
   }
 
   @Override
-  public void undecided(long seed, String reason) {
+  public void onUndecided(long seed, String reason) {
     if (verbose) {
       print(messages.get(HuntMsg.UNDECIDED, time(), String.valueOf(seed), reason));
     }
   }
 
   @Override
-  public void found(Finding finding) throws IOException {
-    shrank(finding);
+  public void onFound(Finding finding) throws IOException {
+    onShrunk(finding);
     print(HuntMsg.FOUND, finding);
   }
 
   @Override
-  public void shrank(Finding finding) throws IOException {
+  public void onShrunk(Finding finding) throws IOException {
     unfinished.put(finding.plan().seed(), finding);
     findings.write(finding);
   }
 
   @Override
-  public void finished(Finding finding) throws IOException {
+  public void onFinished(Finding finding) throws IOException {
     unfinished.remove(finding.plan().seed());
     findings.write(finding);
-    describe(finding);
+    printFinding(finding);
   }
 
-  private void describe(Finding finding) {
+  private void printFinding(Finding finding) {
     print(HuntMsg.FINISHED, finding);
     findings.describe(finding).forEach(detail -> print("       " + detail));
   }
 
   @Override
-  public void foundAgain(Finding finding) throws IOException {
+  public void onFoundAgain(Finding finding) throws IOException {
     if (repeatsKept++ < MOST_REPEATS_KEPT) {
       repeats.write(finding);
     }
@@ -113,12 +113,12 @@ final class HuntOutput implements HuntListener {
   }
 
   /** Prints the findings whose shrinking was cut short, as far as it came. */
-  void interrupted() {
+  void printInterrupted() {
     print(messages.get(HuntMsg.INTERRUPTED));
-    unfinished.values().forEach(this::describe);
+    unfinished.values().forEach(this::printFinding);
   }
 
-  void summary(HuntProgress progress, long firstSeed) {
+  void printSummary(HuntProgress progress, long firstSeed) {
     elapsedMs = progress.elapsedMs();
     print("");
     print(
@@ -138,11 +138,13 @@ final class HuntOutput implements HuntListener {
   }
 
   private void print(MessageKey key, Finding finding) {
-    print(messages.get(key, time(), seed(finding), FindingWords.sentence(finding.symptom())));
+    print(
+        messages.get(
+            key, time(), seed(finding), FindingFormatter.describeSymptom(finding.symptom())));
   }
 
   private void print(String words) {
-    line.tell("", true);
+    line.update("", true);
     out.println(words);
     out.flush();
   }

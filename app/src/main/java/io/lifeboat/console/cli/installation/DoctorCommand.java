@@ -27,41 +27,42 @@ public final class DoctorCommand extends BaseCommand {
 
   @Override
   protected int run() {
-    Map<MachineFact, Object> found = MachineReport.ofThisMachine().run();
+    Map<DoctorItem, Object> found = MachineReport.ofThisMachine().collect();
     if (json) {
       Map<String, Object> named = new LinkedHashMap<>();
-      found.forEach((what, value) -> named.put(what.name().toLowerCase(Locale.ROOT), plain(value)));
+      found.forEach(
+          (what, value) -> named.put(what.name().toLowerCase(Locale.ROOT), toJsonValue(value)));
       terminal.out().println(JsonOutput.of(named));
     } else {
       List<List<String>> rows =
           found.entrySet().stream()
-              .map(entry -> List.of(messages.get(entry.getKey().label()), words(entry.getValue())))
+              .map(entry -> List.of(messages.get(entry.getKey().label()), format(entry.getValue())))
               .toList();
-      int width = rows.stream().mapToInt(row -> Columns.of(row.getFirst())).max().orElse(0);
+      int width = rows.stream().mapToInt(row -> Columns.width(row.getFirst())).max().orElse(0);
       for (List<String> row : rows) {
-        terminal.out().println(Columns.left(row.getFirst(), width) + "  " + row.getLast());
+        terminal.out().println(Columns.padRight(row.getFirst(), width) + "  " + row.getLast());
       }
     }
     return ExitCode.HOLDS;
   }
 
-  private static Object plain(Object value) {
+  private static Object toJsonValue(Object value) {
     return value instanceof MachineReport.Bytes size ? size.bytes() : value;
   }
 
-  private String words(Object value) {
+  private String format(Object value) {
     return switch (value) {
       case Boolean truth -> messages.get(truth ? CliMsg.DOCTOR_YES : CliMsg.DOCTOR_NO);
-      case MachineReport.Bytes size -> words(size);
+      case MachineReport.Bytes size -> format(size);
       case MachineReport.Ports ports ->
           messages.get(CliMsg.DOCTOR_PORTS_FREE, ports.free(), ports.tried());
-      case MachineReport.Place place ->
+      case MachineReport.PathSpace place ->
           messages.get(
               place.exists()
                   ? place.writable() ? CliMsg.DOCTOR_PLACE : CliMsg.DOCTOR_PLACE_READ_ONLY
                   : place.writable() ? CliMsg.DOCTOR_PLACE_NOT_YET : CliMsg.DOCTOR_PLACE_NOT_MADE,
               place.path(),
-              words(place.free()));
+              format(place.free()));
       case List<?> list ->
           list.isEmpty()
               ? messages.get(CliMsg.DOCTOR_NONE)
@@ -70,7 +71,7 @@ public final class DoctorCommand extends BaseCommand {
     };
   }
 
-  private String words(MachineReport.Bytes size) {
+  private String format(MachineReport.Bytes size) {
     return size.bytes() < 0
         ? messages.get(CliMsg.DOCTOR_NOT_KNOWN)
         : messages.get(CliMsg.DOCTOR_MIB, size.bytes() / MIB);

@@ -25,7 +25,7 @@ final class ErrorCodes {
   private ErrorCodes() {}
 
   /** The newest errors, as "time code", oldest first. */
-  static List<String> in(Path directory) {
+  static List<String> findRecent(Path directory) {
     List<String> found = new ArrayList<>();
     for (Path file : files(directory)) {
       // Read bytes, because a file that is being written may end in half a character.

@@ -25,7 +25,7 @@ public final class LogProvider implements SLF4JServiceProvider {
   private final LogbackMDCAdapter diagnosis = new LogbackMDCAdapter();
 
   /** Call before the first logger is created. */
-  public static void use() {
+  public static void install() {
     if (System.getProperty("slf4j.provider") == null) {
       System.setProperty("slf4j.provider", LogProvider.class.getName());
       // By default SLF4J prints a notice about this setting to the terminal.

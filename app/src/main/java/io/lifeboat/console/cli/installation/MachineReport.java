@@ -1,7 +1,7 @@
 package io.lifeboat.console.cli.installation;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.lifeboat.console.application.settings.Places;
+import io.lifeboat.console.application.settings.UserDirectories;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class MachineReport {
   /** The free space at a path, or at its nearest existing parent. */
-  record Place(String path, boolean exists, boolean writable, Bytes free) {}
+  record PathSpace(String path, boolean exists, boolean writable, Bytes free) {}
 
   record Bytes(long bytes) {}
 
@@ -33,73 +33,74 @@ final class MachineReport {
 
   private final Map<String, String> environment;
   private final Path home;
-  private final Places places;
+  private final UserDirectories places;
 
-  MachineReport(Map<String, String> environment, Path home, Places places) {
+  MachineReport(Map<String, String> environment, Path home, UserDirectories places) {
     this.environment = environment;
     this.home = home;
     this.places = places;
   }
 
   static MachineReport ofThisMachine() {
-    return new MachineReport(System.getenv(), Places.home(), Places.ofThisUser());
+    return new MachineReport(
+        System.getenv(), UserDirectories.home(), UserDirectories.ofCurrentUser());
   }
 
   /** Values are strings, numbers, booleans, lists of strings, or one of the records above. */
-  Map<MachineFact, Object> run() {
-    Map<MachineFact, Object> found = new EnumMap<>(MachineFact.class);
-    installation(found);
-    surroundings(found);
-    machine(found);
-    found.put(MachineFact.CONFIG, place(places.config()));
-    found.put(MachineFact.DATA, place(places.data()));
-    found.put(MachineFact.LOGS, place(places.logs()));
-    found.put(MachineFact.CACHE, place(places.cache()));
-    found.put(MachineFact.TEMPORARY, place(Path.of(System.getProperty("java.io.tmpdir"))));
-    found.put(MachineFact.ERROR_CODES, ErrorCodes.in(places.logs()));
+  Map<DoctorItem, Object> collect() {
+    Map<DoctorItem, Object> found = new EnumMap<>(DoctorItem.class);
+    addInstallation(found);
+    addEnvironment(found);
+    addHardware(found);
+    found.put(DoctorItem.CONFIG, freeSpaceAt(places.config()));
+    found.put(DoctorItem.DATA, freeSpaceAt(places.data()));
+    found.put(DoctorItem.LOGS, freeSpaceAt(places.logs()));
+    found.put(DoctorItem.CACHE, freeSpaceAt(places.cache()));
+    found.put(DoctorItem.TEMPORARY, freeSpaceAt(Path.of(System.getProperty("java.io.tmpdir"))));
+    found.put(DoctorItem.ERROR_CODES, ErrorCodes.findRecent(places.logs()));
     return found;
   }
 
-  private void installation(Map<MachineFact, Object> found) {
-    found.put(MachineFact.LIFEBOAT, Versions.lifeboat());
-    found.put(MachineFact.JDK, Versions.jdk());
-    found.put(MachineFact.JAVAFX, Versions.javaFx());
-    found.put(MachineFact.ATOMIX, Versions.atomix());
-    found.put(MachineFact.PACKAGED, System.getProperty("jpackage.app-version") != null);
-    found.put(MachineFact.START_CACHE, hasStartCache());
+  private void addInstallation(Map<DoctorItem, Object> found) {
+    found.put(DoctorItem.LIFEBOAT, Versions.lifeboat());
+    found.put(DoctorItem.JDK, Versions.jdk());
+    found.put(DoctorItem.JAVAFX, Versions.javaFx());
+    found.put(DoctorItem.ATOMIX, Versions.atomix());
+    found.put(DoctorItem.PACKAGED, System.getProperty("jpackage.app-version") != null);
+    found.put(DoctorItem.START_CACHE, hasStartupCache());
   }
 
   /** The JVM reports "sharing" when it has mapped the cache named in its arguments. */
-  private static boolean hasStartCache() {
+  private static boolean hasStartupCache() {
     return System.getProperty("java.vm.info", "").contains("sharing")
         && ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .anyMatch(argument -> argument.startsWith("-XX:AOTCache="));
   }
 
-  private void surroundings(Map<MachineFact, Object> found) {
+  private void addEnvironment(Map<DoctorItem, Object> found) {
     found.put(
-        MachineFact.OPERATING_SYSTEM,
+        DoctorItem.OPERATING_SYSTEM,
         String.join(
             " ",
             System.getProperty("os.name"),
             System.getProperty("os.version"),
             System.getProperty("os.arch")));
-    found.put(MachineFact.DISTRIBUTION, distribution());
-    found.put(MachineFact.LOCALE, Locale.getDefault().toLanguageTag());
-    found.put(MachineFact.ENCODING, System.getProperty("stdout.encoding", ""));
+    found.put(DoctorItem.DISTRIBUTION, distribution());
+    found.put(DoctorItem.LOCALE, Locale.getDefault().toLanguageTag());
+    found.put(DoctorItem.ENCODING, System.getProperty("stdout.encoding", ""));
     found.put(
-        MachineFact.DISPLAY,
-        isSet("DISPLAY") || isSet("WAYLAND_DISPLAY") || !NativeNeeds.isLinux());
+        DoctorItem.DISPLAY,
+        isSet("DISPLAY") || isSet("WAYLAND_DISPLAY") || !SystemRequirements.isLinux());
     found.put(
-        MachineFact.SESSION,
+        DoctorItem.SESSION,
         Stream.of("XDG_SESSION_TYPE", "XDG_CURRENT_DESKTOP")
             .map(name -> environment.getOrDefault(name, ""))
             .filter(value -> !value.isEmpty())
             .toList());
-    found.put(MachineFact.LIBRARIES_MISSING, NativeNeeds.missingLibraries());
-    NativeNeeds.Fonts fonts = NativeNeeds.fonts();
-    found.put(MachineFact.FONT_FAMILIES, fonts.families());
-    found.put(MachineFact.CHINESE_FONT, fonts.chinese());
+    found.put(DoctorItem.LIBRARIES_MISSING, SystemRequirements.missingLibraries());
+    SystemRequirements.Fonts fonts = SystemRequirements.fonts();
+    found.put(DoctorItem.FONT_FAMILIES, fonts.families());
+    found.put(DoctorItem.CHINESE_FONT, fonts.chinese());
   }
 
   private boolean isSet(String name) {
@@ -119,25 +120,25 @@ final class MachineReport {
     return "";
   }
 
-  private void machine(Map<MachineFact, Object> found) {
+  private void addHardware(Map<DoctorItem, Object> found) {
     OperatingSystemMXBean system =
         Objects.requireNonNull(
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class),
             "part of every run-time image of ours");
-    found.put(MachineFact.PROCESSORS, Runtime.getRuntime().availableProcessors());
-    found.put(MachineFact.LOAD, String.format(Locale.ROOT, "%.2f", system.getSystemLoadAverage()));
-    found.put(MachineFact.MEMORY, new Bytes(system.getTotalMemorySize()));
-    found.put(MachineFact.MEMORY_FREE, new Bytes(system.getFreeMemorySize()));
-    found.put(MachineFact.HEAP_LIMIT, new Bytes(Runtime.getRuntime().maxMemory()));
+    found.put(DoctorItem.PROCESSORS, Runtime.getRuntime().availableProcessors());
+    found.put(DoctorItem.LOAD, String.format(Locale.ROOT, "%.2f", system.getSystemLoadAverage()));
+    found.put(DoctorItem.MEMORY, new Bytes(system.getTotalMemorySize()));
+    found.put(DoctorItem.MEMORY_FREE, new Bytes(system.getFreeMemorySize()));
+    found.put(DoctorItem.HEAP_LIMIT, new Bytes(Runtime.getRuntime().maxMemory()));
     found.put(
-        MachineFact.JVM_OPTIONS_SET,
+        DoctorItem.JVM_OPTIONS_SET,
         Stream.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "LIFEBOAT_JAVA_OPTS")
             .filter(this::isSet)
             .toList());
-    found.put(MachineFact.PORTS, NativeNeeds.ports());
+    found.put(DoctorItem.PORTS, SystemRequirements.ports());
   }
 
-  private Place place(Path path) {
+  private PathSpace freeSpaceAt(Path path) {
     Path there = path.toAbsolutePath();
     while (!Files.exists(there) && there.getParent() != null) {
       there = there.getParent();
@@ -148,11 +149,12 @@ final class MachineReport {
     } catch (IOException e) {
       log.debug("{} does not tell its free space", there, e);
     }
-    return new Place(shortened(path), Files.exists(path), Files.isWritable(there), new Bytes(free));
+    return new PathSpace(
+        maskHomeDirectory(path), Files.exists(path), Files.isWritable(there), new Bytes(free));
   }
 
   /** Hides the home directory, which often contains the user's name. */
-  private String shortened(Path path) {
+  private String maskHomeDirectory(Path path) {
     return path.startsWith(home)
         ? Path.of("~").resolve(home.relativize(path)).toString()
         : path.toString();

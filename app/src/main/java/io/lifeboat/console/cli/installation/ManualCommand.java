@@ -14,7 +14,7 @@ public final class ManualCommand extends BaseCommand {
 
   @Override
   protected int run() {
-    terminal.out().print(new ManualPage(messages).of(spec.root()));
+    terminal.out().print(new ManualPage(messages).render(spec.root()));
     terminal.out().flush();
     return ExitCode.HOLDS;
   }

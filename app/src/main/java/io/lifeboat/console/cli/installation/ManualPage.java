@@ -24,99 +24,99 @@ final class ManualPage {
   }
 
   /** Renders the page with man macros. */
-  String of(CommandSpec root) {
+  String render(CommandSpec root) {
     String name = root.name();
     lines.clear();
-    macro("TH", name.toUpperCase(Locale.ROOT), "1", "", "Lifeboat", "");
-    macro("SH", messages.get(CliMsg.MANUAL_NAME));
-    lines.add(escaped(name) + " \\- " + escaped(messages.get(CliMsg.MANUAL_SUMMARY)));
-    macro("SH", messages.get(CliMsg.MANUAL_SYNOPSIS));
-    synopsis(root);
-    macro("SH", messages.get(CliMsg.MANUAL_DESCRIPTION));
-    body(root);
-    macro("SH", messages.get(CliMsg.MANUAL_COMMANDS));
-    subcommands(root);
-    macro("SH", messages.get(CliMsg.MANUAL_FILES));
-    lines.add(escaped(messages.get(CliMsg.MANUAL_FILES_TEXT)));
+    addMacro("TH", name.toUpperCase(Locale.ROOT), "1", "", "Lifeboat", "");
+    addMacro("SH", messages.get(CliMsg.MANUAL_NAME));
+    lines.add(escape(name) + " \\- " + escape(messages.get(CliMsg.MANUAL_SUMMARY)));
+    addMacro("SH", messages.get(CliMsg.MANUAL_SYNOPSIS));
+    addSynopsis(root);
+    addMacro("SH", messages.get(CliMsg.MANUAL_DESCRIPTION));
+    addBody(root);
+    addMacro("SH", messages.get(CliMsg.MANUAL_COMMANDS));
+    addSubcommands(root);
+    addMacro("SH", messages.get(CliMsg.MANUAL_FILES));
+    lines.add(escape(messages.get(CliMsg.MANUAL_FILES_TEXT)));
     return String.join("\n", lines) + "\n";
   }
 
-  private void subcommands(CommandSpec command) {
+  private void addSubcommands(CommandSpec command) {
     for (CommandLine line : command.subcommands().values()) {
       CommandSpec sub = line.getCommandSpec();
       if (!sub.usageMessage().hidden()) {
-        macro("SS", sub.qualifiedName());
-        synopsis(sub);
-        macro("PP");
-        body(sub);
-        subcommands(sub);
+        addMacro("SS", sub.qualifiedName());
+        addSynopsis(sub);
+        addMacro("PP");
+        addBody(sub);
+        addSubcommands(sub);
       }
     }
   }
 
-  private void synopsis(CommandSpec command) {
-    StringBuilder line = new StringBuilder("\\fB" + escaped(command.qualifiedName()) + "\\fR");
+  private void addSynopsis(CommandSpec command) {
+    StringBuilder line = new StringBuilder("\\fB" + escape(command.qualifiedName()) + "\\fR");
     if (!command.options().isEmpty()) {
-      line.append(" [\\fI").append(escaped(messages.get(CliMsg.MANUAL_OPTIONS))).append("\\fR]");
+      line.append(" [\\fI").append(escape(messages.get(CliMsg.MANUAL_OPTIONS))).append("\\fR]");
     }
     for (PositionalParamSpec parameter : command.positionalParameters()) {
-      String label = "\\fI" + escaped(parameter.paramLabel()) + "\\fR";
+      String label = "\\fI" + escape(parameter.paramLabel()) + "\\fR";
       line.append(' ').append(parameter.arity().min() == 0 ? "[" + label + "]" : label);
     }
     lines.add(line.toString());
   }
 
-  private void body(CommandSpec command) {
-    text(command.usageMessage().description());
+  private void addBody(CommandSpec command) {
+    addText(command.usageMessage().description());
     for (PositionalParamSpec parameter : command.positionalParameters()) {
-      item("\\fI" + escaped(parameter.paramLabel()) + "\\fR", parameter.description());
+      addItem("\\fI" + escape(parameter.paramLabel()) + "\\fR", parameter.description());
     }
     List<OptionSpec> options = new ArrayList<>(command.options());
     options.sort(Comparator.comparingInt(OptionSpec::order));
     for (OptionSpec option : options) {
       if (!option.hidden()) {
-        String label = option.arity().max() == 0 ? "" : " \\fI" + escaped(option.paramLabel());
-        item(
-            "\\fB" + escaped(String.join(", ", option.names())) + "\\fR" + label + "\\fR",
+        String label = option.arity().max() == 0 ? "" : " \\fI" + escape(option.paramLabel());
+        addItem(
+            "\\fB" + escape(String.join(", ", option.names())) + "\\fR" + label + "\\fR",
             option.description());
       }
     }
     Map<String, String> codes = command.usageMessage().exitCodeList();
     if (!codes.isEmpty()) {
-      macro("PP");
-      lines.add(escaped(messages.get(CliMsg.EXIT_CODES_HEADING)));
-      codes.forEach((code, meaning) -> item(escaped(code), meaning));
+      addMacro("PP");
+      lines.add(escape(messages.get(CliMsg.EXIT_CODES_HEADING)));
+      codes.forEach((code, meaning) -> addItem(escape(code), meaning));
     }
     if (command.usageMessage().footer().length > 0) {
-      macro("PP");
-      text(command.usageMessage().footer());
+      addMacro("PP");
+      addText(command.usageMessage().footer());
     }
   }
 
-  private void item(String head, String... description) {
-    macro("TP");
+  private void addItem(String head, String... description) {
+    addMacro("TP");
     lines.add(head);
-    text(description);
+    addText(description);
   }
 
   /** Removes the escaping that picocli requires. */
-  private void text(String... paragraphs) {
+  private void addText(String... paragraphs) {
     for (String paragraph : paragraphs) {
       for (String line : paragraph.replace("%n", "\n").replace("%%", "%").split("\n", -1)) {
-        lines.add(escaped(line));
+        lines.add(escape(line));
       }
     }
   }
 
-  private void macro(String name, String... arguments) {
+  private void addMacro(String name, String... arguments) {
     StringBuilder line = new StringBuilder("." + name);
     for (String argument : arguments) {
-      line.append(" \"").append(escaped(argument).replace("\"", "\\(dq")).append('"');
+      line.append(" \"").append(escape(argument).replace("\"", "\\(dq")).append('"');
     }
     lines.add(line.toString());
   }
 
-  private static String escaped(String text) {
+  private static String escape(String text) {
     String plain = text.replace("\\", "\\e").replace("-", "\\-");
     return plain.startsWith(".") || plain.startsWith("'") ? "\\&" + plain : plain;
   }

@@ -45,11 +45,11 @@ public final class SmokeCommand extends BaseCommand {
     ClusterConfig config = ClusterConfig.defaults(anySeed());
     ConsoleOptions options =
         new ConsoleOptions(config, language, null)
-            .withSmoke(new ConsoleOptions.Smoke(this::tell, Duration.ofSeconds(limitS)));
+            .withSmoke(new ConsoleOptions.Smoke(this::printProgress, Duration.ofSeconds(limitS)));
     return open(options);
   }
 
-  private void tell(SmokeProgress told) {
+  private void printProgress(SmokeProgress told) {
     CliMsg step =
         switch (told.step()) {
           case FIRST_FRAME -> CliMsg.SMOKE_FIRST_FRAME;

@@ -3,18 +3,18 @@ package io.lifeboat.console.cli.lab;
 import io.lifeboat.cluster.checksum.ChecksumLab;
 import io.lifeboat.cluster.checksum.ErrorKind;
 import io.lifeboat.cluster.checksum.LabReport;
-import io.lifeboat.cluster.journal.RecordPlaces;
-import io.lifeboat.cluster.text.Words;
+import io.lifeboat.cluster.journal.RecordLocations;
+import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.JsonOutput;
-import io.lifeboat.console.cli.common.Mistakes;
 import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.Range;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -83,15 +83,15 @@ final class LabCommand extends BaseCommand {
         Text.of(
             CliMsg.OPTION_LAB_ERROR,
             String.join(", ", OptionValues.words(ErrorKind.class)),
-            Words.plain(DEFAULT_KIND.name())),
+            KeywordMatcher.normalize(DEFAULT_KIND.name())),
         Text.of(CliMsg.OPTION_LAB_BURST, ChecksumLab.MAX_BURST_BITS, DEFAULT_BURST),
         Text.of(CliMsg.OPTION_LAB_BYTES, MAX_BYTES, DEFAULT_BYTES),
         Text.of(CliMsg.OPTION_LAB_TRIALS, MAX_TRIALS, DEFAULT_TRIALS));
   }
 
   @Override
-  protected int run() throws UserMistakeException {
-    LabReport report = lab().run(kind, burst, trials, seed);
+  protected int run() throws UserErrorException {
+    LabReport report = createLab().run(kind, burst, trials, seed);
     if (json) {
       terminal.out().println(JsonOutput.of(report));
     } else {
@@ -100,9 +100,9 @@ final class LabCommand extends BaseCommand {
     return ExitCode.HOLDS;
   }
 
-  private ChecksumLab lab() throws UserMistakeException {
+  private ChecksumLab createLab() throws UserErrorException {
     if (Stream.of(bytes, text, record).filter(Objects::nonNull).count() > 1) {
-      throw new UserMistakeException(
+      throw new UserErrorException(
           CliMsg.MISTAKE_ONE_INPUT, String.join(", ", BYTES, TEXT, RECORD));
     }
     if (record != null) {
@@ -114,43 +114,43 @@ final class LabCommand extends BaseCommand {
     return ChecksumLab.ofRandomBytes(bytes == null ? DEFAULT_BYTES : bytes, seed);
   }
 
-  private static ChecksumLab of(byte[] input, List<byte[]> others) throws UserMistakeException {
+  private static ChecksumLab of(byte[] input, List<byte[]> others) throws UserErrorException {
     if (input.length < 2) {
-      throw new UserMistakeException(CliMsg.MISTAKE_TOO_SHORT);
+      throw new UserErrorException(CliMsg.MISTAKE_TOO_SHORT);
     }
     return new ChecksumLab(input, others);
   }
 
   /** A real record. Misdirected writes use other records of the same journal. */
-  private static ChecksumLab ofRecord(String asked) throws UserMistakeException {
+  private static ChecksumLab ofRecord(String asked) throws UserErrorException {
     int colon = asked.lastIndexOf(':');
     if (colon < 1) {
-      throw notARecord(asked, "");
+      throw invalidRecordError(asked, "");
     }
     try {
       long index = Long.parseLong(asked.substring(colon + 1));
       Path directory = Path.of(asked.substring(0, colon));
-      byte[] input = RecordPlaces.content(directory, index);
+      byte[] input = RecordLocations.content(directory, index);
       List<byte[]> others = new ArrayList<>();
-      for (RecordPlaces.Place place : RecordPlaces.of(directory)) {
+      for (RecordLocations.Location place : RecordLocations.of(directory)) {
         if (place.index() != index && others.size() < OTHERS) {
           others.add(place.content());
         }
       }
       return of(input, others);
     } catch (NumberFormatException | IOException e) {
-      UserMistakeException mistake =
-          notARecord(
+      UserErrorException mistake =
+          invalidRecordError(
               asked,
               e instanceof IOException io
-                  ? (Object) Mistakes.reason(io)
+                  ? (Object) UserErrorPrinter.reason(io)
                   : asked.substring(colon + 1));
       mistake.initCause(e);
       throw mistake;
     }
   }
 
-  private static UserMistakeException notARecord(String asked, Object why) {
-    return new UserMistakeException(CliMsg.MISTAKE_RECORD, RECORD, asked, why);
+  private static UserErrorException invalidRecordError(String asked, Object why) {
+    return new UserErrorException(CliMsg.MISTAKE_RECORD, RECORD, asked, why);
   }
 }

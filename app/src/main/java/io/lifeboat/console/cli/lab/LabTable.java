@@ -2,7 +2,7 @@ package io.lifeboat.console.cli.lab;
 
 import io.lifeboat.cluster.checksum.ErrorKind;
 import io.lifeboat.cluster.checksum.LabReport;
-import io.lifeboat.cluster.checksum.Theory;
+import io.lifeboat.cluster.checksum.TheoreticalMissRate;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -28,7 +28,8 @@ final class LabTable {
 
   void print(LabReport report) {
     out.println(
-        messages.get(CliMsg.LAB_HEADLINE, error(report), report.inputBytes(), report.asked()));
+        messages.get(
+            CliMsg.LAB_HEADLINE, describeError(report), report.inputBytes(), report.asked()));
     if (report.counted() < report.asked()) {
       out.println(
           report.counted() == 0
@@ -61,14 +62,14 @@ final class LabTable {
         row.name(),
         String.valueOf(row.bits()),
         String.valueOf(row.missed()),
-        counted == 0 ? NONE : rate(row.measuredRate()),
-        rate == null ? NONE : rate(rate),
+        counted == 0 ? NONE : formatRate(row.measuredRate()),
+        rate == null ? NONE : formatRate(rate),
         String.format(Locale.ROOT, "%.2f", row.gbPerSecond()),
-        messages.get(word(row.theory().ground()), row.theory().ground().source()));
+        messages.get(label(row.theory().ground()), row.theory().ground().source()));
   }
 
   /** Formats a rate as a percentage, or as a power of ten if it is too small. */
-  private static String rate(double rate) {
+  private static String formatRate(double rate) {
     return rate > 0 && rate < SMALL
         ? String.format(Locale.ROOT, "%.1e", rate)
         : String.format(Locale.ROOT, "%.3f %%", rate * PERCENT);
@@ -79,25 +80,25 @@ final class LabTable {
     int[] widths = new int[columns];
     for (List<String> row : rows) {
       for (int i = 0; i < columns; i++) {
-        widths[i] = Math.max(widths[i], Columns.of(row.get(i)));
+        widths[i] = Math.max(widths[i], Columns.width(row.get(i)));
       }
     }
     for (List<String> row : rows) {
-      StringBuilder line = new StringBuilder(Columns.left(row.getFirst(), widths[0]));
+      StringBuilder line = new StringBuilder(Columns.padRight(row.getFirst(), widths[0]));
       for (int i = 1; i < columns - 1; i++) {
-        line.append("  ").append(Columns.right(row.get(i), widths[i]));
+        line.append("  ").append(Columns.padLeft(row.get(i), widths[i]));
       }
       out.println(line.append("  ").append(row.getLast()));
     }
   }
 
-  private static Text error(LabReport report) {
+  private static Text describeError(LabReport report) {
     return report.error() == ErrorKind.BURST
         ? Text.of(CliMsg.ERROR_BURST, report.burstBits())
-        : Text.of(word(report.error()));
+        : Text.of(label(report.error()));
   }
 
-  private static CliMsg word(ErrorKind kind) {
+  private static CliMsg label(ErrorKind kind) {
     return switch (kind) {
       case ONE_BIT -> CliMsg.ERROR_ONE_BIT;
       case TWO_BITS -> CliMsg.ERROR_TWO_BITS;
@@ -109,7 +110,7 @@ final class LabTable {
     };
   }
 
-  private static CliMsg word(Theory.Ground ground) {
+  private static CliMsg label(TheoreticalMissRate.Basis ground) {
     return switch (ground) {
       case CONSTRUCTION -> CliMsg.GROUND_CONSTRUCTION;
       case COUNTED -> CliMsg.GROUND_COUNTED;

@@ -11,16 +11,16 @@ import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.TextTooLongException;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.policy.PolicyFiles;
-import io.lifeboat.console.application.policy.ShippedPolicies;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
 import io.lifeboat.console.cli.common.JsonOutput;
-import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.PathArgument;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,7 +96,7 @@ public final class PolicyCheckCommand extends BaseCommand {
   record Cost(int decisions, double medianMicros, double p99Micros) {}
 
   @Override
-  protected int run() throws UserMistakeException {
+  protected int run() throws UserErrorException {
     PolicySource source = source(asked);
     if (source.language() == PolicyLanguage.PYTHON) {
       terminal.err().println(messages.get(CliMsg.POLICY_STARTING_PYTHON));
@@ -127,7 +127,7 @@ public final class PolicyCheckCommand extends BaseCommand {
     if (faults.isEmpty()) {
       try (Policy policy = engines.load(source)) {
         for (SampleHealth sample : SHOWN) {
-          tables.put(sample.name(), words(PolicyTable.of(policy, sample.health())));
+          tables.put(sample.name(), decisionNames(PolicyTable.of(policy, sample.health())));
         }
         cost = measure(policy);
       } catch (PolicyFaultException e) {
@@ -156,7 +156,7 @@ public final class PolicyCheckCommand extends BaseCommand {
     }
   }
 
-  private static Map<String, Map<String, String>> words(PolicyTable table) {
+  private static Map<String, Map<String, String>> decisionNames(PolicyTable table) {
     Map<String, Map<String, String>> words = new LinkedHashMap<>();
     table
         .treatments()
@@ -195,43 +195,46 @@ public final class PolicyCheckCommand extends BaseCommand {
   // The file
 
   /** A policy in a file, or one that comes with Lifeboat. */
-  static PolicySource source(String asked) throws UserMistakeException {
+  static PolicySource source(String asked) throws UserErrorException {
     Path file =
-        GivenPath.find(asked, List.of(PolicyLanguage.LUA.suffix(), PolicyLanguage.PYTHON.suffix()))
-            .orElse(GivenPath.of(asked));
+        PathArgument.find(
+                asked, List.of(PolicyLanguage.LUA.suffix(), PolicyLanguage.PYTHON.suffix()))
+            .orElse(PathArgument.of(asked));
     if (Files.isDirectory(file)) {
-      throw new UserMistakeException(CliMsg.MISTAKE_IS_DIRECTORY, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_IS_DIRECTORY, asked);
     }
-    Optional<PolicySource> shipped = ShippedPolicies.find(asked);
+    Optional<PolicySource> shipped = BuiltInPolicies.find(asked);
     if (!Files.exists(file) && shipped.isPresent()) {
       return shipped.get();
     }
     PolicyLanguage language =
         PolicyLanguage.ofFile(String.valueOf(file.getFileName()))
-            .orElseThrow(() -> new UserMistakeException(CliMsg.MISTAKE_POLICY_ENDING, asked));
+            .orElseThrow(() -> new UserErrorException(CliMsg.MISTAKE_POLICY_ENDING, asked));
     String fileName = String.valueOf(file.getFileName());
     String stem = fileName.substring(0, fileName.length() - language.suffix().length());
     String name = stem.isBlank() ? fileName : stem;
     return PolicySource.of(
-        name.length() > MAX_NAME ? name.substring(0, MAX_NAME) : name, language, text(asked, file));
+        name.length() > MAX_NAME ? name.substring(0, MAX_NAME) : name,
+        language,
+        readText(asked, file));
   }
 
-  private static String text(String asked, Path file) throws UserMistakeException {
+  private static String readText(String asked, Path file) throws UserErrorException {
     try {
-      return PolicyFiles.text(file);
+      return PolicyFiles.readText(file);
     } catch (TextTooLongException e) {
-      UserMistakeException mistake =
-          new UserMistakeException(CliMsg.MISTAKE_POLICY_TOO_LARGE, asked, PolicySource.MAX_BYTES);
+      UserErrorException mistake =
+          new UserErrorException(CliMsg.MISTAKE_POLICY_TOO_LARGE, asked, PolicySource.MAX_BYTES);
       mistake.initCause(e);
       throw mistake;
     } catch (NotTextException e) {
-      UserMistakeException mistake =
-          new UserMistakeException(CliMsg.MISTAKE_NO_UTF8, asked, e.line(), e.column());
+      UserErrorException mistake =
+          new UserErrorException(CliMsg.MISTAKE_NO_UTF8, asked, e.line(), e.column());
       mistake.initCause(e);
       throw mistake;
     } catch (IOException e) {
-      UserMistakeException mistake =
-          new UserMistakeException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, Mistakes.reason(e));
+      UserErrorException mistake =
+          new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, UserErrorPrinter.reason(e));
       mistake.initCause(e);
       throw mistake;
     }

@@ -57,7 +57,7 @@ public final class PolicyCheckTable {
         messages.get(
             CliMsg.POLICY_FAULT,
             place,
-            messages.get(word(fault.kind())),
+            messages.get(label(fault.kind())),
             PlainLine.of(fault.message())));
     if (!fault.text().isEmpty()) {
       out.println("    " + PlainLine.of(fault.text()));
@@ -76,14 +76,14 @@ public final class PolicyCheckTable {
   }
 
   private void printRow(String first, List<String> others) {
-    StringBuilder line = new StringBuilder("  ").append(Columns.left(first, FIRST));
+    StringBuilder line = new StringBuilder("  ").append(Columns.padRight(first, FIRST));
     for (String other : others) {
-      line.append(' ').append(Columns.left(other, OTHERS));
+      line.append(' ').append(Columns.padRight(other, OTHERS));
     }
     out.println(line.toString().stripTrailing());
   }
 
-  private static CliMsg word(PolicyFault.Kind kind) {
+  private static CliMsg label(PolicyFault.Kind kind) {
     return switch (kind) {
       case SYNTAX -> CliMsg.POLICY_FAULT_SYNTAX;
       case REJECTED -> CliMsg.POLICY_FAULT_REJECTED;

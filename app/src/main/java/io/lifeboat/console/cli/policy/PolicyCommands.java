@@ -2,13 +2,13 @@ package io.lifeboat.console.cli.policy;
 
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
-import io.lifeboat.console.application.policy.ShippedPolicies;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.CommandGroup;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -34,12 +34,12 @@ public final class PolicyCommands extends CommandGroup {
 
     @Override
     protected int run() {
-      for (String name : ShippedPolicies.NAMES) {
+      for (String name : BuiltInPolicies.NAMES) {
         terminal.out().println(String.join(", ", files(name)));
         terminal.out().println("    " + messages.get(about(name)));
       }
       terminal.out().println();
-      terminal.out().println(messages.get(CliMsg.POLICIES_HINT, ShippedPolicies.NAMES.getFirst()));
+      terminal.out().println(messages.get(CliMsg.POLICIES_HINT, BuiltInPolicies.NAMES.getFirst()));
       return ExitCode.HOLDS;
     }
 
@@ -63,11 +63,11 @@ public final class PolicyCommands extends CommandGroup {
     }
 
     @Override
-    protected int run() throws UserMistakeException {
+    protected int run() throws UserErrorException {
       PolicySource source =
-          ShippedPolicies.find(asked)
+          BuiltInPolicies.find(asked)
               .orElseThrow(
-                  () -> new UserMistakeException(CliMsg.MISTAKE_NO_SUCH_POLICY, asked, allFiles()));
+                  () -> new UserErrorException(CliMsg.MISTAKE_NO_SUCH_POLICY, asked, allFiles()));
       terminal.out().print(source.text());
       terminal.out().flush();
       return ExitCode.HOLDS;
@@ -76,7 +76,7 @@ public final class PolicyCommands extends CommandGroup {
 
   /** The file names of all built-in policies. */
   public static List<String> allFiles() {
-    return ShippedPolicies.NAMES.stream().flatMap(name -> files(name).stream()).toList();
+    return BuiltInPolicies.NAMES.stream().flatMap(name -> files(name).stream()).toList();
   }
 
   private static List<String> files(String name) {

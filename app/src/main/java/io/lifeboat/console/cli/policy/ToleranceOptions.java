@@ -4,8 +4,8 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.scenario.Scenario;
-import io.lifeboat.console.application.policy.ShippedPolicies;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.cli.common.UserErrorException;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the policy of a cluster. */
@@ -13,16 +13,16 @@ public final class ToleranceOptions {
   private ToleranceOptions() {}
 
   /** The requested policy, or the console's default. */
-  public static PolicySource policy(@Nullable String asked) throws UserMistakeException {
-    return asked == null ? first() : PolicyCheckCommand.source(asked);
+  public static PolicySource policy(@Nullable String asked) throws UserErrorException {
+    return asked == null ? defaultPolicy() : PolicyCheckCommand.source(asked);
   }
 
-  private static PolicySource first() {
-    return ShippedPolicies.source(ShippedPolicies.NAMES.getFirst(), PolicyLanguage.LUA);
+  private static PolicySource defaultPolicy() {
+    return BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA);
   }
 
   /** The scenario's cluster, with the policy that it names. */
-  public static ClusterConfig config(Scenario scenario, long seed) throws UserMistakeException {
+  public static ClusterConfig config(Scenario scenario, long seed) throws UserErrorException {
     String policy = scenario.policy();
     return scenario
         .config(seed)
@@ -30,8 +30,9 @@ public final class ToleranceOptions {
   }
 
   /** The scenario's cluster, with the console's default policy if it names none. */
-  public static ClusterConfig compared(Scenario scenario, long seed) throws UserMistakeException {
+  public static ClusterConfig comparisonConfig(Scenario scenario, long seed)
+      throws UserErrorException {
     ClusterConfig config = config(scenario, seed);
-    return config.policy() == null ? config.withPolicy(first()) : config;
+    return config.policy() == null ? config.withPolicy(defaultPolicy()) : config;
   }
 }

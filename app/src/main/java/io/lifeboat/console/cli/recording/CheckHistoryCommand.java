@@ -5,13 +5,13 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.checker.linearizability.ReachedLimit;
+import io.lifeboat.console.application.recording.linearizability.CheckedHistory;
+import io.lifeboat.console.application.recording.linearizability.ConflictFormatter;
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout;
 import io.lifeboat.console.application.recording.linearizability.ConflictText;
-import io.lifeboat.console.application.recording.linearizability.ConflictWords;
 import io.lifeboat.console.application.recording.linearizability.HistoryFile;
-import io.lifeboat.console.application.recording.linearizability.HistoryMistakeException;
+import io.lifeboat.console.application.recording.linearizability.HistoryFormatException;
 import io.lifeboat.console.application.recording.linearizability.HistoryOptions;
-import io.lifeboat.console.application.recording.linearizability.JudgedHistory;
 import io.lifeboat.console.application.recording.linearizability.LinearizabilityMsg;
 import io.lifeboat.console.application.recording.linearizability.LinearizabilityPage;
 import io.lifeboat.console.application.recording.report.ReportFormat;
@@ -19,11 +19,11 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
 import io.lifeboat.console.cli.common.JsonOutput;
-import io.lifeboat.console.cli.common.Mistakes;
+import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -85,64 +85,65 @@ public final class CheckHistoryCommand extends BaseCommand {
       @Nullable String sentence,
       @Nullable HistoryConflict conflict,
       @Nullable ReachedLimit limit,
-      @Nullable Mistake mistake) {}
+      @Nullable ParseError mistake) {}
 
   /** The position of a parse error. */
-  record Mistake(long line, int column, String message) {}
+  record ParseError(long line, int column, String message) {}
 
   @Override
-  protected int run() throws UserMistakeException {
+  protected int run() throws UserErrorException {
     if (json && "-".equals(report)) {
-      throw new UserMistakeException(LinearizabilityMsg.MISTAKE_BOTH);
+      throw new UserErrorException(LinearizabilityMsg.MISTAKE_BOTH);
     }
     List<Path> inputs = new ArrayList<>();
     for (String name : names) {
-      inputs.add(GivenPath.of(name));
+      inputs.add(PathArgument.of(name));
     }
     ReportFile page = ReportFile.of(report, ReportFormat.HTML.kind(), inputs, terminal);
     HistoryOptions options = new HistoryOptions(initial, strictCas);
     List<File> files = new ArrayList<>();
-    List<JudgedHistory> judged = new ArrayList<>();
+    List<CheckedHistory> judged = new ArrayList<>();
     for (String name : names) {
       try {
-        JudgedHistory one = JudgedHistory.of(name, HistoryFile.read(GivenPath.of(name), options));
+        CheckedHistory one =
+            CheckedHistory.of(name, HistoryFile.read(PathArgument.of(name), options));
         judged.add(one);
-        files.add(file(one));
+        files.add(resultEntry(one));
         if (!json) {
           print(page.console(), one);
         }
-      } catch (HistoryMistakeException e) {
+      } catch (HistoryFormatException e) {
         String why = messages.format(e.text());
-        files.add(mistaken(name, new Mistake(e.line(), e.column(), why)));
-        Mistakes.print(
+        files.add(errorEntry(name, new ParseError(e.line(), e.column(), why)));
+        UserErrorPrinter.print(
             terminal,
             messages.get(
                 LinearizabilityMsg.MISTAKE_PLACE,
                 name,
                 String.valueOf(e.line()),
                 String.valueOf(e.column()),
-                plain(why)));
+                sanitise(why)));
       } catch (IOException e) {
-        String why = messages.get(CliMsg.MISTAKE_CANNOT_BE_READ, name, Mistakes.reason(e));
-        files.add(mistaken(name, new Mistake(0, 0, why)));
-        Mistakes.print(terminal, why);
+        String why = messages.get(CliMsg.MISTAKE_CANNOT_BE_READ, name, UserErrorPrinter.reason(e));
+        files.add(errorEntry(name, new ParseError(0, 0, why)));
+        UserErrorPrinter.print(terminal, why);
       } catch (OutOfMemoryError e) {
         // Uncaught, this would exit with code 1, which means "not linearizable".
         String why = messages.get(LinearizabilityMsg.OUT_OF_MEMORY, name);
         files.add(new File(name, Verdict.NOT_KNOWN, null, null, why, null, null, null));
-        Mistakes.print(terminal, why);
+        UserErrorPrinter.print(terminal, why);
       }
     }
     if (json) {
       terminal.out().println(JsonOutput.of(new Report(files)));
-      page.keep(LinearizabilityPage.of(judged, messages));
+      page.writePartial(LinearizabilityPage.of(judged, messages));
     } else {
       page.finish(LinearizabilityPage.of(judged, messages), messages);
     }
-    return worst(files);
+    return worstExitCode(files);
   }
 
-  private static int worst(List<File> files) {
+  private static int worstExitCode(List<File> files) {
     if (files.stream().anyMatch(one -> one.mistake() != null)) {
       return ExitCode.USAGE;
     }
@@ -150,11 +151,11 @@ public final class CheckHistoryCommand extends BaseCommand {
         Verdict.overall(files.stream().map(one -> Objects.requireNonNull(one.verdict())).toList()));
   }
 
-  private static File mistaken(String name, Mistake mistake) {
+  private static File errorEntry(String name, ParseError mistake) {
     return new File(name, null, null, null, null, null, null, mistake);
   }
 
-  private File file(JudgedHistory one) {
+  private File resultEntry(CheckedHistory one) {
     LinearizabilityResult result = one.result();
     HistoryConflict conflict = result.conflict();
     return new File(
@@ -162,18 +163,18 @@ public final class CheckHistoryCommand extends BaseCommand {
         result.verdict(),
         result.operations(),
         result.keys(),
-        conflict == null ? null : messages.format(one.words().sentence(conflict)),
+        conflict == null ? null : messages.format(one.formatter().describe(conflict)),
         conflict,
         result.limit(),
         null);
   }
 
-  private void print(PrintWriter console, JudgedHistory one) {
+  private void print(PrintWriter console, CheckedHistory one) {
     LinearizabilityResult result = one.result();
     console.println(
-        plain(one.name())
+        sanitise(one.name())
             + ": "
-            + messages.format(ConflictWords.verdict(result.verdict()))
+            + messages.format(ConflictFormatter.verdict(result.verdict()))
             + " ("
             + messages.get(LinearizabilityMsg.COUNTS, result.operations(), result.keys())
             + ")");
@@ -181,23 +182,23 @@ public final class CheckHistoryCommand extends BaseCommand {
     if (conflict != null) {
       console.println(
           "  "
-              + plain(messages.get(LinearizabilityMsg.KEY, conflict.key()))
+              + sanitise(messages.get(LinearizabilityMsg.KEY, conflict.key()))
               + ": "
-              + plain(messages.format(one.words().sentence(conflict))));
+              + sanitise(messages.format(one.formatter().describe(conflict))));
       console.println();
       ConflictLayout layout =
-          ConflictLayout.of(conflict, one.history().faults(), one.words(), messages);
-      ConflictText.lines(layout, messages).forEach(line -> console.println("  " + plain(line)));
+          ConflictLayout.of(conflict, one.history().faults(), one.formatter(), messages);
+      ConflictText.lines(layout, messages).forEach(line -> console.println("  " + sanitise(line)));
       console.println();
       console.println("  " + messages.get(LinearizabilityMsg.LEGEND));
     } else if (result.verdict() == Verdict.NOT_KNOWN) {
-      console.println("  " + plain(messages.format(one.whyNotKnown())));
+      console.println("  " + sanitise(messages.format(one.inconclusiveReason())));
     }
     console.flush();
   }
 
   /** A file may contain terminal control characters. */
-  private static String plain(String text) {
+  private static String sanitise(String text) {
     return text.replaceAll("[\\p{Cc}\\p{Cf}]", "\ufffd");
   }
 }

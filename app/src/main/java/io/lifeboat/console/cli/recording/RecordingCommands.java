@@ -3,15 +3,15 @@ package io.lifeboat.console.cli.recording;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.settings.Places;
+import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.Columns;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.PathArgument;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -40,14 +40,16 @@ public final class RecordingCommands extends BaseCommand {
   }
 
   @Override
-  protected int run() throws UserMistakeException {
-    Path folder = asked == null ? Places.ofThisUser().recordings() : GivenPath.of(asked);
+  protected int run() throws UserErrorException {
+    Path folder =
+        asked == null ? UserDirectories.ofCurrentUser().recordings() : PathArgument.of(asked);
     try {
       print(new Recordings(folder));
       return ExitCode.HOLDS;
     } catch (IOException e) {
-      UserMistakeException mistake =
-          new UserMistakeException(RecordingMsg.MISTAKE_UNREADABLE, folder, Mistakes.reason(e));
+      UserErrorException mistake =
+          new UserErrorException(
+              RecordingMsg.MISTAKE_UNREADABLE, folder, UserErrorPrinter.reason(e));
       mistake.initCause(e);
       throw mistake;
     }
@@ -62,15 +64,15 @@ public final class RecordingCommands extends BaseCommand {
       List<List<String>> rows = new ArrayList<>();
       rows.add(heading());
       all.forEach(one -> rows.add(row(one)));
-      Columns.table(rows).forEach(out::println);
+      Columns.formatTable(rows).forEach(out::println);
       long bytes = all.stream().mapToLong(RecordingSummary::bytes).sum();
       out.println();
       out.println(
           messages.get(
               RecordingMsg.ROOM,
               recordings.folder().toString(),
-              megabytes(bytes),
-              megabytes(Recordings.MOST_BYTES)));
+              formatMegabytes(bytes),
+              formatMegabytes(Recordings.MOST_BYTES)));
     }
     List<String> deleted = recordings.deleted();
     if (!deleted.isEmpty()) {
@@ -95,26 +97,26 @@ public final class RecordingCommands extends BaseCommand {
   private List<String> row(RecordingSummary one) {
     return List.of(
         PlainLine.of(one.name()),
-        started(one.startedAt()),
-        length(one.lengthMicros()),
+        formatStartTime(one.startedAt()),
+        formatDuration(one.lengthMicros()),
         String.valueOf(one.nodes()),
         String.valueOf(one.leaderChanges()),
         String.valueOf(one.faults()),
         String.valueOf(one.bookmarks()),
-        megabytes(one.bytes()),
+        formatMegabytes(one.bytes()),
         state(one) + (one.title().isEmpty() ? "" : "  " + PlainLine.of(one.title())));
   }
 
-  private static String started(@Nullable Instant at) {
+  private static String formatStartTime(@Nullable Instant at) {
     return at == null ? "–" : STARTED.format(at);
   }
 
-  private static String length(long micros) {
+  private static String formatDuration(long micros) {
     long seconds = micros / MICROS_PER_SECOND;
     return "%d:%02d:%02d".formatted(seconds / 3_600, seconds / 60 % 60, seconds % 60);
   }
 
-  private String megabytes(long bytes) {
+  private String formatMegabytes(long bytes) {
     return messages.get(RecordingMsg.MEGABYTES, bytes / BYTES_PER_MEGABYTE);
   }
 
@@ -122,7 +124,8 @@ public final class RecordingCommands extends BaseCommand {
     return switch (one.end()) {
       case CLOSED -> messages.get(RecordingMsg.STATE_CLOSED);
       case OPEN, TORN ->
-          messages.get(one.mayGoOn() ? RecordingMsg.STATE_GOES_ON : RecordingMsg.STATE_TORN);
+          messages.get(
+              one.mayBeInProgress() ? RecordingMsg.STATE_GOES_ON : RecordingMsg.STATE_TORN);
       case DAMAGED ->
           one.damage() == null
               ? messages.get(RecordingMsg.STATE_TORN)

@@ -10,10 +10,10 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.cli.common.CliMsg;
-import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.ShellWord;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.PathArgument;
+import io.lifeboat.console.cli.common.ShellQuoter;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,40 +29,40 @@ public final class RecordingFile {
   private RecordingFile() {}
 
   /** Returns the file if it is a recording. Its contents are validated later. */
-  static Path require(String name) throws UserMistakeException {
-    Path file = GivenPath.find(name, List.of(Recordings.SUFFIX)).orElse(null);
+  static Path require(String name) throws UserErrorException {
+    Path file = PathArgument.find(name, List.of(Recordings.SUFFIX)).orElse(null);
     if (file != null && Files.isDirectory(file)) {
-      throw new UserMistakeException(CliMsg.MISTAKE_IS_DIRECTORY, name);
+      throw new UserErrorException(CliMsg.MISTAKE_IS_DIRECTORY, name);
     }
     if (file == null) {
-      Optional<String> near = GivenPath.nearest(name, List.of());
+      Optional<String> near = PathArgument.suggestSimilar(name, List.of());
       throw near.isPresent()
-          ? new UserMistakeException(CliMsg.MISTAKE_NEAREST, name, near.get())
-          : new UserMistakeException(RecordingMsg.MISTAKE_NO_FILE, name);
+          ? new UserErrorException(CliMsg.MISTAKE_NEAREST, name, near.get())
+          : new UserErrorException(RecordingMsg.MISTAKE_NO_FILE, name);
     }
     try {
       HistoryTape.open(file).close();
       return file.toAbsolutePath();
     } catch (HistoryDamagedException e) {
-      throw mistake(
+      throw userError(
           RecordingMsg.MISTAKE_NO_RECORDING, name, Phrases.toText(e.damage().phrase()), e);
     } catch (IOException e) {
-      throw mistake(RecordingMsg.MISTAKE_NO_RECORDING, name, Mistakes.reason(e), e);
+      throw userError(RecordingMsg.MISTAKE_NO_RECORDING, name, UserErrorPrinter.reason(e), e);
     }
   }
 
   /**
    * Finds a recording for a window. For another kind of file, the error names the right command.
    */
-  public static Path toOpen(String name) throws UserMistakeException {
-    Path file = GivenPath.of(name);
+  public static Path findForReplay(String name) throws UserErrorException {
+    Path file = PathArgument.of(name);
     if (isScenario(file)) {
-      throw new UserMistakeException(
-          RecordingMsg.MISTAKE_OPEN_SCENARIO, name, ShellWord.of(file.toString()));
+      throw new UserErrorException(
+          RecordingMsg.MISTAKE_OPEN_SCENARIO, name, ShellQuoter.quote(file.toString()));
     }
     if (PolicyLanguage.ofFile(String.valueOf(file.getFileName())).isPresent()) {
-      throw new UserMistakeException(
-          RecordingMsg.MISTAKE_OPEN_POLICY, name, ShellWord.of(file.toString()));
+      throw new UserErrorException(
+          RecordingMsg.MISTAKE_OPEN_POLICY, name, ShellQuoter.quote(file.toString()));
     }
     return require(name);
   }
@@ -76,9 +76,9 @@ public final class RecordingFile {
     }
   }
 
-  private static UserMistakeException mistake(
+  private static UserErrorException userError(
       MessageKey key, String name, Object why, Exception e) {
-    UserMistakeException mistake = new UserMistakeException(key, name, why);
+    UserErrorException mistake = new UserErrorException(key, name, why);
     mistake.initCause(e);
     return mistake;
   }

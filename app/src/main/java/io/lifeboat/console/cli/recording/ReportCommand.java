@@ -13,9 +13,9 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.Mistakes;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -51,7 +51,7 @@ public final class ReportCommand extends BaseCommand {
   }
 
   @Override
-  protected int run() throws UserMistakeException {
+  protected int run() throws UserErrorException {
     ReportFormat format = askedFormat == null ? formatBySuffix() : askedFormat;
     Path file = RecordingFile.require(asked);
     ReportFile target = ReportFile.of(out, format.kind(), List.of(file), terminal);
@@ -59,34 +59,34 @@ public final class ReportCommand extends BaseCommand {
     try {
       report = RunReader.read(file);
     } catch (IOException e) {
-      UserMistakeException mistake =
-          new UserMistakeException(CliMsg.MISTAKE_CANNOT_BE_READ, file, Mistakes.reason(e));
+      UserErrorException mistake =
+          new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, file, UserErrorPrinter.reason(e));
       mistake.initCause(e);
       throw mistake;
     }
-    target.finish(format.write(report, messages), format.fileMark(), messages);
-    return judged(report, file);
+    target.finish(format.write(report, messages), format.filePrefix(), messages);
+    return reportOutcome(report, file);
   }
 
   /** Omissions are printed separately, because a table has no place for them. */
-  private int judged(RunReport report, Path file) {
+  private int reportOutcome(RunReport report, Path file) {
     Text notesProblem = report.notesProblem();
     if (notesProblem != null) {
-      String notes = String.valueOf(SideNotes.beside(file).getFileName());
-      Mistakes.print(terminal, messages.get(ReportMsg.NOTES_NOT_READ, notes, notesProblem));
+      String notes = String.valueOf(SideNotes.fileFor(file).getFileName());
+      UserErrorPrinter.print(terminal, messages.get(ReportMsg.NOTES_NOT_READ, notes, notesProblem));
     }
     HistoryDamagedException.Damage damage = report.damage();
     if (damage == null) {
       return ExitCode.HOLDS;
     }
-    Mistakes.print(
+    UserErrorPrinter.print(
         terminal,
         messages.get(
             ReportMsg.DAMAGED,
             report.name(),
             damage.line(),
             damage.column(),
-            Phrases.toText(PlainLine.start(damage.phrase()))));
+            Phrases.toText(PlainLine.abbreviate(damage.phrase()))));
     return ExitCode.NOT_KNOWN;
   }
 

@@ -3,7 +3,7 @@ package io.lifeboat.console.cli.remote;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.process.Agent;
 import io.lifeboat.cluster.scenario.HostsFile;
-import io.lifeboat.console.application.settings.Places;
+import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.training.join.ExerciseSocket;
 import io.lifeboat.console.application.training.join.JoinedExercise;
@@ -13,7 +13,7 @@ import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -64,9 +64,9 @@ public final class RemoteCommands {
     }
 
     @Override
-    protected int run() throws UserMistakeException {
-      if (!Relay.run(ExerciseSocket.in(Places.ofThisUser().data()))) {
-        throw new UserMistakeException(SurroundingsMsg.NO_EXERCISE);
+    protected int run() throws UserErrorException {
+      if (!Relay.run(ExerciseSocket.pathIn(UserDirectories.ofCurrentUser().data()))) {
+        throw new UserErrorException(SurroundingsMsg.NO_EXERCISE);
       }
       return ExitCode.HOLDS;
     }
@@ -98,7 +98,7 @@ public final class RemoteCommands {
       relay.addAll(1, List.of("-o", "ServerAliveInterval=3"));
       return open(
           new ConsoleOptions(ClusterConfig.defaults(0), language, theme)
-              .joining(new JoinedExercise.Target(host, relay)));
+              .withJoinTarget(new JoinedExercise.Target(host, relay)));
     }
   }
 }

@@ -11,17 +11,17 @@ import io.lifeboat.cluster.scenario.ComparisonReport;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.cluster.scenario.Variant;
-import io.lifeboat.cluster.text.Words;
+import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.HostingOptions;
-import io.lifeboat.console.cli.common.Interruption;
+import io.lifeboat.console.cli.common.InterruptHandler;
 import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -81,12 +81,12 @@ public final class CompareCommand extends BaseCommand {
   }
 
   @Override
-  protected int run() throws UserMistakeException, BadScenarioException {
+  protected int run() throws UserErrorException, BadScenarioException {
     Scenario scenario = ScenarioFinder.find(asked, hosting, null, null, null);
     List<Variant> variants = variants(scenario);
     ClusterConfig config =
         policy == null
-            ? ToleranceOptions.compared(scenario, seed)
+            ? ToleranceOptions.comparisonConfig(scenario, seed)
             : scenario.config(seed).withPolicy(ToleranceOptions.policy(policy));
     ReportFile file =
         ReportFile.of(reportName, OutputKind.JSON_REPORT, ScenarioFinder.files(asked), terminal);
@@ -96,7 +96,7 @@ public final class CompareCommand extends BaseCommand {
             CliMsg.COMPARE_HEADLINE, scenario.name(), variants.size(), String.valueOf(seed)));
     console.flush();
     try {
-      return Interruption.covered(() -> compare(scenario, config, variants, file));
+      return InterruptHandler.runInterruptibly(() -> compare(scenario, config, variants, file));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       console.println(messages.get(CliMsg.RUN_INTERRUPTED));
@@ -106,14 +106,14 @@ public final class CompareCommand extends BaseCommand {
 
   private int compare(
       Scenario scenario, ClusterConfig config, List<Variant> variants, ReportFile file)
-      throws InterruptedException, UserMistakeException {
+      throws InterruptedException, UserErrorException {
     PrintWriter console = file.console();
     for (Variant variant : variants) {
       console.println(
           messages.get(CliMsg.COMPARE_RUNNING, runs.size() + 1, variants.size(), variant.name()));
       console.flush();
       runs.add(comparison.run(scenario, config, variant, record -> {}));
-      file.keep(report(scenario, config).toJson());
+      file.writePartial(report(scenario, config).toJson());
     }
     ComparisonReport report = report(scenario, config);
     console.println();
@@ -129,17 +129,17 @@ public final class CompareCommand extends BaseCommand {
   }
 
   /** The requested levels, strategies and algorithms; all levels by default. */
-  private List<Variant> variants(Scenario scenario) throws UserMistakeException {
+  private List<Variant> variants(Scenario scenario) throws UserErrorException {
     List<Variant> variants = new ArrayList<>();
-    for (String word : words(levels)) {
+    for (String word : splitList(levels)) {
       variants.add(Variant.of(OptionValues.constant(LEVELS, ToleranceLevel.class, word)));
     }
-    for (String name : words(strategies)) {
+    for (String name : splitList(strategies)) {
       try {
-        variants.add(Variant.ofStrategies(strategies(name)));
+        variants.add(Variant.ofStrategies(normaliseStrategyName(name)));
       } catch (IllegalArgumentException e) {
-        UserMistakeException mistake =
-            new UserMistakeException(
+        UserErrorException mistake =
+            new UserErrorException(
                 CliMsg.MISTAKE_ONE_OF,
                 STRATEGIES,
                 "nothing, backup, retry, degrade, backup+retry+degrade …",
@@ -148,9 +148,9 @@ public final class CompareCommand extends BaseCommand {
         throw mistake;
       }
     }
-    for (String word : words(algorithms)) {
+    for (String word : splitList(algorithms)) {
       Algorithm algorithm = OptionValues.constant(ALGORITHMS, Algorithm.class, word);
-      ScenarioFinder.runnable(scenario.withAlgorithm(algorithm));
+      ScenarioFinder.requireRunnable(scenario.withAlgorithm(algorithm));
       variants.add(Variant.of(algorithm, scenario.tolerance()));
     }
     if (variants.isEmpty()) {
@@ -162,11 +162,13 @@ public final class CompareCommand extends BaseCommand {
   }
 
   /** Normalises a name for the report: lower case, no spaces around a plus. */
-  private static String strategies(String typed) {
-    return Arrays.stream(typed.split("\\+", -1)).map(Words::plain).collect(Collectors.joining("+"));
+  private static String normaliseStrategyName(String typed) {
+    return Arrays.stream(typed.split("\\+", -1))
+        .map(KeywordMatcher::normalize)
+        .collect(Collectors.joining("+"));
   }
 
-  private static List<String> words(@Nullable String list) {
+  private static List<String> splitList(@Nullable String list) {
     return list == null ? List.of() : List.of(list.split(",", -1));
   }
 }

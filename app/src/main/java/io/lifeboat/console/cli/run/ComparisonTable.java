@@ -2,8 +2,8 @@ package io.lifeboat.console.cli.run;
 
 import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.ComparisonReport;
+import io.lifeboat.console.application.scenario.comparison.ComparisonMetric;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
-import io.lifeboat.console.application.scenario.comparison.Figure;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.Columns;
@@ -31,17 +31,17 @@ final class ComparisonTable {
     List<List<String>> rows = new ArrayList<>();
     rows.add(row("", report, run -> run.variant().name()));
     ComparisonView view = ComparisonView.of(report);
-    for (Figure figure : view.figures()) {
+    for (ComparisonMetric figure : view.figures()) {
       rows.add(row(messages.get(figure.message()), report, run -> number(figure.of(run))));
     }
     rows.add(
         row(
             messages.get(CliMsg.COMPARE_VERDICT),
             report,
-            run -> messages.get(RunTable.word(run.report().verdict()))));
-    Columns.table(rows).forEach(out::println);
+            run -> messages.get(RunTable.label(run.report().verdict()))));
+    Columns.formatTable(rows).forEach(out::println);
     out.println();
-    view.rings().forEach(ring -> out.println(messages.get(ring.rule())));
+    view.rings().forEach(ring -> out.println(messages.get(ring.eligibilityRule())));
     String policy = report.policy();
     if (policy != null) {
       out.println(messages.get(CliMsg.COMPARE_POLICY, policy));

@@ -10,9 +10,9 @@ import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
-import io.lifeboat.console.cli.common.Mistakes;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 /** One run and its listeners: the narrative and the history file. */
 final class RecordedRun {
   /** How much of a run is reported while it happens. */
-  enum Telling {
+  enum Verbosity {
     NOTHING,
     OCCURRENCES,
     EVERYTHING
   }
 
-  private final Telling telling;
+  private final Verbosity telling;
   private final PrintWriter console;
   private final Messages messages;
   private final @Nullable String file;
@@ -36,8 +36,8 @@ final class RecordedRun {
   /**
    * @param file the history file, or null for none
    */
-  RecordedRun(Telling telling, PrintWriter console, Messages messages, @Nullable String file)
-      throws UserMistakeException {
+  RecordedRun(Verbosity telling, PrintWriter console, Messages messages, @Nullable String file)
+      throws UserErrorException {
     this.telling = telling;
     this.console = console;
     this.messages = messages;
@@ -49,22 +49,22 @@ final class RecordedRun {
       throws InterruptedException {
     HistoryWriter writer = history;
     if (writer == null) {
-      return narrated(runner, scenario, config, record -> {});
+      return runAndPrintEvents(runner, scenario, config, record -> {});
     }
     try (writer) {
-      return narrated(runner, scenario, config, writer);
+      return runAndPrintEvents(runner, scenario, config, writer);
     }
   }
 
-  private ScenarioReport narrated(
+  private ScenarioReport runAndPrintEvents(
       ScenarioRunner runner, Scenario scenario, ClusterConfig config, FactListener also)
       throws InterruptedException {
-    if (telling == Telling.NOTHING) {
+    if (telling == Verbosity.NOTHING) {
       return runner.run(scenario, config, also);
     }
-    boolean everything = telling == Telling.EVERYTHING;
-    try (Narrative narrative =
-        new Narrative(console, messages.about(config.algorithm()), everything)) {
+    boolean everything = telling == Verbosity.EVERYTHING;
+    try (EventPrinter narrative =
+        new EventPrinter(console, messages.forAlgorithm(config.algorithm()), everything)) {
       return runner.run(
           scenario,
           config,
@@ -83,23 +83,23 @@ final class RecordedRun {
     }
   }
 
-  private static HistoryWriter open(String file) throws UserMistakeException {
+  private static HistoryWriter open(String file) throws UserErrorException {
     try {
       return HistoryWriter.open(Path.of(file), HistoryWriter.DEFAULT_MAX_BYTES);
     } catch (IOException e) {
-      throw ReportFile.notWritten(file, e);
+      throw ReportFile.writeError(file, e);
     }
   }
 
   /** Prints the history's location and whether it is complete. */
-  void tellHistory() {
+  void printHistoryLocation() {
     HistoryWriter writer = history;
     if (writer != null) {
       String name = String.valueOf(file);
       console.println(
           writer
               .failure()
-              .map(e -> messages.get(CliMsg.HISTORY_INCOMPLETE, name, Mistakes.reason(e)))
+              .map(e -> messages.get(CliMsg.HISTORY_INCOMPLETE, name, UserErrorPrinter.reason(e)))
               .orElseGet(() -> messages.get(CliMsg.HISTORY_WRITTEN, name)));
     }
   }

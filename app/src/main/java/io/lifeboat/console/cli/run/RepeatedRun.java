@@ -12,9 +12,9 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
-import io.lifeboat.console.cli.run.RecordedRun.Telling;
+import io.lifeboat.console.cli.run.RecordedRun.Verbosity;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,8 +48,8 @@ final class RepeatedRun {
   /** Reports each run in one line, then compares them. Returns the exit code of the worst run. */
   int run(
       Scenario scenario, long firstSeed, int times, boolean everything, @Nullable String history)
-      throws UserMistakeException {
-    report.keep(soFar().toJson());
+      throws UserErrorException {
+    report.writePartial(currentReport().toJson());
     try {
       for (int i = 0; i < times; i++) {
         runOne(scenario, firstSeed + i, times, everything, history);
@@ -60,18 +60,18 @@ final class RepeatedRun {
       return ExitCode.INTERRUPTED;
     }
     finish(times);
-    return ExitCode.of(soFar().verdict());
+    return ExitCode.of(currentReport().verdict());
   }
 
-  private RepeatedReport soFar() {
+  private RepeatedReport currentReport() {
     return new RepeatedReport(runs);
   }
 
   private void runOne(
       Scenario scenario, long seed, int times, boolean everything, @Nullable String history)
-      throws InterruptedException, UserMistakeException {
-    Telling telling = everything ? Telling.EVERYTHING : Telling.NOTHING;
-    String file = history == null ? null : numbered(history, seed);
+      throws InterruptedException, UserErrorException {
+    Verbosity telling = everything ? Verbosity.EVERYTHING : Verbosity.NOTHING;
+    String file = history == null ? null : withSeedSuffix(history, seed);
     RecordedRun run = new RecordedRun(telling, console, messages, file);
     ScenarioReport result =
         run.run(runner, scenario, ToleranceOptions.config(scenario, seed).withDataDirectory(data));
@@ -81,11 +81,11 @@ final class RepeatedRun {
         .filter(check -> check.verdict() != Verdict.HOLDS)
         .forEach(check -> console.println("    " + evidence(check)));
     console.flush();
-    report.keep(soFar().toJson());
+    report.writePartial(currentReport().toJson());
   }
 
   /** {@code facts.jsonl} becomes {@code facts-7.jsonl} for the run with seed 7. */
-  static String numbered(String file, long seed) {
+  static String withSeedSuffix(String file, long seed) {
     int name = Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1;
     int dot = file.lastIndexOf('.');
     int end = dot > name ? dot : file.length();
@@ -98,9 +98,9 @@ final class RepeatedRun {
         runs.size(),
         times,
         String.valueOf(result.seed()),
-        RunTable.word(result.verdict()),
-        failovers(result.failovers().stream().map(Failover::firstClientSuccessMs).toList()),
-        unavailable(result.unavailableMs()),
+        RunTable.label(result.verdict()),
+        describeFailovers(result.failovers().stream().map(Failover::firstClientSuccessMs).toList()),
+        describeDowntime(result.unavailableMs()),
         result.operations().notKnown());
   }
 
@@ -109,7 +109,7 @@ final class RepeatedRun {
    *
    * @param failovers the time until the first client success of each, or null if none was observed
    */
-  static Text failovers(List<@Nullable Double> failovers) {
+  static Text describeFailovers(List<@Nullable Double> failovers) {
     if (failovers.isEmpty()) {
       return Text.of(CliMsg.REPEAT_NO_FAILOVER);
     }
@@ -127,29 +127,29 @@ final class RepeatedRun {
         : Text.of(CliMsg.REPEAT_PARTLY_OBSERVED, unobserved, successes);
   }
 
-  private static Text unavailable(@Nullable Long ms) {
+  private static Text describeDowntime(@Nullable Long ms) {
     return ms == null ? Text.of(CliMsg.REPEAT_NO_LOAD) : Text.of(CliMsg.REPEAT_UNAVAILABLE, ms);
   }
 
   private String evidence(CheckResult check) {
-    return messages.get(RunTable.word(check.verdict()))
+    return messages.get(RunTable.label(check.verdict()))
         + "  "
         + check.name()
         + "  "
         + check.evidence();
   }
 
-  private void finish(int times) throws UserMistakeException {
+  private void finish(int times) throws UserErrorException {
     console.println();
-    RepeatedReport result = soFar();
+    RepeatedReport result = currentReport();
     if (!runs.isEmpty()) {
-      new SpreadTable(console, messages).print(result);
+      new DistributionTable(console, messages).print(result);
       console.println();
     }
     console.println(
         messages.get(
             runs.size() == times ? CliMsg.REPEAT_VERDICT : CliMsg.REPEAT_VERDICT_SO_FAR,
-            RunTable.word(result.verdict()),
+            RunTable.label(result.verdict()),
             count(Verdict.HOLDS),
             count(Verdict.BROKEN),
             count(Verdict.NOT_KNOWN),

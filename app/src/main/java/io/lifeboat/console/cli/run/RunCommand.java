@@ -13,15 +13,15 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
 import io.lifeboat.console.cli.common.HostingOptions;
-import io.lifeboat.console.cli.common.Interruption;
+import io.lifeboat.console.cli.common.InterruptHandler;
 import io.lifeboat.console.cli.common.Logging;
+import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.ReportFile;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
-import io.lifeboat.console.cli.run.RecordedRun.Telling;
+import io.lifeboat.console.cli.run.RecordedRun.Verbosity;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,23 +100,23 @@ public final class RunCommand extends BaseCommand {
   }
 
   @Override
-  protected int run() throws UserMistakeException, BadScenarioException {
-    Logging.verbosity(verbose);
+  protected int run() throws UserErrorException, BadScenarioException {
+    Logging.applyVerbosity(verbose);
     Scenario scenario = ScenarioFinder.find(asked, hosting, data, algorithm, tolerance);
     if (check) {
       return new ScenarioCheck(terminal, messages).run(asked, scenario);
     }
-    Path directory = data == null ? null : GivenPath.of(data);
+    Path directory = data == null ? null : PathArgument.of(data);
     List<Path> used = new ArrayList<>(ScenarioFinder.files(asked));
-    String history = history(used);
+    String history = resolveHistoryFile(used);
     ReportFile report = ReportFile.of(reportName, OutputKind.JSON_REPORT, used, terminal);
     PrintWriter console = report.console();
-    headline(console, scenario);
+    printHeadline(console, scenario);
     try {
-      return Interruption.covered(
+      return InterruptHandler.runInterruptibly(
           () ->
               times == 1
-                  ? once(
+                  ? runOnce(
                       scenario,
                       ToleranceOptions.config(scenario, seed).withDataDirectory(directory),
                       history,
@@ -135,33 +135,33 @@ public final class RunCommand extends BaseCommand {
    *
    * @param used files that must not be overwritten; the history files are added
    */
-  private @Nullable String history(List<Path> used) throws UserMistakeException {
+  private @Nullable String resolveHistoryFile(List<Path> used) throws UserErrorException {
     if (historyName == null) {
       return null;
     }
-    String file = GivenPath.of(historyName).toString();
+    String file = PathArgument.of(historyName).toString();
     List<Path> inputs = List.copyOf(used);
     for (int i = 0; i < times; i++) {
-      String each = times == 1 ? file : RepeatedRun.numbered(file, seed + i);
+      String each = times == 1 ? file : RepeatedRun.withSeedSuffix(file, seed + i);
       used.add(ReportFile.require(each, OutputKind.RECORDING, inputs));
     }
     return file;
   }
 
-  private int once(
+  private int runOnce(
       Scenario scenario, ClusterConfig config, @Nullable String history, ReportFile report)
-      throws InterruptedException, UserMistakeException {
+      throws InterruptedException, UserErrorException {
     PrintWriter console = report.console();
-    Telling telling = verbose ? Telling.EVERYTHING : Telling.OCCURRENCES;
+    Verbosity telling = verbose ? Verbosity.EVERYTHING : Verbosity.OCCURRENCES;
     RecordedRun run = new RecordedRun(telling, console, messages, history);
     ScenarioReport result = run.run(runner, scenario, config);
-    new RunTable(console, messages.about(scenario.algorithm())).print(result);
-    run.tellHistory();
+    new RunTable(console, messages.forAlgorithm(scenario.algorithm())).print(result);
+    run.printHistoryLocation();
     report.finish(result.toJson(), messages);
     return ExitCode.of(result.verdict());
   }
 
-  private void headline(PrintWriter console, Scenario scenario) {
+  private void printHeadline(PrintWriter console, Scenario scenario) {
     String sentence = ScenariosCommand.describe(scenario, messages);
     console.println(
         sentence.isEmpty()

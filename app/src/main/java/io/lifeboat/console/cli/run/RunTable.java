@@ -5,7 +5,7 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.ScenarioReport;
-import io.lifeboat.console.application.state.narration.FailoverWords;
+import io.lifeboat.console.application.state.narration.FailoverCauseFormatter;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -31,23 +31,23 @@ final class RunTable {
     if (obstacle != null) {
       out.println(obstacle);
     }
-    operations(report.operations());
+    printOperations(report.operations());
     out.println(
         report.unavailableMs() == null
             ? messages.get(CliMsg.FIGURES_UNAVAILABLE_NOT_KNOWN)
             : messages.get(
                 CliMsg.FIGURES_UNAVAILABLE, report.unavailableMs(), report.durationMs()));
-    digests(report.digests().agree(), report.digests().index());
-    report.failovers().forEach(this::failover);
+    printDigests(report.digests().agree(), report.digests().index());
+    report.failovers().forEach(this::printFailover);
     out.println();
-    checks(report);
+    printChecks(report);
     out.println();
     out.println(
-        messages.get(CliMsg.VERDICT_LINE, word(report.verdict()), String.valueOf(report.seed())));
+        messages.get(CliMsg.VERDICT_LINE, label(report.verdict()), String.valueOf(report.seed())));
     out.flush();
   }
 
-  private void operations(ScenarioReport.Operations operations) {
+  private void printOperations(ScenarioReport.Operations operations) {
     Long lostWrites = operations.lostAcknowledged();
     Text lost =
         lostWrites == null
@@ -63,7 +63,7 @@ final class RunTable {
             lost));
   }
 
-  private void digests(@Nullable Boolean agree, @Nullable Long index) {
+  private void printDigests(@Nullable Boolean agree, @Nullable Long index) {
     if (agree == null || index == null) {
       out.println(messages.get(CliMsg.FIGURES_DIGESTS_NOT_KNOWN));
       return;
@@ -72,9 +72,9 @@ final class RunTable {
         messages.get(agree ? CliMsg.FIGURES_DIGESTS_AGREE : CliMsg.FIGURES_DIGESTS_DIFFER, index));
   }
 
-  private void failover(Failover failover) {
+  private void printFailover(Failover failover) {
     NodeId leader = failover.leader();
-    Text cause = Text.of(FailoverWords.cause(failover.cause()));
+    Text cause = Text.of(FailoverCauseFormatter.cause(failover.cause()));
     out.println(
         leader == null
             ? messages.get(
@@ -97,14 +97,14 @@ final class RunTable {
         "    "
             + messages.get(
                 CliMsg.FIGURES_FAILOVER_TIMES,
-                ms(failover.detectedMs()),
-                ms(failover.electedMs()),
-                ms(failover.firstCommitMs()),
-                ms(failover.firstClientSuccessMs())));
-    gap(failover.gap());
+                formatMs(failover.detectedMs()),
+                formatMs(failover.electedMs()),
+                formatMs(failover.firstCommitMs()),
+                formatMs(failover.firstClientSuccessMs())));
+    printGap(failover.gap());
   }
 
-  private void gap(Failover.@Nullable Gap gap) {
+  private void printGap(Failover.@Nullable Gap gap) {
     out.println(
         "    "
             + (gap == null
@@ -117,32 +117,32 @@ final class RunTable {
                     gap.notKnown())));
   }
 
-  private static Text ms(@Nullable Double duration) {
+  private static Text formatMs(@Nullable Double duration) {
     return duration == null
         ? Text.of(CliMsg.FIGURES_NOT_OBSERVED)
         : Text.of(CliMsg.FIGURES_MS, duration);
   }
 
-  private void checks(ScenarioReport report) {
+  private void printChecks(ScenarioReport report) {
     int wordWidth = 0;
     int nameWidth = 0;
     for (CheckResult check : report.checks()) {
-      wordWidth = Math.max(wordWidth, Columns.of(messages.get(word(check.verdict()))));
-      nameWidth = Math.max(nameWidth, Columns.of(check.name()));
+      wordWidth = Math.max(wordWidth, Columns.width(messages.get(label(check.verdict()))));
+      nameWidth = Math.max(nameWidth, Columns.width(check.name()));
     }
     out.println(messages.get(CliMsg.CHECKS_HEADING));
     for (CheckResult check : report.checks()) {
       out.println(
           "  "
-              + Columns.left(messages.get(word(check.verdict())), wordWidth)
+              + Columns.padRight(messages.get(label(check.verdict())), wordWidth)
               + "  "
-              + Columns.left(check.name(), nameWidth)
+              + Columns.padRight(check.name(), nameWidth)
               + "  "
               + check.evidence());
     }
   }
 
-  static CliMsg word(Verdict verdict) {
+  static CliMsg label(Verdict verdict) {
     return switch (verdict) {
       case HOLDS -> CliMsg.VERDICT_HOLDS;
       case BROKEN -> CliMsg.VERDICT_BROKEN;

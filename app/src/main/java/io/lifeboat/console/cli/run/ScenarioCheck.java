@@ -7,7 +7,7 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Terminal;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.policy.PolicyCheckCommand;
 import io.lifeboat.console.cli.policy.PolicyCheckTable;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
@@ -23,7 +23,7 @@ final class ScenarioCheck {
     this.messages = messages;
   }
 
-  int run(String asked, Scenario scenario) throws UserMistakeException {
+  int run(String asked, Scenario scenario) throws UserErrorException {
     PolicySource policy = ToleranceOptions.config(scenario, 1).policy();
     List<PolicyFault> faults = policy == null ? List.of() : PolicyCheckCommand.faults(policy);
     if (policy != null && !faults.isEmpty()) {

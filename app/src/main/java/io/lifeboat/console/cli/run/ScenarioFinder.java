@@ -6,16 +6,16 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioParser;
-import io.lifeboat.cluster.text.Words;
-import io.lifeboat.console.application.scenario.ScenarioFit;
-import io.lifeboat.console.application.scenario.ShippedScenarios;
+import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.console.application.scenario.BuiltInScenarios;
+import io.lifeboat.console.application.scenario.ScenarioCompatibility;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.DataOption;
-import io.lifeboat.console.cli.common.GivenPath;
 import io.lifeboat.console.cli.common.HostingOptions;
-import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.PathArgument;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -31,30 +31,31 @@ public final class ScenarioFinder {
   private ScenarioFinder() {}
 
   /** The scenario of this name or in this file. */
-  public static Scenario find(String asked) throws UserMistakeException, BadScenarioException {
+  public static Scenario find(String asked) throws UserErrorException, BadScenarioException {
     Optional<Path> file = file(asked);
     if (file.isPresent()) {
       try {
-        return withPolicyNextToIt(ScenarioParser.load(file.get()), file.get());
+        return resolvePolicyPath(ScenarioParser.load(file.get()), file.get());
       } catch (IOException e) {
-        UserMistakeException mistake =
-            new UserMistakeException(CliMsg.MISTAKE_SCENARIO_UNREADABLE, asked, Mistakes.reason(e));
+        UserErrorException mistake =
+            new UserErrorException(
+                CliMsg.MISTAKE_SCENARIO_UNREADABLE, asked, UserErrorPrinter.reason(e));
         mistake.initCause(e);
         throw mistake;
       }
     }
-    Optional<String> shipped = Words.find(withoutEnding(asked), ShippedScenarios.NAMES);
+    Optional<String> shipped = KeywordMatcher.find(stripExtension(asked), BuiltInScenarios.NAMES);
     if (shipped.isPresent()) {
-      return ShippedScenarios.shipped(shipped.get());
+      return BuiltInScenarios.load(shipped.get());
     }
-    Optional<String> near = GivenPath.nearest(asked, files());
+    Optional<String> near = PathArgument.suggestSimilar(asked, files());
     throw near.isPresent()
-        ? new UserMistakeException(CliMsg.MISTAKE_NEAREST, asked, near.get())
-        : new UserMistakeException(CliMsg.MISTAKE_NO_SUCH_SCENARIO, asked, files());
+        ? new UserErrorException(CliMsg.MISTAKE_NEAREST, asked, near.get())
+        : new UserErrorException(CliMsg.MISTAKE_NO_SUCH_SCENARIO, asked, files());
   }
 
   /** Resolve the policy relative to the scenario, not to the working directory. */
-  private static Scenario withPolicyNextToIt(Scenario scenario, Path file) {
+  private static Scenario resolvePolicyPath(Scenario scenario, Path file) {
     String policy = scenario.policy();
     if (policy == null) {
       return scenario;
@@ -68,23 +69,23 @@ public final class ScenarioFinder {
   }
 
   /** The file that this scenario is read from; none for one that comes with Lifeboat. */
-  static List<Path> files(String asked) throws UserMistakeException {
+  static List<Path> files(String asked) throws UserErrorException {
     return file(asked).stream().toList();
   }
 
-  private static Optional<Path> file(String asked) throws UserMistakeException {
-    return GivenPath.find(asked, List.of(ShippedScenarios.SUFFIX));
+  private static Optional<Path> file(String asked) throws UserErrorException {
+    return PathArgument.find(asked, List.of(BuiltInScenarios.SUFFIX));
   }
 
-  private static String withoutEnding(String asked) {
+  private static String stripExtension(String asked) {
     String name = asked.strip();
-    return name.toLowerCase(Locale.ROOT).endsWith(ShippedScenarios.SUFFIX)
-        ? name.substring(0, name.length() - ShippedScenarios.SUFFIX.length())
+    return name.toLowerCase(Locale.ROOT).endsWith(BuiltInScenarios.SUFFIX)
+        ? name.substring(0, name.length() - BuiltInScenarios.SUFFIX.length())
         : name;
   }
 
   private static List<String> files() {
-    return ShippedScenarios.NAMES.stream().map(name -> name + ShippedScenarios.SUFFIX).toList();
+    return BuiltInScenarios.NAMES.stream().map(name -> name + BuiltInScenarios.SUFFIX).toList();
   }
 
   /** The scenario with the options applied. */
@@ -94,7 +95,7 @@ public final class ScenarioFinder {
       @Nullable String directory,
       @Nullable Algorithm askedAlgorithm,
       @Nullable ToleranceLevel askedLevel)
-      throws UserMistakeException, BadScenarioException {
+      throws UserErrorException, BadScenarioException {
     Scenario written = find(asked);
     Hosting hosting = hosts.orElse(written.hosting());
     DataOption data = DataOption.of(directory, hosting);
@@ -105,17 +106,17 @@ public final class ScenarioFinder {
     if (level == null) {
       level = Collections.max(List.of(written.tolerance(), data.toleranceOr(written.tolerance())));
     }
-    return runnable(
+    return requireRunnable(
         written
             .on(data.algorithm(algorithm, named), hosting)
             .at(level, data.nodes(written.nodes(), false)));
   }
 
   /** Refuses a scenario with a step that its cluster does not support. */
-  static Scenario runnable(Scenario scenario) throws UserMistakeException {
-    Optional<Text> problem = ScenarioFit.problem(scenario);
+  static Scenario requireRunnable(Scenario scenario) throws UserErrorException {
+    Optional<Text> problem = ScenarioCompatibility.findProblem(scenario);
     if (problem.isPresent()) {
-      throw new UserMistakeException(problem.get().key(), problem.get().arguments().toArray());
+      throw new UserErrorException(problem.get().key(), problem.get().arguments().toArray());
     }
     return scenario;
   }

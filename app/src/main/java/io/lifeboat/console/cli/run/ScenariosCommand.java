@@ -3,7 +3,7 @@ package io.lifeboat.console.cli.run;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.text.PlainLine;
-import io.lifeboat.console.application.scenario.ShippedScenarios;
+import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -22,12 +22,12 @@ public final class ScenariosCommand extends BaseCommand {
 
   @Override
   protected int run() throws BadScenarioException {
-    for (String name : ShippedScenarios.NAMES) {
-      Scenario scenario = ShippedScenarios.shipped(name);
+    for (String name : BuiltInScenarios.NAMES) {
+      Scenario scenario = BuiltInScenarios.load(name);
       String line =
           messages.get(
               CliMsg.SCENARIO_LINE, scenario.nodes(), scenario.durationMs() / MS_PER_SECOND);
-      terminal.out().println(name + ShippedScenarios.SUFFIX + " (" + line + ")");
+      terminal.out().println(name + BuiltInScenarios.SUFFIX + " (" + line + ")");
       terminal.out().println("    " + describe(scenario, messages));
     }
     terminal.out().println();
@@ -36,7 +36,7 @@ public final class ScenariosCommand extends BaseCommand {
         .println(
             messages.get(
                 CliMsg.SCENARIOS_HINT,
-                ShippedScenarios.NAMES.getFirst() + ShippedScenarios.SUFFIX));
+                BuiltInScenarios.NAMES.getFirst() + BuiltInScenarios.SUFFIX));
     return ExitCode.HOLDS;
   }
 

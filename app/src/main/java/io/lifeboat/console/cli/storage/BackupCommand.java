@@ -7,9 +7,9 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.PathArgument;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,12 +41,12 @@ abstract class BackupCommand extends BaseCommand {
 
   /** Prints each backup's manifest. With {@code wholly}, also verifies every file's checksum. */
   @Override
-  protected int run() throws UserMistakeException {
+  protected int run() throws UserErrorException {
     int damaged = 0;
     try {
       List<Path> backups = backups(asked);
       for (Path backup : backups) {
-        damaged += isTold(backup) ? 0 : 1;
+        damaged += printBackup(backup) ? 0 : 1;
       }
       if (backups.size() > 1) {
         terminal
@@ -54,24 +54,24 @@ abstract class BackupCommand extends BaseCommand {
             .println(messages.get(CliMsg.BACKUP_TOTAL, backups.size() - damaged, backups.size()));
       }
     } catch (IOException e) {
-      throw unreadable(asked, e);
+      throw readError(asked, e);
     }
     return damaged == 0 ? ExitCode.HOLDS : ExitCode.BROKEN;
   }
 
-  static UserMistakeException unreadable(String asked, IOException e) {
-    UserMistakeException mistake =
-        new UserMistakeException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, Mistakes.reason(e));
+  static UserErrorException readError(String asked, IOException e) {
+    UserErrorException mistake =
+        new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, UserErrorPrinter.reason(e));
     mistake.initCause(e);
     return mistake;
   }
 
   /** Describes the file's problem without naming the file. */
-  static String what(BackupDamagedException e) {
+  static String describeDamage(BackupDamagedException e) {
     return String.valueOf(e.getMessage()).substring(e.file().length()).strip();
   }
 
-  private boolean isTold(Path backup) throws IOException {
+  private boolean printBackup(Path backup) throws IOException {
     String name = String.valueOf(backup.getFileName());
     try {
       BackupInfo info = wholly ? BackupFolder.verify(backup) : BackupFolder.open(backup).info();
@@ -87,7 +87,9 @@ abstract class BackupCommand extends BaseCommand {
                   info.createdAt()));
       return true;
     } catch (BackupDamagedException e) {
-      terminal.out().println(messages.get(CliMsg.BACKUP_DAMAGED, name, e.file(), what(e)));
+      terminal
+          .out()
+          .println(messages.get(CliMsg.BACKUP_DAMAGED, name, e.file(), describeDamage(e)));
       return false;
     }
   }
@@ -95,20 +97,20 @@ abstract class BackupCommand extends BaseCommand {
   /**
    * The folder itself if it is a backup. Otherwise the backups in it, or those of a data directory.
    */
-  private static List<Path> backups(String asked) throws IOException, UserMistakeException {
-    Path directory = GivenPath.of(asked);
+  private static List<Path> backups(String asked) throws IOException, UserErrorException {
+    Path directory = PathArgument.of(asked);
     if (!Files.isDirectory(directory)) {
-      throw new UserMistakeException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
     }
     directory = directory.toRealPath();
-    if (BackupFolder.isName(String.valueOf(directory.getFileName()))) {
+    if (BackupFolder.isBackupName(String.valueOf(directory.getFileName()))) {
       return List.of(directory);
     }
     Path folder =
         Files.isDirectory(directory.resolve(BACKUPS)) ? directory.resolve(BACKUPS) : directory;
     List<Path> backups = BackupFolder.list(folder).stream().map(folder::resolve).toList();
     if (backups.isEmpty()) {
-      throw new UserMistakeException(CliMsg.MISTAKE_NO_BACKUP, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_NO_BACKUP, asked);
     }
     return backups;
   }

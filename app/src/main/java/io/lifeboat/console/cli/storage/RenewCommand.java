@@ -7,9 +7,9 @@ import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
-import io.lifeboat.console.cli.common.Mistakes;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.PathArgument;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,21 +33,21 @@ public final class RenewCommand extends BaseCommand {
   }
 
   @Override
-  protected int run() throws UserMistakeException {
-    Path root = GivenPath.of(asked);
+  protected int run() throws UserErrorException {
+    Path root = PathArgument.of(asked);
     try {
       if (DataDirectory.isInUse(root)) {
-        throw new UserMistakeException(SurroundingsMsg.RENEW_IN_USE, asked);
+        throw new UserErrorException(SurroundingsMsg.RENEW_IN_USE, asked);
       }
       List<NodeId> owners = IdentityFiles.in(root).renewAll(Instant.now());
       if (owners.isEmpty()) {
-        throw new UserMistakeException(SurroundingsMsg.RENEW_NONE, asked);
+        throw new UserErrorException(SurroundingsMsg.RENEW_NONE, asked);
       }
       terminal.out().println(messages.get(SurroundingsMsg.RENEWED, owners));
       return ExitCode.HOLDS;
     } catch (IOException e) {
-      UserMistakeException mistake =
-          new UserMistakeException(SurroundingsMsg.RENEW_FAILED, asked, Mistakes.reason(e));
+      UserErrorException mistake =
+          new UserErrorException(SurroundingsMsg.RENEW_FAILED, asked, UserErrorPrinter.reason(e));
       mistake.initCause(e);
       throw mistake;
     }

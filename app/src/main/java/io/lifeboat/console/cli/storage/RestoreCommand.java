@@ -15,10 +15,10 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
+import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Range;
-import io.lifeboat.console.cli.common.ShellWord;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.ShellQuoter;
+import io.lifeboat.console.cli.common.UserErrorException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,17 +77,17 @@ public final class RestoreCommand extends BaseCommand {
   }
 
   @Override
-  protected int run() throws UserMistakeException {
+  protected int run() throws UserErrorException {
     if (data == null) {
-      throw new UserMistakeException(CliMsg.MISTAKE_MISSING, DATA + " DIR");
+      throw new UserErrorException(CliMsg.MISTAKE_MISSING, DATA + " DIR");
     }
-    Path backup = GivenPath.of(asked);
+    Path backup = PathArgument.of(asked);
     if (!Files.isDirectory(backup)) {
-      throw new UserMistakeException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
     }
-    Path directory = GivenPath.of(data).toAbsolutePath().normalize();
+    Path directory = PathArgument.of(data).toAbsolutePath().normalize();
     try {
-      demandEmpty(directory, data);
+      requireEmpty(directory, data);
       backup = backup.toRealPath();
       BackupInfo info = BackupFolder.verify(backup);
       ClusterConfig config =
@@ -97,33 +97,35 @@ public final class RestoreCommand extends BaseCommand {
               .withTolerance(
                   ToleranceLevel.MEDIUM) // the console's default, which the directory keeps
               .withWorkload(WorkloadSettings.DEFAULT.withEnabled(false));
-      return restored(backup, config, info, data);
+      return restore(backup, config, info, data);
     } catch (BackupDamagedException e) {
       terminal
           .err()
-          .println(messages.get(CliMsg.RESTORE_REFUSED, asked, e.file(), BackupCommand.what(e)));
+          .println(
+              messages.get(
+                  CliMsg.RESTORE_REFUSED, asked, e.file(), BackupCommand.describeDamage(e)));
       return ExitCode.BROKEN;
     } catch (IOException e) {
-      throw BackupCommand.unreadable(asked, e);
+      throw BackupCommand.readError(asked, e);
     }
   }
 
-  private static void demandEmpty(Path directory, String data)
-      throws IOException, UserMistakeException {
+  private static void requireEmpty(Path directory, String data)
+      throws IOException, UserErrorException {
     if (Files.notExists(directory)) {
       return;
     }
     if (!Files.isDirectory(directory)) {
-      throw new UserMistakeException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, data);
+      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, data);
     }
     try (Stream<Path> held = Files.list(directory)) {
       if (held.findAny().isPresent()) {
-        throw new UserMistakeException(CliMsg.MISTAKE_NOT_EMPTY, data);
+        throw new UserErrorException(CliMsg.MISTAKE_NOT_EMPTY, data);
       }
     }
   }
 
-  private int restored(Path backup, ClusterConfig config, BackupInfo info, String data) {
+  private int restore(Path backup, ClusterConfig config, BackupInfo info, String data) {
     try (Cluster cluster = context.clusters().apply(config)) {
       CompletableFuture<Void> ready = new CompletableFuture<>();
       cluster.subscribe(
@@ -140,21 +142,22 @@ public final class RestoreCommand extends BaseCommand {
               .outcome()
               .toCompletableFuture()
               .get(RESTORE_LIMIT_S, TimeUnit.SECONDS);
-      return told(outcome, info, data, config.size());
+      return reportOutcome(outcome, info, data, config.size());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return notKnown(data, Text.of(CliMsg.RESTORE_INTERRUPTED));
+      return reportUnknownOutcome(data, Text.of(CliMsg.RESTORE_INTERRUPTED));
     } catch (TimeoutException e) {
       log.debug("Not restored in time", e);
-      return notKnown(data, Text.of(CliMsg.RESTORE_TOO_SLOW));
+      return reportUnknownOutcome(data, Text.of(CliMsg.RESTORE_TOO_SLOW));
     } catch (ExecutionException e) {
       log.debug("Not restored", e);
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      return notKnown(data, cause.getMessage() == null ? cause.toString() : cause.getMessage());
+      return reportUnknownOutcome(
+          data, cause.getMessage() == null ? cause.toString() : cause.getMessage());
     }
   }
 
-  private int told(Outcome outcome, BackupInfo info, String data, int nodes) {
+  private int reportOutcome(Outcome outcome, BackupInfo info, String data, int nodes) {
     return switch (outcome) {
       case Outcome.Ok ok -> {
         terminal
@@ -166,18 +169,18 @@ public final class RestoreCommand extends BaseCommand {
                     info.keys(),
                     info.index(),
                     nodes,
-                    ShellWord.of(data.toString())));
+                    ShellQuoter.quote(data.toString())));
         yield ExitCode.HOLDS;
       }
       case Outcome.Fail fail -> {
         terminal.err().println(messages.get(CliMsg.RESTORE_FAILED, data, fail.detail()));
         yield ExitCode.BROKEN;
       }
-      case Outcome.Info unknown -> notKnown(data, unknown.detail());
+      case Outcome.Info unknown -> reportUnknownOutcome(data, unknown.detail());
     };
   }
 
-  private int notKnown(String data, Object why) {
+  private int reportUnknownOutcome(String data, Object why) {
     terminal.err().println(messages.get(CliMsg.RESTORE_NOT_KNOWN, data, why));
     return ExitCode.NOT_KNOWN;
   }

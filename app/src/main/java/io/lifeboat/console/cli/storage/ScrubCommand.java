@@ -4,7 +4,7 @@ import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.journal.ScanOptions;
-import io.lifeboat.cluster.journal.ScanProgress;
+import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
@@ -12,11 +12,11 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.GivenPath;
 import io.lifeboat.console.cli.common.JsonOutput;
-import io.lifeboat.console.cli.common.Mistakes;
+import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.ProgressLine;
-import io.lifeboat.console.cli.common.UserMistakeException;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -60,10 +60,10 @@ public final class ScrubCommand extends BaseCommand {
   record Node(String node, ScanResult result) {}
 
   @Override
-  protected int run() throws UserMistakeException {
-    Path directory = GivenPath.of(asked);
+  protected int run() throws UserErrorException {
+    Path directory = PathArgument.of(asked);
     if (!Files.isDirectory(directory)) {
-      throw new UserMistakeException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_DATA_NOT_A_DIRECTORY, asked);
     }
     try {
       Report report = scan(directory.toRealPath());
@@ -72,14 +72,14 @@ public final class ScrubCommand extends BaseCommand {
       }
       return report.sound() ? ExitCode.HOLDS : ExitCode.BROKEN;
     } catch (IOException e) {
-      UserMistakeException mistake =
-          new UserMistakeException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, Mistakes.reason(e));
+      UserErrorException mistake =
+          new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, UserErrorPrinter.reason(e));
       mistake.initCause(e);
       throw mistake;
     }
   }
 
-  private Report scan(Path directory) throws IOException, UserMistakeException {
+  private Report scan(Path directory) throws IOException, UserErrorException {
     List<Path> folders = folders(directory);
     boolean isNode = folders.equals(List.of(directory));
     Path parent = directory.getParent();
@@ -91,7 +91,8 @@ public final class ScrubCommand extends BaseCommand {
       told.println(messages.get(CliMsg.SCRUB_IN_USE, asked));
     }
     List<Node> nodes = new ArrayList<>();
-    ScanOptions options = inUse ? ScanOptions.running(Long.MAX_VALUE) : ScanOptions.stopped();
+    ScanOptions options =
+        inUse ? ScanOptions.running(Long.MAX_VALUE) : ScanOptions.forStoppedNode();
     Algorithm algorithm = algorithmOf(folders);
     EngineFiles files = Engine.of(algorithm).files();
     for (Path folder : folders) {
@@ -100,10 +101,10 @@ public final class ScrubCommand extends BaseCommand {
       nodes.add(new Node(name, files.scanFolder(folder, watched, inUse)));
     }
     if (nodes.stream().allMatch(node -> node.result().verdict() == ScanVerdict.NO_JOURNAL)) {
-      throw new UserMistakeException(CliMsg.MISTAKE_NO_JOURNAL, asked);
+      throw new UserErrorException(CliMsg.MISTAKE_NO_JOURNAL, asked);
     }
     if (!json) {
-      ScrubTable table = new ScrubTable(told, messages.about(algorithm));
+      ScrubTable table = new ScrubTable(told, messages.forAlgorithm(algorithm));
       nodes.forEach(node -> table.print(node.node(), node.result()));
     }
     long sound =
@@ -138,10 +139,10 @@ public final class ScrubCommand extends BaseCommand {
     return Engine.thatWrote(names).algorithm();
   }
 
-  private ScanProgress progress(String node) {
+  private ScanProgressListener progress(String node) {
     ProgressLine line = new ProgressLine(terminal.err());
     return (bytes, ofBytes, records) ->
-        line.tell(
+        line.update(
             messages.get(
                 CliMsg.SCRUB_PROGRESS, node, ofBytes == 0 ? 100 : 100 * bytes / ofBytes, records),
             bytes >= ofBytes);

@@ -23,26 +23,26 @@ final class ScrubTable {
   }
 
   void print(String node, ScanResult result) {
-    out.println(messages.get(CliMsg.SCRUB_NODE, node, Text.of(word(result.verdict()))));
+    out.println(messages.get(CliMsg.SCRUB_NODE, node, Text.of(label(result.verdict()))));
     if (result.verdict() != ScanVerdict.NO_JOURNAL) {
-      figures(result);
+      printFigures(result);
     }
-    result.findings().forEach(this::finding);
+    result.findings().forEach(this::printFinding);
     if (result.totalFindings() > result.findings().size()) {
-      line(CliMsg.SCRUB_MORE, result.totalFindings() - result.findings().size());
+      printLine(CliMsg.SCRUB_MORE, result.totalFindings() - result.findings().size());
     }
   }
 
-  private void figures(ScanResult result) {
+  private void printFigures(ScanResult result) {
     double seconds = result.durationMs() / MS_PER_S;
-    line(
+    printLine(
         CliMsg.SCRUB_FIGURES,
         result.records(),
         result.bytes() / MB,
         seconds,
         seconds > 0 ? result.bytes() / MB / MS_PER_S / seconds : 0);
     if (!result.segments().isEmpty()) {
-      line(
+      printLine(
           CliMsg.SCRUB_INDICES,
           result.firstIndex(),
           result.lastIndex(),
@@ -50,17 +50,17 @@ final class ScrubTable {
           result.readableIndex());
     }
     if (result.snapshotIndex() > 0) {
-      line(CliMsg.SCRUB_SNAPSHOT, result.snapshotIndex());
+      printLine(CliMsg.SCRUB_SNAPSHOT, result.snapshotIndex());
     }
     if (!result.sealed()) {
-      line(CliMsg.SCRUB_NOT_SEALED);
+      printLine(CliMsg.SCRUB_NOT_SEALED);
     }
   }
 
-  private void finding(Finding finding) {
-    Text what = Text.of(word(finding.kind()));
+  private void printFinding(Finding finding) {
+    Text what = Text.of(label(finding.kind()));
     Long index = finding.index();
-    line(
+    printLine(
         CliMsg.FINDING_PLACE,
         index == null ? what : Text.of(CliMsg.FINDING_AT_INDEX, index, what),
         finding.file(),
@@ -69,14 +69,15 @@ final class ScrubTable {
     String stored = finding.stored();
     String computed = finding.computed();
     if (stored != null) {
-      line(CliMsg.FINDING_VALUES, stored, computed == null || computed.isEmpty() ? "?" : computed);
+      printLine(
+          CliMsg.FINDING_VALUES, stored, computed == null || computed.isEmpty() ? "?" : computed);
     }
     if (finding.hidden() > 0) {
-      line(CliMsg.FINDING_HIDDEN, finding.hidden());
+      printLine(CliMsg.FINDING_HIDDEN, finding.hidden());
     }
   }
 
-  private void line(CliMsg key, Object... arguments) {
+  private void printLine(CliMsg key, Object... arguments) {
     String indent =
         switch (key) {
           case FINDING_VALUES, FINDING_HIDDEN -> "      ";
@@ -86,7 +87,7 @@ final class ScrubTable {
     out.println(indent + messages.get(key, arguments));
   }
 
-  private static CliMsg word(ScanVerdict verdict) {
+  private static CliMsg label(ScanVerdict verdict) {
     return switch (verdict) {
       case SOUND -> CliMsg.SCRUB_SOUND;
       case TORN_TAIL -> CliMsg.SCRUB_TORN;
@@ -95,7 +96,7 @@ final class ScrubTable {
     };
   }
 
-  private static CliMsg word(FindingKind kind) {
+  private static CliMsg label(FindingKind kind) {
     return switch (kind) {
       case CORRUPT_RECORD -> CliMsg.FINDING_CORRUPT_RECORD;
       case TORN_TAIL -> CliMsg.FINDING_TORN_TAIL;

@@ -21,7 +21,7 @@ public record ActionGroup(Text name, List<Command> possible, @Nullable Text refu
     return !possible.isEmpty();
   }
 
-  public Text line() {
+  public Text statusText() {
     return refusal == null ? preview : refusal;
   }
 }

@@ -19,7 +19,7 @@ public record ActionItem(
   }
 
   /** The reason for a refusal, or else the preview. */
-  public Text line() {
+  public Text statusText() {
     return refusal == null ? preview : refusal;
   }
 }

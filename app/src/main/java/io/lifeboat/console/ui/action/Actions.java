@@ -49,7 +49,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.OperatorName;
-import io.lifeboat.console.application.command.healing.Healing;
+import io.lifeboat.console.application.command.healing.HealingProcedure;
 import io.lifeboat.console.application.command.healing.NodeRepair;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.CommandText;
@@ -73,10 +73,10 @@ public final class Actions {
 
   private final CommandService service;
   private final Supplier<ConsoleState> latest;
-  private Consumer<Refused> onRefused = refused -> {};
+  private Consumer<Refusal> onRefused = refused -> {};
 
   /** A refused command and the reason. */
-  public record Refused(Command command, Text reason) {}
+  public record Refusal(Command command, Text reason) {}
 
   /**
    * Creates the catalogue for this service.
@@ -89,7 +89,7 @@ public final class Actions {
   }
 
   /** Sets a listener for commands from a key or the palette that are refused. */
-  public void setOnRefused(Consumer<Refused> listener) {
+  public void setOnRefused(Consumer<Refusal> listener) {
     onRefused = listener;
   }
 
@@ -108,7 +108,9 @@ public final class Actions {
         item("transfer", new TransferLeadership(node)),
         item("step-down", new StepDown(node)),
         item("candidate", new ForceElection(node)),
-        item("replace", new ReplaceNode(node, FreeNumber.in(latest.get()).orElse(node))),
+        item(
+            "replace",
+            new ReplaceNode(node, NodeIdAllocator.nextFreeId(latest.get()).orElse(node))),
         item("remove", new RemoveNode(node)));
   }
 
@@ -133,9 +135,10 @@ public final class Actions {
   }
 
   /** The actions on the whole cluster, with default parameters. */
-  public List<ActionItem> forAll(long durationMs) {
+  public List<ActionItem> forCluster(long durationMs) {
     List<ActionItem> all = new ArrayList<>();
-    FreeNumber.in(latest.get()).ifPresent(node -> all.add(item("add", new AddNode(node))));
+    NodeIdAllocator.nextFreeId(latest.get())
+        .ifPresent(node -> all.add(item("add", new AddNode(node))));
     all.add(item("rolling-restart", new RollingRestart(RESTART_PAUSE_MS)));
     all.add(item("ring", new MajoritiesRing(durationMs)));
     all.add(item("split-vote", new SplitVote(durationMs)));
@@ -195,7 +198,7 @@ public final class Actions {
     Text reason = service.check(command, state).reason();
     boolean idle = reason != null && reason.key() == FactsMsg.CANNOT_NOTHING_TO_HEAL;
     return new ActionItem(
-        "heal-all", name(command), command, idle ? null : reason, Healing.plan(state));
+        "heal-all", name(command), command, idle ? null : reason, HealingProcedure.plan(state));
   }
 
   /** Whether a command is possible in this state. */
@@ -237,13 +240,13 @@ public final class Actions {
     if (reason == null) {
       service.submit(command);
     } else {
-      onRefused.accept(new Refused(command, reason));
+      onRefused.accept(new Refusal(command, reason));
     }
   }
 
   /** Refuses a command for a reason supplied by the caller. */
   public void refuse(Command command, Text reason) {
-    onRefused.accept(new Refused(command, reason));
+    onRefused.accept(new Refusal(command, reason));
   }
 
   /** The name of a command on buttons and in the command log. */
@@ -252,7 +255,7 @@ public final class Actions {
   }
 
   /** "n1, n2", in order. */
-  public static String list(Iterable<NodeId> nodes) {
+  public static String formatNodes(Iterable<NodeId> nodes) {
     return String.join(
         ", ",
         java.util.stream.StreamSupport.stream(nodes.spliterator(), false)

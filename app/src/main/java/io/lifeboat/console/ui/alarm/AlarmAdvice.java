@@ -38,10 +38,10 @@ final class AlarmAdvice extends StackPane {
     this.i18n = i18n;
     getStyleClass().add("alarm-advice");
     setId(id + "-advice");
-    cause = text(id + "-cause");
-    consequence = text(id + "-consequence");
-    guidance = text(id + "-guidance");
-    following = text(id + "-following");
+    cause = createLabel(id + "-cause");
+    consequence = createLabel(id + "-consequence");
+    guidance = createLabel(id + "-guidance");
+    following = createLabel(id + "-following");
     evidence.setId(id + "-evidence");
     evidence.setWrapText(true);
     open.setId(id + "-open-display");
@@ -62,7 +62,7 @@ final class AlarmAdvice extends StackPane {
     return column;
   }
 
-  private static Label text(String id) {
+  private static Label createLabel(String id) {
     Label label = new Label();
     label.setId(id);
     label.setWrapText(true);

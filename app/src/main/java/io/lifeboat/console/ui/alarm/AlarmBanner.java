@@ -116,14 +116,14 @@ public final class AlarmBanner extends HBox {
   }
 
   /** Keeps the sentence that the alarm has replaced in sight, in small type. */
-  public void showNews(String sentence) {
+  public void showSecondaryText(String sentence) {
     news.setText(sentence);
   }
 
   /** Draws the alarms of this state. */
   public void show(ConsoleState latest, long nowNanos) {
     AlarmBannerModel model =
-        AlarmBannerModel.of(latest.shownAlarms(), latest.nowMicros()).orElse(null);
+        AlarmBannerModel.of(latest.visibleAlarms(), latest.nowMicros()).orElse(null);
     AlarmBannerModel before = last;
     last = model;
     if (model == null) {
@@ -149,7 +149,7 @@ public final class AlarmBanner extends HBox {
     title.setText(i18n.text(line.title()));
     whole.setText(title.getText());
     since.setText(i18n.text(model.since()));
-    when.setText(i18n.text(AlarmBoardMsg.RAISED_AT, Clock.absolute(line.raisedMicros())));
+    when.setText(i18n.text(AlarmBoardMsg.RAISED_AT, Clock.formatAbsolute(line.raisedMicros())));
     show(more, model.more() == null ? "" : i18n.text(model.more()));
     show(flood, model.flood() == null ? "" : i18n.text(model.flood()));
     getStyleClass().removeAll("critical", "high", "medium", "low", "gone");

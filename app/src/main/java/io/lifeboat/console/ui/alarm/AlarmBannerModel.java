@@ -24,7 +24,7 @@ record AlarmBannerModel(AlarmLine line, Text since, @Nullable Text more, @Nullab
   }
 
   private static AlarmBannerModel of(AlarmLine line, AlarmsView alarms, long nowMicros) {
-    int more = alarms.unacknowledged() - 1;
+    int more = alarms.unacknowledgedCount() - 1;
     return new AlarmBannerModel(
         line,
         since(line, nowMicros),
@@ -35,7 +35,10 @@ record AlarmBannerModel(AlarmLine line, Text since, @Nullable Text more, @Nullab
   private static Text since(AlarmLine line, long nowMicros) {
     Long cleared = line.clearedMicros();
     return line.state() == AlarmState.RETURNED && cleared != null
-        ? Text.of(AlarmBoardMsg.BANNER_GONE, AlarmWords.span(cleared - line.raisedMicros()))
-        : Text.of(AlarmBoardMsg.BANNER_SINCE, AlarmWords.span(nowMicros - line.raisedMicros()));
+        ? Text.of(
+            AlarmBoardMsg.BANNER_GONE, AlarmFormatter.formatDuration(cleared - line.raisedMicros()))
+        : Text.of(
+            AlarmBoardMsg.BANNER_SINCE,
+            AlarmFormatter.formatDuration(nowMicros - line.raisedMicros()));
   }
 }

@@ -73,23 +73,23 @@ final class AlarmCell extends ListCell<AlarmRow> {
     }
     switch (row) {
       case AlarmRow.Alarm(var line) -> show(line);
-      case AlarmRow.Past(var transition) -> show(transition);
-      case AlarmRow.More(var summary) ->
+      case AlarmRow.HistoryEntry(var transition) -> show(transition);
+      case AlarmRow.FloodSummary(var summary) ->
           setText(i18n.text(AlarmBoardMsg.FLOOD_MORE, summary) + " …");
     }
   }
 
   private void show(AlarmLine line) {
-    show(line.priority(), line.state(), line.raisedMicros(), stateWords(line), line.title());
+    show(line.priority(), line.state(), line.raisedMicros(), describeState(line), line.title());
     boolean narrow = compact.getAsBoolean();
-    show(repeats, narrow ? "" : AlarmWords.repeats(line, i18n));
-    boolean waits = !narrow && line.state().wantsAcknowledgement();
+    show(repeats, narrow ? "" : AlarmFormatter.describeRepeats(line, i18n));
+    boolean waits = !narrow && line.state().needsAcknowledgement();
     show(acknowledge, waits ? i18n.text(AlarmBoardMsg.ACKNOWLEDGE) : "");
     acknowledge.setId("acknowledge-" + line.key().kind().id());
     acknowledge.setOnAction(e -> operator.submit(new AlarmAction.Acknowledge(line.key())));
   }
 
-  private Text stateWords(AlarmLine line) {
+  private Text describeState(AlarmLine line) {
     Long until = line.shelvedUntilMicros();
     return line.state() == AlarmState.SHELVED && until != null
         ? Text.of(AlarmBoardMsg.SHELVED_UNTIL, time.apply(until))
@@ -101,7 +101,7 @@ final class AlarmCell extends ListCell<AlarmRow> {
         happened.alarm().kind().priority(),
         happened.to(),
         happened.atMicros(),
-        Text.of(AlarmWords.happened(happened.reason())),
+        Text.of(AlarmFormatter.transitionLabel(happened.reason())),
         happened.title());
     show(repeats, "");
     show(acknowledge, "");

@@ -5,7 +5,7 @@ import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
-import io.lifeboat.console.application.state.alarm.ShelfTime;
+import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
 import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
@@ -38,7 +38,7 @@ final class AlarmDetail extends VBox {
   private final Label state = new Label();
   private final ActionButton acknowledge;
   private final ActionButton unshelve;
-  private final Map<ShelfTime, ActionButton> shelve = new EnumMap<>(ShelfTime.class);
+  private final Map<ShelvingPeriod, ActionButton> shelve = new EnumMap<>(ShelvingPeriod.class);
   private final AlarmAdvice advice;
   private final Label past = new Label();
   private @Nullable AlarmKey alarm;
@@ -61,13 +61,13 @@ final class AlarmDetail extends VBox {
     past.setId("alarm-detail-past");
     past.setWrapText(true);
     past.setMinHeight(USE_PREF_SIZE);
-    acknowledge = new ActionButton("alarm-acknowledge", () -> act(AlarmAction.Acknowledge::new));
-    unshelve = new ActionButton("alarm-unshelve", () -> act(AlarmAction.Unshelve::new));
+    acknowledge = new ActionButton("alarm-acknowledge", () -> submit(AlarmAction.Acknowledge::new));
+    unshelve = new ActionButton("alarm-unshelve", () -> submit(AlarmAction.Unshelve::new));
     advice = new AlarmAdvice("alarm-detail", operator, i18n);
-    getChildren().addAll(head(close), state, actions(), advice, heading(), past);
+    getChildren().addAll(createHeader(close), state, actions(), advice, heading(), past);
   }
 
-  private HBox head(Runnable close) {
+  private HBox createHeader(Runnable close) {
     Button button = new Button("×");
     button.setId("alarm-detail-close");
     button.getStyleClass().addAll("flat", "small");
@@ -81,10 +81,10 @@ final class AlarmDetail extends VBox {
   private FlowPane actions() {
     FlowPane row = new FlowPane(6, 6, acknowledge);
     row.setAlignment(Pos.CENTER_LEFT);
-    for (ShelfTime each : ShelfTime.values()) {
+    for (ShelvingPeriod each : ShelvingPeriod.values()) {
       ActionButton button =
           new ActionButton(
-              "shelve-" + each.minutes(), () -> act(key -> new AlarmAction.Shelve(key, each)));
+              "shelve-" + each.minutes(), () -> submit(key -> new AlarmAction.Shelve(key, each)));
       shelve.put(each, button);
       row.getChildren().add(button);
     }
@@ -102,14 +102,14 @@ final class AlarmDetail extends VBox {
   }
 
   @FunctionalInterface
-  private interface Deed {
-    AlarmAction on(AlarmKey key);
+  private interface ActionFactory {
+    AlarmAction create(AlarmKey key);
   }
 
-  private void act(Deed deed) {
+  private void submit(ActionFactory deed) {
     AlarmKey key = alarm;
     if (key != null) {
-      operator.submit(deed.on(key));
+      operator.submit(deed.create(key));
     }
   }
 
@@ -123,14 +123,14 @@ final class AlarmDetail extends VBox {
     AlarmState now = line == null ? AlarmState.NORMAL : line.state();
     mark.show(line == null ? key.kind().priority() : line.priority(), now, i18n);
     title.setText(i18n.text(line == null ? key.title() : line.title()));
-    state.setText(stateWords(key, line));
+    state.setText(describeState(key, line));
     showActions(now);
     advice.show(key, line);
-    past.setText(pastWords(key, alarms));
+    past.setText(describeHistory(key, alarms));
   }
 
   private void showActions(AlarmState now) {
-    boolean waits = now.wantsAcknowledgement();
+    boolean waits = now.needsAcknowledgement();
     acknowledge.show(
         i18n.text(AlarmBoardMsg.ACKNOWLEDGE),
         i18n.text(waits ? AlarmBoardMsg.ACKNOWLEDGE_LINE : AlarmBoardMsg.ACKNOWLEDGE_NOT),
@@ -138,7 +138,7 @@ final class AlarmDetail extends VBox {
     shelve.forEach(
         (each, button) ->
             button.show(
-                i18n.text(AlarmWords.shelve(each)),
+                i18n.text(AlarmFormatter.shelveLabel(each)),
                 i18n.text(AlarmBoardMsg.SHELVE_LINE, each.minutes()),
                 true));
     boolean shelved = now == AlarmState.SHELVED;
@@ -148,7 +148,7 @@ final class AlarmDetail extends VBox {
         shelved);
   }
 
-  private String stateWords(AlarmKey key, @Nullable AlarmLine line) {
+  private String describeState(AlarmKey key, @Nullable AlarmLine line) {
     List<String> words = new ArrayList<>();
     words.add(
         Capitalised.words(
@@ -166,7 +166,7 @@ final class AlarmDetail extends VBox {
     add(words, AlarmBoardMsg.GONE_AT, line.clearedMicros());
     add(words, AlarmBoardMsg.ACKNOWLEDGED_AT, line.acknowledgedMicros());
     add(words, AlarmBoardMsg.SHELVED_UNTIL, line.shelvedUntilMicros());
-    String repeats = AlarmWords.repeats(line, i18n);
+    String repeats = AlarmFormatter.describeRepeats(line, i18n);
     if (!repeats.isEmpty()) {
       words.add(repeats);
     }
@@ -179,7 +179,7 @@ final class AlarmDetail extends VBox {
     }
   }
 
-  private String pastWords(AlarmKey key, AlarmsView alarms) {
+  private String describeHistory(AlarmKey key, AlarmsView alarms) {
     List<String> lines =
         alarms.history().reversed().stream()
             .filter(each -> each.alarm().equals(key))
@@ -188,7 +188,7 @@ final class AlarmDetail extends VBox {
                 each ->
                     time.apply(each.atMicros())
                         + "  "
-                        + i18n.text(AlarmWords.happened(each.reason())))
+                        + i18n.text(AlarmFormatter.transitionLabel(each.reason())))
             .toList();
     return lines.isEmpty() ? i18n.text(AlarmBoardMsg.HISTORY_NONE) : String.join("\n", lines);
   }

@@ -4,7 +4,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
-import io.lifeboat.console.ui.alarm.AlarmRow.Show;
+import io.lifeboat.console.ui.alarm.AlarmRow.Filter;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
@@ -47,7 +47,7 @@ public final class AlarmListView extends BorderPane {
   private final MasterDetailPane pane = new MasterDetailPane(Side.RIGHT);
   private final AlarmDetail detail;
   private final ToggleGroup choice = new ToggleGroup();
-  private final Map<Show, ToggleButton> choices = new EnumMap<>(Show.class);
+  private final Map<Filter, ToggleButton> choices = new EnumMap<>(Filter.class);
   private final ActionButton acknowledgeAll;
   private final Label summary = new Label();
   private final Label empty = new Label();
@@ -69,7 +69,7 @@ public final class AlarmListView extends BorderPane {
             "acknowledge-all", () -> operator.submit(new AlarmAction.AcknowledgeAll()));
     acknowledgeAll.button().getStyleClass().add("small");
     buildList();
-    setTop(bar());
+    setTop(createToolbar());
     ScrollPane scroll = new ScrollPane(detail);
     scroll.setFitToWidth(true);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
@@ -112,7 +112,7 @@ public final class AlarmListView extends BorderPane {
         .addListener(
             (o, was, is) -> {
               if (!replacing) {
-                selected(is);
+                onRowSelected(is);
               }
             });
     list.addEventHandler(
@@ -126,8 +126,8 @@ public final class AlarmListView extends BorderPane {
         });
   }
 
-  private void selected(@Nullable AlarmRow row) {
-    if (row instanceof AlarmRow.More) {
+  private void onRowSelected(@Nullable AlarmRow row) {
+    if (row instanceof AlarmRow.FloodSummary) {
       floodOpened = true;
       update();
     } else {
@@ -135,10 +135,10 @@ public final class AlarmListView extends BorderPane {
     }
   }
 
-  private Region bar() {
+  private Region createToolbar() {
     HBox toggles = new HBox();
     toggles.getStyleClass().add("category-toggles");
-    for (Show each : Show.values()) {
+    for (Filter each : Filter.values()) {
       ToggleButton button = new ToggleButton();
       button.setId("alarms-" + each.name().toLowerCase(Locale.ROOT));
       button.getStyleClass().addAll("small", "category");
@@ -147,8 +147,8 @@ public final class AlarmListView extends BorderPane {
       choices.put(each, button);
       toggles.getChildren().add(button);
     }
-    choice.selectToggle(choices.get(Show.ACTIVE));
-    choice.selectedToggleProperty().addListener((o, was, is) -> chosen(was, is));
+    choice.selectToggle(choices.get(Filter.ACTIVE));
+    choice.selectedToggleProperty().addListener((o, was, is) -> onFilterChanged(was, is));
     summary.setId("alarms-summary");
     summary.getStyleClass().add("muted");
     FlowPane flow = new FlowPane(8, 6, toggles, acknowledgeAll, summary);
@@ -157,7 +157,7 @@ public final class AlarmListView extends BorderPane {
     return flow;
   }
 
-  private void chosen(Toggle was, @Nullable Toggle is) {
+  private void onFilterChanged(Toggle was, @Nullable Toggle is) {
     if (is == null) {
       choice.selectToggle(was);
     } else {
@@ -166,9 +166,9 @@ public final class AlarmListView extends BorderPane {
     }
   }
 
-  private Show shown() {
+  private Filter selectedFilter() {
     Toggle toggle = choice.getSelectedToggle();
-    return toggle == null ? Show.ACTIVE : (Show) toggle.getUserData();
+    return toggle == null ? Filter.ACTIVE : (Filter) toggle.getUserData();
   }
 
   /** Draws the alarms of this state. */
@@ -176,7 +176,7 @@ public final class AlarmListView extends BorderPane {
     Long origin = Clock.lastFaultMicros(latest);
     boolean moved = !Objects.equals(origin, originMicros);
     originMicros = origin;
-    AlarmsView now = latest.shownAlarms();
+    AlarmsView now = latest.visibleAlarms();
     if (moved || !now.equals(alarms)) {
       alarms = now;
       floodOpened = floodOpened && alarms.flood();
@@ -185,11 +185,11 @@ public final class AlarmListView extends BorderPane {
         list.refresh();
       }
     }
-    beat.show(nowNanos, alarms.unacknowledged() > 0 && !display.reduceMotionProperty().get());
+    beat.show(nowNanos, alarms.unacknowledgedCount() > 0 && !display.reduceMotionProperty().get());
   }
 
   private void update() {
-    List<AlarmRow> next = AlarmRow.of(alarms, shown(), floodOpened);
+    List<AlarmRow> next = AlarmRow.of(alarms, selectedFilter(), floodOpened);
     if (!next.equals(List.copyOf(rows))) {
       AlarmRow open = list.getSelectionModel().getSelectedItem();
       replacing = true;
@@ -197,7 +197,7 @@ public final class AlarmListView extends BorderPane {
       reselect(open);
       replacing = false;
     }
-    showBar();
+    updateToolbar();
     showDetail();
   }
 
@@ -206,7 +206,8 @@ public final class AlarmListView extends BorderPane {
     AlarmKey key = open == null ? null : open.key();
     list.getSelectionModel().clearSelection();
     for (AlarmRow row : rows) {
-      boolean same = shown() == Show.HISTORY ? row.equals(open) : Objects.equals(row.key(), key);
+      boolean same =
+          selectedFilter() == Filter.HISTORY ? row.equals(open) : Objects.equals(row.key(), key);
       if (key != null && same) {
         list.getSelectionModel().select(row);
         return;
@@ -214,7 +215,7 @@ public final class AlarmListView extends BorderPane {
     }
   }
 
-  private void showBar() {
+  private void updateToolbar() {
     choices.forEach(
         (each, button) ->
             button.setText(
@@ -223,7 +224,7 @@ public final class AlarmListView extends BorderPane {
                   case SHELVED -> i18n.text(AlarmBoardMsg.SHOW_SHELVED, alarms.shelved().size());
                   case HISTORY -> i18n.text(AlarmBoardMsg.SHOW_HISTORY);
                 }));
-    boolean waiting = alarms.unacknowledged() > 0;
+    boolean waiting = alarms.unacknowledgedCount() > 0;
     acknowledgeAll.show(
         i18n.text(AlarmBoardMsg.ACKNOWLEDGE_ALL),
         i18n.text(waiting ? AlarmBoardMsg.ACKNOWLEDGE_ALL_LINE : AlarmBoardMsg.ACKNOWLEDGE_ALL_NOT),
@@ -233,10 +234,10 @@ public final class AlarmListView extends BorderPane {
             ? i18n.text(AlarmBoardMsg.BANNER_FLOOD, alarms.recent())
             : alarms.active().isEmpty()
                 ? ""
-                : i18n.text(AlarmBoardMsg.WAITING, alarms.unacknowledged()));
+                : i18n.text(AlarmBoardMsg.WAITING, alarms.unacknowledgedCount()));
     empty.setText(
         i18n.text(
-            switch (shown()) {
+            switch (selectedFilter()) {
               case ACTIVE -> AlarmBoardMsg.EMPTY_ACTIVE;
               case SHELVED -> AlarmBoardMsg.EMPTY_SHELVED;
               case HISTORY -> AlarmBoardMsg.EMPTY_HISTORY;
@@ -263,6 +264,7 @@ public final class AlarmListView extends BorderPane {
   }
 
   private String time(long atMicros) {
-    return AlarmWords.time(atMicros, originMicros, display.absoluteTimeProperty().get(), i18n);
+    return AlarmFormatter.formatTime(
+        atMicros, originMicros, display.absoluteTimeProperty().get(), i18n);
   }
 }

@@ -38,7 +38,7 @@ final class AlarmMark extends StackPane {
     getStyleClass().removeAll(PRIORITIES);
     getStyleClass().removeAll("waiting", "gone");
     getStyleClass().add(styleClass(priority));
-    if (state.wantsAcknowledgement()) {
+    if (state.needsAcknowledgement()) {
       getStyleClass().add("waiting");
     }
     if (state == AlarmState.RETURNED || state == AlarmState.NORMAL) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** One row of the alarm list. */
 sealed interface AlarmRow {
   /** Which alarms are listed. */
-  enum Show {
+  enum Filter {
     ACTIVE,
     SHELVED,
     HISTORY
@@ -21,16 +21,16 @@ sealed interface AlarmRow {
   record Alarm(AlarmLine line) implements AlarmRow {}
 
   /** The summary row of an alarm flood. */
-  record More(Text summary) implements AlarmRow {}
+  record FloodSummary(Text summary) implements AlarmRow {}
 
-  record Past(AlarmTransition transition) implements AlarmRow {}
+  record HistoryEntry(AlarmTransition transition) implements AlarmRow {}
 
   /** The row's alarm; null for a summary of several. */
   default @Nullable AlarmKey key() {
     return switch (this) {
       case Alarm(var line) -> line.key();
-      case More _ -> null;
-      case Past(var transition) -> transition.alarm();
+      case FloodSummary _ -> null;
+      case HistoryEntry(var transition) -> transition.alarm();
     };
   }
 
@@ -39,20 +39,21 @@ sealed interface AlarmRow {
    *
    * @param opened whether the alarms summarised during a flood are listed individually
    */
-  static List<AlarmRow> of(AlarmsView alarms, Show show, boolean opened) {
+  static List<AlarmRow> of(AlarmsView alarms, Filter show, boolean opened) {
     return switch (show) {
       case ACTIVE -> active(alarms, opened);
       case SHELVED -> alarms.shelved().stream().<AlarmRow>map(Alarm::new).toList();
-      case HISTORY -> alarms.history().reversed().stream().<AlarmRow>map(Past::new).toList();
+      case HISTORY ->
+          alarms.history().reversed().stream().<AlarmRow>map(HistoryEntry::new).toList();
     };
   }
 
   private static List<AlarmRow> active(AlarmsView alarms, boolean opened) {
     Text summary = alarms.summary();
-    List<AlarmLine> listed = opened || summary == null ? alarms.active() : alarms.listed();
+    List<AlarmLine> listed = opened || summary == null ? alarms.active() : alarms.listedAlarms();
     List<AlarmRow> rows = new ArrayList<>(listed.stream().<AlarmRow>map(Alarm::new).toList());
     if (summary != null && !opened) {
-      rows.add(new More(summary));
+      rows.add(new FloodSummary(summary));
     }
     return List.copyOf(rows);
   }

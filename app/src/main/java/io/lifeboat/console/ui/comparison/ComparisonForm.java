@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.comparison;
 
-import io.lifeboat.console.application.scenario.ShippedScenarios;
+import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.scenario.comparison.ComparedCluster;
-import io.lifeboat.console.application.scenario.comparison.ComparisonOrder;
+import io.lifeboat.console.application.scenario.comparison.ComparisonRequest;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
@@ -46,7 +46,7 @@ final class ComparisonForm extends VBox {
     this.onChange = onChange;
     getStyleClass().add("compare-form");
     scenario.setId("compare-scenario");
-    scenario.getItems().setAll(ShippedScenarios.NAMES);
+    scenario.getItems().setAll(BuiltInScenarios.NAMES);
     scenario.setValue(FIRST);
     scenario.accessibleTextProperty().bind(i18n.bind(ComparisonMsg.SCENARIO));
     scenario.setOnAction(
@@ -60,16 +60,19 @@ final class ComparisonForm extends VBox {
     seed.textProperty()
         .addListener(
             (o, was, is) -> {
-              model.typeSeed(is);
+              model.setSeedText(is);
               onChange.run();
             });
     seed.setOnAction(e -> buttons[0].button().fire());
     FlowPane first =
         new FlowPane(
-            12, 5, labelled(ComparisonMsg.SCENARIO, scenario), labelled(ComparisonMsg.SEED, seed));
+            12,
+            5,
+            withLabel(ComparisonMsg.SCENARIO, scenario),
+            withLabel(ComparisonMsg.SEED, seed));
     first.getChildren().addAll(buttons);
-    wrapped(offer, "compare-offer").getStyleClass().add("muted");
-    Label rough = wrapped(new Label(), "compare-rough");
+    enableWrapping(offer, "compare-offer").getStyleClass().add("muted");
+    Label rough = enableWrapping(new Label(), "compare-rough");
     rough.textProperty().bind(i18n.bind(ComparisonMsg.ROUGH));
     rough.getStyleClass().add("muted");
     command.setId("compare-command");
@@ -87,14 +90,14 @@ final class ComparisonForm extends VBox {
             command);
   }
 
-  private static Label wrapped(Label label, String id) {
+  private static Label enableWrapping(Label label, String id) {
     label.setId(id);
     label.setWrapText(true);
     label.setMinHeight(USE_PREF_SIZE);
     return label;
   }
 
-  private HBox labelled(ComparisonMsg key, Node control) {
+  private HBox withLabel(ComparisonMsg key, Node control) {
     Label label = new Label();
     label.textProperty().bind(i18n.bind(key));
     label.getStyleClass().add("muted");
@@ -135,8 +138,9 @@ final class ComparisonForm extends VBox {
     scenario.setDisable(!changeable);
     seed.setDisable(!changeable);
     boxes.values().forEach(box -> box.setDisable(!changeable));
-    offer.setText(model.offer(i18n.locale().getLanguage()).map(i18n::text).orElse(""));
-    command.setText(model.order().map(ComparisonOrder::command).orElse(""));
+    offer.setText(
+        model.scenarioDescription(i18n.locale().getLanguage()).map(i18n::text).orElse(""));
+    command.setText(model.order().map(ComparisonRequest::commandLine).orElse(""));
   }
 
   void chooseAlgorithms() {

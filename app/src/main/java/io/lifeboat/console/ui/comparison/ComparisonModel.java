@@ -3,10 +3,10 @@ package io.lifeboat.console.ui.comparison;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.scenario.comparison.ComparedCluster;
-import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
-import io.lifeboat.console.application.scenario.comparison.ComparisonDesk.Progress;
-import io.lifeboat.console.application.scenario.comparison.ComparisonOrder;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.scenario.comparison.ComparisonController;
+import io.lifeboat.console.application.scenario.comparison.ComparisonController.Progress;
+import io.lifeboat.console.application.scenario.comparison.ComparisonRequest;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.EnumSet;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 final class ComparisonModel {
   private static final Pattern SEED = Pattern.compile("-?\\d{1,18}");
 
-  private final ComparisonDesk desk;
+  private final ComparisonController desk;
   private final Set<ComparedCluster> chosen =
       EnumSet.range(ComparedCluster.NONE, ComparedCluster.HIGH);
   private String scenario;
-  private String seed = String.valueOf(ComparisonOrder.anySeed());
+  private String seed = String.valueOf(ComparisonRequest.randomSeed());
 
-  ComparisonModel(ComparisonDesk desk, String scenario) {
+  ComparisonModel(ComparisonController desk, String scenario) {
     this.desk = desk;
     this.scenario = scenario;
   }
@@ -47,7 +47,7 @@ final class ComparisonModel {
     return chosen.contains(cluster);
   }
 
-  void typeSeed(String typed) {
+  void setSeedText(String typed) {
     seed = typed.strip();
   }
 
@@ -56,14 +56,14 @@ final class ComparisonModel {
   }
 
   /** The comparison to run; empty while the form is incomplete. */
-  Optional<ComparisonOrder> order() {
+  Optional<ComparisonRequest> order() {
     return chosen.isEmpty() || !SEED.matcher(seed).matches()
         ? Optional.empty()
-        : Optional.of(new ComparisonOrder(scenario, List.copyOf(chosen), Long.parseLong(seed)));
+        : Optional.of(new ComparisonRequest(scenario, List.copyOf(chosen), Long.parseLong(seed)));
   }
 
   /** Why it cannot be run now; null when it can. */
-  @Nullable Text whyNot() {
+  @Nullable Text refusalReason() {
     if (desk.isBusy()) {
       return Text.of(ComparisonMsg.CANNOT_BUSY);
     }
@@ -74,14 +74,16 @@ final class ComparisonModel {
   }
 
   /** A preview of the run. */
-  Text means() {
+  Text preview() {
     return Text.of(ComparisonMsg.RUN_MEANS, scenario, chosen.size());
   }
 
   /** The scenario's description, once loaded. */
-  Optional<Text> offer(String language) {
-    return desk.offer(scenario)
-        .map(it -> Text.of(ComparisonMsg.OFFER, it.sentence(language), it.durationMs() / 1_000.0));
+  Optional<Text> scenarioDescription(String language) {
+    return desk.scenarioSummary(scenario)
+        .map(
+            it ->
+                Text.of(ComparisonMsg.OFFER, it.description(language), it.durationMs() / 1_000.0));
   }
 
   boolean canCancel() {
@@ -90,14 +92,14 @@ final class ComparisonModel {
   }
 
   boolean canSave() {
-    return desk.shown() != null && !desk.isBusy();
+    return desk.view() != null && !desk.isBusy();
   }
 
   /** The progress or result of the last request; null before the first. */
   @Nullable Text status() {
     Progress now = desk.progress();
     if (now != null) {
-      String cluster = now.cluster().word();
+      String cluster = now.cluster().id();
       return now.ending()
           ? Text.of(ComparisonMsg.ENDING, cluster)
           : Text.of(ComparisonMsg.PROGRESS, now.number(), now.order().clusters().size(), cluster);
@@ -105,27 +107,27 @@ final class ComparisonModel {
     if (desk.isBusy()) {
       return Text.of(ComparisonMsg.WORKING);
     }
-    ComparisonDesk.Note note = desk.note();
+    ComparisonController.Note note = desk.note();
     return note == null ? null : note.words();
   }
 
   /** Whether the status is an error. */
   boolean isError() {
-    ComparisonDesk.Note note = desk.note();
+    ComparisonController.Note note = desk.note();
     return !desk.isBusy() && note != null && note.error();
   }
 
   /**
    * The fraction of runs that have finished, from 0 to 1; negative while there is no comparison.
    */
-  double share() {
+  double progressFraction() {
     Progress now = desk.progress();
     return now == null ? -1 : (now.number() - 1.0) / now.order().clusters().size();
   }
 
   /** A descriptive file name. */
   String fileName() {
-    var shown = desk.shown();
+    var shown = desk.view();
     return shown == null
         ? "comparison.json"
         : "compare-" + shown.scenario() + "-" + shown.seed() + ".json";
@@ -133,10 +135,10 @@ final class ComparisonModel {
 
   static Text name(ComparedCluster cluster) {
     return switch (cluster) {
-      case NONE -> DegradationWords.of(ToleranceLevel.NONE);
-      case LOW -> DegradationWords.of(ToleranceLevel.LOW);
-      case MEDIUM -> DegradationWords.of(ToleranceLevel.MEDIUM);
-      case HIGH -> DegradationWords.of(ToleranceLevel.HIGH);
+      case NONE -> DegradationFormatter.of(ToleranceLevel.NONE);
+      case LOW -> DegradationFormatter.of(ToleranceLevel.LOW);
+      case MEDIUM -> DegradationFormatter.of(ToleranceLevel.MEDIUM);
+      case HIGH -> DegradationFormatter.of(ToleranceLevel.HIGH);
       case NOTHING -> Text.of(ComparisonMsg.CLUSTER_NOTHING);
       case RETRY -> Text.of(ComparisonMsg.CLUSTER_RETRY);
       case DEGRADE -> Text.of(ComparisonMsg.CLUSTER_DEGRADE);

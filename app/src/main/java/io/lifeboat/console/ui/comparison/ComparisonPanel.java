@@ -1,13 +1,13 @@
 package io.lifeboat.console.ui.comparison;
 
-import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
+import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class ComparisonPanel extends BorderPane {
   private static final PseudoClass ERROR = PseudoClass.getPseudoClass("error");
 
-  private final ComparisonDesk desk;
+  private final ComparisonController desk;
   private final ComparisonModel model;
   private final I18n i18n;
   private final FilePicker picker;
@@ -46,7 +46,7 @@ public final class ComparisonPanel extends BorderPane {
    *
    * @param picker asks for files
    */
-  public ComparisonPanel(ComparisonDesk desk, I18n i18n, Look look, FilePicker picker) {
+  public ComparisonPanel(ComparisonController desk, I18n i18n, Appearance look, FilePicker picker) {
     this.desk = desk;
     this.i18n = i18n;
     this.picker = picker;
@@ -96,7 +96,7 @@ public final class ComparisonPanel extends BorderPane {
   }
 
   /** Focuses the start of the form. */
-  public void begin() {
+  public void focusForm() {
     form.focus();
   }
 
@@ -123,15 +123,15 @@ public final class ComparisonPanel extends BorderPane {
   private void refresh() {
     boolean busy = desk.isBusy();
     form.show(!busy);
-    button(run, ComparisonMsg.RUN, model.means(), model.whyNot());
-    button(
+    updateButton(run, ComparisonMsg.RUN, model.preview(), model.refusalReason());
+    updateButton(
         cancel,
         ComparisonMsg.CANCEL,
         Text.of(ComparisonMsg.CANCEL_MEANS),
         model.canCancel() ? null : Text.of(ComparisonMsg.CANNOT_CANCEL));
     Text occupied = busy ? Text.of(ComparisonMsg.CANNOT_BUSY) : null;
-    button(open, ComparisonMsg.OPEN, Text.of(ComparisonMsg.OPEN_MEANS), occupied);
-    button(
+    updateButton(open, ComparisonMsg.OPEN, Text.of(ComparisonMsg.OPEN_MEANS), occupied);
+    updateButton(
         save,
         ComparisonMsg.SAVE,
         Text.of(ComparisonMsg.SAVE_MEANS),
@@ -139,13 +139,13 @@ public final class ComparisonPanel extends BorderPane {
     Text words = model.status();
     status.setText(words == null ? "" : i18n.text(words));
     status.pseudoClassStateChanged(ERROR, model.isError());
-    shown(statusLine, words != null);
-    double share = model.share();
-    shown(progress, share >= 0);
+    setNodeVisible(statusLine, words != null);
+    double share = model.progressFraction();
+    setNodeVisible(progress, share >= 0);
     progress.setProgress(Math.max(0, share));
-    ComparisonView view = desk.shown();
-    shown(empty, view == null && !busy);
-    shown(result, view != null);
+    ComparisonView view = desk.view();
+    setNodeVisible(empty, view == null && !busy);
+    setNodeVisible(result, view != null);
     if (view != null) {
       result.show(view);
       if (wasBusy && !busy && !view.rings().isEmpty()) {
@@ -164,11 +164,12 @@ public final class ComparisonPanel extends BorderPane {
     scroll.setVvalue(hidden <= 0 ? 0 : Math.min(1, result.getLayoutY() / hidden));
   }
 
-  private void button(ActionButton button, ComparisonMsg name, Text means, @Nullable Text whyNot) {
+  private void updateButton(
+      ActionButton button, ComparisonMsg name, Text means, @Nullable Text whyNot) {
     button.show(i18n.text(name), i18n.text(whyNot == null ? means : whyNot), whyNot == null);
   }
 
-  private static void shown(javafx.scene.Node node, boolean on) {
+  private static void setNodeVisible(javafx.scene.Node node, boolean on) {
     node.setVisible(on);
     node.setManaged(on);
   }

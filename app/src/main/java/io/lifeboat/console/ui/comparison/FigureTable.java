@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.comparison;
 
+import io.lifeboat.console.application.scenario.comparison.ComparisonMetric;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
-import io.lifeboat.console.application.scenario.comparison.Figure;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
@@ -31,23 +31,23 @@ final class FigureTable extends GridPane {
   void show(ComparisonView view) {
     getChildren().clear();
     int line = 1;
-    for (Figure figure : view.figures()) {
-      head(i18n.text(figure.message()), line++);
+    for (ComparisonMetric figure : view.figures()) {
+      addRowHeader(i18n.text(figure.message()), line++);
     }
-    head(i18n.text(ComparisonMsg.CHECKS), line);
+    addRowHeader(i18n.text(ComparisonMsg.CHECKS), line);
     for (int i = 0; i < view.columns().size(); i++) {
       column(view.columns().get(i), view.figures(), i + 1);
     }
   }
 
-  private void head(String words, int line) {
+  private void addRowHeader(String words, int line) {
     Label label = new Label(words);
     label.getStyleClass().add("row-label");
     label.setMinWidth(USE_PREF_SIZE);
     add(label, 0, line);
   }
 
-  private void column(Column column, List<Figure> figures, int index) {
+  private void column(Column column, List<ComparisonMetric> figures, int index) {
     Label name = new Label(column.name().replace("+", "+\u200b"));
     name.getStyleClass().add("column-head");
     name.setAccessibleText(column.name());
@@ -56,15 +56,16 @@ final class FigureTable extends GridPane {
     GridPane.setValignment(name, VPos.BOTTOM);
     add(name, index, 0);
     int line = 1;
-    for (Figure figure : figures) {
+    for (ComparisonMetric figure : figures) {
       Number value = column.figures().get(figure);
       String words = value == null ? NONE : i18n.text(ComparisonMsg.NUMBER, value);
-      Label cell = cell(column, figure.name(), i18n.text(figure.message()), words, index, line++);
+      Label cell =
+          addCell(column, figure.name(), i18n.text(figure.message()), words, index, line++);
       cell.pseudoClassStateChanged(
-          BREACH, figure.isBreach() && value != null && value.doubleValue() > 0);
+          BREACH, figure.isViolationCount() && value != null && value.doubleValue() > 0);
     }
     Label checks =
-        cell(
+        addCell(
             column,
             "checks",
             i18n.text(ComparisonMsg.CHECKS),
@@ -74,7 +75,7 @@ final class FigureTable extends GridPane {
     checks.pseudoClassStateChanged(BREACH, column.verdict() == ComparisonMsg.VERDICT_BROKEN);
   }
 
-  private Label cell(Column column, String id, String what, String words, int index, int line) {
+  private Label addCell(Column column, String id, String what, String words, int index, int line) {
     Label label = new Label(words);
     label.setId("compare-" + id.toLowerCase(Locale.ROOT).replace('_', '-') + "-" + column.name());
     label.setMinWidth(USE_PREF_SIZE);

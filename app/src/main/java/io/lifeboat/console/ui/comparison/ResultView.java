@@ -4,7 +4,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,17 +19,17 @@ final class ResultView extends VBox {
   private static final double LEAST_CHARTS = 380;
 
   private final I18n i18n;
-  private final Look look;
+  private final Appearance look;
   private final Label title = new Label();
   private final FigureTable table;
   private final RingsView rings;
   private final VBox charts = new VBox();
   private final VBox obstacles = new VBox();
   private final Label heading = new Label();
-  private final ServiceKey key;
+  private final ServiceChartLegend key;
   private @Nullable ComparisonView shown;
 
-  ResultView(I18n i18n, Look look) {
+  ResultView(I18n i18n, Appearance look) {
     this.i18n = i18n;
     this.look = look;
     getStyleClass().add("compare-result");
@@ -47,7 +47,7 @@ final class ResultView extends VBox {
     heading.getStyleClass().add("column-head");
     heading.setWrapText(true);
     heading.setMinHeight(USE_PREF_SIZE);
-    key = new ServiceKey(i18n, look);
+    key = new ServiceChartLegend(i18n, look);
     charts.getStyleClass().add("compare-charts");
     VBox right = new VBox(heading, key, charts);
     right.getStyleClass().add("compare-charts");
@@ -58,7 +58,7 @@ final class ResultView extends VBox {
     legend.setMinHeight(USE_PREF_SIZE);
     obstacles.setId("compare-obstacles");
     getChildren()
-        .addAll(title, obstacles, rings, new SideBySide(wide, right, LEAST_CHARTS), legend);
+        .addAll(title, obstacles, rings, new SideBySidePane(wide, right, LEAST_CHARTS), legend);
     look.themeProperty().addListener((o, was, is) -> paint());
     look.textScaleProperty().addListener((o, was, is) -> render());
     i18n.languageProperty().addListener((o, was, is) -> render());
@@ -85,8 +85,8 @@ final class ResultView extends VBox {
             : i18n.text(ComparisonMsg.TITLE_POLICY, view.scenario(), seed, policy));
     table.show(view);
     rings.show(view);
-    obstacles.getChildren().setAll(view.columns().stream().flatMap(this::obstacle).toList());
-    ServicePlot plot = ServicePlot.of(view);
+    obstacles.getChildren().setAll(view.columns().stream().flatMap(this::errorLabel).toList());
+    ServiceChartScale plot = ServiceChartScale.of(view);
     List<Column> columns = view.columns();
     charts
         .getChildren()
@@ -97,11 +97,11 @@ final class ResultView extends VBox {
     key.paint();
   }
 
-  private ServiceChart chart(Column column, ServicePlot plot, boolean last) {
+  private ServiceChart chart(Column column, ServiceChartScale plot, boolean last) {
     return new ServiceChart(column, plot, last, i18n, look);
   }
 
-  private Stream<Label> obstacle(Column column) {
+  private Stream<Label> errorLabel(Column column) {
     String obstacle = column.obstacle();
     if (obstacle == null) {
       return Stream.empty();

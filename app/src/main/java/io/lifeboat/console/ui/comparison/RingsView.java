@@ -42,15 +42,15 @@ final class RingsView extends VBox {
     HBox axis =
         new HBox(
             8,
-            step(PaxosMsg.RING_PREVIOUS, changes::lower),
-            step(PaxosMsg.RING_NEXT, changes::higher),
+            createStepButton(PaxosMsg.RING_PREVIOUS, changes::lower),
+            createStepButton(PaxosMsg.RING_NEXT, changes::higher),
             time,
             now);
     axis.setAlignment(Pos.CENTER_LEFT);
     getChildren().addAll(row, axis);
   }
 
-  private Button step(PaxosMsg name, Function<Long, @Nullable Long> target) {
+  private Button createStepButton(PaxosMsg name, Function<Long, @Nullable Long> target) {
     Button button = new Button();
     button.setId("compare-" + name.key());
     button.setMinWidth(USE_PREF_SIZE);
@@ -71,7 +71,7 @@ final class RingsView extends VBox {
     row.getChildren().setAll(rings);
     changes.clear();
     view.rings().forEach(course -> course.changes().forEach(each -> changes.add(each.atMs())));
-    time.setMax(view.seconds() * MS_PER_SECOND);
+    time.setMax(view.maxSeconds() * MS_PER_SECOND);
     draw();
   }
 

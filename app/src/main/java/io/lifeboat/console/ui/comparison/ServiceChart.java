@@ -1,13 +1,13 @@
 package io.lifeboat.console.ui.comparison;
 
+import io.lifeboat.console.application.scenario.comparison.ComparisonMetric;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Mark;
-import io.lifeboat.console.application.scenario.comparison.ComparisonView.Moment;
-import io.lifeboat.console.application.scenario.comparison.Figure;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.RequestSample;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Fonts;
-import io.lifeboat.console.ui.theme.Look;
 import io.lifeboat.console.ui.theme.Palette;
 import io.lifeboat.console.ui.theme.Themes;
 import java.util.function.ToDoubleFunction;
@@ -26,10 +26,10 @@ import javafx.scene.text.TextAlignment;
  */
 final class ServiceChart extends Region {
   private final Column column;
-  private final ServicePlot plot;
+  private final ServiceChartScale plot;
   private final boolean withAxis;
   private final I18n i18n;
-  private final Look look;
+  private final Appearance look;
   private final Canvas canvas = new Canvas();
 
   /**
@@ -37,7 +37,8 @@ final class ServiceChart extends Region {
    *
    * @param withAxis whether the time axis is drawn below it
    */
-  ServiceChart(Column column, ServicePlot plot, boolean withAxis, I18n i18n, Look look) {
+  ServiceChart(
+      Column column, ServiceChartScale plot, boolean withAxis, I18n i18n, Appearance look) {
     this.column = column;
     this.plot = plot;
     this.withAxis = withAxis;
@@ -45,14 +46,15 @@ final class ServiceChart extends Region {
     this.look = look;
     setId("compare-chart-" + column.name());
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
-    setAccessibleText(words());
+    setAccessibleText(accessibleDescription());
     setFocusTraversable(true);
     getStyleClass().add("service-chart");
     getChildren().add(canvas);
   }
 
-  private String words() {
-    double most = column.moments().stream().mapToDouble(Moment::acknowledged).reduce(0, Math::max);
+  private String accessibleDescription() {
+    double most =
+        column.moments().stream().mapToDouble(RequestSample::acknowledged).reduce(0, Math::max);
     String steps =
         column.steps().stream()
             .map(step -> i18n.text(ComparisonMsg.CHART_STEP, step.word(), number(step.at())))
@@ -60,34 +62,34 @@ final class ServiceChart extends Region {
     return i18n.text(
         ComparisonMsg.CHART_TEXT,
         column.name(),
-        figure(Figure.ACKNOWLEDGED),
-        figure(Figure.REFUSED),
-        number(of(Figure.FAILED) + of(Figure.NOT_KNOWN)),
+        figure(ComparisonMetric.ACKNOWLEDGED),
+        figure(ComparisonMetric.REFUSED),
+        number(valueOf(ComparisonMetric.FAILED) + valueOf(ComparisonMetric.NOT_KNOWN)),
         number(column.seconds()),
         number(Math.rint(most)),
         steps.isEmpty() ? i18n.text(ComparisonMsg.CHART_NO_STEPS) : steps);
   }
 
-  private double of(Figure figure) {
+  private double valueOf(ComparisonMetric figure) {
     Number value = column.figures().get(figure);
     return value == null ? 0 : value.doubleValue();
   }
 
-  private String figure(Figure figure) {
-    return number(of(figure));
+  private String figure(ComparisonMetric figure) {
+    return number(valueOf(figure));
   }
 
   private String number(double value) {
     return i18n.text(ComparisonMsg.NUMBER, value);
   }
 
-  private double px() {
+  private double fontSizePx() {
     return Themes.textPx(look.textScale());
   }
 
   @Override
   protected double computePrefHeight(double width) {
-    return Math.rint(px() * (withAxis ? 8.2 : 6.8));
+    return Math.rint(fontSizePx() * (withAxis ? 8.2 : 6.8));
   }
 
   @Override
@@ -97,12 +99,12 @@ final class ServiceChart extends Region {
 
   @Override
   protected double computePrefWidth(double height) {
-    return px() * 30;
+    return fontSizePx() * 30;
   }
 
   @Override
   protected double computeMinWidth(double height) {
-    return px() * 12;
+    return fontSizePx() * 12;
   }
 
   @Override
@@ -129,7 +131,7 @@ final class ServiceChart extends Region {
   private final class Painter {
     private final GraphicsContext g = canvas.getGraphicsContext2D();
     private final Palette palette = look.theme().palette();
-    private final double px = px();
+    private final double px = fontSizePx();
     private final Font small = Fonts.of(px * 0.86);
     private final double left = px * 3.6;
     private final double right = canvas.getWidth() - px * 0.8;
@@ -140,50 +142,50 @@ final class ServiceChart extends Region {
       g.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
       g.setFill(palette.plot());
       g.fillRect(left, top, right - left, bottom - top);
-      title();
-      grid();
+      drawTitle();
+      drawGrid();
       if (column.moments().isEmpty()) {
-        words(
+        drawText(
             i18n.text(ComparisonMsg.CHART_EMPTY),
             (left + right) / 2,
             (top + bottom) / 2,
             TextAlignment.CENTER,
             VPos.CENTER);
       } else {
-        area(Moment::acknowledged);
+        traceArea(RequestSample::acknowledged);
         g.setFill(palette.line().deriveColor(0, 1, 1, 0.28));
         g.fill();
         g.setStroke(palette.line());
-        line(Moment::acknowledged, 1.5);
-        inVain();
-        ServiceKey.dashes(g, palette);
-        line(Moment::refused, 2);
+        drawLine(RequestSample::acknowledged, 1.5);
+        drawFailedRequests();
+        ServiceChartLegend.setDashedStroke(g, palette);
+        drawLine(RequestSample::refused, 2);
         g.setLineDashes();
       }
-      bursts();
-      steps();
+      drawBursts();
+      drawSteps();
     }
 
     /** Marks values above the scale with a triangle and a number. */
-    private void bursts() {
+    private void drawBursts() {
       double most = 0;
       double from = 0;
-      for (Moment moment : column.moments()) {
+      for (RequestSample moment : column.moments()) {
         boolean above = moment.acknowledged() > plot.top();
         if (above) {
           from = most > 0 ? from : moment.from();
           most = Math.max(most, moment.acknowledged());
         } else if (most > 0) {
-          burst(from, moment.from(), most);
+          drawBurst(from, moment.from(), most);
           most = 0;
         }
       }
       if (most > 0) {
-        burst(from, plot.seconds(), most);
+        drawBurst(from, plot.seconds(), most);
       }
     }
 
-    private void burst(double from, double to, double most) {
+    private void drawBurst(double from, double to, double most) {
       double x = (x(from) + x(to)) / 2;
       double half = px * 0.35;
       g.setFill(palette.text());
@@ -194,7 +196,7 @@ final class ServiceChart extends Region {
       String figure = i18n.number(most, 0);
       double after = Math.max(x + half, x(to)) + 2;
       boolean fits = after + Fonts.width(figure, small) < canvas.getWidth();
-      words(
+      drawText(
           figure,
           fits ? after : Math.min(x - half, x(from)) - 2,
           top,
@@ -202,7 +204,7 @@ final class ServiceChart extends Region {
           VPos.TOP);
     }
 
-    private void title() {
+    private void drawTitle() {
       g.setFont(Fonts.bold(px));
       g.setFill(palette.text());
       g.setTextAlign(TextAlignment.LEFT);
@@ -210,20 +212,20 @@ final class ServiceChart extends Region {
       g.fillText(column.name(), left, 0);
     }
 
-    private void grid() {
-      words(i18n.number(plot.top(), 0), left - px * 0.4, top, TextAlignment.RIGHT, VPos.TOP);
-      words("0", left - px * 0.4, bottom, TextAlignment.RIGHT, VPos.BOTTOM);
+    private void drawGrid() {
+      drawText(i18n.number(plot.top(), 0), left - px * 0.4, top, TextAlignment.RIGHT, VPos.TOP);
+      drawText("0", left - px * 0.4, bottom, TextAlignment.RIGHT, VPos.BOTTOM);
       g.setStroke(palette.faint());
       g.setLineWidth(1);
       g.strokeLine(left, snap(bottom - 1), right, snap(bottom - 1));
       g.strokeLine(left, snap((top + bottom) / 2), right, snap((top + bottom) / 2));
-      for (double second = 0; second <= plot.seconds(); second += plot.tick()) {
+      for (double second = 0; second <= plot.seconds(); second += plot.tickInterval()) {
         double x = snap(x(second));
         g.setStroke(palette.faint());
         g.strokeLine(x, bottom - 4, x, bottom);
         if (withAxis) {
           boolean last = x > right - px * 1.5;
-          words(
+          drawText(
               i18n.text(ComparisonMsg.CHART_SECONDS, second),
               last ? right : x,
               bottom + px * 0.15,
@@ -233,7 +235,7 @@ final class ServiceChart extends Region {
       }
     }
 
-    private void words(String text, double x, double y, TextAlignment align, VPos base) {
+    private void drawText(String text, double x, double y, TextAlignment align, VPos base) {
       g.setFont(small);
       g.setFill(palette.muted());
       g.setTextAlign(align);
@@ -242,9 +244,9 @@ final class ServiceChart extends Region {
     }
 
     /** Each sample is as wide as its period. Gaps were not measured. */
-    private void area(ToDoubleFunction<Moment> value) {
+    private void traceArea(ToDoubleFunction<RequestSample> value) {
       g.beginPath();
-      for (Moment moment : column.moments()) {
+      for (RequestSample moment : column.moments()) {
         double now = value.applyAsDouble(moment);
         if (now <= 0) {
           continue;
@@ -258,26 +260,26 @@ final class ServiceChart extends Region {
       }
     }
 
-    private void inVain() {
+    private void drawFailedRequests() {
       if (column.moments().stream().noneMatch(moment -> moment.inVain() > 0)) {
         return;
       }
       g.save();
-      area(Moment::inVain);
+      traceArea(RequestSample::inVain);
       g.clip();
-      ServiceKey.hatch(g, palette, left, top, right - left, bottom - top);
+      ServiceChartLegend.drawHatching(g, palette, left, top, right - left, bottom - top);
       g.restore();
       g.setStroke(palette.alarm());
-      line(Moment::inVain, 2);
+      drawLine(RequestSample::inVain, 2);
     }
 
     /** Skips zero values, which would only add a line along the axis. */
-    private void line(ToDoubleFunction<Moment> value, double width) {
+    private void drawLine(ToDoubleFunction<RequestSample> value, double width) {
       g.setLineWidth(width);
       g.beginPath();
       double before = 0;
       double end = Double.NEGATIVE_INFINITY;
-      for (Moment moment : column.moments()) {
+      for (RequestSample moment : column.moments()) {
         double now = value.applyAsDouble(moment);
         if (now > 0 || before > 0) {
           if (before == 0 || moment.from() - end > 0.5) {
@@ -294,7 +296,7 @@ final class ServiceChart extends Region {
       g.stroke();
     }
 
-    private void steps() {
+    private void drawSteps() {
       double free = left + Fonts.width(column.name(), Fonts.bold(px)) + px * 0.8;
       g.setLineWidth(1);
       for (Mark step : column.steps()) {
@@ -303,7 +305,7 @@ final class ServiceChart extends Region {
         g.strokeLine(x, top - px * 0.3, x, bottom);
         double width = Fonts.width(step.word(), small);
         if (x - px * 0.1 >= free && x + width <= right) {
-          words(step.word(), x, px * 0.05, TextAlignment.LEFT, VPos.TOP);
+          drawText(step.word(), x, px * 0.05, TextAlignment.LEFT, VPos.TOP);
           free = x + width + px * 0.6;
         }
       }

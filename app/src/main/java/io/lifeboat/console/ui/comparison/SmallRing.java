@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.comparison;
 
 import io.lifeboat.cluster.model.Role;
-import io.lifeboat.console.application.scenario.comparison.RingCourse;
+import io.lifeboat.console.application.scenario.comparison.RingTimeline;
 import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.control.RoleMark;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -20,15 +20,15 @@ final class SmallRing extends VBox {
   private static final double MARK = 36;
   private static final double WIDER = 1.5;
 
-  private final RingCourse course;
+  private final RingTimeline course;
   private final I18n i18n;
   private final StackPane ring = new StackPane();
   private final Label sentence = new Label();
 
-  SmallRing(RingCourse course, I18n i18n) {
+  SmallRing(RingTimeline course, I18n i18n) {
     this.course = course;
     this.i18n = i18n;
-    Label rule = new Label(i18n.text(course.rule()));
+    Label rule = new Label(i18n.text(course.eligibilityRule()));
     rule.setWrapText(true);
     rule.setMinHeight(USE_PREF_SIZE);
     ring.setMinHeight(2 * (RADIUS + MARK));
@@ -41,11 +41,11 @@ final class SmallRing extends VBox {
   }
 
   void show(long ms) {
-    List<RingCourse.Place> nodes = course.at(ms);
-    long leading = course.leaderAt(ms).map(RingCourse.Place::term).orElse(0L);
+    List<RingTimeline.NodeSample> nodes = course.nodesAt(ms);
+    long leading = course.leaderAt(ms).map(RingTimeline.NodeSample::term).orElse(0L);
     ring.getChildren().clear();
     for (int i = 0; i < nodes.size(); i++) {
-      RingCourse.Place node = nodes.get(i);
+      RingTimeline.NodeSample node = nodes.get(i);
       RoleMark mark = new RoleMark(node.node().toString(), MARK);
       mark.setMark(
           Mark.of(
@@ -61,6 +61,6 @@ final class SmallRing extends VBox {
       card.setTranslateY(-RADIUS * Math.cos(angle));
       ring.getChildren().add(card);
     }
-    sentence.setText(i18n.text(course.sentenceAt(ms)));
+    sentence.setText(i18n.text(course.describeAt(ms)));
   }
 }

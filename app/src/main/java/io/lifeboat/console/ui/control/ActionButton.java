@@ -27,13 +27,13 @@ public final class ActionButton extends StackPane {
     tooltip.setWrapText(true);
     tooltip.setMaxWidth(420);
     Tooltip.install(this, tooltip);
-    setOnMouseEntered(e -> notifyPointedAt());
+    setOnMouseEntered(e -> firePreview());
     button
         .focusedProperty()
         .addListener(
             (o, was, is) -> {
               if (is) {
-                notifyPointedAt();
+                firePreview();
               }
             });
     getChildren().add(button);
@@ -53,7 +53,7 @@ public final class ActionButton extends StackPane {
   }
 
   /** Called on hover or focus, even while the action is disabled. */
-  public void setOnLook(Runnable listener) {
+  public void setOnPreview(Runnable listener) {
     onLook.set(listener);
   }
 
@@ -61,7 +61,7 @@ public final class ActionButton extends StackPane {
     return button;
   }
 
-  private void notifyPointedAt() {
+  private void firePreview() {
     Runnable listener = onLook.get();
     if (listener != null) {
       listener.run();

@@ -10,7 +10,8 @@ public final class Clips {
    * Clips to the whole pixels that a rectangle touches. If a clip ends inside a pixel, every shape
    * is first rendered to a separate image.
    */
-  public static void rectangle(GraphicsContext g, double x, double y, double width, double height) {
+  public static void clipToRectangle(
+      GraphicsContext g, double x, double y, double width, double height) {
     double left = Math.floor(x);
     double top = Math.floor(y);
     g.beginPath();

@@ -29,7 +29,7 @@ public final class Lazy<T> implements Supplier<T> {
   }
 
   /** The value, or empty if it has not been created. */
-  public Optional<T> ifMade() {
+  public Optional<T> ifCreated() {
     return Optional.ofNullable(made);
   }
 }

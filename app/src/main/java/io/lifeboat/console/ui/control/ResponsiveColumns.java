@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.control;
 import javafx.scene.layout.Region;
 
 /** Lays out equally wide columns side by side if they all fit, and stacks them otherwise. */
-public final class ResponsiveColumns extends WidthFirst {
+public final class ResponsiveColumns extends HeightForWidthPane {
   private static final double GAP = 16;
 
   private final double leastWidth;
@@ -21,18 +21,18 @@ public final class ResponsiveColumns extends WidthFirst {
     getChildren().addAll(columns);
   }
 
-  private double inner(double width) {
+  private double innerWidth(double width) {
     return width - snappedLeftInset() - snappedRightInset();
   }
 
   private boolean isWide(double width) {
-    return inner(width) >= columns.length * leastWidth + (columns.length - 1) * GAP;
+    return innerWidth(width) >= columns.length * leastWidth + (columns.length - 1) * GAP;
   }
 
-  private double each(double width) {
+  private double columnWidth(double width) {
     return isWide(width)
-        ? (inner(width) - (columns.length - 1) * GAP) / columns.length
-        : inner(width);
+        ? (innerWidth(width) - (columns.length - 1) * GAP) / columns.length
+        : innerWidth(width);
   }
 
   @Override
@@ -40,7 +40,7 @@ public final class ResponsiveColumns extends WidthFirst {
     double height = 0;
     boolean wide = isWide(width);
     for (Region column : columns) {
-      double own = column.prefHeight(each(width));
+      double own = column.prefHeight(columnWidth(width));
       height = wide ? Math.max(height, own) : height + own + GAP / 2;
     }
     return snappedTopInset() + height + snappedBottomInset();
@@ -49,7 +49,7 @@ public final class ResponsiveColumns extends WidthFirst {
   @Override
   protected void layoutChildren() {
     boolean wide = isWide(getWidth());
-    double each = each(getWidth());
+    double each = columnWidth(getWidth());
     double x = snappedLeftInset();
     double y = snappedTopInset();
     for (Region column : columns) {

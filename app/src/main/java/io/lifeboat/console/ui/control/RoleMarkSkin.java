@@ -61,21 +61,21 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
       drawing.getStyleClass().add(mark.badge() == Mark.Badge.UNNOTICED ? "unnoticed" : "damaged");
     }
     if (cracked) {
-      halves();
+      drawBrokenBody();
     } else {
-      body(mark.shape());
+      drawBody(mark.shape());
     }
     if (leads) {
       SVGPath crown = new SVGPath();
       crown.setContent(CROWN);
       add(crown, "crown");
     }
-    write(getSkinnable().nameProperty().get(), 0, leads ? 5 : 0, "name");
-    votes(mark);
-    badge(mark.badge());
+    drawText(getSkinnable().nameProperty().get(), 0, leads ? 5 : 0, "name");
+    drawVotes(mark);
+    drawBadge(mark.badge());
   }
 
-  private void body(Mark.Shape shape) {
+  private void drawBody(Mark.Shape shape) {
     switch (shape) {
       case CANDIDATE ->
           add(new Polygon(0, -R * 1.15, R * 1.15, 0, 0, R * 1.15, -R * 1.15, 0), "body");
@@ -99,7 +99,7 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
   }
 
   /** A damaged node is broken in two, which can be seen from afar. */
-  private void halves() {
+  private void drawBrokenBody() {
     for (int side : new int[] {-1, 1}) {
       SVGPath half = new SVGPath();
       half.setContent(CRACK + " A28 28 0 0 " + (side < 0 ? 1 : 0) + " 0 -28 Z");
@@ -109,7 +109,7 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
     add(new Ellipse(15, 11), "name-ground");
   }
 
-  private void votes(Mark mark) {
+  private void drawVotes(Mark mark) {
     if (mark.voters() == 0 || mark.shape() != Mark.Shape.CANDIDATE) {
       return;
     }
@@ -123,29 +123,29 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
     }
   }
 
-  private void badge(Mark.Badge badge) {
+  private void drawBadge(Mark.Badge badge) {
     switch (badge) {
       case NONE -> {}
-      case BEHIND -> round("«");
-      case NO_ANSWER -> round("?");
-      case DAMAGED -> triangle("!", "risk");
-      case UNNOTICED -> triangle("!", "caused");
-      case DIFFERS -> triangle("≠", "risk");
+      case BEHIND -> drawRoundBadge("«");
+      case NO_ANSWER -> drawRoundBadge("?");
+      case DAMAGED -> drawTriangleBadge("!", "risk");
+      case UNNOTICED -> drawTriangleBadge("!", "caused");
+      case DIFFERS -> drawTriangleBadge("≠", "risk");
     }
   }
 
-  private void round(String sign) {
+  private void drawRoundBadge(String sign) {
     add(new Circle(BADGE_X, BADGE_Y, 11), "badge", "risk");
-    write(sign, BADGE_X, BADGE_Y, "sign", "risk");
+    drawText(sign, BADGE_X, BADGE_Y, "sign", "risk");
   }
 
-  private void triangle(String sign, String tone) {
+  private void drawTriangleBadge(String sign, String tone) {
     double x = BADGE_X + 16;
     add(new Polygon(x, BADGE_Y - 24, x + 22, BADGE_Y + 14, x - 22, BADGE_Y + 14), "badge", tone);
-    write(sign, x, BADGE_Y + 2, "sign", tone);
+    drawText(sign, x, BADGE_Y + 2, "sign", tone);
   }
 
-  private void write(String words, double x, double y, String... styleClasses) {
+  private void drawText(String words, double x, double y, String... styleClasses) {
     Text text = new Text(words);
     text.getStyleClass().addAll(styleClasses);
     text.setBoundsType(TextBoundsType.VISUAL);

@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.control;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ElectionsView;
-import io.lifeboat.console.application.state.LeaderHeardView;
+import io.lifeboat.console.application.state.LeaderContactView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.VoteRoundView;
 import java.util.ArrayList;
@@ -37,26 +37,26 @@ public record TimerEstimate(double timeouts) {
    */
   public static Optional<TimerEstimate> of(
       NodeView node, ElectionsView elections, int electionTimeoutMs, long nowMicros) {
-    OptionalLong began = began(elections, node.node());
+    OptionalLong began = waitStartMicros(elections, node.node());
     if (began.isEmpty()
         || electionTimeoutMs <= 0
-        || !node.takesPart()
+        || !node.canParticipate()
         || node.role() != Role.FOLLOWER) {
       return Optional.empty();
     }
     double since = Math.max(0, nowMicros - began.getAsLong());
     double timeouts = since / MICROS_PER_MS / electionTimeoutMs;
     VoteRoundView own = elections.roundOf(node.node());
-    boolean asks = own != null && !own.awaited().isEmpty() && timeouts < 1;
+    boolean asks = own != null && !own.pendingNodes().isEmpty() && timeouts < 1;
     return asks || timeouts > FORGOTTEN
         ? Optional.empty()
         : Optional.of(new TimerEstimate(Math.min(LONGEST, timeouts)));
   }
 
   /** The last moment at which this node's wait started, on the fact clock. */
-  private static OptionalLong began(ElectionsView elections, NodeId node) {
+  private static OptionalLong waitStartMicros(ElectionsView elections, NodeId node) {
     List<Long> moments = new ArrayList<>();
-    LeaderHeardView heard = elections.heard().get(node);
+    LeaderContactView heard = elections.heard().get(node);
     if (heard != null) {
       moments.add(heard.heardAtMicros());
     }

@@ -25,11 +25,11 @@ public final class VoteTally {
         round.candidate(),
         round.term(),
         round.granted().size(),
-        round.needed());
+        round.votesNeeded());
   }
 
   /** "votes 2 of 3", for a small place next to the candidate. */
-  public static Text brief(VoteRoundView round) {
+  public static Text shortSummary(VoteRoundView round) {
     if (hasSurplus(round)) {
       return Text.of(
           isPreVote(round) ? LogMsg.TALLY_PRE_VOTES_SURPLUS : LogMsg.TALLY_VOTES_SURPLUS,
@@ -38,19 +38,19 @@ public final class VoteTally {
     return Text.of(
         isPreVote(round) ? LogMsg.TALLY_PRE_VOTES_BRIEF : LogMsg.TALLY_VOTES_BRIEF,
         round.granted().size(),
-        round.needed());
+        round.votesNeeded());
   }
 
   /** "2/3", where there is no room for more. */
   public static Text figures(VoteRoundView round) {
     return hasSurplus(round)
         ? Text.of(LogMsg.TALLY_FIGURES_SURPLUS, round.granted().size())
-        : Text.of(LogMsg.TALLY_FIGURES, round.granted().size(), round.needed());
+        : Text.of(LogMsg.TALLY_FIGURES, round.granted().size(), round.votesNeeded());
   }
 
   /** Whether it has more votes than it needs. "5/3" would look like an error. */
   private static boolean hasSurplus(VoteRoundView round) {
-    return round.granted().size() > round.needed();
+    return round.granted().size() > round.votesNeeded();
   }
 
   /** The result, or that the round is still running. */
@@ -69,9 +69,9 @@ public final class VoteTally {
     List<Text> answers = new ArrayList<>();
     add(answers, LogMsg.TALLY_GRANTED, round.granted());
     add(answers, LogMsg.TALLY_REFUSED, round.refused());
-    add(answers, LogMsg.TALLY_UNANSWERED, round.silent());
+    add(answers, LogMsg.TALLY_UNANSWERED, round.nodesWithoutResponse());
     if (round.isRunning()) {
-      add(answers, LogMsg.TALLY_AWAITED, round.awaited());
+      add(answers, LogMsg.TALLY_AWAITED, round.pendingNodes());
     }
     add(answers, LogMsg.TALLY_LATE_GRANTED, round.late(true));
     add(answers, LogMsg.TALLY_LATE_REFUSED, round.late(false));
@@ -96,7 +96,7 @@ public final class VoteTally {
    *
    * @param limit the maximum number of rounds
    */
-  public static List<VoteRoundView> latest(ElectionsView elections, int limit) {
+  public static List<VoteRoundView> latestRounds(ElectionsView elections, int limit) {
     List<VoteRoundView> all = new ArrayList<>(elections.ended());
     all.addAll(elections.running());
     List<VoteRoundView> latest = new ArrayList<>();

@@ -9,11 +9,11 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
+import io.lifeboat.console.application.state.DegradationView.PolicyFaultView;
 import io.lifeboat.console.application.state.DegradationView.PolicyView;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
-import io.lifeboat.console.application.state.DegradationView.TroubleView;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import java.util.ArrayList;
@@ -65,8 +65,8 @@ record DegradationModel(
     return new DegradationModel(
         level == null
             ? Text.of(DegradationPanelMsg.LEVEL_UNKNOWN)
-            : DegradationWords.of(level.level()),
-        level == null ? null : age(level, state.nowMicros()),
+            : DegradationFormatter.of(level.level()),
+        level == null ? null : describeAge(level, state.nowMicros()),
         degraded,
         level == null ? null : level.chosen(),
         level == null ? List.of() : choice(level, state),
@@ -79,12 +79,12 @@ record DegradationModel(
         view.treatments());
   }
 
-  private static Text age(LevelView level, long now) {
-    Text span = DegradationWords.span((now - level.sinceMicros()) / MICROS_PER_MS);
+  private static Text describeAge(LevelView level, long now) {
+    Text span = DegradationFormatter.formatDuration((now - level.sinceMicros()) / MICROS_PER_MS);
     return level.cause() == null
         ? Text.of(DegradationPanelMsg.LEVEL_HOLDS, span)
         : Text.of(
-            DegradationPanelMsg.LEVEL_HOLDS_BECAUSE, span, DegradationWords.of(level.cause()));
+            DegradationPanelMsg.LEVEL_HOLDS_BECAUSE, span, DegradationFormatter.of(level.cause()));
   }
 
   private static List<Text> choice(LevelView level, ConsoleState state) {
@@ -93,9 +93,11 @@ record DegradationModel(
       return List.of();
     }
     List<Text> said = new ArrayList<>();
-    said.add(Text.of(DegradationPanelMsg.CHOSEN, DegradationWords.of(chosen), who(level.by())));
-    Ends ends = new Ends(level.untilMillis(), level.untilMicros());
-    add(said, level.reason(), ends, level.local(), state);
+    said.add(
+        Text.of(
+            DegradationPanelMsg.CHOSEN, DegradationFormatter.of(chosen), operatorName(level.by())));
+    Expiry ends = new Expiry(level.untilMillis(), level.untilMicros());
+    addOverrideDetails(said, level.reason(), ends, level.local(), state);
     return said;
   }
 
@@ -105,22 +107,27 @@ record DegradationModel(
       return new Row(name, told, List.of());
     }
     List<Text> said = new ArrayList<>();
-    said.add(Text.of(DegradationPanelMsg.FORCED_BY, who(told.by())));
+    said.add(Text.of(DegradationPanelMsg.FORCED_BY, operatorName(told.by())));
     Long since = told.sinceMillis();
     Long epoch = state.degradation().epochMicros();
     if (since != null && epoch != null) {
       long ago = (epoch + state.nowMicros()) / MICROS_PER_MS - since;
-      said.add(Text.of(DegradationPanelMsg.SINCE, DegradationWords.span(ago)));
+      said.add(Text.of(DegradationPanelMsg.SINCE, DegradationFormatter.formatDuration(ago)));
     }
-    add(said, told.reason(), new Ends(told.untilMillis(), told.untilMicros()), told.local(), state);
+    addOverrideDetails(
+        said,
+        told.reason(),
+        new Expiry(told.untilMillis(), told.untilMicros()),
+        told.local(),
+        state);
     return new Row(name, told, said);
   }
 
   /** An expiry time, in epoch milliseconds and on the fact clock. */
-  private record Ends(@Nullable Long millis, @Nullable Long micros) {}
+  private record Expiry(@Nullable Long millis, @Nullable Long micros) {}
 
-  private static void add(
-      List<Text> said, @Nullable String reason, Ends ends, boolean local, ConsoleState state) {
+  private static void addOverrideDetails(
+      List<Text> said, @Nullable String reason, Expiry ends, boolean local, ConsoleState state) {
     if (reason != null && !reason.isBlank()) {
       said.add(Text.of(DegradationPanelMsg.REASON_GIVEN, reason));
     }
@@ -134,14 +141,16 @@ record DegradationModel(
       long left = Math.ceilDiv(micros - state.nowMicros(), MICROS_PER_MS);
       said.add(
           Text.of(
-              DegradationPanelMsg.UNTIL_LEFT, TimeOfDay.of(millis), DegradationWords.span(left)));
+              DegradationPanelMsg.UNTIL_LEFT,
+              TimeOfDay.of(millis),
+              DegradationFormatter.formatDuration(left)));
     }
     if (local) {
       said.add(Text.of(DegradationPanelMsg.HERE_ONLY));
     }
   }
 
-  private static Object who(@Nullable String by) {
+  private static Object operatorName(@Nullable String by) {
     return by == null || by.isBlank() ? Text.of(DegradationPanelMsg.SOMEBODY) : by;
   }
 
@@ -150,19 +159,19 @@ record DegradationModel(
     if (source == null) {
       return Text.of(DegradationPanelMsg.POLICY_UNKNOWN);
     }
-    Text name = DegradationWords.of(source);
-    String hash = DegradationWords.hash(source);
+    Text name = DegradationFormatter.of(source);
+    String hash = DegradationFormatter.shortHash(source);
     return policy.by() == null
         ? Text.of(DegradationPanelMsg.POLICY, name, hash)
         : Text.of(DegradationPanelMsg.POLICY_BY, name, hash, policy.by());
   }
 
-  private static @Nullable Text fault(@Nullable TroubleView trouble, long now) {
+  private static @Nullable Text fault(@Nullable PolicyFaultView trouble, long now) {
     if (trouble == null) {
       return null;
     }
     PolicyFault fault = trouble.fault();
-    Text span = DegradationWords.span((now - trouble.atMicros()) / MICROS_PER_MS);
+    Text span = DegradationFormatter.formatDuration((now - trouble.atMicros()) / MICROS_PER_MS);
     return fault.line() > 0
         ? Text.of(DegradationPanelMsg.FAULT_AT, span, fault.message(), fault.place())
         : Text.of(DegradationPanelMsg.FAULT, span, fault.message());
@@ -174,13 +183,13 @@ record DegradationModel(
     }
     List<Text> notes = new ArrayList<>();
 
-    int running = (int) state.nodes().stream().filter(NodeView::takesPart).count();
+    int running = (int) state.nodes().stream().filter(NodeView::canParticipate).count();
     if (running < level.nodes()) {
       notes.add(
           Text.of(
               DegradationPanelMsg.NODES_DIFFER,
               running,
-              DegradationWords.of(level),
+              DegradationFormatter.of(level),
               level.nodes()));
     }
     return notes;
@@ -190,6 +199,6 @@ record DegradationModel(
     ToleranceLevel level = view.tolerance();
     return level == null || level.degrades()
         ? null
-        : Text.of(DegradationPanelMsg.NOTHING_DECIDES, DegradationWords.of(level));
+        : Text.of(DegradationPanelMsg.NOTHING_DECIDES, DegradationFormatter.of(level));
   }
 }

@@ -7,7 +7,7 @@ import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.control.LiveScroll;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
@@ -31,7 +31,7 @@ import org.controlsfx.control.SegmentedButton;
 public final class DegradationPanel extends BorderPane {
   private final Display display;
   private final I18n i18n;
-  private final LevelHead head;
+  private final LevelHeader head;
   private final Label nothing = new Label();
   private final Switchboard switchboard;
   private final TreatmentMatrix matrix;
@@ -40,7 +40,7 @@ public final class DegradationPanel extends BorderPane {
   private final TracePage trace;
   private final Map<Page, ToggleButton> buttons = new EnumMap<>(Page.class);
   private final VBox content = new VBox();
-  private final ScrollPane scroll = new LiveScroll();
+  private final ScrollPane scroll = new LiveScrollPane();
   private Page page = Page.SWITCHBOARD;
 
   /** The pages of the panel. */
@@ -71,8 +71,8 @@ public final class DegradationPanel extends BorderPane {
     setId("degradation");
     getStyleClass().add("degradation");
     setMinSize(280, 150);
-    head = new LevelHead(actions, i18n);
-    switchboard = new Switchboard(actions, i18n, this::bringIntoSight);
+    head = new LevelHeader(actions, i18n);
+    switchboard = new Switchboard(actions, i18n, this::scrollIntoView);
     matrix = new TreatmentMatrix(i18n);
     gateway = new GatewayPage(i18n);
     trace = new TracePage(i18n, onOpen);
@@ -93,7 +93,7 @@ public final class DegradationPanel extends BorderPane {
       buttons.put(each, button);
       pages.getButtons().add(button);
     }
-    FlowPane top = new FlowPane(18, 4, pages, head.now());
+    FlowPane top = new FlowPane(18, 4, pages, head.currentLevelBox());
     top.setRowValignment(VPos.CENTER);
     top.getStyleClass().add("degradation-head");
     content.getChildren().addAll(head, nothing);
@@ -110,8 +110,8 @@ public final class DegradationPanel extends BorderPane {
   }
 
   /** Adds a link to the policy editor next to the active policy's name. */
-  public void offerPolicyEditor(Runnable open) {
-    head.offerPolicyEditor(open);
+  public void addPolicyEditorLink(Runnable open) {
+    head.addPolicyEditorLink(open);
   }
 
   /** Opens a page. */
@@ -130,7 +130,7 @@ public final class DegradationPanel extends BorderPane {
   }
 
   /** Scrolls just far enough to show the whole control. */
-  private void bringIntoSight(Region asked) {
+  private void scrollIntoView(Region asked) {
     scroll.applyCss();
     scroll.layout();
     Bounds wanted = content.sceneToLocal(asked.localToScene(asked.getBoundsInLocal()));
@@ -160,8 +160,8 @@ public final class DegradationPanel extends BorderPane {
             model.treatments(),
             rates,
             switchboard
-                .pointedAt()
-                .map(name -> SwitchForecast.ofFlipping(name, state.degradation()))
+                .highlightedSwitch()
+                .map(name -> SwitchForecast.afterToggle(name, state.degradation()))
                 .orElse(Map.of()));
       }
       case GATEWAY -> gateway.show(state);
@@ -170,7 +170,7 @@ public final class DegradationPanel extends BorderPane {
   }
 
   /** How many switches are on, whether the panel is on the screen or not. */
-  public static long on(ConsoleState state) {
+  public static long countActiveSwitches(ConsoleState state) {
     return state.degradation().switches().values().stream().filter(SwitchView::on).count();
   }
 

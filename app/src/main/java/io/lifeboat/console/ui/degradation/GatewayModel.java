@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.degradation;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.PriorityFigures;
-import io.lifeboat.console.application.state.DegradationView.FiguresAt;
+import io.lifeboat.console.application.state.DegradationView.GatewaySample;
 import io.lifeboat.console.application.state.DegradationView.GatewayView;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param breaker null while it is not known
  * @param figures null while none are reported
  */
-record GatewayModel(@Nullable BreakerView breaker, @Nullable Figures figures) {
+record GatewayModel(@Nullable BreakerView breaker, @Nullable Statistics figures) {
   private static final double MICROS_PER_MS = 1_000.0;
   private static final double MS_PER_SECOND = 1_000.0;
 
@@ -31,7 +31,7 @@ record GatewayModel(@Nullable BreakerView breaker, @Nullable Figures figures) {
   record Row(PriorityFigures of, double share, double perSecond, @Nullable Double p99Ms) {}
 
   /** The figures of the latest period, most important priority first. */
-  record Figures(
+  record Statistics(
       List<Row> rows, int inFlight, int limit, double retriesPerSecond, int retryBudget) {
     double inFlightShare() {
       return limit == 0 ? 0 : Math.min(1, (double) inFlight / limit);
@@ -41,10 +41,10 @@ record GatewayModel(@Nullable BreakerView breaker, @Nullable Figures figures) {
   static GatewayModel of(GatewayView view) {
     return new GatewayModel(
         view.breaker(),
-        view.latest().map(FiguresAt::figures).map(GatewayModel::figures).orElse(null));
+        view.latest().map(GatewaySample::figures).map(GatewayModel::figures).orElse(null));
   }
 
-  private static Figures figures(Fact.GatewayFigures told) {
+  private static Statistics figures(Fact.GatewayFigures told) {
     double perSecond = told.periodMs() > 0 ? MS_PER_SECOND / told.periodMs() : 0;
     int longest =
         Math.max(
@@ -61,7 +61,7 @@ record GatewayModel(@Nullable BreakerView breaker, @Nullable Figures figures) {
                         of.answered() * perSecond,
                         of.answered() == 0 ? null : (Double) (of.p99Micros() / MICROS_PER_MS)))
             .toList();
-    return new Figures(
+    return new Statistics(
         rows,
         told.inFlight(),
         told.inFlightLimit(),

@@ -4,11 +4,11 @@ import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
-import io.lifeboat.console.ui.degradation.GatewayModel.Figures;
 import io.lifeboat.console.ui.degradation.GatewayModel.Row;
+import io.lifeboat.console.ui.degradation.GatewayModel.Statistics;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
@@ -56,15 +56,15 @@ final class GatewayPage extends VBox {
     silent.setId("gateway-silent");
     silent.textProperty().bind(i18n.bind(DegradationPanelMsg.GATEWAY_SILENT));
     silent.getStyleClass().add("empty-words");
-    wrap(silent);
+    enableWrapping(silent);
     breaker.setId("breaker-state");
     breaker.getStyleClass().add("in-force");
     breaker.setMinWidth(USE_PREF_SIZE);
     window.setId("breaker-window");
-    wrap(window);
+    enableWrapping(window);
     inFlight.setId("in-flight");
     retries.setId("retries");
-    wrap(retries);
+    enableWrapping(retries);
     limits.getStyleClass().add("gateway-part");
     limits
         .getChildren()
@@ -78,12 +78,12 @@ final class GatewayPage extends VBox {
             heading(DegradationPanelMsg.RETRIES),
             retries);
     queue.getStyleClass().add("gateway-part");
-    queue.getChildren().addAll(heading(DegradationPanelMsg.QUEUE), grid());
+    queue.getChildren().addAll(heading(DegradationPanelMsg.QUEUE), createGrid());
     parts = new ResponsiveColumns(260, limits, queue);
     getChildren().addAll(silent, parts);
   }
 
-  private static void wrap(Label label) {
+  private static void enableWrapping(Label label) {
     label.setWrapText(true);
     label.setMinHeight(Region.USE_PREF_SIZE);
   }
@@ -95,7 +95,7 @@ final class GatewayPage extends VBox {
     return label;
   }
 
-  private GridPane grid() {
+  private GridPane createGrid() {
     GridPane grid = new GridPane();
     grid.getStyleClass().add("queue-grid");
     for (int column = 0; column < 5; column++) {
@@ -109,9 +109,9 @@ final class GatewayPage extends VBox {
       }
       grid.getColumnConstraints().add(constraints);
     }
-    head(grid, 1, DegradationPanelMsg.HEAD_WAITING);
-    head(grid, 3, DegradationPanelMsg.HEAD_ANSWERED);
-    head(grid, 4, DegradationPanelMsg.HEAD_P99);
+    addColumnHeader(grid, 1, DegradationPanelMsg.HEAD_WAITING);
+    addColumnHeader(grid, 3, DegradationPanelMsg.HEAD_ANSWERED);
+    addColumnHeader(grid, 4, DegradationPanelMsg.HEAD_P99);
     for (RequestPriority priority : RequestPriority.values()) {
       String id = priority.name().toLowerCase(Locale.ROOT);
       Label name = new Label();
@@ -128,13 +128,13 @@ final class GatewayPage extends VBox {
       name.textProperty()
           .bind(
               javafx.beans.binding.Bindings.createStringBinding(
-                  () -> i18n.text(DegradationWords.of(priority)), i18n.languageProperty()));
+                  () -> i18n.text(DegradationFormatter.of(priority)), i18n.languageProperty()));
       grid.addRow(1 + priority.ordinal(), cells);
     }
     return grid;
   }
 
-  private void head(GridPane grid, int column, MessageKey key) {
+  private void addColumnHeader(GridPane grid, int column, MessageKey key) {
     Label label = new Label();
     label.textProperty().bind(i18n.bind(key));
     label.getStyleClass().add("column-head");
@@ -156,10 +156,10 @@ final class GatewayPage extends VBox {
   }
 
   private void render(GatewayModel model) {
-    Figures figures = model.figures();
+    Statistics figures = model.figures();
     boolean telling = model.breaker() != null || figures != null;
-    shown(silent, !telling);
-    shown(parts, telling);
+    setShown(silent, !telling);
+    setShown(parts, telling);
     showBreaker(model.breaker());
     if (figures != null) {
       inFlight.setText(
@@ -172,19 +172,19 @@ final class GatewayPage extends VBox {
     }
   }
 
-  private static void shown(Node node, boolean on) {
+  private static void setShown(Node node, boolean on) {
     node.setVisible(on);
     node.setManaged(on);
   }
 
   private void showBreaker(@Nullable BreakerView told) {
-    breaker.setText(i18n.text(word(told)));
-    breaker.setGraphic(new FontIcon(sign(told)));
+    breaker.setText(i18n.text(breakerLabel(told)));
+    breaker.setGraphic(new FontIcon(breakerIcon(told)));
     breaker.pseudoClassStateChanged(TROUBLED, told != null && told.state() != BreakerState.CLOSED);
-    window.setText(told == null ? "" : i18n.text(DegradationWords.window(told)));
+    window.setText(told == null ? "" : i18n.text(DegradationFormatter.describeBreakerRules(told)));
   }
 
-  private static DegradationPanelMsg word(@Nullable BreakerView told) {
+  private static DegradationPanelMsg breakerLabel(@Nullable BreakerView told) {
     if (told == null) {
       return DegradationPanelMsg.BREAKER_UNKNOWN;
     }
@@ -195,7 +195,7 @@ final class GatewayPage extends VBox {
     };
   }
 
-  private static Ikon sign(@Nullable BreakerView told) {
+  private static Ikon breakerIcon(@Nullable BreakerView told) {
     if (told == null) {
       return MaterialDesignH.HELP_CIRCLE_OUTLINE;
     }

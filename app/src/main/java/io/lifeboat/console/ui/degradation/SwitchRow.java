@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.degradation;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.degradation.DegradationModel.Row;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
@@ -68,14 +68,14 @@ final class SwitchRow extends VBox {
     positions.getStyleClass().add("positions");
     for (SwitchPosition each : SwitchPosition.values()) {
       ToggleButton button = new ToggleButton();
-      button.setId("degrade-" + id + "-" + word(each));
+      button.setId("degrade-" + id + "-" + positionId(each));
       button.textProperty().bind(i18n.bind(message(each)));
       button.setMnemonicParsing(false);
       button.getStyleClass().add("small");
       button.setOnAction(
           e -> {
             if (each == position) {
-              select();
+              updateSelection();
             } else {
               onTurn.accept(each);
             }
@@ -101,7 +101,7 @@ final class SwitchRow extends VBox {
     getChildren().addAll(line, forecast, force);
   }
 
-  boolean hasKeyboard() {
+  boolean hasKeyboardFocus() {
     return buttons.values().stream().anyMatch(Node::isFocusVisible);
   }
 
@@ -109,7 +109,7 @@ final class SwitchRow extends VBox {
     forecast.setText(i18n.text(text));
   }
 
-  static String word(SwitchPosition position) {
+  static String positionId(SwitchPosition position) {
     return switch (position) {
       case AUTO -> "auto";
       case FORCED_ON -> "on";
@@ -130,9 +130,9 @@ final class SwitchRow extends VBox {
   }
 
   /** Shows a requested position, or the effective one for null. */
-  void want(@Nullable SwitchPosition next) {
+  void showRequestedPosition(@Nullable SwitchPosition next) {
     wanted = next;
-    select();
+    updateSelection();
   }
 
   /** Updates the texts after a language change. */
@@ -152,7 +152,7 @@ final class SwitchRow extends VBox {
     }
   }
 
-  private void select() {
+  private void updateSelection() {
     SwitchPosition shown = wanted == null ? position : wanted;
     buttons.forEach((each, button) -> button.setSelected(each == shown));
   }
@@ -166,9 +166,9 @@ final class SwitchRow extends VBox {
     boolean on = told != null && told.on();
     boolean wants = told != null && told.computedOn();
     position = told == null ? SwitchPosition.AUTO : told.position();
-    select();
-    title.setText(i18n.text(DegradationWords.of(name)));
-    meaning.setText(i18n.text(DegradationWords.meaning(name, on)));
+    updateSelection();
+    title.setText(i18n.text(DegradationFormatter.of(name)));
+    meaning.setText(i18n.text(DegradationFormatter.explain(name, on)));
     inForce.setText(
         i18n.text(
             told == null

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Lists the degradation switches. Changing one opens a form for reason and duration below it. */
 final class Switchboard extends VBox {
   private final Map<DegradeSwitch, SwitchRow> rows = new EnumMap<>(DegradeSwitch.class);
-  private final DecisionForm form;
+  private final OverrideForm form;
   private @Nullable SwitchRow turned;
 
   /**
@@ -45,36 +45,37 @@ final class Switchboard extends VBox {
     heading.textProperty().bind(i18n.bind(DegradationPanelMsg.SWITCHES));
     heading.getStyleClass().add("panel-heading");
     getChildren().add(heading);
-    form = new DecisionForm("turn", actions, i18n);
-    form.setOnClosed(this::closed);
+    form = new OverrideForm("turn", actions, i18n);
+    form.setOnClosed(this::onFormClosed);
     form.setOnOpened(() -> onAsked.accept(form));
     for (DegradeSwitch name : DegradeSwitch.values()) {
-      SwitchRow row = new SwitchRow(name, i18n, position -> ask(name, position));
+      SwitchRow row = new SwitchRow(name, i18n, position -> openOverrideForm(name, position));
       rows.put(name, row);
       getChildren().add(row);
     }
   }
 
-  private void ask(DegradeSwitch name, SwitchPosition position) {
+  private void openOverrideForm(DegradeSwitch name, SwitchPosition position) {
     form.close();
     SwitchRow row = Objects.requireNonNull(rows.get(name));
     turned = row;
-    row.want(position);
+    row.showRequestedPosition(position);
     row.getChildren().add(form);
-    form.open(new Turn(name, position));
+    form.open(new SwitchRequest(name, position));
   }
 
-  private void closed() {
+  private void onFormClosed() {
     SwitchRow row = turned;
     if (row != null) {
       turned = null;
       row.getChildren().remove(form);
-      row.want(null);
+      row.showRequestedPosition(null);
       row.focusPosition();
     }
   }
 
-  private record Turn(DegradeSwitch name, SwitchPosition position) implements DecisionForm.Ask {
+  private record SwitchRequest(DegradeSwitch name, SwitchPosition position)
+      implements OverrideForm.OverrideRequest {
     @Override
     public Command command(String reason, @Nullable Long durationMs, boolean here) {
       return new ForceSwitch(name, position, OperatorName.current(), reason, durationMs, here);
@@ -92,10 +93,10 @@ final class Switchboard extends VBox {
   }
 
   /** The switch that is being set, or else the one under the pointer or with the keyboard. */
-  Optional<DegradeSwitch> pointedAt() {
+  Optional<DegradeSwitch> highlightedSwitch() {
     return Optional.ofNullable(turned)
         .or(() -> rows.values().stream().filter(Node::isHover).findFirst())
-        .or(() -> rows.values().stream().filter(SwitchRow::hasKeyboard).findFirst())
+        .or(() -> rows.values().stream().filter(SwitchRow::hasKeyboardFocus).findFirst())
         .map(SwitchRow::name);
   }
 
@@ -105,14 +106,14 @@ final class Switchboard extends VBox {
       shown.show(row);
       shown.showForecast(forecast(row.name(), view, rates));
     }
-    form.show();
+    form.updatePreview();
   }
 
   private static Text forecast(
       DegradeSwitch name, DegradationView view, Map<RequestClass, RequestRates> rates) {
     Text flip =
         Text.of(view.isOn(name) ? DegradationPanelMsg.FLIP_OFF : DegradationPanelMsg.FLIP_ON);
-    Set<RequestClass> changed = SwitchForecast.ofFlipping(name, view).keySet();
+    Set<RequestClass> changed = SwitchForecast.afterToggle(name, view).keySet();
     if (changed.isEmpty()) {
       return Text.of(
           view.treatments().isEmpty() ? UiMsg.NOT_KNOWN : DegradationPanelMsg.FLIP_NOTHING, flip);

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.degradation;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
@@ -60,16 +60,16 @@ final class TracePage extends VBox {
   }
 
   private Region row(TraceEntry entry) {
-    Label time = new Label(Clock.absolute(entry.atMicros()));
+    Label time = new Label(Clock.formatAbsolute(entry.atMicros()));
     time.getStyleClass().add("trace-time");
     time.setMinWidth(USE_PREF_SIZE);
-    Hyperlink what = new Hyperlink(i18n.text(what(entry)));
+    Hyperlink what = new Hyperlink(i18n.text(describeChanges(entry)));
     what.setId("decision-" + entry.sequence());
     what.getStyleClass().add("told-title");
     what.setWrapText(true);
     what.setMinHeight(USE_PREF_SIZE);
     what.setOnAction(e -> onOpen.accept(entry.sequence()));
-    Label why = new Label(i18n.text(why(entry)));
+    Label why = new Label(i18n.text(describeCause(entry)));
     why.setId("decision-why-" + entry.sequence());
     why.getStyleClass().add("trace-why");
     why.setWrapText(true);
@@ -82,18 +82,18 @@ final class TracePage extends VBox {
     return row;
   }
 
-  private static Text what(TraceEntry entry) {
+  private static Text describeChanges(TraceEntry entry) {
     return entry.changes().isEmpty()
         ? Text.of(DegradationPanelMsg.TRACE_SAME)
-        : Text.of(DegradationPanelMsg.TRACE_CHANGES, DegradationWords.changes(entry.changes()));
+        : Text.of(DegradationPanelMsg.TRACE_CHANGES, DegradationFormatter.changes(entry.changes()));
   }
 
-  private static Text why(TraceEntry entry) {
+  private static Text describeCause(TraceEntry entry) {
     if (entry.before() == null) {
       return Text.of(DegradationPanelMsg.TRACE_FIRST);
     }
     return entry.fields().isEmpty()
         ? Text.of(DegradationPanelMsg.TRACE_NO_FIELD)
-        : Text.of(DegradationPanelMsg.TRACE_BECAUSE, DegradationWords.differences(entry));
+        : Text.of(DegradationPanelMsg.TRACE_BECAUSE, DegradationFormatter.differences(entry));
   }
 }

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.RequestRates;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -56,25 +56,25 @@ final class TreatmentCell extends VBox {
   void show(ClassTreatment of, @Nullable RequestRates rates, @Nullable Treatment would) {
     if (of.treatment() != shown) {
       shown = of.treatment();
-      word.setGraphic(new FontIcon(sign(of.treatment())));
+      word.setGraphic(new FontIcon(icon(of.treatment())));
       getStyleClass().setAll("treatment", id(of.treatment()));
     }
-    Text what = DegradationWords.of(of.treatment());
-    Text why = DegradationWords.of(of.cause());
+    Text what = DegradationFormatter.of(of.treatment());
+    Text why = DegradationFormatter.of(of.cause());
     boolean plain =
         of.treatment() == Treatment.FULL
             && (of.cause() == TreatmentCause.POLICY || of.cause() == TreatmentCause.ADMIN);
     word.setText(i18n.text(what));
     rate.setText(rates == null ? "–" : i18n.text(DegradationPanelMsg.CELL_RATE, rates.all()));
     if (would != null) {
-      cause.setText(i18n.text(DegradationPanelMsg.CELL_WOULD, DegradationWords.of(would)));
+      cause.setText(i18n.text(DegradationPanelMsg.CELL_WOULD, DegradationFormatter.of(would)));
     } else {
       cause.setText(plain ? "" : i18n.text(why));
     }
     pseudoClassStateChanged(CHANGES, would != null);
     String said =
         i18n.text(
-            DegradationPanelMsg.CELL, DegradationWords.of(of.kind(), of.priority()), what, why);
+            DegradationPanelMsg.CELL, DegradationFormatter.of(of.kind(), of.priority()), what, why);
     word.setAccessibleText(said);
     whole.setText(
         rates == null
@@ -84,7 +84,7 @@ final class TreatmentCell extends VBox {
                 + i18n.text(DegradationPanelMsg.CELL_RATES, rates.served(), rates.refused()));
   }
 
-  private static Ikon sign(Treatment treatment) {
+  private static Ikon icon(Treatment treatment) {
     return switch (treatment) {
       case FULL -> MaterialDesignC.CHECK;
       case STALE_READ -> MaterialDesignH.HISTORY;

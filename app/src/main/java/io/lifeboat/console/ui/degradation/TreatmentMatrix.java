@@ -7,7 +7,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.RequestRates;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -63,10 +63,13 @@ final class TreatmentMatrix extends VBox {
     spare.managedProperty().bind(spare.visibleProperty());
     getChildren().addAll(heading, unknown, grid, spare);
     for (RequestPriority priority : RequestPriority.values()) {
-      grid.add(head(DegradationWords.of(priority), "column-head"), 1 + priority.ordinal(), 0);
+      grid.add(
+          createHeader(DegradationFormatter.of(priority), "column-head"),
+          1 + priority.ordinal(),
+          0);
     }
     for (RequestKind kind : RequestKind.values()) {
-      grid.add(head(DegradationWords.of(kind), "row-label"), 0, 1 + kind.ordinal());
+      grid.add(createHeader(DegradationFormatter.of(kind), "row-label"), 0, 1 + kind.ordinal());
     }
     for (RequestClass request : RequestClass.values()) {
       TreatmentCell cell = new TreatmentCell(request, i18n);
@@ -75,7 +78,7 @@ final class TreatmentMatrix extends VBox {
     }
   }
 
-  private Label head(Text text, String styleClass) {
+  private Label createHeader(Text text, String styleClass) {
     Label label = new Label();
     label.textProperty().bind(i18n.bind(text.key()));
     label.getStyleClass().add(styleClass);

@@ -14,12 +14,12 @@ import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionView;
+import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.application.state.DetectionView.RepairView;
-import io.lifeboat.console.application.state.DetectionView.Soundness;
 import io.lifeboat.console.application.state.DetectionView.StateVerdict;
 import io.lifeboat.console.application.state.FilesView;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.narration.RecoveryWords;
+import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ record DetectionModel(List<Row> rows, Text summary, boolean trouble, Set<SwitchN
    * @param detail the last index that was read, or null when that is not known
    * @param age the time since the scan, or null if there was none
    */
-  record Cell(Soundness soundness, @Nullable Long detail, @Nullable Text age) {}
+  record Cell(Integrity soundness, @Nullable Long detail, @Nullable Text age) {}
 
   /**
    * One node.
@@ -88,7 +88,7 @@ record DetectionModel(List<Row> rows, Text summary, boolean trouble, Set<SwitchN
   }
 
   /** A damaged node, if this one is not damaged itself. */
-  Optional<NodeId> damagedInsteadOf(NodeId node) {
+  Optional<NodeId> findOtherDamagedNode(NodeId node) {
     List<NodeId> damaged = nodes(rows.stream().filter(Row::damaged).toList());
     return damaged.contains(node) ? Optional.empty() : damaged.stream().findFirst();
   }
@@ -113,42 +113,45 @@ record DetectionModel(List<Row> rows, Text summary, boolean trouble, Set<SwitchN
         scan == null || scan.bytesTotal() == 0
             ? null
             : (double) scan.bytesDone() / scan.bytesTotal(),
-        suspicion(view, id).orElse(null));
+        highestSuspicion(view, id).orElse(null));
   }
 
   private static Cell cell(DetectionView view, NodeId node, FilePart part, long now) {
-    Soundness soundness = view.soundness(node, part);
+    Integrity soundness = view.integrity(node, part);
     if (part == FilePart.STATE) {
       StateVerdict state = view.stateOf(node);
       if (state.index() == 0 && state.changedKey() != null) {
-        return new Cell(soundness, null, Ages.of(state.atMicros(), now));
+        return new Cell(soundness, null, AgeFormatter.format(state.atMicros(), now));
       }
       return state.index() == 0
           ? new Cell(soundness, null, null)
-          : new Cell(soundness, state.index(), Ages.brief(state.atMicros(), now));
+          : new Cell(soundness, state.index(), AgeFormatter.formatShort(state.atMicros(), now));
     }
     FilesView files = view.filesOf(node);
     Fact.NodeScrubbed scan = files.scan();
     if (scan == null) {
       Long found = files.foundMicros();
-      return new Cell(soundness, null, found == null ? null : Ages.of(found, now));
+      return new Cell(soundness, null, found == null ? null : AgeFormatter.format(found, now));
     }
     Long detail =
         switch (part) {
-          case JOURNAL -> known(scan.lastIndex());
-          case SNAPSHOT -> known(scan.snapshotIndex());
+          case JOURNAL -> indexOrNull(scan.lastIndex());
+          case SNAPSHOT -> indexOrNull(scan.snapshotIndex());
           case VOTE, CONFIGURATION, STATE, SEALS -> null;
         };
     long at = files.scannedMicros();
-    return new Cell(soundness, detail, detail == null ? Ages.of(at, now) : Ages.brief(at, now));
+    return new Cell(
+        soundness,
+        detail,
+        detail == null ? AgeFormatter.format(at, now) : AgeFormatter.formatShort(at, now));
   }
 
-  private static @Nullable Long known(long index) {
+  private static @Nullable Long indexOrNull(long index) {
     return index == 0 ? null : index;
   }
 
   /** The highest suspicion of this node that any other node reports. */
-  static Optional<LinkSuspicion> suspicion(DetectionView view, NodeId node) {
+  static Optional<LinkSuspicion> highestSuspicion(DetectionView view, NodeId node) {
     return view.suspicions().stream()
         .filter(link -> link.of().equals(node))
         .max(Comparator.comparingDouble(LinkSuspicion::phi));
@@ -169,25 +172,25 @@ record DetectionModel(List<Row> rows, Text summary, boolean trouble, Set<SwitchN
     if (node.status() == NodeStatus.QUARANTINED) {
       return first == null
           ? Text.of(DetectionPanelMsg.VERDICT_QUARANTINED)
-          : Text.of(DetectionPanelMsg.VERDICT_QUARANTINED_FOR, RecoveryWords.of(first.part()));
+          : Text.of(DetectionPanelMsg.VERDICT_QUARANTINED_FOR, RecoveryFormatter.of(first.part()));
     }
     if (first != null) {
       return Text.of(
-          DetectionPanelMsg.VERDICT_DAMAGED, RecoveryWords.of(first.part()), files.total());
+          DetectionPanelMsg.VERDICT_DAMAGED, RecoveryFormatter.of(first.part()), files.total());
     }
     StateVerdict state = view.stateOf(id);
     String changedKey = state.changedKey();
     if (changedKey != null) {
       return Text.of(DetectionPanelMsg.VERDICT_CHANGED, changedKey);
     }
-    if (state.soundness() == Soundness.DAMAGED) {
+    if (state.soundness() == Integrity.DAMAGED) {
       return Text.of(DetectionPanelMsg.VERDICT_DIFFERS, state.index());
     }
-    if (state.index() > 0 && state.soundness() == Soundness.NOT_KNOWN) {
+    if (state.index() > 0 && state.soundness() == Integrity.NOT_KNOWN) {
       return Text.of(DetectionPanelMsg.VERDICT_CANNOT_TELL, state.index());
     }
     boolean scanned = files.scan() != null;
-    boolean compared = state.soundness() == Soundness.SOUND;
+    boolean compared = state.soundness() == Integrity.SOUND;
     if (scanned && files.findings().stream().anyMatch(f -> f.kind() == FindingKind.TORN_TAIL)) {
       return Text.of(DetectionPanelMsg.VERDICT_TORN);
     }
@@ -220,14 +223,14 @@ record DetectionModel(List<Row> rows, Text summary, boolean trouble, Set<SwitchN
     }
     List<Row> open = new ArrayList<>(rows);
     open.removeIf(
-        row -> row.cells().values().stream().noneMatch(c -> c.soundness() == Soundness.NOT_KNOWN));
+        row -> row.cells().values().stream().noneMatch(c -> c.soundness() == Integrity.NOT_KNOWN));
     if (open.isEmpty()) {
       return Text.of(DetectionPanelMsg.SUMMARY_SOUND);
     }
     boolean nothing =
         rows.stream()
             .flatMap(row -> row.cells().values().stream())
-            .allMatch(c -> c.soundness() == Soundness.NOT_KNOWN);
+            .allMatch(c -> c.soundness() == Integrity.NOT_KNOWN);
     return nothing
         ? Text.of(DetectionPanelMsg.SUMMARY_NOT_KNOWN)
         : Text.of(DetectionPanelMsg.SUMMARY_PARTLY, open.size(), rows.size());

@@ -5,7 +5,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
-import io.lifeboat.console.ui.control.LiveScroll;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -38,7 +38,7 @@ public final class DetectionPanel extends BorderPane {
   private final HistoryPage history;
   private final LabPage laboratory;
   private final Map<Page, ToggleButton> buttons = new EnumMap<>(Page.class);
-  private final ScrollPane scroll = new LiveScroll();
+  private final ScrollPane scroll = new LiveScrollPane();
   private Page page = Page.NODES;
 
   /** The pages of the panel. */
@@ -129,7 +129,7 @@ public final class DetectionPanel extends BorderPane {
   public void show(ConsoleState state) {
     DetectionModel model = DetectionModel.of(state);
     ActionItem item = actions.item("compare", new CompareReplicas());
-    compare.show(i18n.text(item.name()), i18n.text(item.line()), item.isPossible());
+    compare.show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
     summary.setText(i18n.text(model.summary()));
     summary.pseudoClassStateChanged(TROUBLED, model.trouble());
     switch (page) {
@@ -142,7 +142,7 @@ public final class DetectionPanel extends BorderPane {
   }
 
   /** How many nodes have known damage, whether the panel is on the screen or not. */
-  public static long damaged(ConsoleState state) {
+  public static long countDamagedNodes(ConsoleState state) {
     return DetectionModel.of(state).rows().stream().filter(DetectionModel.Row::damaged).count();
   }
 

@@ -52,7 +52,7 @@ record HexLine(int offset, List<Cell> cells) {
   }
 
   /** How many bytes of the dump are wrong. */
-  static long wrong(List<HexLine> lines) {
+  static long countCorruptedBytes(List<HexLine> lines) {
     return lines.stream().flatMap(line -> line.cells().stream()).filter(Cell::wrong).count();
   }
 }

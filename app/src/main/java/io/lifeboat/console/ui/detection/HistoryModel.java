@@ -10,7 +10,7 @@ import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionView.BackupView;
 import io.lifeboat.console.application.state.DetectionView.RepairView;
-import io.lifeboat.console.application.state.narration.RecoveryWords;
+import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,7 +51,7 @@ record HistoryModel(List<Repair> repairs, List<BackupView> backups, List<Cluster
     List<BackupView> backups = new ArrayList<>(state.detection().backups());
     Collections.reverse(backups);
     List<ClusterEvent> told = new ArrayList<>();
-    for (ClusterEvent occurrence : state.occurrences()) {
+    for (ClusterEvent occurrence : state.events()) {
       if (occurrence.category() == Category.DETECTION) {
         told.add(occurrence);
       }
@@ -64,28 +64,29 @@ record HistoryModel(List<Repair> repairs, List<BackupView> backups, List<Cluster
   private static Repair repair(ConsoleState state, NodeId node, RepairView view) {
     Long found = view.foundMicros();
     Long ended = view.endedMicros();
-    Long damaged = found == null ? null : damaged(state, node, found);
+    Long damaged = found == null ? null : lastDamageMicros(state, node, found);
     boolean done = view.last().phase() == RepairPhase.COMPLETED;
     return new Repair(
         node,
-        RecoveryWords.of(view.last().repair()),
+        RecoveryFormatter.of(view.last().repair()),
         view.last().phase(),
         damaged == null || found == null ? null : (found - damaged) / MICROS_PER_SECOND,
         !done || found == null || ended == null ? null : (ended - found) / MICROS_PER_SECOND);
   }
 
   /** When a command last damaged the node before the finding. */
-  private static @Nullable Long damaged(ConsoleState state, NodeId node, long foundMicros) {
+  private static @Nullable Long lastDamageMicros(
+      ConsoleState state, NodeId node, long foundMicros) {
     Long at = null;
     for (CommandView command : state.commands()) {
-      if (command.requestedAtMicros() <= foundMicros && damages(command.command(), node)) {
+      if (command.requestedAtMicros() <= foundMicros && isDamageTo(command.command(), node)) {
         at = command.requestedAtMicros();
       }
     }
     return at;
   }
 
-  private static boolean damages(Command command, NodeId node) {
+  private static boolean isDamageTo(Command command, NodeId node) {
     return switch (command) {
       case NemesisCommand.DamageFiles c -> c.node().equals(node);
       case NemesisCommand.ChangeState c -> c.node().equals(node);

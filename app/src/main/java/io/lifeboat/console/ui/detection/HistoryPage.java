@@ -6,7 +6,7 @@ import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionView.BackupView;
-import io.lifeboat.console.application.state.DetectionView.Soundness;
+import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
@@ -77,7 +77,7 @@ final class HistoryPage extends VBox {
       last = model;
       showRepairs(model.repairs());
       showBackups(model.backups());
-      showTold(model.told());
+      showEvents(model.told());
     }
     showBackupButtons();
   }
@@ -85,16 +85,16 @@ final class HistoryPage extends VBox {
   private void showRepairs(List<Repair> all) {
     repairs.getChildren().clear();
     if (all.isEmpty()) {
-      repairs.add(empty(DetectionPanelMsg.REPAIRS_NONE), 0, 0);
+      repairs.add(placeholder(DetectionPanelMsg.REPAIRS_NONE), 0, 0);
       return;
     }
     repairs.addRow(
         0,
-        head(DetectionPanelMsg.COLUMN_NODE),
-        head(DetectionPanelMsg.COLUMN_REPAIR),
-        head(DetectionPanelMsg.COLUMN_PHASE),
-        head(DetectionPanelMsg.COLUMN_DETECT),
-        head(DetectionPanelMsg.COLUMN_TIME));
+        columnHeader(DetectionPanelMsg.COLUMN_NODE),
+        columnHeader(DetectionPanelMsg.COLUMN_REPAIR),
+        columnHeader(DetectionPanelMsg.COLUMN_PHASE),
+        columnHeader(DetectionPanelMsg.COLUMN_DETECT),
+        columnHeader(DetectionPanelMsg.COLUMN_TIME));
     int line = 1;
     for (Repair repair : all) {
       repairs.addRow(
@@ -108,12 +108,12 @@ final class HistoryPage extends VBox {
                     case COMPLETED -> DetectionPanelMsg.PHASE_COMPLETED;
                     case FAILED -> DetectionPanelMsg.PHASE_FAILED;
                   })),
-          seconds(repair.detectSeconds()),
-          seconds(repair.repairSeconds()));
+          secondsLabel(repair.detectSeconds()),
+          secondsLabel(repair.repairSeconds()));
     }
   }
 
-  private Label seconds(@Nullable Double value) {
+  private Label secondsLabel(@Nullable Double value) {
     Label label = new Label(value == null ? "–" : i18n.number(value, 2) + " s");
     label.getStyleClass().add("figure");
     label.setMaxWidth(Double.MAX_VALUE);
@@ -125,7 +125,7 @@ final class HistoryPage extends VBox {
     backups.getChildren().clear();
     backupButtons.clear();
     if (all.isEmpty()) {
-      backups.add(empty(DetectionPanelMsg.BACKUPS_NONE), 0, 0);
+      backups.add(placeholder(DetectionPanelMsg.BACKUPS_NONE), 0, 0);
       return;
     }
     int line = 0;
@@ -138,15 +138,15 @@ final class HistoryPage extends VBox {
   private Node[] backupCells(BackupView view) {
     BackupInfo backup = view.backup();
     String damage = view.damage();
-    SoundnessMark mark = new SoundnessMark();
-    mark.show(damage == null ? Soundness.SOUND : Soundness.DAMAGED);
+    IntegrityMark mark = new IntegrityMark();
+    mark.show(damage == null ? Integrity.SOUND : Integrity.DAMAGED);
     Label facts =
         new Label(
             i18n.text(
                 DetectionPanelMsg.BACKUP_FACTS,
                 backup.index(),
                 backup.keys(),
-                Sizes.of(backup.bytes(), i18n)));
+                FileSizeFormatter.format(backup.bytes(), i18n)));
     facts.getStyleClass().add("muted");
     List<BackupButton> pair = new ArrayList<>();
     for (ActionItem item :
@@ -181,18 +181,18 @@ final class HistoryPage extends VBox {
             backupButton.item().id().equals("verify")
                 ? DetectionPanelMsg.VERIFY
                 : DetectionPanelMsg.RESTORE;
-        backupButton.button().show(i18n.text(name), i18n.text(now.line()), now.isPossible());
+        backupButton.button().show(i18n.text(name), i18n.text(now.statusText()), now.isPossible());
       }
     }
   }
 
-  private void showTold(List<ClusterEvent> all) {
+  private void showEvents(List<ClusterEvent> all) {
     told.getChildren().clear();
     if (all.isEmpty()) {
-      told.getChildren().add(empty(DetectionPanelMsg.TOLD_NONE));
+      told.getChildren().add(placeholder(DetectionPanelMsg.TOLD_NONE));
     }
     for (ClusterEvent occurrence : all) {
-      Label time = new Label(Clock.absolute(occurrence.atMicros()));
+      Label time = new Label(Clock.formatAbsolute(occurrence.atMicros()));
       time.getStyleClass().add("muted");
       time.setMinWidth(Region.USE_PREF_SIZE);
       Hyperlink title = new Hyperlink(i18n.text(occurrence.title()));
@@ -207,13 +207,13 @@ final class HistoryPage extends VBox {
     }
   }
 
-  private Label head(DetectionPanelMsg key) {
+  private Label columnHeader(DetectionPanelMsg key) {
     Label label = new Label(i18n.text(key));
     label.getStyleClass().add("column-head");
     return label;
   }
 
-  private Label empty(DetectionPanelMsg key) {
+  private Label placeholder(DetectionPanelMsg key) {
     Label label = new Label(i18n.text(key));
     label.getStyleClass().add("empty-words");
     label.setWrapText(true);

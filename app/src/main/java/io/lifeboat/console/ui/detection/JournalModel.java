@@ -51,7 +51,7 @@ record JournalModel(NodeId node, Text headline, List<Strip> strips, List<Finding
                 scan.segments().size(),
                 scan.firstIndex(),
                 scan.lastIndex(),
-                Ages.of(files.scannedMicros(), state.nowMicros()));
+                AgeFormatter.format(files.scannedMicros(), state.nowMicros()));
     return new JournalModel(
         node, headline, strips(scan.segments(), files.findings()), files.findings());
   }

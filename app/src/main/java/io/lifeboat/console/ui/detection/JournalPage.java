@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.detection;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.narration.RecoveryWords;
+import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.detection.JournalModel.Strip;
 import io.lifeboat.console.ui.display.Display;
@@ -63,7 +63,7 @@ final class JournalPage extends VBox {
       showStrips(model.strips());
     }
     if (before == null || !model.findings().equals(before.findings())) {
-      findings.getChildren().setAll(model.findings().stream().map(this::finding).toList());
+      findings.getChildren().setAll(model.findings().stream().map(this::findingRow).toList());
     }
     inspector.setVisible(DetectionModel.hasRecordAccess(state));
     inspector.setManaged(inspector.isVisible());
@@ -88,7 +88,7 @@ final class JournalPage extends VBox {
                   DetectionPanelMsg.SEGMENT_FACTS,
                   strip.segment().firstIndex(),
                   strip.segment().records(),
-                  Sizes.of(strip.segment().bytes(), i18n)));
+                  FileSizeFormatter.format(strip.segment().bytes(), i18n)));
       facts.getStyleClass().add("muted");
       facts.setMinWidth(Region.USE_PREF_SIZE);
       SegmentStrip drawn = new SegmentStrip(strip, i18n, this::inspect);
@@ -98,8 +98,8 @@ final class JournalPage extends VBox {
     }
   }
 
-  private HBox finding(Finding finding) {
-    Label words = new Label(i18n.text(RecoveryWords.of(finding)));
+  private HBox findingRow(Finding finding) {
+    Label words = new Label(i18n.text(RecoveryFormatter.of(finding)));
     words.setWrapText(true);
     words.setMinHeight(Region.USE_PREF_SIZE);
     words.setMinWidth(0);

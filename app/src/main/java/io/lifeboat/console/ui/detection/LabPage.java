@@ -4,9 +4,9 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.JournalRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.training.lab.LabAnswer;
+import io.lifeboat.console.application.training.lab.ExperimentResult;
+import io.lifeboat.console.application.training.lab.ExperimentSettings;
 import io.lifeboat.console.application.training.lab.LabError;
-import io.lifeboat.console.application.training.lab.LabQuestion;
 import io.lifeboat.console.application.training.lab.Laboratory;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.display.Display;
@@ -37,7 +37,7 @@ final class LabPage extends VBox {
 
   private final Display display;
   private final I18n i18n;
-  private final Laboratory laboratory = Laboratory.onItsOwnThread();
+  private final Laboratory laboratory = Laboratory.withDaemonThreads();
   private final ChoiceBox<Source> source = new ChoiceBox<>();
   private final TextField text = new TextField("Raft");
   private final ChoiceBox<LabError> error = new ChoiceBox<>();
@@ -49,7 +49,7 @@ final class LabPage extends VBox {
   private final LabResultsView table;
   private boolean running;
   private long seed = 1;
-  private @Nullable LabAnswer answer;
+  private @Nullable ExperimentResult answer;
 
   /** The data to damage. */
   enum Source {
@@ -67,46 +67,47 @@ final class LabPage extends VBox {
     words.textProperty().bind(i18n.bind(DetectionPanelMsg.LAB_WORDS));
     words.setWrapText(true);
     words.setMinHeight(Region.USE_PREF_SIZE);
-    choices(source, "lab-source", DetectionPanelMsg.LAB_SOURCE, Source.values());
-    choices(error, "lab-error", DetectionPanelMsg.LAB_ERROR, LabError.values());
-    source.setConverter(names(LabPage::name));
-    error.setConverter(names(LabPage::name));
+    configureChoiceBox(source, "lab-source", DetectionPanelMsg.LAB_SOURCE, Source.values());
+    configureChoiceBox(error, "lab-error", DetectionPanelMsg.LAB_ERROR, LabError.values());
+    source.setConverter(createConverter(LabPage::name));
+    error.setConverter(createConverter(LabPage::name));
     error.setValue(LabError.TWO_BITS);
-    field(text, "lab-text", 16);
-    field(burst, "lab-burst", 4);
-    field(trials, "lab-trials", 7);
+    configureField(text, "lab-text", 16);
+    configureField(burst, "lab-burst", 4);
+    configureField(trials, "lab-trials", 7);
     run = new ActionButton("lab-run", this::run);
-    textField = labelled(DetectionPanelMsg.LAB_TEXT, text);
-    burstField = labelled(DetectionPanelMsg.LAB_BURST, burst);
+    textField = createLabelledRow(DetectionPanelMsg.LAB_TEXT, text);
+    burstField = createLabelledRow(DetectionPanelMsg.LAB_BURST, burst);
     FlowPane bar =
         new FlowPane(
             10,
             6,
-            labelled(DetectionPanelMsg.LAB_SOURCE, source),
+            createLabelledRow(DetectionPanelMsg.LAB_SOURCE, source),
             textField,
-            labelled(DetectionPanelMsg.LAB_ERROR, error),
+            createLabelledRow(DetectionPanelMsg.LAB_ERROR, error),
             burstField,
-            labelled(DetectionPanelMsg.LAB_TRIALS, trials),
+            createLabelledRow(DetectionPanelMsg.LAB_TRIALS, trials),
             run);
     getChildren().addAll(words, bar, table);
     source.setValue(Source.TEXT);
   }
 
-  private <T> void choices(ChoiceBox<T> box, String id, DetectionPanelMsg what, T[] all) {
+  private <T> void configureChoiceBox(
+      ChoiceBox<T> box, String id, DetectionPanelMsg what, T[] all) {
     box.setId(id);
     box.getItems().setAll(all);
     box.accessibleTextProperty().bind(i18n.bind(what));
     box.valueProperty().addListener((o, was, is) -> show(display.latest()));
   }
 
-  private void field(TextField field, String id, int columns) {
+  private void configureField(TextField field, String id, int columns) {
     field.setId(id);
     field.setPrefColumnCount(columns);
     field.textProperty().addListener((o, was, is) -> show(display.latest()));
     field.setOnAction(e -> run.button().fire());
   }
 
-  private HBox labelled(DetectionPanelMsg key, Node control) {
+  private HBox createLabelledRow(DetectionPanelMsg key, Node control) {
     Label label = new Label();
     label.textProperty().bind(i18n.bind(key));
     label.getStyleClass().add("muted");
@@ -136,7 +137,8 @@ final class LabPage extends VBox {
     };
   }
 
-  private <T> StringConverter<T> names(java.util.function.Function<T, DetectionPanelMsg> name) {
+  private <T> StringConverter<T> createConverter(
+      java.util.function.Function<T, DetectionPanelMsg> name) {
     return new StringConverter<>() {
       @Override
       public String toString(@Nullable T value) {
@@ -153,9 +155,9 @@ final class LabPage extends VBox {
   // Input
 
   /** The experiment, or empty while the form is incomplete. */
-  private Optional<LabQuestion> question(ConsoleState state) {
-    long count = number(trials.getText(), Laboratory.MOST_TRIALS);
-    int bits = (int) number(burst.getText(), MOST_BITS);
+  private Optional<ExperimentSettings> buildExperiment(ConsoleState state) {
+    long count = parseNumber(trials.getText(), Laboratory.MOST_TRIALS);
+    int bits = (int) parseNumber(burst.getText(), MOST_BITS);
     if (count < 1 || (error.getValue() == LabError.BURST && bits < 1)) {
       return Optional.empty();
     }
@@ -163,13 +165,13 @@ final class LabPage extends VBox {
     String bytes =
         switch (source.getValue()) {
           case TEXT -> HexFormat.of().formatHex(text.getText().getBytes(StandardCharsets.UTF_8));
-          case RANDOM -> random(seed);
+          case RANDOM -> randomHex(seed);
           case RECORD -> records.isEmpty() ? "" : records.getFirst();
         };
     return bytes.length() < 4
         ? Optional.empty()
         : Optional.of(
-            new LabQuestion(
+            new ExperimentSettings(
                 bytes,
                 records.stream().skip(1).toList(),
                 error.getValue(),
@@ -178,7 +180,7 @@ final class LabPage extends VBox {
                 seed));
   }
 
-  private static String random(long seed) {
+  private static String randomHex(long seed) {
     byte[] bytes = new byte[RANDOM_BYTES];
     new SplittableRandom(seed).nextBytes(bytes);
     return HexFormat.of().formatHex(bytes);
@@ -197,7 +199,7 @@ final class LabPage extends VBox {
   }
 
   /** Parses an integer from 1 to the maximum. Returns 0 if invalid. */
-  static long number(String typed, long most) {
+  static long parseNumber(String typed, long most) {
     String digits = typed.replaceAll("[,.\\s\u202f\u00a0]", "");
     if (digits.isEmpty() || digits.length() > 9 || !digits.chars().allMatch(Character::isDigit)) {
       return 0;
@@ -210,9 +212,9 @@ final class LabPage extends VBox {
     if (source.getValue() == null || error.getValue() == null) {
       return;
     }
-    shown(textField, source.getValue() == Source.TEXT);
-    shown(burstField, error.getValue() == LabError.BURST);
-    boolean possible = !running && question(state).isPresent();
+    setShown(textField, source.getValue() == Source.TEXT);
+    setShown(burstField, error.getValue() == LabError.BURST);
+    boolean possible = !running && buildExperiment(state).isPresent();
     boolean noRecord = source.getValue() == Source.RECORD && records(state).isEmpty();
     run.show(
         i18n.text(running ? DetectionPanelMsg.LAB_RUNNING : DetectionPanelMsg.LAB_RUN),
@@ -223,23 +225,23 @@ final class LabPage extends VBox {
         possible);
   }
 
-  private static void shown(Node node, boolean on) {
+  private static void setShown(Node node, boolean on) {
     node.setVisible(on);
     node.setManaged(on);
   }
 
   private void run() {
-    question(display.latest())
+    buildExperiment(display.latest())
         .ifPresent(
             asked -> {
               running = true;
               seed++;
               show(display.latest());
-              laboratory.run(asked, found -> FxThread.later(() -> done(found)));
+              laboratory.run(asked, found -> FxThread.later(() -> onResult(found)));
             });
   }
 
-  private void done(LabAnswer found) {
+  private void onResult(ExperimentResult found) {
     running = false;
     answer = found;
     table.show(found);
@@ -247,8 +249,8 @@ final class LabPage extends VBox {
   }
 
   void refresh() {
-    source.setConverter(names(LabPage::name));
-    error.setConverter(names(LabPage::name));
+    source.setConverter(createConverter(LabPage::name));
+    error.setConverter(createConverter(LabPage::name));
     if (answer != null) {
       table.show(answer);
     }

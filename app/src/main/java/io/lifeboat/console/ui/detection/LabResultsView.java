@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.detection;
 
-import io.lifeboat.console.application.training.lab.LabAnswer;
+import io.lifeboat.console.application.training.lab.ExperimentResult;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Locale;
@@ -32,29 +32,29 @@ final class LabResultsView extends VBox {
     getChildren().addAll(heading, grid);
   }
 
-  void show(LabAnswer answer) {
+  void show(ExperimentResult answer) {
     heading.setText(i18n.text(DetectionPanelMsg.LAB_RESULT, answer.counted(), answer.bytes()));
     grid.getChildren().clear();
-    head(0, DetectionPanelMsg.LAB_ALGORITHM, false);
-    head(1, DetectionPanelMsg.LAB_BITS, true);
-    head(2, DetectionPanelMsg.LAB_MISSED, true);
-    head(3, DetectionPanelMsg.LAB_RATE, true);
-    head(4, DetectionPanelMsg.LAB_THEORY, true);
-    head(5, DetectionPanelMsg.LAB_SPEED, true);
-    head(6, DetectionPanelMsg.LAB_GROUND, false);
+    addColumnHeader(0, DetectionPanelMsg.LAB_ALGORITHM, false);
+    addColumnHeader(1, DetectionPanelMsg.LAB_BITS, true);
+    addColumnHeader(2, DetectionPanelMsg.LAB_MISSED, true);
+    addColumnHeader(3, DetectionPanelMsg.LAB_RATE, true);
+    addColumnHeader(4, DetectionPanelMsg.LAB_THEORY, true);
+    addColumnHeader(5, DetectionPanelMsg.LAB_SPEED, true);
+    addColumnHeader(6, DetectionPanelMsg.LAB_GROUND, false);
     int line = 1;
-    for (LabAnswer.Row row : answer.rows()) {
-      Label missed = figure(i18n.number((double) row.missed(), 0), line, 2);
+    for (ExperimentResult.Row row : answer.rows()) {
+      Label missed = addValueLabel(i18n.number((double) row.missed(), 0), line, 2);
       missed.setId("lab-missed-" + row.id());
       missed.pseudoClassStateChanged(MISSES, row.missed() > 0);
       Label name = new Label(i18n.text(row.name()));
       name.pseudoClassStateChanged(MISSES, row.missed() > 0);
       name.setMinWidth(Region.USE_PREF_SIZE);
       grid.add(name, 0, line);
-      figure(i18n.number(row.bits(), 0), line, 1);
-      figure(rate(row.rate()), line, 3);
-      figure(rate(row.theory()), line, 4);
-      figure(i18n.number(row.gbPerSecond(), 2), line, 5);
+      addValueLabel(i18n.number(row.bits(), 0), line, 1);
+      addValueLabel(formatRate(row.rate()), line, 3);
+      addValueLabel(formatRate(row.theory()), line, 4);
+      addValueLabel(i18n.number(row.gbPerSecond(), 2), line, 5);
       Label ground = new Label(i18n.text(row.source()));
       ground.getStyleClass().add("muted");
       ground.setWrapText(true);
@@ -64,7 +64,7 @@ final class LabResultsView extends VBox {
     }
   }
 
-  private void head(int column, DetectionPanelMsg key, boolean figures) {
+  private void addColumnHeader(int column, DetectionPanelMsg key, boolean figures) {
     Label label = new Label(i18n.text(key));
     label.getStyleClass().add("column-head");
     label.setMinWidth(Region.USE_PREF_SIZE);
@@ -72,7 +72,7 @@ final class LabResultsView extends VBox {
     grid.add(label, column, 0);
   }
 
-  private Label figure(String words, int line, int column) {
+  private Label addValueLabel(String words, int line, int column) {
     Label label = new Label(words);
     label.setMinWidth(Region.USE_PREF_SIZE);
     GridPane.setHalignment(label, HPos.RIGHT);
@@ -81,7 +81,7 @@ final class LabResultsView extends VBox {
   }
 
   /** Formats a percentage. Tiny values use a power of ten, and a missing value is "?". */
-  private String rate(@Nullable Double rate) {
+  private String formatRate(@Nullable Double rate) {
     if (rate == null) {
       return "?";
     }

@@ -1,10 +1,10 @@
 package io.lifeboat.console.ui.detection;
 
-import io.lifeboat.console.ui.control.WidthFirst;
+import io.lifeboat.console.ui.control.HeightForWidthPane;
 import javafx.scene.layout.Region;
 
 /** A list with the selection's details next to it, or below it if space is short. */
-final class ListWithDetails extends WidthFirst {
+final class ListWithDetails extends HeightForWidthPane {
   private static final double GAP = 12;
   private static final double LIST_WIDTH = 390;
 

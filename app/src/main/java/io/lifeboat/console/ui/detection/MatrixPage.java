@@ -53,8 +53,8 @@ final class MatrixPage extends VBox {
     FlowPane row = new FlowPane();
     row.getStyleClass().add("detection-actions");
     for (String id : List.of("scrub", ALL, "rebuild", "repair-records", "back-up")) {
-      ActionButton button = new ActionButton("detection-" + id, () -> act(id));
-      button.setOnLook(
+      ActionButton button = new ActionButton("detection-" + id, () -> runAction(id));
+      button.setOnPreview(
           () -> {
             lookedAt = id;
             showPreview();
@@ -77,7 +77,7 @@ final class MatrixPage extends VBox {
     getChildren().addAll(row, preview, matrix, columns, legend);
   }
 
-  private void act(String id) {
+  private void runAction(String id) {
     if (id.equals(ALL)) {
       scrubs.forEach(actions::submit);
       return;
@@ -109,11 +109,11 @@ final class MatrixPage extends VBox {
 
     next.add(actions.item("back-up", new BackUp()));
     for (ActionItem item : next) {
-      show(item.id(), i18n.text(item.name()), i18n.text(item.line()), item.isPossible());
+      show(item.id(), i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
     }
     items = List.copyOf(next);
     if (node != null) {
-      model.damagedInsteadOf(node).ifPresent(damaged -> refuseRepairs(node, damaged));
+      model.findOtherDamagedNode(node).ifPresent(damaged -> disableRepairs(node, damaged));
     }
     List<Command> all = new ArrayList<>();
     state.nodes().stream()
@@ -125,14 +125,14 @@ final class MatrixPage extends VBox {
       String line =
           group.isPossible()
               ? i18n.text(DetectionPanelMsg.SCRUB_ALL_LINE)
-              : i18n.text(group.line());
+              : i18n.text(group.statusText());
       show(ALL, i18n.text(DetectionPanelMsg.SCRUB_ALL), line, group.isPossible());
     }
     showPreview();
   }
 
   /** Repairing the wrong node would remove an intact copy while another is damaged. */
-  private void refuseRepairs(NodeId selected, NodeId damaged) {
+  private void disableRepairs(NodeId selected, NodeId damaged) {
     String line = i18n.text(DetectionPanelMsg.SELECT_THE_DAMAGED, selected, damaged);
     items.stream()
         .filter(item -> item.id().equals("rebuild") || item.id().equals("repair-records"))

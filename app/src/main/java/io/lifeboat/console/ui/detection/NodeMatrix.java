@@ -3,9 +3,9 @@ package io.lifeboat.console.ui.detection;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.state.narration.RecoveryWords;
+import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.control.Lengths;
+import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.detection.DetectionModel.Cell;
 import io.lifeboat.console.ui.detection.DetectionModel.Row;
 import io.lifeboat.console.ui.fx.FxThread;
@@ -63,11 +63,11 @@ final class NodeMatrix extends GridPane {
     setFocusTraversable(true);
     pseudoClassStateChanged(NARROW, true);
 
-    addEventHandler(KeyEvent.KEY_PRESSED, this::key);
-    widthProperty().addListener((o, was, is) -> widthChanged());
+    addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
+    widthProperty().addListener((o, was, is) -> onWidthChanged());
   }
 
-  private void widthChanged() {
+  private void onWidthChanged() {
     boolean now = getWidth() >= WIDE_EM * 12.5;
     if (now != wide) {
       wide = now;
@@ -104,9 +104,9 @@ final class NodeMatrix extends GridPane {
     getChildren().clear();
     int column = 1;
     for (FilePart part : columns) {
-      add(head(i18n.text(RecoveryWords.of(part))), column++, 0);
+      add(columnHeader(i18n.text(RecoveryFormatter.of(part))), column++, 0);
     }
-    Label phi = head(i18n.text(DetectionPanelMsg.COLUMN_PHI));
+    Label phi = columnHeader(i18n.text(DetectionPanelMsg.COLUMN_PHI));
     Tooltip.install(phi, tooltip(i18n.text(DetectionPanelMsg.PHI_MEANS)));
     add(phi, column++, 0);
     getColumnConstraints().clear();
@@ -117,21 +117,21 @@ final class NodeMatrix extends GridPane {
         whole.setMinWidth(ColumnConstraints.CONSTRAIN_TO_PREF);
         getColumnConstraints().add(whole);
       }
-      add(head(i18n.text(DetectionPanelMsg.COLUMN_VERDICT)), column, 0);
+      add(columnHeader(i18n.text(DetectionPanelMsg.COLUMN_VERDICT)), column, 0);
     }
     int line = 1;
     for (RowView view : views.values()) {
-      line = view.place(line, oneLine);
+      line = view.addToGrid(line, oneLine);
     }
   }
 
   @Override
   protected void layoutChildren() {
     super.layoutChildren();
-    views.values().forEach(RowView::layOutGround);
+    views.values().forEach(RowView::layOutBackground);
   }
 
-  private Label head(String text) {
+  private Label columnHeader(String text) {
     Label label = new Label(text);
     label.setWrapText(true);
     label.setMinHeight(Region.USE_PREF_SIZE);
@@ -151,7 +151,7 @@ final class NodeMatrix extends GridPane {
     return tooltip;
   }
 
-  private void key(KeyEvent e) {
+  private void onKeyPressed(KeyEvent e) {
     if (e.getCode() != KeyCode.UP && e.getCode() != KeyCode.DOWN) {
       return;
     }
@@ -218,7 +218,7 @@ final class NodeMatrix extends GridPane {
     }
 
     /** Lays out the background behind the whole row, across the width of the matrix. */
-    void layOutGround() {
+    void layOutBackground() {
       double top = words.getLayoutY();
       double bottom = top + words.getHeight();
       for (CellView cell : cells.values()) {
@@ -230,7 +230,7 @@ final class NodeMatrix extends GridPane {
       ground.resizeRelocate(left, top, width, bottom - top);
     }
 
-    int place(int line, boolean beside) {
+    int addToGrid(int line, boolean beside) {
       NodeMatrix.this.getChildren().add(ground);
       NodeMatrix.this.add(name, 0, line);
       int column = 1;
@@ -258,7 +258,7 @@ final class NodeMatrix extends GridPane {
       cells.forEach((part, view) -> view.show(Objects.requireNonNull(row.cells().get(part))));
       LinkSuspicion link = row.suspicion();
       phi.setText(link == null ? "?" : i18n.number(link.phi(), 1));
-      phiMeans.setText(i18n.text(suspicion(link)));
+      phiMeans.setText(i18n.text(describeSuspicion(link)));
       verdict.setText(i18n.text(row.verdict()));
       verdict.pseudoClassStateChanged(TROUBLED, row.damaged());
       Double done = row.progress();
@@ -271,20 +271,20 @@ final class NodeMatrix extends GridPane {
     }
   }
 
-  private static Text suspicion(@Nullable LinkSuspicion link) {
+  private static Text describeSuspicion(@Nullable LinkSuspicion link) {
     return link == null
         ? Text.of(DetectionPanelMsg.PHI_NOT_KNOWN)
         : Text.of(
             DetectionPanelMsg.PHI_OF,
             link.by(),
             link.of(),
-            Lengths.ofMillis(link.silentMs()),
+            DurationFormatter.ofMillis(link.silentMs()),
             Text.of(DetectionPanelMsg.PHI_MEANS));
   }
 
   /** One part of a node: its status, and the extent and time of its last scan. */
   private final class CellView extends HBox {
-    private final SoundnessMark mark = new SoundnessMark();
+    private final IntegrityMark mark = new IntegrityMark();
     private final Label word = new Label();
     private final Label detail = new Label();
     private final FilePart part;
@@ -315,7 +315,7 @@ final class NodeMatrix extends GridPane {
 
     void show(Cell cell) {
       mark.show(cell.soundness());
-      word.setText(i18n.text(SoundnessMark.word(cell.soundness())));
+      word.setText(i18n.text(IntegrityMark.statusLabel(cell.soundness())));
       Long index = cell.detail();
       Text age = cell.age();
       detail.setText(
@@ -327,7 +327,7 @@ final class NodeMatrix extends GridPane {
       setAccessibleText(
           node
               + ", "
-              + i18n.text(RecoveryWords.of(part))
+              + i18n.text(RecoveryFormatter.of(part))
               + ": "
               + word.getText()
               + " "

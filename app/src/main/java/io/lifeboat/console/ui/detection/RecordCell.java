@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.detection;
 
 import io.lifeboat.cluster.model.JournalRecord;
-import io.lifeboat.console.application.state.DetectionView.Soundness;
+import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.geometry.Pos;
@@ -12,7 +12,7 @@ import javafx.scene.layout.HBox;
 /** One record in the list: its mark, index, position, length and both checksums. */
 final class RecordCell extends ListCell<JournalRecord> {
   private final I18n i18n;
-  private final SoundnessMark mark = new SoundnessMark();
+  private final IntegrityMark mark = new IntegrityMark();
   private final Label index = new Label();
   private final Label place = new Label();
   private final Label checksums = new Label();
@@ -35,7 +35,7 @@ final class RecordCell extends ListCell<JournalRecord> {
       setGraphic(null);
       return;
     }
-    mark.show(record.isSound() ? Soundness.SOUND : Soundness.DAMAGED);
+    mark.show(record.isSound() ? Integrity.SOUND : Integrity.DAMAGED);
     index.setText(i18n.number((double) record.index(), 0));
     place.setText(i18n.text(DetectionPanelMsg.RECORD_PLACE, record.offset(), record.length()));
     checksums.setText(

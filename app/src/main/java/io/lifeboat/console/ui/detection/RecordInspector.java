@@ -43,10 +43,10 @@ final class RecordInspector extends VBox {
   private @Nullable NodeId node;
   private @Nullable ConsoleState shown;
   private Fact.@Nullable JournalRecords listed;
-  private @Nullable Seen last;
+  private @Nullable DumpContent last;
 
   /** The content of the dump. */
-  private record Seen(@Nullable JournalRecord record, @Nullable JournalRecord copy) {}
+  private record DumpContent(@Nullable JournalRecord record, @Nullable JournalRecord copy) {}
 
   RecordInspector(Actions actions, I18n i18n) {
     this.actions = actions;
@@ -108,14 +108,14 @@ final class RecordInspector extends VBox {
     }
     Fact.JournalRecords records = state.detection().records().get(of);
     if (!Objects.equals(records, listed)) {
-      list(records);
+      showRecordList(records);
     }
     showItems();
     showRecord();
   }
 
   /** Select the first damaged record, which is what the user is looking for. */
-  private void list(Fact.@Nullable JournalRecords records) {
+  private void showRecordList(Fact.@Nullable JournalRecords records) {
     listed = records;
     list.getItems().setAll(records == null ? List.of() : records.records());
     list.getItems().stream()
@@ -135,12 +135,12 @@ final class RecordInspector extends VBox {
     if (of == null || state == null) {
       return;
     }
-    long from = from(index.getText());
+    long from = parseStartIndex(index.getText());
     ActionItem item = actions.item("read-records", new InspectRecords(of, from, COUNT));
     readItem = Optional.of(item);
-    read.show(i18n.text(item.name()), i18n.text(item.line()), item.isPossible());
+    read.show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
     JournalRecord record = list.getSelectionModel().getSelectedItem();
-    Optional<NodeId> peer = peer(state, of);
+    Optional<NodeId> peer = findSourcePeer(state, of);
     compareItem =
         record == null
             ? Optional.empty()
@@ -160,26 +160,27 @@ final class RecordInspector extends VBox {
         compareItem.filter(ActionItem::isPossible).isPresent());
   }
 
-  static long from(String typed) {
+  static long parseStartIndex(String typed) {
     String digits = typed.replaceAll("\\D", "");
     return digits.isEmpty() || digits.length() > 17 ? 1 : Math.max(1, Long.parseLong(digits));
   }
 
   /** The node that supplies the copy: the leader, or the first other undamaged node. */
-  static Optional<NodeId> peer(ConsoleState state, NodeId node) {
+  static Optional<NodeId> findSourcePeer(ConsoleState state, NodeId node) {
     NodeId leader = state.service().leader();
     if (leader != null && !leader.equals(node) && !state.detection().isDamaged(leader)) {
       return Optional.of(leader);
     }
     return state.nodes().stream()
-        .filter(NodeView::takesPart)
+        .filter(NodeView::canParticipate)
         .map(NodeView::node)
         .filter(other -> !other.equals(node) && !state.detection().isDamaged(other))
         .findFirst();
   }
 
   /** An intact copy of this record among the other nodes' responses. */
-  static Optional<JournalRecord> copy(ConsoleState state, NodeId node, JournalRecord record) {
+  static Optional<JournalRecord> findIntactCopy(
+      ConsoleState state, NodeId node, JournalRecord record) {
     return state.detection().records().entrySet().stream()
         .filter(entry -> !entry.getKey().equals(node))
         .flatMap(entry -> entry.getValue().records().stream())
@@ -192,8 +193,10 @@ final class RecordInspector extends VBox {
     ConsoleState state = shown;
     NodeId of = node;
     JournalRecord copy =
-        record == null || state == null || of == null ? null : copy(state, of, record).orElse(null);
-    Seen seen = new Seen(record, copy);
+        record == null || state == null || of == null
+            ? null
+            : findIntactCopy(state, of, record).orElse(null);
+    DumpContent seen = new DumpContent(record, copy);
     if (seen.equals(last)) {
       return;
     }
@@ -216,7 +219,7 @@ final class RecordInspector extends VBox {
     String bytes =
         copy == null
             ? record.isSound() ? "" : i18n.text(DetectionPanelMsg.WRONG_NOT_KNOWN)
-            : i18n.text(DetectionPanelMsg.WRONG_BYTES, HexLine.wrong(lines));
+            : i18n.text(DetectionPanelMsg.WRONG_BYTES, HexLine.countCorruptedBytes(lines));
     facts.setText(bytes.isEmpty() ? checksum : checksum + " " + bytes);
     dump.show(lines);
   }

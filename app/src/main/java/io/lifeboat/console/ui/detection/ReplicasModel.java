@@ -4,7 +4,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionView;
-import io.lifeboat.console.application.state.DetectionView.Soundness;
+import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.application.state.DetectionView.StateVerdict;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
@@ -22,7 +22,7 @@ import java.util.List;
 record ReplicasModel(Text verdict, List<Group> groups, List<Fact.KeysDiffer> keys) {
 
   /** Replicas with the same digest, and their verdict. */
-  record Group(String digest, List<NodeId> nodes, Soundness soundness) {}
+  record Group(String digest, List<NodeId> nodes, Integrity soundness) {}
 
   static ReplicasModel of(ConsoleState state) {
     DetectionView view = state.detection();
@@ -35,7 +35,7 @@ record ReplicasModel(Text verdict, List<Group> groups, List<Fact.KeysDiffer> key
     long at = 0;
     for (var entry : view.states().entrySet()) {
       StateVerdict each = entry.getValue();
-      if (each.soundness() == Soundness.SOUND && each.index() >= index) {
+      if (each.soundness() == Integrity.SOUND && each.index() >= index) {
         if (each.index() > index) {
           equal.clear();
         }
@@ -50,8 +50,8 @@ record ReplicasModel(Text verdict, List<Group> groups, List<Fact.KeysDiffer> key
             : Text.of(
                 DetectionPanelMsg.REPLICAS_EQUAL,
                 index,
-                Actions.list(equal),
-                Ages.of(at, state.nowMicros()));
+                Actions.formatNodes(equal),
+                AgeFormatter.format(at, state.nowMicros()));
     return new ReplicasModel(verdict, List.of(), List.of());
   }
 
@@ -61,7 +61,7 @@ record ReplicasModel(Text verdict, List<Group> groups, List<Fact.KeysDiffer> key
         : Text.of(
             DetectionPanelMsg.REPLICAS_DIFFER,
             difference.index(),
-            Actions.list(difference.suspects()));
+            Actions.formatNodes(difference.suspects()));
   }
 
   private static List<Group> groups(Fact.ReplicasDiffer difference) {
@@ -72,10 +72,10 @@ record ReplicasModel(Text verdict, List<Group> groups, List<Fact.KeysDiffer> key
                     group.digest(),
                     group.nodes().stream().sorted().toList(),
                     difference.suspects().isEmpty()
-                        ? Soundness.NOT_KNOWN
+                        ? Integrity.NOT_KNOWN
                         : difference.suspects().containsAll(group.nodes())
-                            ? Soundness.DAMAGED
-                            : Soundness.SOUND))
+                            ? Integrity.DAMAGED
+                            : Integrity.SOUND))
         .sorted(Comparator.comparingInt((Group group) -> -group.nodes().size()))
         .toList();
   }

@@ -56,14 +56,14 @@ final class ReplicasPage extends VBox {
     }
     last = model;
     verdict.setText(i18n.text(model.verdict()));
-    groups.getChildren().setAll(model.groups().stream().map(this::group).toList());
-    keys.getChildren().setAll(model.keys().stream().map(this::differences).toList());
+    groups.getChildren().setAll(model.groups().stream().map(this::createGroupRow).toList());
+    keys.getChildren().setAll(model.keys().stream().map(this::createDifferenceTable).toList());
   }
 
-  private Node group(Group group) {
-    SoundnessMark mark = new SoundnessMark();
+  private Node createGroupRow(Group group) {
+    IntegrityMark mark = new IntegrityMark();
     mark.show(group.soundness());
-    Label nodes = new Label(Actions.list(group.nodes()));
+    Label nodes = new Label(Actions.formatNodes(group.nodes()));
     nodes.getStyleClass().add("digest-nodes");
     nodes.setMinWidth(Region.USE_PREF_SIZE);
     Label digest = new Label(group.digest());
@@ -84,7 +84,7 @@ final class ReplicasPage extends VBox {
     return row;
   }
 
-  private Node differences(Fact.KeysDiffer f) {
+  private Node createDifferenceTable(Fact.KeysDiffer f) {
     Label heading =
         new Label(
             i18n.text(
@@ -108,14 +108,14 @@ final class ReplicasPage extends VBox {
     }
     grid.addRow(
         0,
-        head(i18n.text(DetectionPanelMsg.KEY)),
-        head(i18n.text(DetectionPanelMsg.HELD_BY, f.node())),
-        head(i18n.text(DetectionPanelMsg.HELD_BY, f.reference())));
+        columnHeader(i18n.text(DetectionPanelMsg.KEY)),
+        columnHeader(i18n.text(DetectionPanelMsg.HELD_BY, f.node())),
+        columnHeader(i18n.text(DetectionPanelMsg.HELD_BY, f.reference())));
     int line = 1;
     for (KeyDifference key : f.differences()) {
-      Label here = value(key.here());
+      Label here = valueLabel(key.here());
       here.getStyleClass().add("key-here");
-      grid.addRow(line++, value(key.key()), here, value(key.there()));
+      grid.addRow(line++, valueLabel(key.key()), here, valueLabel(key.there()));
     }
     VBox box = new VBox(heading, grid);
     if (f.total() > f.differences().size()) {
@@ -127,13 +127,13 @@ final class ReplicasPage extends VBox {
     return box;
   }
 
-  private static Label head(String text) {
+  private static Label columnHeader(String text) {
     Label label = new Label(text);
     label.getStyleClass().add("column-head");
     return label;
   }
 
-  private Label value(@Nullable String words) {
+  private Label valueLabel(@Nullable String words) {
     Label label = new Label(words == null ? i18n.text(DetectionPanelMsg.NO_SUCH_KEY) : words);
     label.setWrapText(true);
     label.setMinHeight(Region.USE_PREF_SIZE);

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.console.application.state.narration.SwitchWords;
+import io.lifeboat.console.application.state.narration.SwitchFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Switch;
@@ -80,7 +80,7 @@ final class SwitchList {
     void show(boolean on, Algorithm algorithm) {
       toggle.setDisable(NotOffered.by(algorithm, new SetSwitch(name, true)).isPresent());
       toggle.setSelected(on);
-      words.setText(i18n.text(SwitchWords.why(name, on)));
+      words.setText(i18n.text(SwitchFormatter.effect(name, on)));
     }
   }
 }

@@ -2,8 +2,8 @@ package io.lifeboat.console.ui.display;
 
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.FactsMsg;
-import io.lifeboat.console.application.text.RunTime;
 import io.lifeboat.console.ui.i18n.I18n;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ public final class Clock {
   /** When the last fault was injected, or null when none was. */
   public static @Nullable Long lastFaultMicros(ConsoleState state) {
     Long last = null;
-    for (ClusterEvent occurrence : state.occurrences()) {
+    for (ClusterEvent occurrence : state.events()) {
       if (occurrence.title().key() == FactsMsg.FAULT_INJECTING) {
         last = occurrence.atMicros();
       }
@@ -25,7 +25,7 @@ public final class Clock {
   }
 
   /** "+4.08 s", "−0.25 s"; beyond a minute without decimals. */
-  public static String relative(long atMicros, long originMicros, I18n i18n) {
+  public static String formatRelative(long atMicros, long originMicros, I18n i18n) {
     double seconds = (atMicros - originMicros) / 1e6;
     String sign = seconds < 0 ? "−" : "+";
     double size = Math.abs(seconds);
@@ -33,7 +33,7 @@ public final class Clock {
   }
 
   /** Hours, minutes, seconds and milliseconds since the run started. */
-  public static String absolute(long atMicros) {
-    return RunTime.sinceStart(atMicros);
+  public static String formatAbsolute(long atMicros) {
+    return ElapsedTimeFormatter.sinceStart(atMicros);
   }
 }

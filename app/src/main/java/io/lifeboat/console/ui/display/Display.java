@@ -42,7 +42,7 @@ public final class Display {
   }
 
   /** Accepts a newer state. A frozen display does not change. */
-  public void take(ConsoleState state) {
+  public void update(ConsoleState state) {
     latest = state;
     if (!frozen.get() && !past) {
       shown = state;
@@ -57,7 +57,7 @@ public final class Display {
   }
 
   /** Shows a past state instead of the latest one. Null shows the latest again. */
-  public void showInstead(@Nullable ConsoleState picture) {
+  public void overrideShownState(@Nullable ConsoleState picture) {
     if (picture != null || past) {
       past = picture != null;
       shown = picture == null ? latest : picture;
@@ -75,7 +75,7 @@ public final class Display {
   }
 
   /** How far the displayed state lags behind the latest one. */
-  public long behindMicros() {
+  public long lagMicros() {
     return latest.nowMicros() - shown.nowMicros();
   }
 
@@ -93,7 +93,7 @@ public final class Display {
     onPick.forEach(listener -> listener.accept(node));
   }
 
-  public void addOnPick(Consumer<NodeId> listener) {
+  public void addPickListener(Consumer<NodeId> listener) {
     onPick.add(listener);
   }
 

@@ -8,8 +8,8 @@ import io.lifeboat.console.application.training.drill.Debrief.Seen;
 import io.lifeboat.console.application.training.drill.Debrief.Span;
 import io.lifeboat.console.ui.control.HoverCard;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Fonts;
-import io.lifeboat.console.ui.theme.Look;
 import io.lifeboat.console.ui.theme.Palette;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,16 +62,16 @@ final class DebriefCanvas extends Pane {
           DrillMsg.ROW_SERVICE);
 
   private final I18n i18n;
-  private final Look look;
+  private final Appearance look;
   private final Canvas canvas = new Canvas();
   private final HoverCard card = new HoverCard();
-  private final List<Spot> spots = new ArrayList<>();
+  private final List<HoverArea> spots = new ArrayList<>();
   private @Nullable Debrief shown;
 
   /** An area with a hover text. */
-  private record Spot(double x0, double x1, double y0, double y1, String words) {}
+  private record HoverArea(double x0, double x1, double y0, double y1, String words) {}
 
-  DebriefCanvas(I18n i18n, Look look) {
+  DebriefCanvas(I18n i18n, Appearance look) {
     this.i18n = i18n;
     this.look = look;
     setId("debrief-picture");
@@ -83,7 +83,7 @@ final class DebriefCanvas extends Pane {
     look.themeProperty().addListener((o, was, is) -> paint());
     look.textScaleProperty().addListener((o, was, is) -> paint());
     i18n.languageProperty().addListener((o, was, is) -> paint());
-    setOnMouseMoved(e -> point(e.getX(), e.getY(), e.getScreenX(), e.getScreenY()));
+    setOnMouseMoved(e -> showHoverText(e.getX(), e.getY(), e.getScreenX(), e.getScreenY()));
     setOnMouseExited(e -> card.hide());
   }
 
@@ -96,12 +96,12 @@ final class DebriefCanvas extends Pane {
     return look.textScale();
   }
 
-  private double row() {
+  private double rowHeight() {
     return ROW * scale();
   }
 
   /** Overlapping malfunctions are drawn below each other. */
-  private static int brokenRows(Debrief debrief) {
+  private static int malfunctionRowCount(Debrief debrief) {
     return (int)
         Math.max(1, debrief.truth().stream().filter(span -> span.lane() == Lane.BROKEN).count());
   }
@@ -111,8 +111,8 @@ final class DebriefCanvas extends Pane {
     if (debrief == null || getWidth() <= LABELS + EDGE) {
       return;
     }
-    int rows = Seen.values().length + brokenRows(debrief) + 2;
-    double height = rows * row() + GAP + AXIS * scale() + 2 * row() * 0.8;
+    int rows = Seen.values().length + malfunctionRowCount(debrief) + 2;
+    double height = rows * rowHeight() + GAP + AXIS * scale() + 2 * rowHeight() * 0.8;
     setMinHeight(height);
     setPrefHeight(height);
     canvas.setWidth(getWidth());
@@ -124,38 +124,38 @@ final class DebriefCanvas extends Pane {
     g.fillRect(0, 0, getWidth(), height);
     g.setFont(Fonts.of(PX * 0.86 * scale()));
     g.setTextBaseline(VPos.CENTER);
-    Painting painting = new Painting(g, palette, debrief);
-    double y = painting.heading(0, DrillMsg.BAND_SEEN);
+    PaintPass painting = new PaintPass(g, palette, debrief);
+    double y = painting.drawHeading(0, DrillMsg.BAND_SEEN);
     for (Seen kind : Seen.values()) {
-      y = painting.marks(y, kind);
+      y = painting.drawMarks(y, kind);
     }
-    y = painting.heading(y + GAP, DrillMsg.BAND_TRUTH);
-    y = painting.broken(y);
-    y = painting.spans(y, Lane.LEADER);
-    y = painting.spans(y, Lane.SERVICE);
-    painting.axis(y);
-    setAccessibleText(words(debrief));
+    y = painting.drawHeading(y + GAP, DrillMsg.BAND_TRUTH);
+    y = painting.drawMalfunctions(y);
+    y = painting.drawSpans(y, Lane.LEADER);
+    y = painting.drawSpans(y, Lane.SERVICE);
+    painting.drawAxis(y);
+    setAccessibleText(describe(debrief));
   }
 
-  private String words(Debrief debrief) {
+  private String describe(Debrief debrief) {
     StringJoiner all = new StringJoiner(" ");
     for (Span span : debrief.truth()) {
       if (span.lane() == Lane.BROKEN) {
-        all.add(at(debrief, span.fromMicros()) + " " + i18n.text(span.words()) + ".");
+        all.add(formatTime(debrief, span.fromMicros()) + " " + i18n.text(span.words()) + ".");
       }
     }
     for (Mark mark : debrief.seen()) {
-      all.add(at(debrief, mark.atMicros()) + " " + i18n.text(mark.words()) + ".");
+      all.add(formatTime(debrief, mark.atMicros()) + " " + i18n.text(mark.words()) + ".");
     }
     return all.toString();
   }
 
-  private String at(Debrief debrief, long micros) {
+  private String formatTime(Debrief debrief, long micros) {
     double seconds = (micros - debrief.fromMicros()) / 1e6;
     return i18n.text(DrillMsg.AT_SECONDS, i18n.number(seconds, 1));
   }
 
-  private void point(double x, double y, double screenX, double screenY) {
+  private void showHoverText(double x, double y, double screenX, double screenY) {
     StringJoiner words = new StringJoiner("\n");
     spots.stream()
         .filter(spot -> x >= spot.x0 && x <= spot.x1 && y >= spot.y0 && y <= spot.y1)
@@ -168,14 +168,14 @@ final class DebriefCanvas extends Pane {
   }
 
   /** One paint pass. */
-  private final class Painting {
+  private final class PaintPass {
     private final GraphicsContext g;
     private final Palette palette;
     private final Debrief debrief;
     private final double left = LABELS * scale();
     private final double right = getWidth() - EDGE;
 
-    Painting(GraphicsContext g, Palette palette, Debrief debrief) {
+    PaintPass(GraphicsContext g, Palette palette, Debrief debrief) {
       this.g = g;
       this.palette = palette;
       this.debrief = debrief;
@@ -187,44 +187,44 @@ final class DebriefCanvas extends Pane {
       return left + Math.clamp(share, 0, 1) * (right - left);
     }
 
-    double heading(double y, DrillMsg words) {
+    double drawHeading(double y, DrillMsg words) {
       g.setFill(palette.text());
       g.setTextAlign(TextAlignment.LEFT);
       g.setFont(Fonts.bold(PX * 0.86 * scale()));
-      g.fillText(i18n.text(words), 6, y + row() * 0.4);
+      g.fillText(i18n.text(words), 6, y + rowHeight() * 0.4);
       g.setFont(Fonts.of(PX * 0.86 * scale()));
-      return y + row() * 0.8;
+      return y + rowHeight() * 0.8;
     }
 
-    private void label(double y, DrillMsg words) {
+    private void drawLabel(double y, DrillMsg words) {
       g.setFill(palette.muted());
       g.setTextAlign(TextAlignment.LEFT);
-      g.fillText(i18n.text(words), 6, y + row() / 2, left - 10);
+      g.fillText(i18n.text(words), 6, y + rowHeight() / 2, left - 10);
       g.setStroke(palette.faint());
       g.setLineWidth(1);
-      g.strokeLine(left, y + row() - 0.5, right, y + row() - 0.5);
+      g.strokeLine(left, y + rowHeight() - 0.5, right, y + rowHeight() - 0.5);
     }
 
-    double marks(double y, Seen kind) {
-      label(y, java.util.Objects.requireNonNull(SEEN.get(kind)));
+    double drawMarks(double y, Seen kind) {
+      drawLabel(y, java.util.Objects.requireNonNull(SEEN.get(kind)));
       for (Mark mark : debrief.seen()) {
         if (mark.kind() == kind) {
           double x = x(mark.atMicros());
-          shape(x, y + row() / 2, kind, mark.good());
+          drawShape(x, y + rowHeight() / 2, kind, mark.good());
           spots.add(
-              new Spot(
+              new HoverArea(
                   x - NEAR,
                   x + NEAR,
                   y,
-                  y + row(),
-                  at(debrief, mark.atMicros()) + " " + i18n.text(mark.words())));
+                  y + rowHeight(),
+                  formatTime(debrief, mark.atMicros()) + " " + i18n.text(mark.words())));
         }
       }
-      return y + row();
+      return y + rowHeight();
     }
 
     /** The shape shows the kind. Good actions are filled and bad ones are crossed. */
-    private void shape(double x, double y, Seen kind, @Nullable Boolean good) {
+    private void drawShape(double x, double y, Seen kind, @Nullable Boolean good) {
       double r = 5 * scale();
       Color color = good == null ? palette.line() : good ? palette.line() : palette.alarm();
       g.setStroke(color);
@@ -247,48 +247,54 @@ final class DebriefCanvas extends Pane {
       }
     }
 
-    double broken(double y) {
-      label(y + (brokenRows(debrief) - 1) * row(), DrillMsg.ROW_BROKEN);
+    double drawMalfunctions(double y) {
+      drawLabel(y + (malfunctionRowCount(debrief) - 1) * rowHeight(), DrillMsg.ROW_BROKEN);
       double at = y;
       for (Span span : debrief.truth()) {
         if (span.lane() == Lane.BROKEN) {
-          bar(at, span);
-          at += row();
+          drawBar(at, span);
+          at += rowHeight();
         }
       }
-      return y + brokenRows(debrief) * row();
+      return y + malfunctionRowCount(debrief) * rowHeight();
     }
 
-    double spans(double y, Lane lane) {
-      label(y, java.util.Objects.requireNonNull(TRUTH.get(lane)));
-      debrief.truth().stream().filter(span -> span.lane() == lane).forEach(span -> bar(y, span));
-      return y + row();
+    double drawSpans(double y, Lane lane) {
+      drawLabel(y, java.util.Objects.requireNonNull(TRUTH.get(lane)));
+      debrief.truth().stream()
+          .filter(span -> span.lane() == lane)
+          .forEach(span -> drawBar(y, span));
+      return y + rowHeight();
     }
 
-    private void bar(double y, Span span) {
+    private void drawBar(double y, Span span) {
       double x0 = x(span.fromMicros());
       double x1 = Math.max(x0 + 2, x(span.toMicros()));
       String words = i18n.text(span.words());
       g.setStroke(span.bad() ? palette.alarm() : palette.line());
       g.setLineWidth(span.bad() ? 2 : 1);
       g.setFill(palette.ground());
-      g.fillRect(x0, y + 3, x1 - x0, row() - 7);
-      g.strokeRect(x0, y + 3, x1 - x0, row() - 7);
+      g.fillRect(x0, y + 3, x1 - x0, rowHeight() - 7);
+      g.strokeRect(x0, y + 3, x1 - x0, rowHeight() - 7);
       if (Fonts.width(words, g.getFont()) + 8 < x1 - x0) {
         g.setFill(palette.text());
         g.setTextAlign(TextAlignment.LEFT);
-        g.fillText(words, x0 + 4, y + row() / 2);
+        g.fillText(words, x0 + 4, y + rowHeight() / 2);
       }
       spots.add(
-          new Spot(
+          new HoverArea(
               x0 - 2,
               x1 + 2,
               y,
-              y + row(),
-              at(debrief, span.fromMicros()) + " – " + at(debrief, span.toMicros()) + " " + words));
+              y + rowHeight(),
+              formatTime(debrief, span.fromMicros())
+                  + " – "
+                  + formatTime(debrief, span.toMicros())
+                  + " "
+                  + words));
     }
 
-    void axis(double y) {
+    void drawAxis(double y) {
       long seconds = (debrief.toMicros() - debrief.fromMicros()) / SECOND;
       long step = STEPS[STEPS.length - 1];
       for (long each : STEPS) {
@@ -303,7 +309,7 @@ final class DebriefCanvas extends Pane {
         double x = x(debrief.fromMicros() + at * SECOND);
         g.setStroke(palette.faint());
         g.setLineWidth(1);
-        g.strokeLine(Math.floor(x) + 0.5, row() * 0.8, Math.floor(x) + 0.5, y + 4);
+        g.strokeLine(Math.floor(x) + 0.5, rowHeight() * 0.8, Math.floor(x) + 0.5, y + 4);
         g.fillText(
             i18n.text(DrillMsg.AT_SECONDS, i18n.number((double) at, 0)), x, y + 13 * scale());
       }

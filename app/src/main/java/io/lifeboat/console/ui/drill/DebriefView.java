@@ -3,15 +3,15 @@ package io.lifeboat.console.ui.drill;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.DrillScore;
-import io.lifeboat.console.application.training.drill.DrillWords;
 import io.lifeboat.console.application.training.drill.Lesson;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.TabGroup;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,11 +32,11 @@ import org.jspecify.annotations.Nullable;
  * reasons for the score, the tasks and the actions are tabs next to the timeline.
  */
 public final class DebriefView extends BorderPane {
-  private final DrillDesk desk;
+  private final DrillController desk;
   private final I18n i18n;
-  private final Label title = DrillPanelWords.styled("", "page-title");
-  private final Label end = DrillPanelWords.plain("");
-  private final Label total = DrillPanelWords.styled("", "drill-total");
+  private final Label title = DrillLabels.styledLabel("", "page-title");
+  private final Label end = DrillLabels.wrappingLabel("");
+  private final Label total = DrillLabels.styledLabel("", "drill-total");
   private final GridPane score = new GridPane();
   private final VBox times = new VBox();
   private final VBox tasks = new VBox();
@@ -52,7 +52,7 @@ public final class DebriefView extends BorderPane {
   private @Nullable Debrief shown;
 
   /** Creates the view for the most recent drill. */
-  public DebriefView(DrillDesk desk, I18n i18n, Look look) {
+  public DebriefView(DrillController desk, I18n i18n, Appearance look) {
     this.desk = desk;
     this.i18n = i18n;
     setId("debrief");
@@ -67,7 +67,7 @@ public final class DebriefView extends BorderPane {
     effects.setId("debrief-effects");
     effects.getStyleClass().add("drill-tasks");
     lessons.setId("debrief-lessons");
-    empty = DrillPanelWords.bound(i18n.bind(DrillMsg.DEBRIEF_EMPTY), "empty-words");
+    empty = DrillLabels.boundLabel(i18n.bind(DrillMsg.DEBRIEF_EMPTY), "empty-words");
     empty.setId("debrief-empty");
     picture = new DebriefCanvas(i18n, look);
     again = new ActionButton("debrief-again", () -> desk.repeat(true));
@@ -75,7 +75,7 @@ public final class DebriefView extends BorderPane {
     next =
         new ActionButton(
             "debrief-next",
-            () -> desk.next().ifPresent(drill -> desk.start(drill, DrillDesk.anySeed())));
+            () -> desk.next().ifPresent(drill -> desk.start(drill, DrillController.randomSeed())));
     tools = new HBox(6, again, other, next);
     tools.setAlignment(Pos.CENTER_RIGHT);
     tools.setMinWidth(USE_PREF_SIZE);
@@ -88,10 +88,11 @@ public final class DebriefView extends BorderPane {
     head.setMinHeight(USE_PREF_SIZE);
     lessons.setMinHeight(USE_PREF_SIZE);
     TabGroup details = new TabGroup("debrief");
-    details.add("debrief-timeline", i18n.bind(DrillMsg.TAB_TIMELINE), scrolled(picture, times));
-    details.add("debrief-score", i18n.bind(DrillMsg.TAB_SCORE), scrolled(score));
-    details.add("debrief-tasks", i18n.bind(DrillMsg.TAB_TASKS), scrolled(tasks));
-    details.add("debrief-effects", i18n.bind(DrillMsg.TAB_EFFECTS), scrolled(effects));
+    details.add(
+        "debrief-timeline", i18n.bind(DrillMsg.TAB_TIMELINE), wrapInScrollPane(picture, times));
+    details.add("debrief-score", i18n.bind(DrillMsg.TAB_SCORE), wrapInScrollPane(score));
+    details.add("debrief-tasks", i18n.bind(DrillMsg.TAB_TASKS), wrapInScrollPane(tasks));
+    details.add("debrief-effects", i18n.bind(DrillMsg.TAB_EFFECTS), wrapInScrollPane(effects));
     details.setMinHeight(0);
     VBox.setVgrow(details, Priority.ALWAYS);
     content = new VBox(head, lessons, details);
@@ -101,7 +102,7 @@ public final class DebriefView extends BorderPane {
     render();
   }
 
-  private static ScrollPane scrolled(Node... parts) {
+  private static ScrollPane wrapInScrollPane(Node... parts) {
     VBox box = new VBox(parts);
     box.getStyleClass().add("drill-content");
     ScrollPane scroll = new ScrollPane(box);
@@ -111,8 +112,8 @@ public final class DebriefView extends BorderPane {
   }
 
   /** In an exercise the instructor decides what comes next. */
-  void setLed() {
-    DrillPanelWords.shown(tools, false);
+  void setInstructorLed() {
+    DrillLabels.setShown(tools, false);
   }
 
   /** Shows the most recent result unless it is already shown. */
@@ -126,29 +127,33 @@ public final class DebriefView extends BorderPane {
 
   private void render() {
     Debrief debrief = shown;
-    DrillPanelWords.shown(empty, debrief == null);
-    DrillPanelWords.shown(content, debrief != null);
+    DrillLabels.setShown(empty, debrief == null);
+    DrillLabels.setShown(content, debrief != null);
     if (debrief == null) {
       return;
     }
     DrillScore sum = debrief.score();
     title.setText(debrief.drill().title().in(i18n.language()));
-    end.setText(i18n.text(DrillWords.end(sum.end())));
+    end.setText(i18n.text(DrillFormatter.endReason(sum.end())));
     total.setText(i18n.text(DrillMsg.DEBRIEF_TOTAL, sum.points(), sum.of(), sum.percent()));
     picture.show(debrief);
     showScore(sum, debrief.drill());
     tasks
         .getChildren()
-        .setAll(debrief.tasks().stream().map(each -> task(each, debrief.drill())).toList());
+        .setAll(
+            debrief.tasks().stream().map(each -> createTaskView(each, debrief.drill())).toList());
     List<Node> did = new ArrayList<>();
-    debrief.effects().forEach(each -> did.add(effect(each)));
+    debrief.effects().forEach(each -> did.add(createEffectView(each)));
     if (did.isEmpty()) {
-      did.add(DrillPanelWords.plain(i18n.text(DrillMsg.DEBRIEF_NO_ACTIONS)));
+      did.add(DrillLabels.wrappingLabel(i18n.text(DrillMsg.DEBRIEF_NO_ACTIONS)));
     }
     effects.getChildren().setAll(did);
     lessons
         .getChildren()
-        .setAll(Lesson.of(debrief).stream().map(each -> lesson(each, debrief.drill())).toList());
+        .setAll(
+            Lesson.of(debrief).stream()
+                .map(each -> createLessonView(each, debrief.drill()))
+                .toList());
     again.show(i18n.text(DrillMsg.AGAIN), i18n.text(DrillMsg.AGAIN_MEANS), true);
     boolean drawn = debrief.drill().isDrawn();
     other.show(
@@ -164,14 +169,14 @@ public final class DebriefView extends BorderPane {
         more);
   }
 
-  private Node lesson(Lesson lesson, Drill drill) {
+  private Node createLessonView(Lesson lesson, Drill drill) {
     boolean isRule = lesson.kind() == Lesson.Kind.RULE;
-    Label words = DrillPanelWords.plain(i18n.text(lesson.words().apply(i18n.language())));
+    Label words = DrillLabels.wrappingLabel(i18n.text(lesson.words().apply(i18n.language())));
     VBox card =
-        new VBox(DrillPanelWords.styled(i18n.text(lesson.heading()), "lesson-heading"), words);
+        new VBox(DrillLabels.styledLabel(i18n.text(lesson.heading()), "lesson-heading"), words);
     if (isRule) {
       words.setId("debrief-rule");
-      card.getChildren().add(DrillPanelWords.styled(drill.rule().section(), "muted"));
+      card.getChildren().add(DrillLabels.styledLabel(drill.rule().section(), "muted"));
     }
     card.getStyleClass().addAll("lesson", lesson.kind().name().toLowerCase(Locale.ROOT));
     card.setMinWidth(0);
@@ -184,34 +189,34 @@ public final class DebriefView extends BorderPane {
     score.getChildren().clear();
     int row = 0;
     for (DrillScore.Line line : sum.lines()) {
-      Label subject = DrillPanelWords.plain(i18n.text(DrillWords.subject(line, drill)));
+      Label subject = DrillLabels.wrappingLabel(i18n.text(DrillFormatter.lineTitle(line, drill)));
       Label points =
-          DrillPanelWords.styled(
+          DrillLabels.styledLabel(
               i18n.text(
                   line.of() == 0 ? DrillMsg.POINTS : DrillMsg.POINTS_OF,
                   i18n.number((double) line.points(), 0),
                   line.of()),
               "figure-value");
-      Label why = DrillPanelWords.styled(i18n.text(line.why()), "muted");
+      Label why = DrillLabels.styledLabel(i18n.text(line.why()), "muted");
       score.addRow(row++, subject, points, why);
     }
     times
         .getChildren()
         .setAll(
-            DrillWords.times(sum.times()).stream()
-                .map(each -> DrillPanelWords.plain(i18n.text(each)))
+            DrillFormatter.times(sum.times()).stream()
+                .map(each -> DrillLabels.wrappingLabel(i18n.text(each)))
                 .toList());
     if (sum.missing() > 0) {
       times
           .getChildren()
           .add(
-              DrillPanelWords.styled(
+              DrillLabels.styledLabel(
                   i18n.text(DrillMsg.DEBRIEF_MISSING, sum.missing()), "drill-wrong"));
     }
   }
 
-  private Node task(TaskState state, Drill drill) {
-    int number = DrillWords.number(drill, state.task().id());
+  private Node createTaskView(TaskState state, Drill drill) {
+    int number = DrillFormatter.taskNumber(drill, state.task().id());
     VBox box = new VBox();
     box.getStyleClass().add("drill-task");
     box.setId("debrief-task-" + state.task().id());
@@ -223,10 +228,10 @@ public final class DebriefView extends BorderPane {
             : (done ? state.task().met() : state.task().notMet()).in(i18n.language());
     box.getChildren()
         .addAll(
-            DrillPanelWords.styled(
+            DrillLabels.styledLabel(
                 number + ". " + state.task().cue().words().in(i18n.language()), "drill-cue"),
-            DrillPanelWords.styled(i18n.text(DrillWords.standard(state.task())), "muted"),
-            DrillPanelWords.styled(
+            DrillLabels.styledLabel(i18n.text(DrillFormatter.requirement(state.task())), "muted"),
+            DrillLabels.styledLabel(
                 i18n.text(
                     !given ? DrillMsg.TASK_LINE : done ? DrillMsg.TASK_DONE : DrillMsg.TASK_MISSED,
                     words),
@@ -234,16 +239,16 @@ public final class DebriefView extends BorderPane {
     return box;
   }
 
-  private Node effect(Debrief.Effect effect) {
+  private Node createEffectView(Debrief.Effect effect) {
     VBox box = new VBox();
     box.getStyleClass().add("drill-task");
     box.getChildren()
-        .add(DrillPanelWords.plain(i18n.text(DrillMsg.EFFECT, effect.words(), effect.worth())));
+        .add(DrillLabels.wrappingLabel(i18n.text(DrillMsg.EFFECT, effect.words(), effect.worth())));
     for (var each : effect.consequences()) {
-      box.getChildren().add(DrillPanelWords.styled("→ " + i18n.text(each), "muted"));
+      box.getChildren().add(DrillLabels.styledLabel("→ " + i18n.text(each), "muted"));
     }
     if (effect.consequences().isEmpty()) {
-      box.getChildren().add(DrillPanelWords.styled(i18n.text(DrillMsg.EFFECT_NONE), "muted"));
+      box.getChildren().add(DrillLabels.styledLabel(i18n.text(DrillMsg.EFFECT_NONE), "muted"));
     }
     return box;
   }

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -26,7 +26,7 @@ final class DiagnosisForm extends VBox {
   /** A longer list fits neither above nor below the form on a small screen. */
   private static final int VISIBLE_KINDS = 10;
 
-  private final DrillDesk desk;
+  private final DrillController desk;
   private final I18n i18n;
   private final ComboBox<MalfunctionKind> kinds = new ComboBox<>();
   private final FlowPane nodes = new FlowPane();
@@ -34,7 +34,7 @@ final class DiagnosisForm extends VBox {
   private final Label note = new Label();
   private List<NodeId> shown = List.of();
 
-  DiagnosisForm(DrillDesk desk, I18n i18n) {
+  DiagnosisForm(DrillController desk, I18n i18n) {
     this.desk = desk;
     this.i18n = i18n;
     getStyleClass().add("drill-diagnosis");
@@ -42,13 +42,13 @@ final class DiagnosisForm extends VBox {
     kinds.getItems().setAll(MalfunctionKind.values());
     kinds.setVisibleRowCount(VISIBLE_KINDS);
     kinds.setMaxWidth(Double.MAX_VALUE);
-    kinds.setConverter(new InWords());
+    kinds.setConverter(new MalfunctionConverter());
     kinds.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_KIND));
-    kinds.valueProperty().addListener((o, was, is) -> judge());
+    kinds.valueProperty().addListener((o, was, is) -> validateForm());
     nodes.getStyleClass().add("drill-tools");
     nodes.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_NODES));
-    say = new ActionButton("drill-say", this::say);
-    Label question = DrillPanelWords.bound(i18n.bind(DrillMsg.DIAGNOSIS), "column-head");
+    say = new ActionButton("drill-say", this::submitDiagnosis);
+    Label question = DrillLabels.boundLabel(i18n.bind(DrillMsg.DIAGNOSIS), "column-head");
     question.setMinWidth(USE_PREF_SIZE);
     say.setMinWidth(USE_PREF_SIZE);
     kinds.setMinWidth(0);
@@ -62,10 +62,10 @@ final class DiagnosisForm extends VBox {
     HBox what = new HBox(6, question, kinds);
     what.setAlignment(Pos.CENTER_LEFT);
     getChildren().addAll(what, new HBox(6, nodes, say), note);
-    judge();
+    validateForm();
   }
 
-  private final class InWords extends StringConverter<MalfunctionKind> {
+  private final class MalfunctionConverter extends StringConverter<MalfunctionKind> {
     @Override
     public String toString(@Nullable MalfunctionKind kind) {
       return kind == null ? "" : i18n.text(kind.label());
@@ -78,36 +78,36 @@ final class DiagnosisForm extends VBox {
   }
 
   /** Updates the texts after a language change. */
-  void renew() {
+  void refreshTexts() {
     MalfunctionKind chosen = kinds.getValue();
-    kinds.setConverter(new InWords());
+    kinds.setConverter(new MalfunctionConverter());
     kinds.getItems().setAll(MalfunctionKind.values());
     kinds.setValue(chosen);
-    judge();
+    validateForm();
   }
 
   void show(List<NodeId> all) {
     if (all.equals(shown)) {
       return;
     }
-    List<NodeId> chosen = chosen();
+    List<NodeId> chosen = selectedNodes();
     shown = all;
     nodes.getChildren().clear();
     for (NodeId node : all) {
       ToggleButton button = new ToggleButton(node.value());
       button.setId("drill-node-" + node);
       button.setSelected(chosen.contains(node));
-      button.selectedProperty().addListener((o, was, is) -> judge());
+      button.selectedProperty().addListener((o, was, is) -> validateForm());
       nodes.getChildren().add(button);
     }
-    judge();
+    validateForm();
   }
 
   /**
    * Takes a node that was clicked on the ring. Before the kind is chosen, the trainee may only be
    * looking at nodes, so each click replaces the last. After that, it adds or removes the node.
    */
-  void pick(NodeId node) {
+  void selectNode(NodeId node) {
     for (Node each : nodes.getChildren()) {
       ToggleButton button = (ToggleButton) each;
       boolean clicked = button.getText().equals(node.value());
@@ -115,7 +115,7 @@ final class DiagnosisForm extends VBox {
     }
   }
 
-  private List<NodeId> chosen() {
+  private List<NodeId> selectedNodes() {
     return nodes.getChildren().stream()
         .map(ToggleButton.class::cast)
         .filter(ToggleButton::isSelected)
@@ -128,24 +128,24 @@ final class DiagnosisForm extends VBox {
     note.setText(verdict);
   }
 
-  private void judge() {
+  private void validateForm() {
     note.setText(i18n.text(DrillMsg.DIAGNOSIS_NODES));
     MalfunctionKind kind = kinds.getValue();
-    boolean somewhere = kind != null && kind.isSomewhere();
+    boolean somewhere = kind != null && kind.isNodeSpecific();
     nodes.setDisable(kind != null && !somewhere);
     DrillMsg line =
         kind == null
             ? DrillMsg.DIAGNOSIS_NO_KIND
-            : somewhere && chosen().isEmpty()
+            : somewhere && selectedNodes().isEmpty()
                 ? DrillMsg.DIAGNOSIS_NO_NODE
                 : DrillMsg.DIAGNOSIS_MEANS;
     say.show(i18n.text(DrillMsg.DIAGNOSIS_SAY), i18n.text(line), line == DrillMsg.DIAGNOSIS_MEANS);
   }
 
-  private void say() {
+  private void submitDiagnosis() {
     MalfunctionKind kind = kinds.getValue();
     if (kind != null) {
-      desk.diagnose(kind, chosen());
+      desk.diagnose(kind, selectedNodes());
       nodes.getChildren().forEach(each -> ((ToggleButton) each).setSelected(false));
       kinds.setValue(null);
     }

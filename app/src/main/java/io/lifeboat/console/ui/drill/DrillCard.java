@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.drill;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.css.PseudoClass;
@@ -29,7 +29,12 @@ final class DrillCard extends HBox {
    * @param isNext whether it is the first drill that the user has not completed
    * @param onLook called when the user points at it, or moves the focus to it
    */
-  DrillCard(DrillDesk.Offer offer, boolean isNext, I18n i18n, Runnable onLook, Runnable onStart) {
+  DrillCard(
+      DrillController.ListEntry offer,
+      boolean isNext,
+      I18n i18n,
+      Runnable onLook,
+      Runnable onStart) {
     this.i18n = i18n;
     Drill drill = offer.drill();
     setId("drill-offer-" + drill.id());
@@ -43,9 +48,9 @@ final class DrillCard extends HBox {
             drill.limits().timeMs() / MS_PER_MINUTE,
             drill.beginning().nodes(),
             result);
-    Label title = DrillPanelWords.styled(drill.title().in(i18n.language()), "drill-card-title");
+    Label title = DrillLabels.styledLabel(drill.title().in(i18n.language()), "drill-card-title");
     Label line =
-        DrillPanelWords.styled(
+        DrillLabels.styledLabel(
             i18n.text(offer.own() ? Text.of(DrillMsg.CARD_OWN, facts) : facts),
             best == null ? "muted" : "drill-right");
     line.setId("drill-facts-" + drill.id());
@@ -55,13 +60,13 @@ final class DrillCard extends HBox {
     HBox.setHgrow(words, Priority.ALWAYS);
     start = new ActionButton("drill-start-" + drill.id(), onStart);
     start.setMinWidth(USE_PREF_SIZE);
-    start.setOnLook(onLook);
+    start.setOnPreview(onLook);
     start.button().setAccessibleText(i18n.text(DrillMsg.START_NAMED, title.getText()));
     setOnMouseEntered(e -> onLook.run());
     getChildren().addAll(words, start);
   }
 
-  void enable(boolean hasSeed) {
+  void setStartEnabled(boolean hasSeed) {
     start.show(
         i18n.text(DrillMsg.START),
         i18n.text(hasSeed ? DrillMsg.START_MEANS : DrillMsg.START_SEED),

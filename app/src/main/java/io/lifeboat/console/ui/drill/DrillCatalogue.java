@@ -3,14 +3,14 @@ package io.lifeboat.console.ui.drill;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillDesk;
-import io.lifeboat.console.application.training.drill.DrillDesk.Offer;
+import io.lifeboat.console.application.training.drill.Difficulty;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillController.ListEntry;
 import io.lifeboat.console.application.training.drill.DrillHistory;
-import io.lifeboat.console.application.training.drill.Grade;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -33,51 +33,51 @@ public final class DrillCatalogue extends BorderPane {
   private static final Pattern SEED = Pattern.compile("-?\\d{1,18}");
   private static final double LEAST_COLUMN = 270;
 
-  private final DrillDesk desk;
+  private final DrillController desk;
   private final I18n i18n;
-  private final Label completed = DrillPanelWords.styled("", "muted");
-  private final Map<Grade, VBox> columns = new EnumMap<>(Grade.class);
+  private final Label completed = DrillLabels.styledLabel("", "muted");
+  private final Map<Difficulty, VBox> columns = new EnumMap<>(Difficulty.class);
   private final List<DrillCard> cards = new ArrayList<>();
   private final Label story = new Label();
-  private final TextField seed = new TextField(String.valueOf(DrillDesk.anySeed()));
-  private final Label note = DrillPanelWords.styled("", "drill-state");
-  private final ProgressPicture progress;
-  private final Label unreadable = DrillPanelWords.styled("", "drill-wrong");
+  private final TextField seed = new TextField(String.valueOf(DrillController.randomSeed()));
+  private final Label note = DrillLabels.styledLabel("", "drill-state");
+  private final ProgressChart progress;
+  private final Label unreadable = DrillLabels.styledLabel("", "drill-wrong");
   private final ActionButton blind;
   private final ActionButton lead;
-  private List<Offer> shown = List.of();
-  private DrillHistory.@Nullable Loaded shownDone;
+  private List<ListEntry> shown = List.of();
+  private DrillHistory.@Nullable LoadResult shownDone;
 
   /** Creates the catalogue. */
-  public DrillCatalogue(DrillDesk desk, I18n i18n, Look look) {
+  public DrillCatalogue(DrillController desk, I18n i18n, Appearance look) {
     this.desk = desk;
     this.i18n = i18n;
     setId("drills");
     setMinSize(280, 150);
-    blind = new ActionButton("drill-blind", () -> desk.startBlind(DrillDesk.anySeed()));
-    lead = new ActionButton("drill-lead", desk::lead);
-    progress = new ProgressPicture(i18n, look);
+    blind = new ActionButton("drill-blind", () -> desk.startBlind(DrillController.randomSeed()));
+    lead = new ActionButton("drill-lead", desk::startExercise);
+    progress = new ProgressChart(i18n, look);
     unreadable.setId("drill-unreadable");
     note.setId("drill-note");
     story.setId("drill-offer");
     story.setWrapText(true);
     story.setMaxWidth(Double.MAX_VALUE);
-    ScrollPane scroll = new ScrollPane(columns());
+    ScrollPane scroll = new ScrollPane(createColumns());
     scroll.getStyleClass().add("on-ground");
     scroll.setFitToWidth(true);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-    setTop(new VBox(head(), note));
+    setTop(new VBox(createHeader(), note));
     setCenter(scroll);
     setBottom(story);
-    i18n.languageProperty().addListener((o, was, is) -> list());
+    i18n.languageProperty().addListener((o, was, is) -> rebuildCards());
     refresh();
   }
 
-  private HBox head() {
+  private HBox createHeader() {
     seed.setId("drill-seed");
     seed.setPrefColumnCount(6);
     seed.accessibleTextProperty().bind(i18n.bind(DrillMsg.SEED));
-    seed.textProperty().subscribe(this::enable);
+    seed.textProperty().subscribe(this::updateStartButtons);
     TextField name = new TextField(desk.name());
     name.setId("drill-name");
     name.accessibleTextProperty().bind(i18n.bind(DrillMsg.NAME));
@@ -88,10 +88,10 @@ public final class DrillCatalogue extends BorderPane {
     HBox.setHgrow(completed, Priority.ALWAYS);
     HBox head =
         new HBox(
-            DrillPanelWords.bound(i18n.bind(DrillMsg.CATALOGUE), "page-title"),
+            DrillLabels.boundLabel(i18n.bind(DrillMsg.CATALOGUE), "page-title"),
             completed,
             name,
-            DrillPanelWords.bound(i18n.bind(DrillMsg.SEED), "muted"),
+            DrillLabels.boundLabel(i18n.bind(DrillMsg.SEED), "muted"),
             seed,
             blind,
             lead);
@@ -99,13 +99,13 @@ public final class DrillCatalogue extends BorderPane {
     return head;
   }
 
-  private Region columns() {
+  private Region createColumns() {
     List<VBox> all = new ArrayList<>();
-    for (Grade grade : Grade.values()) {
+    for (Difficulty grade : Difficulty.values()) {
       VBox list = new VBox();
       list.getStyleClass().add("drill-column");
       columns.put(grade, list);
-      VBox column = new VBox(DrillPanelWords.bound(i18n.bind(grade.label()), "drill-grade"), list);
+      VBox column = new VBox(DrillLabels.boundLabel(i18n.bind(grade.label()), "drill-grade"), list);
       column.getStyleClass().add("drill-column");
       all.add(column);
     }
@@ -113,7 +113,7 @@ public final class DrillCatalogue extends BorderPane {
     all.getFirst()
         .getChildren()
         .addAll(
-            DrillPanelWords.bound(i18n.bind(DrillMsg.PROGRESS), "drill-grade"),
+            DrillLabels.boundLabel(i18n.bind(DrillMsg.PROGRESS), "drill-grade"),
             progress,
             unreadable);
     Region side = new ResponsiveColumns(LEAST_COLUMN, all.toArray(Region[]::new));
@@ -128,35 +128,35 @@ public final class DrillCatalogue extends BorderPane {
   }
 
   private void refresh() {
-    if (!desk.offers().equals(shown)) {
-      shown = desk.offers();
-      list();
+    if (!desk.entries().equals(shown)) {
+      shown = desk.entries();
+      rebuildCards();
     }
-    if (!desk.done().equals(shownDone)) {
-      shownDone = desk.done();
+    if (!desk.results().equals(shownDone)) {
+      shownDone = desk.results();
       progress.show(shownDone.done());
     }
-    Text said = desk.note();
+    Text said = desk.statusMessage();
     note.setText(said == null ? "" : i18n.text(said));
-    DrillPanelWords.shown(note, said != null);
-    int bad = desk.done().unreadable();
+    DrillLabels.setShown(note, said != null);
+    int bad = desk.results().unreadable();
     unreadable.setText(bad == 0 ? "" : i18n.text(DrillMsg.UNREADABLE, bad));
     blind.show(i18n.text(DrillMsg.BLIND), i18n.text(DrillMsg.BLIND_MEANS), true);
     lead.show(i18n.text(InstructorMsg.LEAD), i18n.text(InstructorMsg.LEAD_MEANS), true);
-    DrillPanelWords.shown(lead, desk.canLead());
+    DrillLabels.setShown(lead, desk.canLead());
   }
 
-  private void list() {
+  private void rebuildCards() {
     cards.clear();
     columns.values().forEach(column -> column.getChildren().clear());
-    Optional<Offer> next = shown.stream().filter(offer -> offer.times() == 0).findFirst();
-    for (Offer offer : shown) {
+    Optional<ListEntry> next = shown.stream().filter(offer -> offer.times() == 0).findFirst();
+    for (ListEntry offer : shown) {
       DrillCard card =
           new DrillCard(
               offer,
               next.equals(Optional.of(offer)),
               i18n,
-              () -> describe(offer),
+              () -> showStory(offer),
               () -> desk.start(offer.drill(), Long.parseLong(seed.getText().strip())));
       cards.add(card);
       Objects.requireNonNull(columns.get(offer.drill().grade())).getChildren().add(card);
@@ -166,16 +166,16 @@ public final class DrillCatalogue extends BorderPane {
             DrillMsg.COMPLETED,
             shown.stream().filter(offer -> offer.times() > 0).count(),
             shown.size()));
-    next.or(() -> shown.stream().findFirst()).ifPresent(this::describe);
-    enable();
+    next.or(() -> shown.stream().findFirst()).ifPresent(this::showStory);
+    updateStartButtons();
   }
 
-  private void describe(Offer offer) {
+  private void showStory(ListEntry offer) {
     story.setText(offer.drill().story().in(i18n.language()));
   }
 
-  private void enable() {
+  private void updateStartButtons() {
     boolean hasSeed = SEED.matcher(seed.getText().strip()).matches();
-    cards.forEach(card -> card.enable(hasSeed));
+    cards.forEach(card -> card.setStartEnabled(hasSeed));
   }
 }

@@ -3,10 +3,10 @@ package io.lifeboat.console.ui.drill;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillDesk;
-import io.lifeboat.console.application.training.drill.DrillDesk.Offer;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillController.ListEntry;
 import io.lifeboat.console.application.training.drill.DrillFiles;
-import io.lifeboat.console.application.training.drill.DrillFiles.Mistake;
+import io.lifeboat.console.application.training.drill.DrillFiles.ParseError;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
@@ -35,20 +35,20 @@ public final class DrillEditor extends BorderPane {
   private static final PseudoClass FAULTY = PseudoClass.getPseudoClass("faulty");
   private static final PseudoClass ERROR = PseudoClass.getPseudoClass("error");
 
-  private final DrillDesk desk;
+  private final DrillController desk;
   private final I18n i18n;
   private final CodeArea area = new CodeArea();
-  private final ComboBox<Offer> from = new ComboBox<>();
+  private final ComboBox<ListEntry> from = new ComboBox<>();
   private final Hyperlink verdict = new Hyperlink();
-  private final Label note = DrillPanelWords.styled("", "drill-state");
+  private final Label note = DrillLabels.styledLabel("", "drill-state");
   private final ActionButton open;
   private final ActionButton save;
   private final ActionButton start;
-  private List<Offer> offers = List.of();
-  private @Nullable Mistake mistake;
+  private List<ListEntry> offers = List.of();
+  private @Nullable ParseError mistake;
 
   /** Creates an empty editor. */
-  public DrillEditor(DrillDesk desk, I18n i18n) {
+  public DrillEditor(DrillController desk, I18n i18n) {
     this.desk = desk;
     this.i18n = i18n;
     setId("drill-editor");
@@ -57,23 +57,27 @@ public final class DrillEditor extends BorderPane {
     area.setId("drill-text");
     area.getStyleClass().add("policy-code");
     area.setParagraphGraphicFactory(this::gutter);
-    area.textProperty().addListener((o, was, is) -> judge());
-    area.addEventFilter(KeyEvent.KEY_PRESSED, this::keys);
+    area.textProperty().addListener((o, was, is) -> validateText());
+    area.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     from.setId("drill-from");
-    from.setConverter(new InWords());
+    from.setConverter(new DrillTitleConverter());
     from.accessibleTextProperty().bind(i18n.bind(DrillMsg.EDIT_FROM));
     from.valueProperty().addListener((o, was, is) -> refresh());
     open = new ActionButton("drill-open", this::open);
     save = new ActionButton("drill-save", this::save);
-    start = new ActionButton("drill-try", this::tryOut);
+    start = new ActionButton("drill-try", this::startTestRun);
     verdict.setId("drill-verdict");
     verdict.setWrapText(true);
     verdict.setMinHeight(Region.USE_PREF_SIZE);
-    verdict.setOnAction(e -> goTo());
+    verdict.setOnAction(e -> goToError());
     note.setId("drill-editor-note");
     FlowPane tools =
         new FlowPane(
-            DrillPanelWords.bound(i18n.bind(DrillMsg.EDIT_FROM), "muted"), from, open, save, start);
+            DrillLabels.boundLabel(i18n.bind(DrillMsg.EDIT_FROM), "muted"),
+            from,
+            open,
+            save,
+            start);
     tools.getStyleClass().add("drill-tools");
     VBox head = new VBox(tools, verdict, note);
     head.getStyleClass().add("drill-content");
@@ -82,20 +86,20 @@ public final class DrillEditor extends BorderPane {
     i18n.languageProperty()
         .addListener(
             (o, was, is) -> {
-              from.setConverter(new InWords());
+              from.setConverter(new DrillTitleConverter());
               refresh();
             });
-    judge();
+    validateText();
   }
 
-  private final class InWords extends StringConverter<Offer> {
+  private final class DrillTitleConverter extends StringConverter<ListEntry> {
     @Override
-    public String toString(@Nullable Offer offer) {
+    public String toString(@Nullable ListEntry offer) {
       return offer == null ? "" : offer.drill().title().in(i18n.language());
     }
 
     @Override
-    public @Nullable Offer fromString(String words) {
+    public @Nullable ListEntry fromString(String words) {
       return null; // The box is not editable.
     }
   }
@@ -119,7 +123,7 @@ public final class DrillEditor extends BorderPane {
   }
 
   private void open() {
-    Offer offer = from.getValue();
+    ListEntry offer = from.getValue();
     if (offer != null) {
       edit(offer.drill().text());
     }
@@ -131,15 +135,15 @@ public final class DrillEditor extends BorderPane {
     }
   }
 
-  private void tryOut() {
-    Drill drill = DrillFiles.parsed(area.getText()).orElse(null);
+  private void startTestRun() {
+    Drill drill = DrillFiles.tryParse(area.getText()).orElse(null);
     if (drill != null) {
-      desk.start(drill, DrillDesk.anySeed());
+      desk.start(drill, DrillController.randomSeed());
     }
   }
 
-  private void goTo() {
-    Mistake at = mistake;
+  private void goToError() {
+    ParseError at = mistake;
     if (at != null) {
       int paragraph = Math.clamp(at.line() - 1L, 0, area.getParagraphs().size() - 1);
       int column = Math.clamp(at.column() - 1L, 0, area.getParagraphLength(paragraph));
@@ -149,7 +153,7 @@ public final class DrillEditor extends BorderPane {
     }
   }
 
-  private void keys(KeyEvent e) {
+  private void onKeyPressed(KeyEvent e) {
     if (e.isShortcutDown() && e.getCode() == KeyCode.S) {
       save();
       e.consume();
@@ -162,22 +166,22 @@ public final class DrillEditor extends BorderPane {
     }
   }
 
-  private void judge() {
-    Mistake before = mistake;
+  private void validateText() {
+    ParseError before = mistake;
     mistake = area.getText().isBlank() ? null : DrillFiles.check(area.getText());
-    redraw(before);
-    redraw(mistake);
+    redrawGutter(before);
+    redrawGutter(mistake);
     refresh();
   }
 
-  private void redraw(@Nullable Mistake at) {
+  private void redrawGutter(@Nullable ParseError at) {
     if (at != null && at.line() <= area.getParagraphs().size()) {
       area.recreateParagraphGraphic(at.line() - 1);
     }
   }
 
   private Node gutter(int paragraph) {
-    Mistake at = mistake;
+    ParseError at = mistake;
     boolean faulty = at != null && at.line() == paragraph + 1;
     Label mark = new Label(faulty ? "✕" : "");
     mark.getStyleClass().add("gutter-mark");
@@ -194,14 +198,14 @@ public final class DrillEditor extends BorderPane {
   }
 
   private void refresh() {
-    if (!desk.offers().equals(offers)) {
+    if (!desk.entries().equals(offers)) {
       int chosen = from.getSelectionModel().getSelectedIndex();
-      offers = desk.offers();
+      offers = desk.entries();
       from.getItems().setAll(offers);
       from.getSelectionModel().select(Math.max(0, Math.min(chosen, offers.size() - 1)));
     }
     boolean blank = area.getText().isBlank();
-    Mistake at = mistake;
+    ParseError at = mistake;
     boolean sound = !blank && at == null;
     verdict.setText(
         blank
@@ -211,9 +215,9 @@ public final class DrillEditor extends BorderPane {
                 : i18n.text(DrillMsg.EDIT_MISTAKE, at.line(), at.column(), at.words()));
     verdict.setDisable(at == null);
     verdict.pseudoClassStateChanged(ERROR, at != null);
-    Text said = desk.note();
+    Text said = desk.statusMessage();
     note.setText(said == null ? "" : i18n.text(said));
-    DrillPanelWords.shown(note, said != null);
+    DrillLabels.setShown(note, said != null);
     open.show(
         i18n.text(DrillMsg.EDIT_OPEN),
         i18n.text(DrillMsg.EDIT_OPEN_MEANS),

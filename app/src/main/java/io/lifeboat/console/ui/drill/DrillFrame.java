@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.ui.control.ActionButton;
@@ -16,7 +16,7 @@ import javafx.scene.layout.Priority;
 
 /** The drill's title, clock, current task and points, above every page of a trainee's window. */
 public final class DrillFrame extends HBox {
-  private final DrillDesk desk;
+  private final DrillController desk;
   private final I18n i18n;
   private final Label title = label("frame-title");
   private final Label clock = label("frame-clock");
@@ -32,7 +32,7 @@ public final class DrillFrame extends HBox {
    * @param openTasks shows the cluster with the tasks next to it
    * @param mayLeave whether the trainee can return to their own cluster
    */
-  public DrillFrame(DrillDesk desk, I18n i18n, Runnable openTasks, boolean mayLeave) {
+  public DrillFrame(DrillController desk, I18n i18n, Runnable openTasks, boolean mayLeave) {
     this.desk = desk;
     this.i18n = i18n;
     setId("drill-frame");
@@ -48,7 +48,7 @@ public final class DrillFrame extends HBox {
     tasks = new ActionButton("frame-tasks", openTasks);
     leave = new ActionButton("drill-leave", desk::leave);
     Stream.of(clock, points, tasks, leave).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
-    DrillPanelWords.shown(leave, mayLeave);
+    DrillLabels.setShown(leave, mayLeave);
     getChildren().addAll(title, clock, task, points, tasks, leave);
   }
 
@@ -60,9 +60,10 @@ public final class DrillFrame extends HBox {
 
   public void show() {
     DrillView view = desk.view();
-    Long left = view == null || view.phase() != DrillView.Phase.RUNNING ? null : view.leftMicros();
+    Long left =
+        view == null || view.phase() != DrillView.Phase.RUNNING ? null : view.remainingMicros();
     title.setText(view == null ? i18n.text(DrillMsg.NO_DRILL) : view.title().in(i18n.language()));
-    clock.setText(left == null ? "" : DrillPanel.clock(left));
+    clock.setText(left == null ? "" : DrillPanel.formatTime(left));
     task.setText(view == null ? "" : currentTask(view));
     wholeTask.setText(task.getText());
     points.setText(view == null ? "" : i18n.text(DrillMsg.FRAME_POINTS, view.points()));
@@ -73,7 +74,7 @@ public final class DrillFrame extends HBox {
   /** The newest open task with a time limit, or the drill's phase. */
   private String currentTask(DrillView view) {
     if (view.phase() != DrillView.Phase.RUNNING) {
-      return i18n.text(DrillPanel.state(view));
+      return i18n.text(DrillPanel.describeState(view));
     }
     return view.tasks().stream()
         .filter(each -> each.stage() == TaskState.Stage.OPEN && each.dueMicros() != null)

@@ -2,10 +2,10 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +19,7 @@ import org.controlsfx.control.SegmentedButton;
 
 /** The Drills panel: catalogue, current drill, debrief and editor. */
 public final class DrillPane extends BorderPane {
-  private final DrillDesk desk;
+  private final DrillController desk;
   private final DrillCatalogue catalogue;
   private final DrillPanel drill;
   private final DebriefView debrief;
@@ -44,7 +44,7 @@ public final class DrillPane extends BorderPane {
   }
 
   /** Creates the pane, showing the catalogue. */
-  public DrillPane(DrillDesk desk, I18n i18n, Look look) {
+  public DrillPane(DrillController desk, I18n i18n, Appearance look) {
     this.desk = desk;
     setId("drill-pane");
     setMinSize(280, 150);
@@ -74,20 +74,20 @@ public final class DrillPane extends BorderPane {
    *
    * @param waiting the placeholder shown until a drill starts
    */
-  public void setLed(MessageKey waiting) {
+  public void setInstructorLed(MessageKey waiting) {
     for (Page each : List.of(Page.CATALOGUE, Page.EDITOR)) {
       ToggleButton button = Objects.requireNonNull(buttons.get(each));
       button.setVisible(false);
       button.setManaged(false);
     }
-    drill.setWaiting(waiting);
-    debrief.setLed();
+    drill.setPlaceholder(waiting);
+    debrief.setInstructorLed();
     openPage(Page.DRILL);
   }
 
   /** Makes the drill read-only in the instructor's window. */
-  public void setWatching() {
-    drill.setWatching();
+  public void makeReadOnly() {
+    drill.makeReadOnly();
   }
 
   /** Opens a page. */

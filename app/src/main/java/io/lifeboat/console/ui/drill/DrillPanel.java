@@ -6,14 +6,14 @@ import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Diagnosis;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.DrillView.Phase;
-import io.lifeboat.console.application.training.drill.DrillWords;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import io.lifeboat.console.ui.control.ActionButton;
-import io.lifeboat.console.ui.control.LiveScroll;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 public final class DrillPanel extends BorderPane {
   private static final long SECOND = 1_000_000;
 
-  private final DrillDesk desk;
+  private final DrillController desk;
   private final I18n i18n;
-  private final Label title = DrillPanelWords.styled("", "panel-heading");
-  private final Label story = DrillPanelWords.plain("");
-  private final Label state = DrillPanelWords.styled("", "drill-state");
+  private final Label title = DrillLabels.styledLabel("", "panel-heading");
+  private final Label story = DrillLabels.wrappingLabel("");
+  private final Label state = DrillLabels.styledLabel("", "drill-state");
   private final Label tasksHead;
   private final VBox current = new VBox();
   private final VBox tasks = new VBox();
@@ -57,7 +57,7 @@ public final class DrillPanel extends BorderPane {
   private @Nullable MessageKey waiting;
 
   /** Creates the panel for the current drill. */
-  public DrillPanel(DrillDesk desk, I18n i18n) {
+  public DrillPanel(DrillController desk, I18n i18n) {
     this.desk = desk;
     this.i18n = i18n;
     setId("drill");
@@ -70,42 +70,42 @@ public final class DrillPanel extends BorderPane {
     tasks.getStyleClass().add("drill-tasks");
     diagnosis = new DiagnosisForm(desk, i18n);
     given.setId("drill-diagnoses");
-    giveUp = new ActionButton("drill-give-up", () -> asks(true));
+    giveUp = new ActionButton("drill-give-up", () -> setConfirmingGiveUp(true));
     really = new ActionButton("drill-give-up-really", this::giveUp);
     really.button().getStyleClass().add("destructive");
-    goOn = new ActionButton("drill-go-on", () -> asks(false));
+    goOn = new ActionButton("drill-go-on", () -> setConfirmingGiveUp(false));
     ask.getStyleClass().add("drill-tools");
     ask.getChildren()
         .addAll(
-            DrillPanelWords.bound(i18n.bind(DrillMsg.GIVE_UP_ASK), "drill-state"), goOn, really);
-    tasksHead = DrillPanelWords.bound(i18n.bind(DrillMsg.TASKS), "column-head");
+            DrillLabels.boundLabel(i18n.bind(DrillMsg.GIVE_UP_ASK), "drill-state"), goOn, really);
+    tasksHead = DrillLabels.boundLabel(i18n.bind(DrillMsg.TASKS), "column-head");
     VBox content = new VBox(current, title, story, tasksHead, tasks, given, giveUp, ask);
     content.getStyleClass().add("drill-content");
     current.getStyleClass().add("drill-tasks");
-    scroll = new LiveScroll(content);
+    scroll = new LiveScrollPane(content);
     scroll.setId("drill-scroll");
     scroll.setFitToWidth(true);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     setTop(state);
     setCenter(scroll);
     setBottom(diagnosis);
-    i18n.languageProperty().addListener((o, was, is) -> renew());
+    i18n.languageProperty().addListener((o, was, is) -> resetContent());
     show();
   }
 
   /** Makes the panel read-only for an observer. */
-  void setWatching() {
+  void makeReadOnly() {
     watching = true;
     show();
   }
 
   /** Sets the placeholder shown while there is no drill. */
-  public void setWaiting(MessageKey words) {
+  public void setPlaceholder(MessageKey words) {
     waiting = words;
     show();
   }
 
-  private void asks(boolean wants) {
+  private void setConfirmingGiveUp(boolean wants) {
     asking = wants;
     show();
     if (wants) {
@@ -122,23 +122,23 @@ public final class DrillPanel extends BorderPane {
     show();
   }
 
-  private void renew() {
+  private void resetContent() {
     cards.clear();
     tasks.getChildren().clear();
     current.getChildren().clear();
     shownDiagnoses = List.of();
     given.getChildren().clear();
-    diagnosis.renew();
+    diagnosis.refreshTexts();
     show();
   }
 
   /** Updates the panel several times a second while it is visible. */
   public void show() {
     DrillView view = desk.view();
-    DrillPanelWords.shown(story, view != null);
-    DrillPanelWords.shown(tasksHead, view != null);
+    DrillLabels.setShown(story, view != null);
+    DrillLabels.setShown(tasksHead, view != null);
     boolean running = view != null && view.phase() == Phase.RUNNING;
-    DrillPanelWords.shown(diagnosis, running && !watching);
+    DrillLabels.setShown(diagnosis, running && !watching);
     if (view == null) {
       MessageKey instead = waiting;
       title.setText(i18n.text(instead == null ? DrillMsg.NO_DRILL : InstructorMsg.EXERCISE));
@@ -149,39 +149,39 @@ public final class DrillPanel extends BorderPane {
     } else {
       title.setText(view.title().in(i18n.language()));
       story.setText(view.story().in(i18n.language()));
-      state.setText(i18n.text(state(view)));
+      state.setText(i18n.text(describeState(view)));
       showTasks(view);
       diagnosis.show(view.nodes());
       showDiagnoses(view);
     }
     asking = asking && running;
-    DrillPanelWords.shown(ask, asking);
-    DrillPanelWords.shown(giveUp, running && !asking && !watching);
+    DrillLabels.setShown(ask, asking);
+    DrillLabels.setShown(giveUp, running && !asking && !watching);
     giveUp.show(i18n.text(DrillMsg.GIVE_UP), i18n.text(DrillMsg.GIVE_UP_MEANS), running);
     really.show(i18n.text(DrillMsg.GIVE_UP_REALLY), i18n.text(DrillMsg.GIVE_UP_MEANS), running);
     goOn.show(i18n.text(DrillMsg.GO_ON), i18n.text(DrillMsg.GO_ON_MEANS), true);
   }
 
-  static Text state(DrillView view) {
+  static Text describeState(DrillView view) {
     Text obstacle = view.obstacle();
-    Long left = view.leftMicros();
+    Long left = view.remainingMicros();
     return switch (view.phase()) {
       case WAITING -> Text.of(DrillMsg.PHASE_WAITING);
       case PREPARING -> Text.of(DrillMsg.PHASE_PREPARING);
-      case RUNNING -> Text.of(DrillMsg.PHASE_RUNNING, clock(left == null ? 0 : left));
-      case OVER -> DrillWords.end(view.end());
+      case RUNNING -> Text.of(DrillMsg.PHASE_RUNNING, formatTime(left == null ? 0 : left));
+      case OVER -> DrillFormatter.endReason(view.end());
       case FAILED -> obstacle == null ? Text.of(DrillMsg.OBSTACLE_NOT_READY) : obstacle;
     };
   }
 
   /** Formats a time as "2:05". */
-  static String clock(long micros) {
+  static String formatTime(long micros) {
     long seconds = (micros + SECOND - 1) / SECOND;
     return "%d:%02d".formatted(seconds / 60, seconds % 60);
   }
 
   private void showTasks(DrillView view) {
-    cards.keySet().removeIf(id -> view.tasks().stream().noneMatch(each -> is(each, id)));
+    cards.keySet().removeIf(id -> view.tasks().stream().noneMatch(each -> hasId(each, id)));
     for (TaskState task : view.tasks()) {
       String id = task.task().id();
       TaskCard card = cards.computeIfAbsent(id, name -> new TaskCard(name, desk, i18n));
@@ -196,7 +196,9 @@ public final class DrillPanel extends BorderPane {
                     Comparator.comparingLong(task -> -Objects.requireNonNull(task.givenMicros()))));
     List<TaskCard> others =
         cardsOf(
-            view.tasks().stream().filter(task -> rank(task) > 0).sorted(DrillPanel::urgentFirst));
+            view.tasks().stream()
+                .filter(task -> rank(task) > 0)
+                .sorted(DrillPanel::compareByUrgency));
     if (!current.getChildren().equals(open)) {
       current.getChildren().setAll(open);
       scroll.setVvalue(0);
@@ -210,11 +212,11 @@ public final class DrillPanel extends BorderPane {
     return states.map(task -> Objects.requireNonNull(cards.get(task.task().id()))).toList();
   }
 
-  private static boolean is(TaskState task, String id) {
+  private static boolean hasId(TaskState task, String id) {
     return task.task().id().equals(id);
   }
 
-  private static int urgentFirst(TaskState one, TaskState other) {
+  private static int compareByUrgency(TaskState one, TaskState other) {
     return Integer.compare(rank(one), rank(other));
   }
 
@@ -231,21 +233,21 @@ public final class DrillPanel extends BorderPane {
       return;
     }
     shownDiagnoses = view.diagnoses();
-    given.getChildren().setAll(shownDiagnoses.stream().map(this::line).toList());
+    given.getChildren().setAll(shownDiagnoses.stream().map(this::diagnosisLabel).toList());
     if (!shownDiagnoses.isEmpty()) {
-      diagnosis.showResult(line(shownDiagnoses.getLast()).getText());
+      diagnosis.showResult(diagnosisLabel(shownDiagnoses.getLast()).getText());
     }
   }
 
-  private Label line(Diagnosis said) {
-    Text what = DrillWords.malfunction(said.malfunction(), said.nodes());
-    return DrillPanelWords.styled(
+  private Label diagnosisLabel(Diagnosis said) {
+    Text what = DrillFormatter.malfunction(said.malfunction(), said.nodes());
+    return DrillLabels.styledLabel(
         i18n.text(said.right() ? DrillMsg.SAID_RIGHT : DrillMsg.SAID_WRONG, what),
         said.right() ? "drill-right" : "drill-wrong");
   }
 
   /** Takes a node that the trainee has clicked for the diagnosis. */
-  public void pick(NodeId node) {
-    diagnosis.pick(node);
+  public void selectNode(NodeId node) {
+    diagnosis.selectNode(node);
   }
 }

@@ -2,10 +2,10 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillView;
-import io.lifeboat.console.application.training.instructor.InitialCondition;
-import io.lifeboat.console.application.training.instructor.InstructorDesk;
+import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
+import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.time.Instant;
@@ -31,30 +31,30 @@ public final class InstructorPanel extends BorderPane {
   private static final int ROWS = 4;
   private static final String DRAFT = "my-drill";
 
-  private final InstructorDesk desk;
-  private final DrillDesk drills;
+  private final InstructorController desk;
+  private final DrillController drills;
   private final I18n i18n;
-  private final Label trainee = DrillPanelWords.plain("");
+  private final Label trainee = DrillLabels.wrappingLabel("");
   private final ActionButton show;
   private final ActionButton hold;
-  private final Label exercise = DrillPanelWords.plain("");
+  private final Label exercise = DrillLabels.wrappingLabel("");
   private final ActionButton choose;
   private final ActionButton make;
   private final ActionButton leave;
-  private final ListView<InitialCondition> list = new ListView<>();
-  private final Label detail = DrillPanelWords.styled("", "muted");
-  private final Label unreadable = DrillPanelWords.styled("", "drill-wrong");
+  private final ListView<ClusterCheckpoint> list = new ListView<>();
+  private final Label detail = DrillLabels.styledLabel("", "muted");
+  private final Label unreadable = DrillLabels.styledLabel("", "drill-wrong");
   private final TextField name = new TextField();
   private final ActionButton take;
   private final ActionButton back;
   private final ActionButton delete;
   private final ActionButton really;
   private final ActionButton keep;
-  private final Label askWords = DrillPanelWords.styled("", "drill-state");
+  private final Label askWords = DrillLabels.styledLabel("", "drill-state");
   private final FlowPane ask;
   private boolean asking;
-  private final Label note = DrillPanelWords.styled("", "drill-state");
-  private List<InitialCondition> shown = List.of();
+  private final Label note = DrillLabels.styledLabel("", "drill-state");
+  private List<ClusterCheckpoint> shown = List.of();
   private String proposed = "";
 
   /**
@@ -62,8 +62,8 @@ public final class InstructorPanel extends BorderPane {
    * @param editing opens the drill editor with the given text
    */
   public InstructorPanel(
-      InstructorDesk desk,
-      DrillDesk drills,
+      InstructorController desk,
+      DrillController drills,
       I18n i18n,
       Runnable choosing,
       Consumer<String> editing) {
@@ -75,15 +75,15 @@ public final class InstructorPanel extends BorderPane {
     setMinSize(280, 150);
     trainee.setId("instructor-trainee");
     show = new ActionButton("instructor-show", desk::showTrainee);
-    hold = new ActionButton("instructor-hold", this::hold);
+    hold = new ActionButton("instructor-hold", this::togglePause);
     exercise.setId("instructor-exercise");
     choose = new ActionButton("instructor-choose", choosing);
-    make = new ActionButton("instructor-make", () -> desk.drill(DRAFT, editing));
+    make = new ActionButton("instructor-make", () -> desk.draftDrill(DRAFT, editing));
     leave = new ActionButton("instructor-leave", desk::leave);
     list.setId("instructor-conditions");
     list.setCellFactory(view -> new Cell());
     list.accessibleTextProperty().bind(i18n.bind(InstructorMsg.CONDITIONS));
-    list.setPlaceholder(DrillPanelWords.bound(i18n.bind(InstructorMsg.CONDITIONS_NONE), "muted"));
+    list.setPlaceholder(DrillLabels.boundLabel(i18n.bind(InstructorMsg.CONDITIONS_NONE), "muted"));
     list.setMinHeight(110);
     list.setPrefHeight(ROWS * 36);
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> refresh());
@@ -92,40 +92,40 @@ public final class InstructorPanel extends BorderPane {
     name.accessibleTextProperty().bind(i18n.bind(InstructorMsg.NAME));
     name.promptTextProperty().bind(i18n.bind(InstructorMsg.NAME));
     name.textProperty().addListener((o, was, is) -> refresh());
-    take = new ActionButton("instructor-take", this::take);
-    back = new ActionButton("instructor-backtrack", () -> withChosen(desk::backtrack));
-    delete = new ActionButton("instructor-delete", () -> asks(true));
+    take = new ActionButton("instructor-take", this::saveCheckpoint);
+    back = new ActionButton("instructor-backtrack", () -> withSelectedCheckpoint(desk::backtrack));
+    delete = new ActionButton("instructor-delete", () -> setConfirming(true));
     really =
         new ActionButton(
             "instructor-delete-really",
             () -> {
-              withChosen(desk::delete);
-              asks(false);
+              withSelectedCheckpoint(desk::deleteCheckpoint);
+              setConfirming(false);
             });
-    keep = new ActionButton("instructor-keep", () -> asks(false));
-    ask = tools(keep, really);
+    keep = new ActionButton("instructor-keep", () -> setConfirming(false));
+    ask = createToolbar(keep, really);
     ask.getChildren().addFirst(askWords);
     note.setId("instructor-note");
     VBox content =
         new VBox(
-            DrillPanelWords.bound(i18n.bind(InstructorMsg.TAB), "panel-heading"),
-            DrillPanelWords.bound(i18n.bind(InstructorMsg.ABOUT), "muted"),
+            DrillLabels.boundLabel(i18n.bind(InstructorMsg.TAB), "panel-heading"),
+            DrillLabels.boundLabel(i18n.bind(InstructorMsg.ABOUT), "muted"),
             note,
-            DrillPanelWords.bound(i18n.bind(InstructorMsg.TRAINEE), "column-head"),
+            DrillLabels.boundLabel(i18n.bind(InstructorMsg.TRAINEE), "column-head"),
             trainee,
-            tools(show, hold),
-            DrillPanelWords.bound(i18n.bind(InstructorMsg.EXERCISE), "column-head"),
+            createToolbar(show, hold),
+            DrillLabels.boundLabel(i18n.bind(InstructorMsg.EXERCISE), "column-head"),
             exercise,
-            tools(choose, make, leave),
-            DrillPanelWords.bound(i18n.bind(InstructorMsg.CONDITIONS), "column-head"),
-            DrillPanelWords.bound(i18n.bind(InstructorMsg.CONDITIONS_ABOUT), "muted"),
+            createToolbar(choose, make, leave),
+            DrillLabels.boundLabel(i18n.bind(InstructorMsg.CONDITIONS), "column-head"),
+            DrillLabels.boundLabel(i18n.bind(InstructorMsg.CONDITIONS_ABOUT), "muted"),
             list,
             detail,
             unreadable,
-            tools(back, delete),
+            createToolbar(back, delete),
             ask,
             name,
-            tools(take));
+            createToolbar(take));
     content.getStyleClass().add("drill-content");
     ScrollPane scroll = new ScrollPane(content);
     scroll.setFitToWidth(true);
@@ -140,22 +140,22 @@ public final class InstructorPanel extends BorderPane {
     refresh();
   }
 
-  private static FlowPane tools(ActionButton... buttons) {
+  private static FlowPane createToolbar(ActionButton... buttons) {
     FlowPane tools = new FlowPane(buttons);
     tools.getStyleClass().add("drill-tools");
     return tools;
   }
 
   /** Suggest a name unless the user has typed one. */
-  private void propose() {
-    String next = i18n.text(InstructorMsg.NAME_FIRST, desk.conditions().size() + 1);
+  private void suggestName() {
+    String next = i18n.text(InstructorMsg.NAME_FIRST, desk.checkpoints().size() + 1);
     if (name.getText().equals(proposed)) {
       name.setText(next);
     }
     proposed = next;
   }
 
-  private String time(String takenAt) {
+  private String formatTime(String takenAt) {
     Locale locale = i18n.language().locale();
     return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.SHORT)
         .withLocale(locale)
@@ -163,18 +163,18 @@ public final class InstructorPanel extends BorderPane {
         .format(Instant.parse(takenAt).truncatedTo(ChronoUnit.SECONDS));
   }
 
-  private void hold() {
-    desk.hold(!desk.isHeld());
+  private void togglePause() {
+    desk.hold(!desk.isTraineePaused());
     refresh();
   }
 
-  private void take() {
-    desk.take(name.getText());
+  private void saveCheckpoint() {
+    desk.saveCheckpoint(name.getText());
     proposed = name.getText();
     refresh();
   }
 
-  private void asks(boolean wants) {
+  private void setConfirming(boolean wants) {
     asking = wants;
     refresh();
     if (wants) {
@@ -182,8 +182,8 @@ public final class InstructorPanel extends BorderPane {
     }
   }
 
-  private void withChosen(Consumer<InitialCondition> use) {
-    InitialCondition chosen = list.getSelectionModel().getSelectedItem();
+  private void withSelectedCheckpoint(Consumer<ClusterCheckpoint> use) {
+    ClusterCheckpoint chosen = list.getSelectionModel().getSelectedItem();
     if (chosen != null) {
       use.accept(chosen);
       refresh();
@@ -197,9 +197,9 @@ public final class InstructorPanel extends BorderPane {
   }
 
   private void refresh() {
-    if (!desk.conditions().equals(shown)) {
-      InitialCondition chosen = list.getSelectionModel().getSelectedItem();
-      shown = desk.conditions();
+    if (!desk.checkpoints().equals(shown)) {
+      ClusterCheckpoint chosen = list.getSelectionModel().getSelectedItem();
+      shown = desk.checkpoints();
       list.getItems().setAll(shown);
       if (chosen == null) {
         list.getSelectionModel().selectFirst();
@@ -211,14 +211,14 @@ public final class InstructorPanel extends BorderPane {
                 list.getSelectionModel()::select, list.getSelectionModel()::clearSelection);
       }
     }
-    propose();
-    Text said = desk.note();
+    suggestName();
+    Text said = desk.statusMessage();
     note.setText(said == null ? "" : i18n.text(said));
-    DrillPanelWords.shown(note, said != null);
+    DrillLabels.setShown(note, said != null);
     boolean open = desk.isTraineeShown();
     trainee.setText(i18n.text(open ? InstructorMsg.TRAINEE_SHOWN : InstructorMsg.TRAINEE_HIDDEN));
     show(show, InstructorMsg.SHOW_TRAINEE, InstructorMsg.SHOW_TRAINEE_MEANS, true);
-    boolean held = desk.isHeld();
+    boolean held = desk.isTraineePaused();
     show(
         hold,
         held ? InstructorMsg.GO_ON : InstructorMsg.HOLD,
@@ -240,11 +240,11 @@ public final class InstructorPanel extends BorderPane {
         recorded ? InstructorMsg.MAKE_DRILL_MEANS : InstructorMsg.NOTE_NOT_RECORDED,
         recorded);
     show(leave, InstructorMsg.LEAVE, InstructorMsg.LEAVE_MEANS, true);
-    showConditions();
+    showCheckpoints();
   }
 
-  private void showConditions() {
-    InitialCondition chosen = list.getSelectionModel().getSelectedItem();
+  private void showCheckpoints() {
+    ClusterCheckpoint chosen = list.getSelectionModel().getSelectedItem();
     detail.setText(
         chosen == null
             ? ""
@@ -254,21 +254,21 @@ public final class InstructorPanel extends BorderPane {
                 chosen.running().size(),
                 chosen.term(),
                 chosen.commitIndex()));
-    DrillPanelWords.shown(detail, chosen != null);
-    int bad = desk.unreadable();
+    DrillLabels.setShown(detail, chosen != null);
+    int bad = desk.unreadableCount();
     unreadable.setText(bad == 0 ? "" : i18n.text(InstructorMsg.UNREADABLE, bad));
-    DrillPanelWords.shown(unreadable, bad > 0);
+    DrillLabels.setShown(unreadable, bad > 0);
     boolean can = chosen != null && !desk.isBusy();
     InstructorMsg cannot = desk.isBusy() ? InstructorMsg.BUSY : InstructorMsg.CHOOSE_ONE;
     show(back, InstructorMsg.BACKTRACK, can ? InstructorMsg.BACKTRACK_MEANS : cannot, can);
     show(delete, InstructorMsg.DELETE, can ? InstructorMsg.DELETE_MEANS : cannot, can);
     asking = asking && can;
     askWords.setText(chosen == null ? "" : i18n.text(InstructorMsg.DELETE_ASK, chosen.name()));
-    DrillPanelWords.shown(ask, asking);
+    DrillLabels.setShown(ask, asking);
     show(really, InstructorMsg.DELETE_REALLY, InstructorMsg.DELETE_MEANS, can);
     show(keep, InstructorMsg.KEEP, InstructorMsg.KEEP_MEANS, true);
     boolean named = !name.getText().isBlank();
-    Text obstacle = desk.obstacle();
+    Text obstacle = desk.refusalReason();
     String line =
         obstacle != null
             ? i18n.text(obstacle)
@@ -281,7 +281,7 @@ public final class InstructorPanel extends BorderPane {
     button.show(i18n.text(words), i18n.text(line), possible);
   }
 
-  private final class Cell extends ListCell<InitialCondition> {
+  private final class Cell extends ListCell<ClusterCheckpoint> {
     Cell() {
       // Long names wrap.
       setWrapText(true);
@@ -289,13 +289,13 @@ public final class InstructorPanel extends BorderPane {
     }
 
     @Override
-    protected void updateItem(@Nullable InitialCondition condition, boolean empty) {
+    protected void updateItem(@Nullable ClusterCheckpoint condition, boolean empty) {
       super.updateItem(condition, empty);
       setText(
           empty || condition == null
               ? null
               : i18n.text(
-                  InstructorMsg.CONDITION_LINE, condition.name(), time(condition.takenAt())));
+                  InstructorMsg.CONDITION_LINE, condition.name(), formatTime(condition.takenAt())));
     }
   }
 }

@@ -2,9 +2,9 @@ package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
 import io.lifeboat.console.application.training.drill.DrillTask;
-import io.lifeboat.console.application.training.drill.DrillWords;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import io.lifeboat.console.ui.control.ActionButton;
@@ -21,9 +21,9 @@ final class TaskCard extends VBox {
   private static final PseudoClass LATE = PseudoClass.getPseudoClass("late");
 
   private final I18n i18n;
-  private final Label cue = DrillPanelWords.styled("", "drill-cue");
-  private final Label standard = DrillPanelWords.styled("", "muted");
-  private final Label stage = DrillPanelWords.styled("", "drill-stage");
+  private final Label cue = DrillLabels.styledLabel("", "drill-cue");
+  private final Label standard = DrillLabels.styledLabel("", "muted");
+  private final Label stage = DrillLabels.styledLabel("", "drill-stage");
   private final VBox hints = new VBox();
   private final ActionButton hint;
   private final ActionButton pay;
@@ -31,12 +31,12 @@ final class TaskCard extends VBox {
   private final FlowPane ask = new FlowPane();
   private boolean asking;
 
-  TaskCard(String id, DrillDesk desk, I18n i18n) {
+  TaskCard(String id, DrillController desk, I18n i18n) {
     this.i18n = i18n;
     setId("drill-task-" + id);
     getStyleClass().add("drill-task");
     stage.setId("drill-stage-" + id);
-    hint = new ActionButton("drill-hint-" + id, () -> asks(true));
+    hint = new ActionButton("drill-hint-" + id, () -> setConfirmingHint(true));
     pay =
         new ActionButton(
             "drill-hint-pay-" + id,
@@ -44,16 +44,16 @@ final class TaskCard extends VBox {
               asking = false;
               desk.takeHint(id);
             });
-    keep = new ActionButton("drill-hint-keep-" + id, () -> asks(false));
+    keep = new ActionButton("drill-hint-keep-" + id, () -> setConfirmingHint(false));
     ask.getStyleClass().add("drill-tools");
     ask.getChildren().addAll(keep, pay);
     getChildren().addAll(cue, standard, stage, hints, hint, ask);
   }
 
-  private void asks(boolean wants) {
+  private void setConfirmingHint(boolean wants) {
     asking = wants;
-    DrillPanelWords.shown(ask, asking);
-    DrillPanelWords.shown(hint, !asking);
+    DrillLabels.setShown(ask, asking);
+    DrillLabels.setShown(hint, !asking);
     if (wants) {
       keep.button().requestFocus();
     }
@@ -62,8 +62,9 @@ final class TaskCard extends VBox {
   void show(TaskState task, long nowMicros, boolean running) {
     cue.setText(task.task().cue().words().in(i18n.language()));
     standard.setText(
-        i18n.text(DrillMsg.STANDARD_LINE, DrillWords.standard(task.task()), task.task().points()));
-    stage.setText(i18n.text(stage(task, nowMicros)));
+        i18n.text(
+            DrillMsg.STANDARD_LINE, DrillFormatter.requirement(task.task()), task.task().points()));
+    stage.setText(i18n.text(describeStage(task, nowMicros)));
     Long due = task.dueMicros();
     pseudoClassStateChanged(OPEN, task.stage() == Stage.OPEN && due != null);
     pseudoClassStateChanged(LATE, task.stage() == Stage.OPEN && due != null && nowMicros > due);
@@ -73,12 +74,12 @@ final class TaskCard extends VBox {
     if (hints.getChildren().size() != read.size()) {
       hints
           .getChildren()
-          .setAll(read.stream().map(each -> DrillPanelWords.styled(each, "drill-hint")).toList());
+          .setAll(read.stream().map(each -> DrillLabels.styledLabel(each, "drill-hint")).toList());
     }
     boolean more = running && task.stage() == Stage.OPEN && task.hints() < all.size();
     asking = asking && more;
-    DrillPanelWords.shown(hint, more && !asking);
-    DrillPanelWords.shown(ask, more && asking);
+    DrillLabels.setShown(hint, more && !asking);
+    DrillLabels.setShown(ask, more && asking);
     if (more) {
       int cost = all.get(task.hints()).cost();
       String means = i18n.text(DrillMsg.HINT_MEANS, cost);
@@ -89,7 +90,7 @@ final class TaskCard extends VBox {
     setAccessibleText(cue.getText() + " " + stage.getText());
   }
 
-  private Text stage(TaskState task, long now) {
+  private Text describeStage(TaskState task, long now) {
     Long due = task.dueMicros();
     return switch (task.stage()) {
       case WAITING -> Text.of(DrillMsg.STAGE_WAITING);
@@ -97,15 +98,15 @@ final class TaskCard extends VBox {
           due == null
               ? Text.of(DrillMsg.STAGE_HOLDS)
               : now <= due
-                  ? Text.of(DrillMsg.STAGE_OPEN, DrillPanel.clock(due - now))
+                  ? Text.of(DrillMsg.STAGE_OPEN, DrillPanel.formatTime(due - now))
                   : Text.of(DrillMsg.STAGE_LATE);
-      case MET -> Text.of(DrillMsg.STAGE_MET, said(task, true));
-      case LATE -> Text.of(DrillMsg.STAGE_MET_LATE, said(task, true));
+      case MET -> Text.of(DrillMsg.STAGE_MET, outcomeText(task, true));
+      case LATE -> Text.of(DrillMsg.STAGE_MET_LATE, outcomeText(task, true));
       case MISSED -> Text.of(DrillMsg.STAGE_MISSED);
     };
   }
 
-  private String said(TaskState task, boolean met) {
+  private String outcomeText(TaskState task, boolean met) {
     return (met ? task.task().met() : task.task().notMet()).in(i18n.language());
   }
 }

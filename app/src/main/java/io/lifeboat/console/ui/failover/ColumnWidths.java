@@ -44,9 +44,9 @@ record ColumnWidths(List<Double> least, List<Double> wanted) {
       double name = Fonts.width(head.get(column), small);
       double words = name;
       for (List<String> row : rows) {
-        words = Math.max(words, Fonts.width(steady(row.get(column)), normal));
+        words = Math.max(words, Fonts.width(normalizeDigits(row.get(column)), normal));
       }
-      boolean isBar = column == FailoverTexts.BAR;
+      boolean isBar = column == FailoverFormatter.BAR;
       double needed =
           isBar
               ? Math.max(name, px * 4)
@@ -58,14 +58,14 @@ record ColumnWidths(List<Double> least, List<Double> wanted) {
   }
 
   /** Measures every digit as a zero, so that a changing figure does not resize its column. */
-  private static String steady(String text) {
+  private static String normalizeDigits(String text) {
     return text.replaceAll("[0-9]", "0");
   }
 
   void apply(List<? extends TableColumn<?, ?>> columns) {
     for (int i = 0; i < columns.size(); i++) {
       TableColumn<?, ?> column = columns.get(i);
-      double max = i == FailoverTexts.BAR ? WIDEST : wanted.get(i) * 1.9;
+      double max = i == FailoverFormatter.BAR ? WIDEST : wanted.get(i) * 1.9;
       column.setMaxWidth(WIDEST);
       column.setMinWidth(least.get(i));
       column.setPrefWidth(wanted.get(i));

@@ -5,7 +5,7 @@ import io.lifeboat.console.application.state.failover.FailoverTable;
 import io.lifeboat.console.application.state.failover.Milestone;
 import io.lifeboat.console.application.state.failover.Reading;
 import io.lifeboat.console.application.state.failover.Reading.Known;
-import io.lifeboat.console.application.state.failover.Reading.SoFar;
+import io.lifeboat.console.application.state.failover.Reading.Pending;
 import io.lifeboat.console.ui.theme.Palette;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
@@ -44,7 +44,7 @@ final class FailoverBar extends Region {
   }
 
   /** The colour of a part, for the legend. */
-  static Color shade(Milestone part, Palette palette) {
+  static Color milestoneColour(Milestone part, Palette palette) {
     return palette.plot().interpolate(palette.line(), SHARES[part.ordinal()]);
   }
 
@@ -72,15 +72,15 @@ final class FailoverBar extends Region {
     for (Milestone milestone : Milestone.values()) {
       Reading reading = shown.reading(milestone);
       if (reading instanceof Known(double ms) && ms >= from) {
-        part(g, from, ms, y, barHeight, width, shade(milestone, palette));
+        drawSegment(g, from, ms, y, barHeight, width, milestoneColour(milestone, palette));
         from = ms;
-      } else if (reading instanceof SoFar(double ms) && shown.running() && ms > from) {
-        open(g, from, ms, y, barHeight, width);
+      } else if (reading instanceof Pending(double ms) && shown.running() && ms > from) {
+        drawOpenSegment(g, from, ms, y, barHeight, width);
         from = ms;
       }
     }
     if (from > scaleMs) {
-      breakMark(g, y, barHeight, width);
+      drawBreakMark(g, y, barHeight, width);
     }
     if (timeoutMs <= scaleMs) {
       double x = Math.floor(x(timeoutMs, width)) + 0.5;
@@ -96,7 +96,7 @@ final class FailoverBar extends Region {
     return Math.min(1, ms / scaleMs) * width;
   }
 
-  private void part(
+  private void drawSegment(
       GraphicsContext g, double from, double to, double y, double h, double width, Color fill) {
     double x0 = x(from, width);
     double x1 = Math.max(x0 + 1, x(to, width));
@@ -107,7 +107,8 @@ final class FailoverBar extends Region {
     g.strokeRect(Math.floor(x0) + 0.5, y + 0.5, Math.max(1, Math.floor(x1 - x0)), h - 1);
   }
 
-  private void open(GraphicsContext g, double from, double to, double y, double h, double width) {
+  private void drawOpenSegment(
+      GraphicsContext g, double from, double to, double y, double h, double width) {
     double x0 = Math.floor(x(from, width)) + 0.5;
     double x1 = Math.floor(Math.max(x0 + 2, x(to, width))) + 0.5;
     g.setFill(palette.plot().interpolate(palette.notice(), 0.2));
@@ -121,7 +122,7 @@ final class FailoverBar extends Region {
     g.strokeLine(x0, y, x0, y + h);
   }
 
-  private void breakMark(GraphicsContext g, double y, double h, double width) {
+  private void drawBreakMark(GraphicsContext g, double y, double h, double width) {
     g.setStroke(palette.ground());
     g.setLineWidth(3);
     for (double x = width - 12; x <= width - 6; x += 6) {

@@ -8,7 +8,7 @@ import io.lifeboat.console.application.state.failover.Reading;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.i18n.FailoverMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Themes;
 import java.util.EnumMap;
 import java.util.Map;
@@ -43,9 +43,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 /** The recent failovers, newest first, with nodes, cause, durations and client impact. */
 public final class FailoverView extends BorderPane {
   private final I18n i18n;
-  private final Look look;
+  private final Appearance look;
   private final Consumer<FailoverRow> onSelect;
-  private final FailoverTexts texts;
+  private final FailoverFormatter texts;
   private final ObservableList<FailoverRow> rows = FXCollections.observableArrayList();
   private final TableView<FailoverRow> view = new TableView<>(rows);
   private final Label scale = new Label();
@@ -62,17 +62,17 @@ public final class FailoverView extends BorderPane {
    *
    * @param onSelect notified when the user chooses a failover
    */
-  public FailoverView(I18n i18n, Look look, Consumer<FailoverRow> onSelect) {
+  public FailoverView(I18n i18n, Appearance look, Consumer<FailoverRow> onSelect) {
     this.i18n = i18n;
     this.look = look;
     this.onSelect = onSelect;
-    this.texts = new FailoverTexts(i18n);
+    this.texts = new FailoverFormatter(i18n);
     setId("failovers");
     getStyleClass().add("failover-table");
     setMinSize(280, 150);
     buildTable();
     setCenter(view);
-    setBottom(foot());
+    setBottom(createFooter());
     i18n.languageProperty().addListener((o, was, is) -> refresh());
     look.themeProperty().addListener((o, was, is) -> refresh());
     look.textScaleProperty().addListener((o, was, is) -> sizeColumns());
@@ -91,22 +91,25 @@ public final class FailoverView extends BorderPane {
         FailoverMsg.COLUMN_NUMBER,
         FailoverMsg.COLUMN_NUMBER,
         row -> Integer.toString(row.failover().number()),
-        row -> texts.explained(row));
+        row -> texts.describe(row));
     column(
-        FailoverMsg.COLUMN_LEADER, FailoverMsg.COLUMN_LEADER_LONG, texts::leader, texts::explained);
-    column(FailoverMsg.COLUMN_CAUSE, FailoverMsg.COLUMN_CAUSE, texts::cause, texts::explained);
-    view.getColumns().add(bars());
+        FailoverMsg.COLUMN_LEADER,
+        FailoverMsg.COLUMN_LEADER_LONG,
+        texts::formatLeaderChange,
+        texts::describe);
+    column(FailoverMsg.COLUMN_CAUSE, FailoverMsg.COLUMN_CAUSE, texts::cause, texts::describe);
+    view.getColumns().add(createBarColumn());
     for (Milestone milestone : Milestone.values()) {
       TableColumn<FailoverRow, FailoverRow> column =
           column(
-              FailoverTexts.name(milestone),
-              FailoverTexts.longName(milestone),
-              row -> texts.reading(row.reading(milestone)),
-              row -> texts.explained(milestone, row.reading(milestone)));
+              FailoverFormatter.name(milestone),
+              FailoverFormatter.longName(milestone),
+              row -> texts.formatReading(row.reading(milestone)),
+              row -> texts.describe(milestone, row.reading(milestone)));
       column.setCellFactory(c -> new MilestoneCell(milestone));
       column.getStyleClass().add("figures-column");
     }
-    column(FailoverMsg.COLUMN_GAP, FailoverMsg.GAP_LONG, texts::gap, texts::gapExplained)
+    column(FailoverMsg.COLUMN_GAP, FailoverMsg.GAP_LONG, texts::formatGap, texts::describeGap)
         .getStyleClass()
         .add("figures-column");
     // Not on selection: the timeline replaces this table, which the arrow keys must not do.
@@ -127,7 +130,7 @@ public final class FailoverView extends BorderPane {
         KeyEvent.KEY_PRESSED,
         e -> {
           if (e.isShortcutDown() && e.getCode() == KeyCode.C) {
-            copy();
+            copyToClipboard();
             e.consume();
           }
         });
@@ -141,25 +144,25 @@ public final class FailoverView extends BorderPane {
     TableColumn<FailoverRow, FailoverRow> column = new TableColumn<>();
     Label head = new Label();
     head.textProperty().bind(i18n.bind(name));
-    Tooltip tooltip = wrapped(new Tooltip());
+    Tooltip tooltip = withWrapping(new Tooltip());
     tooltip.textProperty().bind(i18n.bind(longName));
     head.setTooltip(tooltip);
     column.setGraphic(head);
     column.setSortable(false);
     column.setReorderable(false);
     column.setCellValueFactory(data -> new ReadOnlyObjectWrapper<>(data.getValue()));
-    column.setCellFactory(c -> new WordsCell(text, explained));
+    column.setCellFactory(c -> new TextCell(text, explained));
     view.getColumns().add(column);
     return column;
   }
 
-  private static Tooltip wrapped(Tooltip tooltip) {
+  private static Tooltip withWrapping(Tooltip tooltip) {
     tooltip.setWrapText(true);
     tooltip.setMaxWidth(420);
     return tooltip;
   }
 
-  private TableColumn<FailoverRow, FailoverRow> bars() {
+  private TableColumn<FailoverRow, FailoverRow> createBarColumn() {
     TableColumn<FailoverRow, FailoverRow> column = new TableColumn<>();
     scale.setId("failover-scale");
     column.setGraphic(scale);
@@ -173,7 +176,8 @@ public final class FailoverView extends BorderPane {
 
   private void sizeColumns() {
     ColumnWidths next =
-        ColumnWidths.of(texts.head(table), texts.cells(table), Themes.textPx(look.textScale()));
+        ColumnWidths.of(
+            texts.columnHeaders(table), texts.cells(table), Themes.textPx(look.textScale()));
     if (!next.equals(widths)) {
       widths = next;
       next.apply(view.getColumns());
@@ -189,7 +193,7 @@ public final class FailoverView extends BorderPane {
     super.layoutChildren();
   }
 
-  private Region foot() {
+  private Region createFooter() {
     spread.setId("failover-spread");
     spread.setWrapText(true);
     spread.getStyleClass().add("muted");
@@ -199,7 +203,7 @@ public final class FailoverView extends BorderPane {
       shade.getStyleClass().add("legend-shade");
       legend.put(milestone, shade);
       Label name = new Label();
-      name.textProperty().bind(i18n.bind(FailoverTexts.name(milestone)));
+      name.textProperty().bind(i18n.bind(FailoverFormatter.name(milestone)));
       name.setGraphic(shade);
       name.getStyleClass().add("muted");
       legendLine.getChildren().add(name);
@@ -214,7 +218,7 @@ public final class FailoverView extends BorderPane {
     Tooltip tooltip = new Tooltip();
     tooltip.textProperty().bind(i18n.bind(FailoverMsg.COPY));
     copy.setTooltip(tooltip);
-    copy.setOnAction(e -> copy());
+    copy.setOnAction(e -> copyToClipboard());
     VBox words = new VBox(2, spread, legendLine);
     HBox.setHgrow(words, Priority.ALWAYS);
     words.setMinWidth(0);
@@ -224,9 +228,9 @@ public final class FailoverView extends BorderPane {
     return foot;
   }
 
-  private void copy() {
+  private void copyToClipboard() {
     ClipboardContent content = new ClipboardContent();
-    content.putString(texts.copy(table));
+    content.putString(texts.toClipboardText(table));
     Clipboard.getSystemClipboard().setContent(content);
   }
 
@@ -268,7 +272,7 @@ public final class FailoverView extends BorderPane {
       view.refresh();
     }
     sizeColumns();
-    showFoot();
+    showFooter();
   }
 
   private void reselect(@Nullable FailoverRow selected) {
@@ -282,28 +286,29 @@ public final class FailoverView extends BorderPane {
   private void refresh() {
     view.refresh();
     sizeColumns();
-    showFoot();
+    showFooter();
   }
 
-  private void showFoot() {
-    scale.setText(texts.scale(table));
+  private void showFooter() {
+    scale.setText(texts.formatScale(table));
     timeout.setText(
-        "┊ " + i18n.text(FailoverMsg.LEGEND_TIMEOUT, texts.time(table.electionTimeoutMs())));
+        "┊ " + i18n.text(FailoverMsg.LEGEND_TIMEOUT, texts.formatTime(table.electionTimeoutMs())));
     legend.forEach(
-        (milestone, shade) -> shade.setFill(FailoverBar.shade(milestone, look.theme().palette())));
-    spread.setText(texts.spread(table));
-    spread.setVisible(table.hasSpread());
-    spread.setManaged(table.hasSpread());
+        (milestone, shade) ->
+            shade.setFill(FailoverBar.milestoneColour(milestone, look.theme().palette())));
+    spread.setText(texts.formatStatistics(table));
+    spread.setVisible(table.hasDistribution());
+    spread.setManaged(table.hasDistribution());
     requestLayout();
   }
 
   /** A text cell with a tooltip. */
-  private static class WordsCell extends TableCell<FailoverRow, FailoverRow> {
+  private static class TextCell extends TableCell<FailoverRow, FailoverRow> {
     private final Function<FailoverRow, String> words;
     private final Function<FailoverRow, String> explained;
-    private final Tooltip tooltip = wrapped(new Tooltip());
+    private final Tooltip tooltip = withWrapping(new Tooltip());
 
-    WordsCell(Function<FailoverRow, String> words, Function<FailoverRow, String> explained) {
+    TextCell(Function<FailoverRow, String> words, Function<FailoverRow, String> explained) {
       this.words = words;
       this.explained = explained;
     }
@@ -323,13 +328,13 @@ public final class FailoverView extends BorderPane {
   }
 
   /** A duration cell. Unfinished and unknown durations have distinct styles. */
-  private final class MilestoneCell extends WordsCell {
+  private final class MilestoneCell extends TextCell {
     private final Milestone milestone;
 
     MilestoneCell(Milestone milestone) {
       super(
-          row -> texts.reading(row.reading(milestone)),
-          row -> texts.explained(milestone, row.reading(milestone)));
+          row -> texts.formatReading(row.reading(milestone)),
+          row -> texts.describe(milestone, row.reading(milestone)));
       this.milestone = milestone;
     }
 
@@ -339,7 +344,7 @@ public final class FailoverView extends BorderPane {
       getStyleClass().removeAll("so-far", "not-known");
       if (row != null && !empty) {
         Reading reading = row.reading(milestone);
-        if (reading instanceof Reading.SoFar) {
+        if (reading instanceof Reading.Pending) {
           getStyleClass().add("so-far");
         } else if (reading instanceof Reading.Unknown) {
           getStyleClass().add("not-known");
@@ -351,7 +356,7 @@ public final class FailoverView extends BorderPane {
   /** The bar cell, described by the row's text. */
   private final class BarCell extends TableCell<FailoverRow, FailoverRow> {
     private final FailoverBar bar = new FailoverBar(look.theme().palette());
-    private final Tooltip tooltip = wrapped(new Tooltip());
+    private final Tooltip tooltip = withWrapping(new Tooltip());
 
     BarCell() {
       bar.prefWidthProperty().bind(widthProperty().subtract(12));
@@ -367,7 +372,7 @@ public final class FailoverView extends BorderPane {
       }
       bar.show(row, table, look.theme().palette());
       setGraphic(bar);
-      String words = texts.explained(row);
+      String words = texts.describe(row);
       tooltip.setText(words);
       setTooltip(tooltip);
       setAccessibleText(words);

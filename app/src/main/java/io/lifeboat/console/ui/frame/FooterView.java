@@ -50,7 +50,7 @@ public final class FooterView extends HBox {
     tools.getChildren().add(button);
   }
 
-  public void offerNewCluster(Runnable open) {
+  public void addNewClusterLink(Runnable open) {
     Hyperlink link = new Hyperlink();
     link.setId("new-cluster-open");
     link.textProperty().bind(i18n.bind(UiMsg.NEW_CLUSTER_OPEN));

@@ -32,7 +32,7 @@ public final class MessageLine extends Label {
     pseudoClassStateChanged(PRESENTED, on);
   }
 
-  public void say(String text) {
+  public void showMessage(String text) {
     setText(text);
     setVisible(true);
     setManaged(true);

@@ -9,7 +9,7 @@ import io.lifeboat.console.ui.glossary.GlossaryView;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.palette.PaletteEntry;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ import javafx.scene.Scene;
 /** Tracks which panels are selected or detached, and draws only the visible ones. */
 public final class Panels {
   private final I18n i18n;
-  private final Look look;
+  private final Appearance look;
   private final Map<String, Deck> decks = new LinkedHashMap<>();
   private final Map<String, Panel> panels = new LinkedHashMap<>();
   private final Consumer<Deck> reveal;
@@ -36,21 +36,22 @@ public final class Panels {
     void show(ConsoleState state, long nowNanos);
   }
 
-  private record Panel(String id, MessageKey name, Deck deck, Detachable place, Painter painter) {}
+  private record Panel(
+      String id, MessageKey name, Deck deck, DetachablePanel place, Painter painter) {}
 
   /**
    * Creates a registry without decks.
    *
    * @param reveal shows a hidden deck
    */
-  public Panels(I18n i18n, Look look, Consumer<Deck> reveal) {
+  public Panels(I18n i18n, Appearance look, Consumer<Deck> reveal) {
     this.i18n = i18n;
     this.look = look;
     this.reveal = reveal;
   }
 
   /** Registers a deck whose selection is saved under this name. */
-  public <T extends Deck> T deck(String name, T deck) {
+  public <T extends Deck> T registerDeck(String name, T deck) {
     decks.put(name, deck);
     return deck;
   }
@@ -73,7 +74,8 @@ public final class Panels {
   /** Adds a view that is created when first selected. */
   public void add(
       Deck deck, String id, MessageKey name, Lazy<? extends Node> view, Painter painter) {
-    Detachable place = new Detachable(view, name, i18n, look, scene -> onDetach.accept(scene));
+    DetachablePanel place =
+        new DetachablePanel(view, name, i18n, look, scene -> onDetach.accept(scene));
     panels.put(id, new Panel(id, name, deck, place, painter));
     deck.add(id, i18n.bind(name), place);
   }
@@ -115,12 +117,12 @@ public final class Panels {
   }
 
   /** Whether any panel has a separate window that is not minimised. */
-  public boolean hasSeenWindow() {
-    return panels.values().stream().anyMatch(panel -> panel.place().isSeenApart());
+  public boolean hasVisibleDetachedWindow() {
+    return panels.values().stream().anyMatch(panel -> panel.place().hasVisibleWindow());
   }
 
   /** The selected panel of each deck. */
-  public Map<String, String> chosen() {
+  public Map<String, String> selectedPanels() {
     Map<String, String> chosen = new LinkedHashMap<>();
     decks.forEach((name, deck) -> chosen.put(name, deck.selected()));
     return chosen;
@@ -136,7 +138,7 @@ public final class Panels {
   }
 
   /** Restores a saved selection and ignores unknown names. */
-  public void choose(Map<String, String> chosen) {
+  public void restoreSelection(Map<String, String> chosen) {
     chosen.forEach(
         (name, id) -> {
           Deck deck = decks.get(name);
@@ -147,17 +149,18 @@ public final class Panels {
   }
 
   /** The descriptions of the visible panels. */
-  public List<GlossaryView.About> about() {
-    List<GlossaryView.About> about = new ArrayList<>();
+  public List<GlossaryView.PanelDescription> describe() {
+    List<GlossaryView.PanelDescription> about = new ArrayList<>();
     for (Panel panel : panels.values()) {
       if (isOnScreen(panel.id())) {
-        about(panel.id()).ifPresent(text -> about.add(new GlossaryView.About(panel.name(), text)));
+        describe(panel.id())
+            .ifPresent(text -> about.add(new GlossaryView.PanelDescription(panel.name(), text)));
       }
     }
     return about;
   }
 
-  private static Optional<GlossaryMsg> about(String id) {
+  private static Optional<GlossaryMsg> describe(String id) {
     return Optional.ofNullable(
         switch (id) {
           case "cluster" -> GlossaryMsg.ABOUT_CLUSTER;
@@ -189,7 +192,7 @@ public final class Panels {
   }
 
   /** Palette entries that show or detach each panel. */
-  public List<PaletteEntry> entries() {
+  public List<PaletteEntry> paletteEntries() {
     List<PaletteEntry> entries = new ArrayList<>();
     for (Panel panel : panels.values()) {
       entries.add(entry(UiMsg.CMD_SHOW, panel, () -> select(panel.id())));

@@ -17,11 +17,11 @@ public final class WindowLayout {
   private static final String SHOWN = "shown";
   private static final String HIDDEN = "hidden";
 
-  private final Arrangement arrangement;
+  private final WorkspaceLayout arrangement;
   private final Panels panels;
   private final BooleanProperty moreActions;
 
-  public WindowLayout(Arrangement arrangement, Panels panels, BooleanProperty moreActions) {
+  public WindowLayout(WorkspaceLayout arrangement, Panels panels, BooleanProperty moreActions) {
     this.arrangement = arrangement;
     this.panels = panels;
     this.moreActions = moreActions;
@@ -38,29 +38,29 @@ public final class WindowLayout {
   }
 
   public void setDividers(double ofDock, double ofSide) {
-    arrangement.withDock().choose(ofDock);
-    arrangement.withSide().choose(ofSide);
+    arrangement.withDock().setUserPosition(ofDock);
+    arrangement.withSide().setUserPosition(ofSide);
   }
 
   /** The selected page and the selected tab of the dock, by the name of their deck. */
-  public Map<String, String> chosenPanels() {
-    Map<String, String> all = new LinkedHashMap<>(panels.chosen());
+  public Map<String, String> selectedPanels() {
+    Map<String, String> all = new LinkedHashMap<>(panels.selectedPanels());
     all.remove(SIDE);
     all.put(MORE_ACTIONS, moreActions.get() ? SHOWN : HIDDEN);
     return all;
   }
 
   /** The names of the pages, by their ids. */
-  public Map<String, String> mainPanels() {
+  public Map<String, String> pageNames() {
     return panels.names(PAGES);
   }
 
   /** Restores the user's selection in each deck. */
-  public void choosePanels(Map<String, String> chosen) {
+  public void selectPanels(Map<String, String> chosen) {
     if (chosen.containsKey(OLD_DOCK)) {
-      panels.choose(Map.of(DOCK, chosen.get(OLD_DOCK)));
+      panels.restoreSelection(Map.of(DOCK, chosen.get(OLD_DOCK)));
     }
-    panels.choose(chosen);
+    panels.restoreSelection(chosen);
     if (chosen.containsKey(MORE_ACTIONS)) {
       moreActions.set(SHOWN.equals(chosen.get(MORE_ACTIONS)));
     }

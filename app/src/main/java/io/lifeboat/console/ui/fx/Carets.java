@@ -13,7 +13,7 @@ public final class Carets {
   private Carets() {}
 
   /** Watches every text field of this scene from the moment it first has the focus. */
-  public static void keepCalm(Scene scene) {
+  public static void stopBlinkingWhenUnfocused(Scene scene) {
     scene
         .focusOwnerProperty()
         .subscribe(

@@ -49,12 +49,12 @@ public final class FrameClock {
 
   public void stop() {
     running = false;
-    setLively(false);
+    setAnimating(false);
     LockSupport.unpark(thread);
   }
 
   /** Sets whether an animation needs the high frame rate. */
-  public void setLively(boolean next) {
+  public void setAnimating(boolean next) {
     if (next == lively) {
       return;
     }
@@ -73,12 +73,12 @@ public final class FrameClock {
       LockSupport.parkNanos(lively && !hasGraphicsCard ? LIVELY_NANOS : CALM_NANOS);
       // Keep one request pending at most, so that they do not pile up on a busy JavaFX thread.
       if (asked.compareAndSet(false, true)) {
-        FxThread.later(this::ask);
+        FxThread.later(this::runFrame);
       }
     }
   }
 
-  private void ask() {
+  private void runFrame() {
     asked.set(false);
     if (running && !(lively && hasGraphicsCard)) {
       frame.accept(System.nanoTime());

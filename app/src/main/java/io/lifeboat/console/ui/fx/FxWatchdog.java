@@ -19,7 +19,7 @@ public final class FxWatchdog implements AutoCloseable {
   /** After this delay the thread may be stuck, so it is logged without waiting for the answer. */
   private static final long HANGS_NANOS = 10_000_000_000L;
 
-  private final LateSeries series = new LateSeries();
+  private final StallAggregator series = new StallAggregator();
   private volatile boolean closed;
   private volatile long answeredAt;
   private volatile @Nullable Thread fxThread;
@@ -43,10 +43,10 @@ public final class FxWatchdog implements AutoCloseable {
       if (answeredAt - asked < 0 && fxThread != null && !paused) {
         report(asked);
       }
-      series.ended(System.nanoTime()).ifPresent(log::info);
+      series.flushIfFinished(System.nanoTime()).ifPresent(log::info);
       LockSupport.parkNanos(PERIOD_NANOS);
     }
-    series.end().ifPresent(log::info);
+    series.flush().ifPresent(log::info);
   }
 
   private void report(long asked) {
@@ -59,7 +59,7 @@ public final class FxWatchdog implements AutoCloseable {
       if (!logged && waited > HANGS_NANOS) {
         logged = true;
         series.add(asked + waited, waited, stack);
-        series.end().ifPresent(log::info);
+        series.flush().ifPresent(log::info);
       }
     }
     long now = System.nanoTime();

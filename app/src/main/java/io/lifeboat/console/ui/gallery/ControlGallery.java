@@ -43,16 +43,16 @@ public final class ControlGallery extends ScrollPane {
   private static final List<Supplier<Control>> CONTROLS =
       List.of(
           () -> new Button("Button"),
-          () -> styled(new Button("Accent"), "accent"),
-          () -> styled(new Button("Danger"), "danger"),
-          () -> styled(new Button("Flat"), "flat"),
+          () -> withStyleClass(new Button("Accent"), "accent"),
+          () -> withStyleClass(new Button("Danger"), "danger"),
+          () -> withStyleClass(new Button("Flat"), "flat"),
           () -> new ToggleButton("Toggle"),
           () -> new CheckBox("Check box"),
           () -> new RadioButton("Radio button"),
-          ControlGallery::onOff,
+          ControlGallery::createSwitch,
           () -> new Hyperlink("Link"),
           () -> new TextField("Text"),
-          ControlGallery::choice,
+          ControlGallery::createComboBox,
           () -> new Slider(0, 1, 0.4),
           () -> new ProgressBar(0.4));
 
@@ -64,18 +64,18 @@ public final class ControlGallery extends ScrollPane {
     setFitToWidth(true);
   }
 
-  private static Control styled(Control control, String styleClass) {
+  private static Control withStyleClass(Control control, String styleClass) {
     control.getStyleClass().add(styleClass);
     return control;
   }
 
-  private static Control onOff() {
+  private static Control createSwitch() {
     Switch control = new Switch();
     control.setText("Switch");
     return control;
   }
 
-  private static Control choice() {
+  private static Control createComboBox() {
     ComboBox<String> box = new ComboBox<>(FXCollections.observableArrayList("One", "Two"));
     box.getSelectionModel().selectFirst();
     return box;
@@ -87,13 +87,13 @@ public final class ControlGallery extends ScrollPane {
       String state = STATES.get(column);
       grid.add(new Label(state), column, 0);
       for (int row = 0; row < CONTROLS.size(); row++) {
-        grid.add(in(state, CONTROLS.get(row).get()), column, row + 1);
+        grid.add(applyState(state, CONTROLS.get(row).get()), column, row + 1);
       }
     }
     return grid;
   }
 
-  private static Control in(String state, Control control) {
+  private static Control applyState(String state, Control control) {
     control.setFocusTraversable(false);
     switch (state) {
       case "normal" -> {}
@@ -117,22 +117,23 @@ public final class ControlGallery extends ScrollPane {
   private static FlowPane marks() {
     FlowPane row = row();
     for (Mark.Shape shape : Mark.Shape.values()) {
-      row.getChildren().add(named(new Mark(shape, false, 1, 3, Mark.Badge.NONE), shape));
+      row.getChildren()
+          .add(createLabelledMark(new Mark(shape, false, 1, 3, Mark.Badge.NONE), shape));
     }
     for (Mark.Badge badge : Mark.Badge.values()) {
       row.getChildren()
           .add(
-              named(
+              createLabelledMark(
                   new Mark(Mark.Shape.FOLLOWER, badge == Mark.Badge.NO_ANSWER, 0, 0, badge),
                   badge));
     }
     return row;
   }
 
-  private static VBox named(Mark mark, Enum<?> name) {
+  private static VBox createLabelledMark(Mark mark, Enum<?> name) {
     RoleMark drawn = new RoleMark("n1", MARK);
     drawn.setMark(mark);
-    VBox named = new VBox(GAP, drawn, new Label(word(name)));
+    VBox named = new VBox(GAP, drawn, new Label(displayName(name)));
     named.setAlignment(Pos.CENTER);
     return named;
   }
@@ -143,7 +144,7 @@ public final class ControlGallery extends ScrollPane {
     return row;
   }
 
-  private static String word(Enum<?> constant) {
+  private static String displayName(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 }

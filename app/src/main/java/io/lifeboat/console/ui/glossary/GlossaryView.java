@@ -35,7 +35,7 @@ public final class GlossaryView extends StackPane {
 
   private final I18n i18n;
   private final Node screen;
-  private final Supplier<List<About>> panels;
+  private final Supplier<List<PanelDescription>> panels;
   private final TextField field = new TextField();
   private final ObservableList<Row> rows = FXCollections.observableArrayList();
   private final ListView<Row> list = new ListView<>(rows);
@@ -45,12 +45,12 @@ public final class GlossaryView extends StackPane {
   private @Nullable Node focusBefore;
 
   /** The name and description of a visible panel. */
-  public record About(MessageKey panel, GlossaryMsg about) {}
+  public record PanelDescription(MessageKey panel, GlossaryMsg about) {}
 
   private sealed interface Row {
     record Heading(GlossaryMsg text) implements Row {}
 
-    record OfPanel(About about) implements Row {}
+    record OfPanel(PanelDescription about) implements Row {}
 
     record OfTerm(Term term) implements Row {}
   }
@@ -61,7 +61,7 @@ public final class GlossaryView extends StackPane {
    * @param screen the node whose text is searched for terms
    * @param panels the visible panels
    */
-  public GlossaryView(I18n i18n, Node screen, Supplier<List<About>> panels) {
+  public GlossaryView(I18n i18n, Node screen, Supplier<List<PanelDescription>> panels) {
     this.i18n = i18n;
     this.screen = screen;
     this.panels = panels;
@@ -75,7 +75,7 @@ public final class GlossaryView extends StackPane {
     field.setId("glossary-field");
     field.promptTextProperty().bind(i18n.bind(GlossaryMsg.SEARCH));
     field.accessibleTextProperty().bind(i18n.bind(GlossaryMsg.SEARCH));
-    field.textProperty().addListener((o, was, is) -> fill());
+    field.textProperty().addListener((o, was, is) -> rebuildRows());
     buildList();
     page.setId("glossary-page");
     page.getStyleClass().add("glossary-page");
@@ -100,12 +100,12 @@ public final class GlossaryView extends StackPane {
             close();
           }
         });
-    addEventFilter(KeyEvent.KEY_PRESSED, this::key);
+    addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     i18n.languageProperty()
         .addListener(
             (o, was, is) -> {
               glossary = Glossary.of(is);
-              fill();
+              rebuildRows();
             });
   }
 
@@ -121,13 +121,13 @@ public final class GlossaryView extends StackPane {
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> show(is));
   }
 
-  private void key(KeyEvent e) {
+  private void onKeyPressed(KeyEvent e) {
     switch (e.getCode()) {
       case ESCAPE -> close();
-      case DOWN -> move(1);
-      case UP -> move(-1);
-      case PAGE_DOWN -> move(8);
-      case PAGE_UP -> move(-8);
+      case DOWN -> moveSelection(1);
+      case UP -> moveSelection(-1);
+      case PAGE_DOWN -> moveSelection(8);
+      case PAGE_UP -> moveSelection(-8);
       default -> {
         return;
       }
@@ -138,9 +138,9 @@ public final class GlossaryView extends StackPane {
   /** Opens the glossary with the terms on screen listed first. */
   public void open() {
     focusBefore = getScene() == null ? null : getScene().getFocusOwner();
-    here = glossary.in(ScreenText.of(screen));
+    here = glossary.findTerms(ScreenText.of(screen));
     field.clear();
-    fill();
+    rebuildRows();
     setVisible(true);
     FxThread.later(field::requestFocus);
   }
@@ -165,12 +165,12 @@ public final class GlossaryView extends StackPane {
     }
   }
 
-  private void fill() {
+  private void rebuildRows() {
     List<Row> next = new ArrayList<>();
     if (field.getText().isBlank()) {
       next.add(new Row.Heading(GlossaryMsg.ABOUT));
       panels.get().forEach(about -> next.add(new Row.OfPanel(about)));
-      List<Term> ordered = glossary.inOrder();
+      List<Term> ordered = glossary.sortedTerms();
       if (!here.isEmpty()) {
         next.add(new Row.Heading(GlossaryMsg.HERE));
         ordered.stream().filter(here::contains).forEach(term -> next.add(new Row.OfTerm(term)));
@@ -184,11 +184,11 @@ public final class GlossaryView extends StackPane {
     }
     rows.setAll(next);
     list.getSelectionModel().clearSelection();
-    move(1);
+    moveSelection(1);
   }
 
   /** Moves to the next row that is not a heading. */
-  private void move(int by) {
+  private void moveSelection(int by) {
     int step = by < 0 ? -1 : 1;
     int at = list.getSelectionModel().getSelectedIndex() + by;
     at = Math.clamp(at, 0, Math.max(0, rows.size() - 1));
@@ -206,17 +206,17 @@ public final class GlossaryView extends StackPane {
     switch (row) {
       case null -> {}
       case Row.Heading _ -> {}
-      case Row.OfPanel(About about) ->
-          explain(i18n.text(about.panel()), i18n.text(about.about()), null);
+      case Row.OfPanel(PanelDescription about) ->
+          showDefinition(i18n.text(about.panel()), i18n.text(about.about()), null);
       case Row.OfTerm(Term term) ->
-          explain(
+          showDefinition(
               glossary.name(term),
               glossary.meaning(term),
               i18n.text(GlossaryMsg.SOURCE, term.source()));
     }
   }
 
-  private void explain(String name, String meaning, @Nullable String source) {
+  private void showDefinition(String name, String meaning, @Nullable String source) {
     Label title = new Label(name);
     title.setId("glossary-name");
     title.getStyleClass().add("detail-title");
@@ -227,7 +227,7 @@ public final class GlossaryView extends StackPane {
     words.setWrapText(true);
     words.setMinHeight(USE_PREF_SIZE);
     page.getChildren().addAll(title, words);
-    Set<Term> others = glossary.in(meaning);
+    Set<Term> others = glossary.findTerms(meaning);
     others.removeIf(term -> glossary.name(term).equals(name));
     if (!others.isEmpty()) {
       page.getChildren().add(new TermLinks(glossary, others, this::open));
@@ -252,7 +252,7 @@ public final class GlossaryView extends StackPane {
               ? null
               : switch (row) {
                 case Row.Heading(GlossaryMsg text) -> i18n.text(text);
-                case Row.OfPanel(About about) -> i18n.text(about.panel());
+                case Row.OfPanel(PanelDescription about) -> i18n.text(about.panel());
                 case Row.OfTerm(Term term) -> glossary.name(term);
               });
     }

@@ -11,11 +11,11 @@ final class ScreenText {
 
   static String of(Node root) {
     StringBuilder words = new StringBuilder();
-    add(root, words);
+    appendText(root, words);
     return words.toString();
   }
 
-  private static void add(Node node, StringBuilder words) {
+  private static void appendText(Node node, StringBuilder words) {
     if (!node.isVisible()) {
       return;
     }
@@ -25,7 +25,7 @@ final class ScreenText {
       words.append(text.getText()).append('\n');
     }
     if (node instanceof Parent parent) {
-      parent.getChildrenUnmodifiable().forEach(child -> add(child, words));
+      parent.getChildrenUnmodifiable().forEach(child -> appendText(child, words));
     }
   }
 }

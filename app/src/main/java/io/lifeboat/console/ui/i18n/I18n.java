@@ -34,9 +34,9 @@ public final class I18n {
   }
 
   /** Switches to this algorithm's terminology. */
-  public void speakOf(Algorithm shown) {
+  public void useTerminology(Algorithm shown) {
     if (shown != algorithm.get()) {
-      messages.replaceAll((each, texts) -> texts.about(shown));
+      messages.replaceAll((each, texts) -> texts.forAlgorithm(shown));
       algorithm.set(shown);
     }
   }

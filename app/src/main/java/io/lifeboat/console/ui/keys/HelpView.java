@@ -34,25 +34,25 @@ public final class HelpView extends StackPane {
       keys.setMinWidth(Region.USE_PREF_SIZE);
       grid.getColumnConstraints().addAll(keys, new ColumnConstraints());
     }
-    row("1 … 9", UiMsg.HELP_SELECT);
-    row("K", UiMsg.HELP_KILL);
-    row("I", UiMsg.HELP_ISOLATE);
-    row("T", UiMsg.HELP_TRANSFER);
+    addRow("1 … 9", UiMsg.HELP_SELECT);
+    addRow("K", UiMsg.HELP_KILL);
+    addRow("I", UiMsg.HELP_ISOLATE);
+    addRow("T", UiMsg.HELP_TRANSFER);
     for (ShellCommand command : ShellCommand.values()) {
       if (!command.keys().isEmpty()) {
-        row(command == ShellCommand.FREEZE ? "Space  ." : command.keys(), command.message());
+        addRow(command == ShellCommand.FREEZE ? "Space  ." : command.keys(), command.message());
       }
     }
-    row("Esc", UiMsg.HELP_BACK);
-    row("← → ↑ ↓", UiMsg.HELP_ARROWS);
-    row("+  −", UiMsg.HELP_ZOOM);
-    row("End", UiMsg.HELP_END);
-    row("Page ↑ ↓", PresentMsg.HELP_CLICKER);
-    row("← →", ReplayMsg.HELP_STEP);
-    row("Shift+← →", ReplayMsg.HELP_FIVE);
-    row("Home  End", ReplayMsg.HELP_ENDS);
-    row("[  ]", ReplayMsg.HELP_SPEED);
-    row("B", ReplayMsg.HELP_BOOKMARK);
+    addRow("Esc", UiMsg.HELP_BACK);
+    addRow("← → ↑ ↓", UiMsg.HELP_ARROWS);
+    addRow("+  −", UiMsg.HELP_ZOOM);
+    addRow("End", UiMsg.HELP_END);
+    addRow("Page ↑ ↓", PresentMsg.HELP_CLICKER);
+    addRow("← →", ReplayMsg.HELP_STEP);
+    addRow("Shift+← →", ReplayMsg.HELP_FIVE);
+    addRow("Home  End", ReplayMsg.HELP_ENDS);
+    addRow("[  ]", ReplayMsg.HELP_SPEED);
+    addRow("B", ReplayMsg.HELP_BOOKMARK);
     Label note = new Label();
     note.textProperty().bind(i18n.bind(UiMsg.HELP_NOTE));
     note.getStyleClass().add("muted");
@@ -68,7 +68,7 @@ public final class HelpView extends StackPane {
     setOnMousePressed(e -> setVisible(false));
   }
 
-  private void row(String keys, MessageKey what) {
+  private void addRow(String keys, MessageKey what) {
     Label key = new Label(keys);
     key.getStyleClass().add("key");
     Label text = new Label();

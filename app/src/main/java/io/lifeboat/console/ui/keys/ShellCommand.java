@@ -57,7 +57,7 @@ public enum ShellCommand {
 
   /** The shortcut as text; empty if there is none. */
   public String keys() {
-    return ShortcutKey.named(keys);
+    return ShortcutKey.adaptToPlatform(keys);
   }
 
   /** The global key combination, or null for keys that depend on the focus. */

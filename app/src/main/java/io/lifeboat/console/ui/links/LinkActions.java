@@ -33,7 +33,7 @@ public final class LinkActions {
   /** Healing reverts every fault that affects these links, including its effect on other links. */
   public static List<ActionItem> reverts(Actions actions, Set<Link> links, ConsoleState state) {
     List<ActionItem> reverts = new ArrayList<>();
-    for (FaultView fault : LinkFaultEntries.touching(links, state)) {
+    for (FaultView fault : LinkFaultEntries.faultsAffecting(links, state)) {
       reverts.add(actions.item("revert-" + fault.id(), new RevertFault(fault.id())));
     }
     return List.copyOf(reverts);

@@ -24,24 +24,24 @@ public final class LinkFaultEntries {
   private LinkFaultEntries() {}
 
   /** The faults that affect any of these directions, in ledger order. */
-  public static List<FaultView> touching(Collection<Link> links, ConsoleState state) {
+  public static List<FaultView> faultsAffecting(Collection<Link> links, ConsoleState state) {
     return state.faults().stream()
         .filter(fault -> fault.phase().isActive())
-        .filter(fault -> links.stream().anyMatch(link -> touches(fault, link, state)))
+        .filter(fault -> links.stream().anyMatch(link -> affects(fault, link, state)))
         .toList();
   }
 
-  private static boolean touches(FaultView fault, Link link, ConsoleState state) {
+  private static boolean affects(FaultView fault, Link link, ConsoleState state) {
     boolean told =
         state.links().link(link.from(), link.to()).disturbances().stream()
             .anyMatch(disturbance -> disturbance.fault().equals(fault.id()));
     return told
         || FaultNames.cause(fault, state)
-            .map(command -> touches(command, link, state))
+            .map(command -> affects(command, link, state))
             .orElse(false);
   }
 
-  private static boolean touches(Command command, Link link, ConsoleState state) {
+  private static boolean affects(Command command, Link link, ConsoleState state) {
     Set<NodeId> members = state.topology().members();
     return switch (command) {
       case IsolateNode c -> link.from().equals(c.node()) || link.to().equals(c.node());

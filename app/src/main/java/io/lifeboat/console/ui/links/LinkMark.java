@@ -38,7 +38,7 @@ public enum LinkMark {
   }
 
   /** Whether messages are lost or held. */
-  public boolean isGrave() {
+  public boolean isSevere() {
     return this == CUT || this == HELD || this == LOSSY;
   }
 
@@ -61,12 +61,12 @@ public enum LinkMark {
       if (disturbance.hold()) {
         marks.add(HELD);
       }
-      add(marks, disturbance.effect());
+      addMarks(marks, disturbance.effect());
     }
     return Collections.unmodifiableSet(marks);
   }
 
-  private static void add(Set<LinkMark> marks, LinkEffect effect) {
+  private static void addMarks(Set<LinkMark> marks, LinkEffect effect) {
     if (effect.cut()) {
       // A cut that affects only some message kinds leaves the link up but loses those messages.
       marks.add(LOSSY);

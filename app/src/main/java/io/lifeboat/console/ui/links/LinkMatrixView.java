@@ -58,8 +58,8 @@ final class LinkMatrixView extends GridPane {
     setFocusTraversable(true);
     setMaxWidth(Region.USE_PREF_SIZE);
     accessibleHelpProperty().bind(i18n.bind(NemesisMsg.MATRIX));
-    addEventHandler(KeyEvent.KEY_PRESSED, this::key);
-    focusedProperty().addListener((o, was, is) -> mark());
+    addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
+    focusedProperty().addListener((o, was, is) -> updateSelectionStyles());
   }
 
   Set<Link> selected() {
@@ -69,7 +69,7 @@ final class LinkMatrixView extends GridPane {
   void select(Set<Link> links) {
     selected = new TreeSet<>(links);
     selected.retainAll(cells.keySet());
-    mark();
+    updateSelectionStyles();
     onSelected.accept(selected());
   }
 
@@ -89,8 +89,8 @@ final class LinkMatrixView extends GridPane {
     corner.getStyleClass().add("matrix-corner");
     add(corner, 0, 0);
     for (int i = 0; i < endpoints.size(); i++) {
-      add(head(endpoints.get(i), false), i + 1, 0);
-      add(head(endpoints.get(i), true), 0, i + 1);
+      add(createHeader(endpoints.get(i), false), i + 1, 0);
+      add(createHeader(endpoints.get(i), true), 0, i + 1);
       for (int j = 0; j < endpoints.size(); j++) {
         add(cell(endpoints.get(i), endpoints.get(j)), j + 1, i + 1);
       }
@@ -99,10 +99,10 @@ final class LinkMatrixView extends GridPane {
     if (current == null || !cells.containsKey(current)) {
       current = cells.keySet().stream().findFirst().orElse(null);
     }
-    mark();
+    updateSelectionStyles();
   }
 
-  private Label head(NodeId endpoint, boolean sender) {
+  private Label createHeader(NodeId endpoint, boolean sender) {
     Label head =
         new Label(endpoint.isClient() ? i18n.text(UiMsg.CLIENT_MARK) : endpoint.toString());
     head.setId((sender ? "matrix-from-" : "matrix-to-") + endpoint);
@@ -114,7 +114,7 @@ final class LinkMatrixView extends GridPane {
           cells.keySet().stream()
               .filter(link -> (sender ? link.from() : link.to()).equals(endpoint))
               .forEach(line::add);
-          choose(line, e);
+          selectByClick(line, e);
         });
     return head;
   }
@@ -132,14 +132,14 @@ final class LinkMatrixView extends GridPane {
           if (e.getButton() == MouseButton.PRIMARY
               || (e.getButton() == MouseButton.SECONDARY && !selected.contains(link))) {
             current = link;
-            choose(Set.of(link), e);
+            selectByClick(Set.of(link), e);
           }
         });
     cells.put(link, view);
     return view;
   }
 
-  private void choose(Set<Link> links, MouseEvent e) {
+  private void selectByClick(Set<Link> links, MouseEvent e) {
     requestFocus();
     Set<Link> next = new TreeSet<>();
     if (e.isShortcutDown() || e.isShiftDown()) {
@@ -153,15 +153,15 @@ final class LinkMatrixView extends GridPane {
     select(next);
   }
 
-  private void key(KeyEvent e) {
+  private void onKeyPressed(KeyEvent e) {
     if (endpoints.isEmpty()) {
       return;
     }
     switch (e.getCode()) {
-      case LEFT -> move(0, -1, e);
-      case RIGHT -> move(0, 1, e);
-      case UP -> move(-1, 0, e);
-      case DOWN -> move(1, 0, e);
+      case LEFT -> moveCursor(0, -1, e);
+      case RIGHT -> moveCursor(0, 1, e);
+      case UP -> moveCursor(-1, 0, e);
+      case DOWN -> moveCursor(1, 0, e);
       case SPACE, ENTER -> toggle(e);
       case A -> {
         if (e.isShortcutDown()) {
@@ -190,7 +190,7 @@ final class LinkMatrixView extends GridPane {
   }
 
   /** Moves to the next cell in this direction, skipping the diagonal. */
-  private void move(int rows, int columns, KeyEvent e) {
+  private void moveCursor(int rows, int columns, KeyEvent e) {
     Link at = current;
     if (at == null) {
       return;
@@ -211,13 +211,13 @@ final class LinkMatrixView extends GridPane {
       } else if (selected.size() <= 1) {
         select(Set.of(next));
       } else {
-        mark();
+        updateSelectionStyles();
       }
     }
     e.consume();
   }
 
-  private void mark() {
+  private void updateSelectionStyles() {
     CellView cursor = cells.get(current);
     setAccessibleText(cursor == null ? null : cursor.getAccessibleText());
     cells.forEach(
@@ -276,21 +276,21 @@ final class LinkMatrixView extends GridPane {
       }
       last = cell;
       marks.setText(cell.marks().isEmpty() ? "" : LinkMark.letters(cell.marks()));
-      figure.setText(figure(cell));
-      counts.setText(counts(cell));
-      boolean loses = cell.marks().stream().anyMatch(LinkMark::isGrave);
+      figure.setText(formatRoundTrip(cell));
+      counts.setText(formatCounts(cell));
+      boolean loses = cell.marks().stream().anyMatch(LinkMark::isSevere);
       pseudoClassStateChanged(TROUBLED, loses);
       pseudoClassStateChanged(DEGRADED, !loses && !cell.marks().isEmpty());
       pseudoClassStateChanged(LOSING, cell.lostPerSecond() > 0);
-      setAccessibleText(words(cell));
+      setAccessibleText(describe(cell));
     }
 
-    private String figure(Cell cell) {
+    private String formatRoundTrip(Cell cell) {
       Double rtt = cell.rttMs();
       return rtt == null ? "–" : i18n.text(NemesisMsg.CELL_RTT, i18n.number(rtt, rtt < 10 ? 1 : 0));
     }
 
-    private String counts(Cell cell) {
+    private String formatCounts(Cell cell) {
       Double rate = cell.perSecond();
       if (rate == null) {
         return "";
@@ -299,12 +299,12 @@ final class LinkMatrixView extends GridPane {
       return cell.lostPerSecond() > 0 ? sent + " ×" + i18n.number(cell.lostPerSecond(), 0) : sent;
     }
 
-    private String words(Cell cell) {
+    private String describe(Cell cell) {
       List<String> said = new ArrayList<>();
-      said.add(i18n.text(LinkFacts.name(link)));
+      said.add(i18n.text(LinkDescriptions.name(link)));
       cell.marks().stream().sorted().forEach(mark -> said.add(i18n.text(mark.message())));
-      said.add(cell.rttMs() == null ? i18n.text(NemesisMsg.RTT_NOT_KNOWN) : figure(cell));
-      said.add(counts(cell));
+      said.add(cell.rttMs() == null ? i18n.text(NemesisMsg.RTT_NOT_KNOWN) : formatRoundTrip(cell));
+      said.add(formatCounts(cell));
       return String.join(", ", said);
     }
   }

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.control.LiveScroll;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.nemesis.FaultForm;
@@ -25,8 +25,8 @@ public final class LinksPane extends VBox {
   private final LinkMatrixView matrix;
   private final SelectionPanel selection;
   private final Label flightsHead = new Label();
-  private final FlightList flights;
-  private final CatchBar catchBar;
+  private final InFlightMessageList flights;
+  private final InterceptBar catchBar;
   private @Nullable LinksViewModel last;
 
   /**
@@ -39,10 +39,10 @@ public final class LinksPane extends VBox {
     this.i18n = i18n;
     setId("links");
     getStyleClass().add("links");
-    matrix = new LinkMatrixView(i18n, this::selected);
+    matrix = new LinkMatrixView(i18n, this::onSelectionChanged);
     selection = new SelectionPanel(display, actions, i18n, onSetUp);
-    flights = new FlightList(actions, i18n);
-    catchBar = new CatchBar(display, actions, i18n);
+    flights = new InFlightMessageList(actions, i18n);
+    catchBar = new InterceptBar(display, actions, i18n);
     Label legend = new Label();
     legend.setId("links-legend");
     legend.textProperty().bind(i18n.bind(NemesisMsg.LINKS_LEGEND));
@@ -50,9 +50,9 @@ public final class LinksPane extends VBox {
     legend.setWrapText(true);
     VBox left = new VBox(matrix, legend);
     left.getStyleClass().add("matrix-box");
-    ScrollPane matrixScroll = scroll(left);
+    ScrollPane matrixScroll = wrapInScrollPane(left);
     matrixScroll.setFitToHeight(false);
-    ScrollPane selectionScroll = scroll(selection);
+    ScrollPane selectionScroll = wrapInScrollPane(selection);
     selectionScroll.setFitToWidth(true);
     selectionScroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     selectionScroll.setMinWidth(196);
@@ -73,16 +73,16 @@ public final class LinksPane extends VBox {
     i18n.languageProperty().addListener((o, was, is) -> refresh());
   }
 
-  private static ScrollPane scroll(Region content) {
-    ScrollPane scroll = new LiveScroll(content);
+  private static ScrollPane wrapInScrollPane(Region content) {
+    ScrollPane scroll = new LiveScrollPane(content);
     scroll.getStyleClass().add("links-scroll");
     return scroll;
   }
 
-  private void selected(Set<Link> links) {
+  private void onSelectionChanged(Set<Link> links) {
     selection.select(links, display.shown());
     if (links.size() == 1) {
-      catchBar.aimAt(links.iterator().next());
+      catchBar.setTargetLink(links.iterator().next());
     }
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param inFlightTotal how many messages are in flight; the list has the oldest of them
  */
 record LinksViewModel(
-    List<NodeId> endpoints, Map<Link, Cell> cells, long inFlightTotal, List<Flight> inFlight) {
+    List<NodeId> endpoints, Map<Link, Cell> cells, long inFlightTotal, List<InFlightRow> inFlight) {
   private static final double MICROS_PER_MS = 1_000.0;
   private static final double MS_PER_SECOND = 1_000.0;
 
@@ -49,7 +49,7 @@ record LinksViewModel(
    * @param waitedMs the time since it was sent
    * @param dueMs the time until it arrives; null while it is held
    */
-  record Flight(InFlightMessage message, long waitedMs, @Nullable Long dueMs) {
+  record InFlightRow(InFlightMessage message, long waitedMs, @Nullable Long dueMs) {
     long id() {
       return message.id();
     }
@@ -86,9 +86,9 @@ record LinksViewModel(
         periodMs == 0 ? 0 : link.lostLast() * MS_PER_SECOND / periodMs);
   }
 
-  private static Flight flight(InFlightMessage message, long nowMicros) {
+  private static InFlightRow flight(InFlightMessage message, long nowMicros) {
     Long due = message.dueMicros();
-    return new Flight(
+    return new InFlightRow(
         message,
         Math.max(0, (nowMicros - message.sinceMicros()) / 1_000),
         due == null ? null : Math.max(0, (due - nowMicros) / 1_000));

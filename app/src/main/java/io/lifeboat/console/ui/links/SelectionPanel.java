@@ -71,7 +71,7 @@ final class SelectionPanel extends VBox {
     }
     int at = 0;
     for (String id : FAULTS.keySet()) {
-      ActionButton button = new ActionButton("link-" + id, () -> act(id));
+      ActionButton button = new ActionButton("link-" + id, () -> runAction(id));
       buttons.put(id, button);
       grid.add(button, at % 2, at / 2);
       at++;
@@ -80,12 +80,12 @@ final class SelectionPanel extends VBox {
     setUp.setMaxWidth(Double.MAX_VALUE);
     setUp.textProperty().bind(i18n.bind(NemesisMsg.LINK_SET_UP));
     setUp.setMnemonicParsing(false);
-    setUp.setOnAction(e -> onSetUp.accept(FaultForm.of(FaultType.DELAY).withPicked(links)));
+    setUp.setOnAction(e -> onSetUp.accept(FaultForm.of(FaultType.DELAY).withSelectedLinks(links)));
     reverts.getStyleClass().add("link-reverts");
     getChildren().addAll(title, grid, setUp, reverts, facts);
   }
 
-  private void act(String id) {
+  private void runAction(String id) {
     items.stream()
         .filter(item -> item.id().equals(id))
         .findFirst()
@@ -104,13 +104,13 @@ final class SelectionPanel extends VBox {
       part.setVisible(any);
       part.setManaged(any);
     }
-    showFacts(state);
+    showDetails(state);
     items = any ? LinkActions.faults(actions, links, duration()) : List.of();
     for (ActionItem item : items) {
       ActionButton button = buttons.get(item.id());
       NemesisMsg name = FAULTS.get(item.id());
       if (button != null && name != null) {
-        button.show(i18n.text(name), i18n.text(item.line()), item.isPossible());
+        button.show(i18n.text(name), i18n.text(item.statusText()), item.isPossible());
       }
     }
     showReverts(state);
@@ -120,21 +120,21 @@ final class SelectionPanel extends VBox {
     return display.faultDurationMsProperty().get();
   }
 
-  private void showFacts(ConsoleState state) {
+  private void showDetails(ConsoleState state) {
     List<String> lines = new ArrayList<>();
     if (links.isEmpty()) {
       lines.add(i18n.text(NemesisMsg.SELECTION_HINT));
     } else if (links.size() == 1) {
       Link link = links.iterator().next();
       LinkView view = state.links().link(link.from(), link.to());
-      lines.add(i18n.text(LinkFacts.roundTrip(view)));
-      lines.add(i18n.text(LinkFacts.traffic(view, state)));
-      lines.add(i18n.text(LinkFacts.byKind(view)));
-      LinkFacts.troubles(view).forEach(text -> lines.add(i18n.text(text)));
+      lines.add(i18n.text(LinkDescriptions.roundTrip(view)));
+      lines.add(i18n.text(LinkDescriptions.traffic(view, state)));
+      lines.add(i18n.text(LinkDescriptions.countsByKind(view)));
+      LinkDescriptions.describeFaults(view).forEach(text -> lines.add(i18n.text(text)));
     } else {
       long troubled =
           links.stream()
-              .filter(link -> !state.links().link(link.from(), link.to()).isWhole())
+              .filter(link -> !state.links().link(link.from(), link.to()).isHealthy())
               .count();
       lines.add(i18n.text(NemesisMsg.SELECTION_SOME, links.size(), troubled));
     }
@@ -162,7 +162,7 @@ final class SelectionPanel extends VBox {
     for (ActionItem item : next) {
       ActionButton button =
           new ActionButton("link-" + item.id(), () -> actions.submit(item.command()));
-      button.show(i18n.text(item.name()), i18n.text(item.line()), item.isPossible());
+      button.show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
       reverts.getChildren().add(button);
     }
   }

@@ -49,58 +49,64 @@ final class EntryPanel extends VBox {
    */
   void show(ConsoleState known, @Nullable NodeId node, long index) {
     if (node == null || index < 1) {
-      set(title, i18n.text(LogMsg.ENTRY_HEADING));
-      set(facts, i18n.text(LogMsg.ENTRY_HINT));
-      set(summary, "");
-      set(others, "");
+      setTextOrHide(title, i18n.text(LogMsg.ENTRY_HEADING));
+      setTextOrHide(facts, i18n.text(LogMsg.ENTRY_HINT));
+      setTextOrHide(summary, "");
+      setTextOrHide(others, "");
       return;
     }
     NodeLog log = known.logs().log(node);
     LogEntry entry = log.entry(index).orElse(null);
-    set(title, i18n.text(LogMsg.ENTRY_TITLE, index, node));
+    setTextOrHide(title, i18n.text(LogMsg.ENTRY_TITLE, index, node));
     if (entry == null) {
-      set(facts, termAndFate(log, index));
-      set(summary, i18n.text(LogInquiry.status(known, node, index)));
+      setTextOrHide(facts, describeTermAndStatus(log, index));
+      setTextOrHide(summary, i18n.text(LogEntryLookup.status(known, node, index)));
     } else {
-      set(
+      setTextOrHide(
           facts,
           i18n.text(
-              LogMsg.ENTRY_FACTS, entry.term(), entry.type(), entry.bytes(), fate(log, index)));
-      set(summary, entry.summary());
+              LogMsg.ENTRY_FACTS,
+              entry.term(),
+              entry.type(),
+              entry.bytes(),
+              commitStatus(log, index)));
+      setTextOrHide(summary, entry.summary());
     }
-    set(others, others(known, log, index));
+    setTextOrHide(others, describeOtherNodes(known, log, index));
   }
 
-  private static void set(Label label, String text) {
+  private static void setTextOrHide(Label label, String text) {
     label.setText(text);
     label.setVisible(!text.isEmpty());
     label.setManaged(!text.isEmpty());
   }
 
-  private String termAndFate(NodeLog log, long index) {
+  private String describeTermAndStatus(NodeLog log, long index) {
     OptionalLong term = log.termAt(index);
-    return term.isPresent() ? i18n.text(LogMsg.ENTRY_TERM, term.getAsLong(), fate(log, index)) : "";
+    return term.isPresent()
+        ? i18n.text(LogMsg.ENTRY_TERM, term.getAsLong(), commitStatus(log, index))
+        : "";
   }
 
-  private static Text fate(NodeLog log, long index) {
+  private static Text commitStatus(NodeLog log, long index) {
     if (index <= log.appliedIndex()) {
       return Text.of(LogMsg.FATE_APPLIED);
     }
     return Text.of(log.isCommitted(index) ? LogMsg.FATE_COMMITTED : LogMsg.FATE_UNCOMMITTED);
   }
 
-  private String others(ConsoleState known, NodeLog log, long index) {
+  private String describeOtherNodes(ConsoleState known, NodeLog log, long index) {
     List<String> lines =
         known.nodes().stream()
             .map(NodeView::node)
             .filter(node -> !node.equals(log.node()))
-            .map(node -> i18n.text(compared(known.logs().log(node), log, index)))
+            .map(node -> i18n.text(describeComparison(known.logs().log(node), log, index)))
             .toList();
     return String.join("\n", lines);
   }
 
   /** Another node's entry at this index. */
-  static Text compared(NodeLog other, NodeLog log, long index) {
+  static Text describeComparison(NodeLog other, NodeLog log, long index) {
     NodeId node = other.node();
     if (index > other.lastIndex()) {
       return Text.of(LogMsg.OTHER_NOT_THERE, node, other.lastIndex());

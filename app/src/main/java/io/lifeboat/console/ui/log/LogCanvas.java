@@ -3,8 +3,8 @@ package io.lifeboat.console.ui.log;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
-import io.lifeboat.console.ui.log.LogPicture.Row;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.log.LogViewModel.Row;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Themes;
 import java.util.List;
 import java.util.Objects;
@@ -32,12 +32,12 @@ final class LogCanvas extends Region {
   private static final double CLICK_PX = 4;
 
   private final I18n i18n;
-  private final Look look;
+  private final Appearance look;
   private final Canvas canvas = new Canvas();
   private final BooleanProperty follow = new SimpleBooleanProperty(this, "follow", true);
   private Runnable onChosen = () -> {};
-  private LogPicture picture = LogPicture.NONE;
-  private LogWindow window = LogWindow.start(1);
+  private LogViewModel picture = LogViewModel.NONE;
+  private LogViewport window = LogViewport.initial(1);
   private @Nullable NodeId chosen;
   private long selected;
   private long hovered;
@@ -46,7 +46,7 @@ final class LogCanvas extends Region {
   private boolean dragged;
   private boolean onWhole;
 
-  LogCanvas(I18n i18n, Look look) {
+  LogCanvas(I18n i18n, Appearance look) {
     this.i18n = i18n;
     this.look = look;
     setId("log-canvas");
@@ -56,19 +56,19 @@ final class LogCanvas extends Region {
     setAccessibleRole(AccessibleRole.SPINNER);
     getChildren().add(canvas);
     setMinWidth(240);
-    addEventHandler(ScrollEvent.SCROLL, this::scrolled);
-    addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
-    addEventHandler(MouseEvent.MOUSE_DRAGGED, this::draggedTo);
-    addEventHandler(MouseEvent.MOUSE_RELEASED, this::released);
-    addEventHandler(MouseEvent.MOUSE_MOVED, e -> hover(e.getX(), e.getY()));
+    addEventHandler(ScrollEvent.SCROLL, this::onScroll);
+    addEventHandler(MouseEvent.MOUSE_PRESSED, this::onMousePressed);
+    addEventHandler(MouseEvent.MOUSE_DRAGGED, this::onMouseDragged);
+    addEventHandler(MouseEvent.MOUSE_RELEASED, this::onMouseReleased);
+    addEventHandler(MouseEvent.MOUSE_MOVED, e -> updateHover(e.getX(), e.getY()));
     addEventHandler(MouseEvent.MOUSE_EXITED, e -> setHovered(0));
-    addEventHandler(KeyEvent.KEY_PRESSED, this::key);
-    follow.addListener((o, was, is) -> moved(is ? window.atEnd(picture.bounds()) : window));
+    addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
+    follow.addListener((o, was, is) -> setViewport(is ? window.atEnd(picture.bounds()) : window));
     focusedProperty().addListener((o, was, is) -> paint());
   }
 
   /** Sets a listener that is called when another cell is selected. */
-  void setOnChosen(Runnable listener) {
+  void setOnSelectionChanged(Runnable listener) {
     onChosen = listener;
   }
 
@@ -76,23 +76,23 @@ final class LogCanvas extends Region {
     return follow;
   }
 
-  @Nullable NodeId chosen() {
+  @Nullable NodeId selectedNode() {
     return chosen;
   }
 
   /** The selected index, or 0 for none. */
-  long selected() {
+  long selectedIndex() {
     return selected;
   }
 
   /** Paints this state of the logs. */
-  void show(LogPicture next) {
+  void show(LogViewModel next) {
     boolean sameRows = next.rows().size() == picture.rows().size();
     picture = next;
     if (!sameRows) {
       requestLayout();
     }
-    window = follow.get() ? window.atEnd(picture.bounds()) : window.within(picture.bounds());
+    window = follow.get() ? window.atEnd(picture.bounds()) : window.clampedTo(picture.bounds());
     paint();
   }
 
@@ -106,25 +106,25 @@ final class LogCanvas extends Region {
   }
 
   LogLayout geometry() {
-    return new LogLayout(getWidth(), getHeight(), picture.rows().size(), px());
+    return new LogLayout(getWidth(), getHeight(), picture.rows().size(), fontSize());
   }
 
-  private double px() {
+  private double fontSize() {
     return Themes.textPx(look.textScale());
   }
 
-  private int rows() {
+  private int rowCount() {
     return Math.max(3, picture.rows().size());
   }
 
   @Override
   protected double computeMinHeight(double width) {
-    return LogLayout.least(rows(), px());
+    return LogLayout.minHeight(rowCount(), fontSize());
   }
 
   @Override
   protected double computePrefHeight(double width) {
-    return LogLayout.comfortable(rows(), px());
+    return LogLayout.preferredHeight(rowCount(), fontSize());
   }
 
   @Override
@@ -140,35 +140,35 @@ final class LogCanvas extends Region {
 
   // Navigation
 
-  private void moved(LogWindow next) {
+  private void setViewport(LogViewport next) {
     window = next;
     paint();
   }
 
-  private void lookBack(LogWindow next) {
+  private void scrollAndStopFollowing(LogViewport next) {
     follow.set(false);
-    moved(next);
+    setViewport(next);
   }
 
   void zoom(double factor) {
-    zoomAbout(factor, follow.get() ? window.width() : window.width() / 2);
+    zoomAround(factor, follow.get() ? window.width() : window.width() / 2);
   }
 
-  private void zoomAbout(double factor, double x) {
-    LogWindow next = window.zoomed(factor, x, picture.bounds());
-    moved(follow.get() ? next.atEnd(picture.bounds()) : next);
+  private void zoomAround(double factor, double x) {
+    LogViewport next = window.zoomed(factor, x, picture.bounds());
+    setViewport(follow.get() ? next.atEnd(picture.bounds()) : next);
   }
 
   /** Zooms out to the whole log. */
-  void zoomWhole() {
-    moved(window.whole(picture.bounds()));
+  void zoomToFit() {
+    setViewport(window.zoomedToFit(picture.bounds()));
   }
 
   /** Zooms in to single entries around the selection or the centre. */
-  void zoomCells() {
+  void zoomToEntries() {
     long about = selected > 0 ? selected : window.indexAt(window.width() / 2);
-    LogWindow next = new LogWindow(window.left(), LogWindow.CELL, window.width());
-    moved(
+    LogViewport next = new LogViewport(window.left(), LogViewport.CELL, window.width());
+    setViewport(
         follow.get()
             ? next.atEnd(picture.bounds())
             : next.centredOn(picture.bounds().clamp(about), picture.bounds()));
@@ -179,7 +179,7 @@ final class LogCanvas extends Region {
     long inside = picture.bounds().clamp(index);
     follow.set(false);
     window = window.centredOn(inside, picture.bounds());
-    choose(chosen == null ? picture.reference() : chosen, inside);
+    selectCell(chosen == null ? picture.reference() : chosen, inside);
   }
 
   /** Brings the next difference into view. */
@@ -189,11 +189,11 @@ final class LogCanvas extends Region {
         .ifPresent(
             difference -> {
               follow.set(false);
-              if (!window.isNumbered()) {
-                window = new LogWindow(window.left(), LogWindow.CELL, window.width());
+              if (!window.hasCellLabels()) {
+                window = new LogViewport(window.left(), LogViewport.CELL, window.width());
               }
               window = window.centredOn(difference.from(), picture.bounds());
-              choose(
+              selectCell(
                   picture.rows().stream()
                       .filter(row -> row.differsAt(difference.from()))
                       .findFirst()
@@ -204,15 +204,15 @@ final class LogCanvas extends Region {
   }
 
   /** Selects a cell. Index 0 selects only the row. */
-  void choose(@Nullable NodeId node, long index) {
+  void selectCell(@Nullable NodeId node, long index) {
     chosen = node;
     selected = index;
-    describe();
+    updateAccessibleText();
     paint();
     onChosen.run();
   }
 
-  private void describe() {
+  private void updateAccessibleText() {
     NodeId node = chosen;
     if (node == null || selected == 0) {
       setAccessibleText(i18n.text(LogMsg.CANVAS_HINT));
@@ -244,19 +244,19 @@ final class LogCanvas extends Region {
 
   // Mouse
 
-  private void scrolled(ScrollEvent e) {
+  private void onScroll(ScrollEvent e) {
     if (e.isShortcutDown()) {
-      zoomAbout(e.getDeltaY() > 0 ? ZOOM : 1 / ZOOM, e.getX() - geometry().left());
+      zoomAround(e.getDeltaY() > 0 ? ZOOM : 1 / ZOOM, e.getX() - geometry().left());
     } else {
       double delta =
           Math.abs(e.getDeltaX()) > Math.abs(e.getDeltaY()) ? e.getDeltaX() : e.getDeltaY();
       double indices = -delta / 40 * Math.max(1, window.width() / window.cell() / 12);
-      lookBack(window.movedBy(indices, picture.bounds()));
+      scrollAndStopFollowing(window.movedBy(indices, picture.bounds()));
     }
     e.consume();
   }
 
-  private void pressed(MouseEvent e) {
+  private void onMousePressed(MouseEvent e) {
     requestFocus();
     // Otherwise the pane around it would take the focus.
     e.consume();
@@ -266,33 +266,33 @@ final class LogCanvas extends Region {
     pressedX = e.getX();
     pressedLeft = window.left();
     dragged = false;
-    onWhole = geometry().isOnWhole(e.getY()) && geometry().isOnCells(e.getX());
+    onWhole = geometry().isOnOverview(e.getY()) && geometry().isOnCells(e.getX());
     if (onWhole) {
-      goToWhole(e.getX());
+      jumpToOverviewPosition(e.getX());
     }
   }
 
-  private void goToWhole(double x) {
+  private void jumpToOverviewPosition(double x) {
     double part = (x - geometry().left()) / geometry().cellsWidth();
     long index = picture.bounds().first() + Math.round(part * picture.bounds().span());
-    lookBack(window.centredOn(picture.bounds().clamp(index), picture.bounds()));
+    scrollAndStopFollowing(window.centredOn(picture.bounds().clamp(index), picture.bounds()));
   }
 
-  private void draggedTo(MouseEvent e) {
+  private void onMouseDragged(MouseEvent e) {
     if (!e.isPrimaryButtonDown()) {
       return;
     }
     if (onWhole) {
-      goToWhole(e.getX());
+      jumpToOverviewPosition(e.getX());
     } else if (dragged || Math.abs(e.getX() - pressedX) > CLICK_PX) {
       dragged = true;
       setCursor(Cursor.CLOSED_HAND);
       double left = pressedLeft - (e.getX() - pressedX) / window.cell();
-      lookBack(window.movedBy(left - window.left(), picture.bounds()));
+      scrollAndStopFollowing(window.movedBy(left - window.left(), picture.bounds()));
     }
   }
 
-  private void released(MouseEvent e) {
+  private void onMouseReleased(MouseEvent e) {
     setCursor(Cursor.DEFAULT);
     if (e.getButton() != MouseButton.PRIMARY || dragged || onWhole) {
       return;
@@ -308,12 +308,12 @@ final class LogCanvas extends Region {
       // Stop following, because a cell that moves under the pointer cannot be read.
       follow.set(false);
     }
-    choose(node, index < 1 ? 0 : Math.min(index, picture.bounds().last() + 1));
+    selectCell(node, index < 1 ? 0 : Math.min(index, picture.bounds().last() + 1));
   }
 
-  private void hover(double x, double y) {
+  private void updateHover(double x, double y) {
     LogLayout layout = geometry();
-    boolean onCells = layout.isOnCells(x) && !layout.isOnWhole(y) && layout.rowAt(y) >= 0;
+    boolean onCells = layout.isOnCells(x) && !layout.isOnOverview(y) && layout.rowAt(y) >= 0;
     long index = onCells ? window.indexAt(x - layout.left()) : 0;
     setHovered(index > picture.bounds().last() + 1 ? 0 : index);
   }
@@ -327,7 +327,7 @@ final class LogCanvas extends Region {
 
   // Keys
 
-  private void key(KeyEvent e) {
+  private void onKeyPressed(KeyEvent e) {
     if (e.isShortcutDown() || e.isAltDown()) {
       return;
     }
@@ -337,9 +337,9 @@ final class LogCanvas extends Region {
       case RIGHT -> step(e.isShiftDown() ? 10 : 1);
       case UP -> stepRow(-1);
       case DOWN -> stepRow(1);
-      case PAGE_UP -> lookBack(window.movedBy(-page, picture.bounds()));
-      case PAGE_DOWN -> lookBack(window.movedBy(page, picture.bounds()));
-      case HOME -> lookBack(window.movedBy(-window.left(), picture.bounds()));
+      case PAGE_UP -> scrollAndStopFollowing(window.movedBy(-page, picture.bounds()));
+      case PAGE_DOWN -> scrollAndStopFollowing(window.movedBy(page, picture.bounds()));
+      case HOME -> scrollAndStopFollowing(window.movedBy(-window.left(), picture.bounds()));
       case END -> follow.set(true);
       case PLUS, EQUALS, ADD -> zoom(ZOOM);
       case MINUS, SUBTRACT -> zoom(1 / ZOOM);
@@ -354,8 +354,8 @@ final class LogCanvas extends Region {
     long from = selected > 0 ? selected : window.indexAt(window.width() / 2);
     long index = picture.bounds().clamp(from + by);
     follow.set(false);
-    window = window.showing(index, picture.bounds());
-    choose(chosen == null ? picture.reference() : chosen, index);
+    window = window.scrolledTo(index, picture.bounds());
+    selectCell(chosen == null ? picture.reference() : chosen, index);
   }
 
   private void stepRow(int by) {
@@ -364,6 +364,6 @@ final class LogCanvas extends Region {
       return;
     }
     int at = chosen == null ? 0 : nodes.indexOf(Objects.requireNonNull(chosen)) + by;
-    choose(nodes.get(Math.clamp(at, 0, nodes.size() - 1)), selected);
+    selectCell(nodes.get(Math.clamp(at, 0, nodes.size() - 1)), selected);
   }
 }

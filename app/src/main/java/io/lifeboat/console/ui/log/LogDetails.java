@@ -28,40 +28,42 @@ final class LogDetails extends Region {
   }
 
   /** Positions one child, whose height depends on its width. */
-  private record Place(Region content, double x, double width) {}
+  private record Placement(Region content, double x, double width) {}
 
-  private List<List<Place>> rows(double width) {
+  private List<List<Placement>> rows(double width) {
     double inner = width - snappedLeftInset() - snappedRightInset();
     double table = nodes.prefWidth(-1);
-    List<List<Place>> rows = new ArrayList<>();
+    List<List<Placement>> rows = new ArrayList<>();
     if (inner >= table + 2 * LEAST + 2 * GAP) {
       double each = (inner - table - 2 * GAP) / 2;
       rows.add(
           List.of(
-              new Place(entry, 0, each),
-              new Place(votes, each + GAP, each),
-              new Place(nodes, 2 * (each + GAP), table)));
-      rows.add(List.of(new Place(legend, 0, inner)));
+              new Placement(entry, 0, each),
+              new Placement(votes, each + GAP, each),
+              new Placement(nodes, 2 * (each + GAP), table)));
+      rows.add(List.of(new Placement(legend, 0, inner)));
       return rows;
     }
     if (inner >= 2 * LEAST + GAP) {
       double each = (inner - GAP) / 2;
-      rows.add(List.of(new Place(entry, 0, each), new Place(votes, each + GAP, each)));
+      rows.add(List.of(new Placement(entry, 0, each), new Placement(votes, each + GAP, each)));
     } else {
-      rows.add(List.of(new Place(entry, 0, inner)));
-      rows.add(List.of(new Place(votes, 0, inner)));
+      rows.add(List.of(new Placement(entry, 0, inner)));
+      rows.add(List.of(new Placement(votes, 0, inner)));
     }
     if (inner >= table + LEAST + GAP) {
       rows.add(
-          List.of(new Place(nodes, 0, table), new Place(legend, table + GAP, inner - table - GAP)));
+          List.of(
+              new Placement(nodes, 0, table),
+              new Placement(legend, table + GAP, inner - table - GAP)));
     } else {
-      rows.add(List.of(new Place(nodes, 0, inner)));
-      rows.add(List.of(new Place(legend, 0, inner)));
+      rows.add(List.of(new Placement(nodes, 0, inner)));
+      rows.add(List.of(new Placement(legend, 0, inner)));
     }
     return rows;
   }
 
-  private static double height(List<Place> row) {
+  private static double height(List<Placement> row) {
     return row.stream().mapToDouble(p -> p.content().prefHeight(p.width())).max().orElse(0);
   }
 
@@ -81,7 +83,7 @@ final class LogDetails extends Region {
       return 0;
     }
     double height = snappedTopInset() + snappedBottomInset();
-    for (List<Place> row : rows(width)) {
+    for (List<Placement> row : rows(width)) {
       height += height(row) + GAP / 2;
     }
     return height;
@@ -90,8 +92,8 @@ final class LogDetails extends Region {
   @Override
   protected void layoutChildren() {
     double y = snappedTopInset();
-    for (List<Place> row : rows(getWidth())) {
-      for (Place place : row) {
+    for (List<Placement> row : rows(getWidth())) {
+      for (Placement place : row) {
         double own = place.content().prefHeight(place.width());
         place.content().resizeRelocate(snappedLeftInset() + place.x(), y, place.width(), own);
       }

@@ -25,12 +25,12 @@ record LogDifference(long from, long to, boolean committed) {
     long at = Math.max(firstKnown(log), firstKnown(reference));
     long end = Math.min(log.lastIndex(), reference.lastIndex());
     long bothCommitted = Math.min(log.commitIndex(), reference.commitIndex());
-    Walk a = new Walk(log.runs());
-    Walk b = new Walk(reference.runs());
+    TermCursor a = new TermCursor(log.runs());
+    TermCursor b = new TermCursor(reference.runs());
     List<LogDifference> found = new ArrayList<>();
     while (at <= end) {
-      a.goTo(at);
-      b.goTo(at);
+      a.advanceTo(at);
+      b.advanceTo(at);
       long to = Math.min(end, Math.min(a.end(), b.end()));
       if (a.term() != b.term()) {
         add(found, at, to, at <= bothCommitted);
@@ -58,15 +58,15 @@ record LogDifference(long from, long to, boolean committed) {
   }
 
   /** A forward-only cursor over a log's term runs. */
-  private static final class Walk {
+  private static final class TermCursor {
     private final List<TermRun> runs;
     private int at;
 
-    Walk(List<TermRun> runs) {
+    TermCursor(List<TermRun> runs) {
       this.runs = runs;
     }
 
-    void goTo(long index) {
+    void advanceTo(long index) {
       while (at + 1 < runs.size() && runs.get(at + 1).fromIndex() <= index) {
         at++;
       }

@@ -20,16 +20,16 @@ record LogLayout(double width, double height, int rows, double px) {
     return Math.max(1, width - left() - px * 0.4);
   }
 
-  double wholeTop() {
+  double overviewTop() {
     return px * 0.4;
   }
 
-  double wholeHeight() {
+  double overviewHeight() {
     return Math.round(px * 0.95);
   }
 
   double axisTop() {
-    return wholeTop() + wholeHeight() + px * 0.35;
+    return overviewTop() + overviewHeight() + px * 0.35;
   }
 
   double rowsTop() {
@@ -64,13 +64,13 @@ record LogLayout(double width, double height, int rows, double px) {
   }
 
   /** The minimum height at which all rows fit. */
-  static double least(int rows, double px) {
+  static double minHeight(int rows, double px) {
     LogLayout any = new LogLayout(100, 0, rows, px);
     return any.rowsTop() + rows * Math.floor(px * LEAST_ROW) + px * 0.4;
   }
 
   /** The height at which all rows have their maximum size. */
-  static double comfortable(int rows, double px) {
+  static double preferredHeight(int rows, double px) {
     LogLayout any = new LogLayout(100, 0, rows, px);
     return any.rowsTop() + rows * Math.floor(px * 3.5) + px * 0.4;
   }
@@ -81,7 +81,7 @@ record LogLayout(double width, double height, int rows, double px) {
     return y < rowsTop() || row >= rows ? -1 : row;
   }
 
-  boolean isOnWhole(double y) {
+  boolean isOnOverview(double y) {
     return y < axisTop();
   }
 

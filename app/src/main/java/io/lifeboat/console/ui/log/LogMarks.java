@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.log;
 
 import io.lifeboat.cluster.model.ReplicationProgress;
 import io.lifeboat.console.application.state.NodeLog;
-import io.lifeboat.console.ui.log.LogPicture.Row;
+import io.lifeboat.console.ui.log.LogViewModel.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,17 +48,17 @@ final class LogMarks {
   }
 
   /** The visible marks, from left to right. */
-  static List<Group> of(Row row, LogWindow window, double px) {
+  static List<Group> of(Row row, LogViewport window, double px) {
     List<Group> groups = new ArrayList<>();
     for (Mark mark : all(row)) {
-      if (mark.index() < window.first() || mark.index() > window.last()) {
+      if (mark.index() < window.firstIndex() || mark.index() > window.lastIndex()) {
         continue;
       }
-      double x = window.middle(mark.index());
+      double x = window.centreX(mark.index());
       Group last = groups.isEmpty() ? null : groups.getLast();
       boolean near = last != null && x - last.middle() < px * (0.9 + 0.4 * last.letters().length());
       if (last != null && near) {
-        groups.set(groups.size() - 1, joined(last, mark, x));
+        groups.set(groups.size() - 1, mergeIntoGroup(last, mark, x));
       } else {
         groups.add(new Group(List.of(x), String.valueOf(mark.letter()), x));
       }
@@ -66,7 +66,7 @@ final class LogMarks {
     return groups;
   }
 
-  private static Group joined(Group group, Mark mark, double x) {
+  private static Group mergeIntoGroup(Group group, Mark mark, double x) {
     List<Double> pointers = new ArrayList<>(group.pointers());
     if (pointers.getLast() != x) {
       pointers.add(x);

@@ -7,7 +7,7 @@ import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.control.TimerEstimate;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
-import io.lifeboat.console.ui.log.LogPicture.Row;
+import io.lifeboat.console.ui.log.LogViewModel.Row;
 import io.lifeboat.console.ui.theme.Fonts;
 import io.lifeboat.console.ui.theme.Palette;
 import io.lifeboat.console.ui.theme.Theme;
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** Paints the visible part of the logs. */
 final class LogPainter {
   private final GraphicsContext g;
-  private final LogPicture picture;
-  private final LogWindow window;
+  private final LogViewModel picture;
+  private final LogViewport window;
   private final LogLayout layout;
   private final Theme theme;
   private final Palette palette;
@@ -35,8 +35,8 @@ final class LogPainter {
 
   LogPainter(
       GraphicsContext g,
-      LogPicture picture,
-      LogWindow window,
+      LogViewModel picture,
+      LogViewport window,
       LogLayout layout,
       Theme theme,
       I18n i18n) {
@@ -61,27 +61,27 @@ final class LogPainter {
    */
   void paint(@Nullable NodeId chosen, long selected, long hovered) {
     g.clearRect(0, 0, layout.width(), layout.height());
-    whole();
-    axis(selected, hovered);
+    drawOverview();
+    drawAxis(selected, hovered);
     for (int row = 0; row < picture.rows().size(); row++) {
-      name(row, chosen);
+      drawNodeName(row, chosen);
       clipToCells(row);
-      cells(row);
-      marks(row);
+      drawCells(row);
+      drawMarks(row);
       g.restore();
-      beyond(row);
+      drawOffscreenIndicator(row);
     }
-    column(selected);
+    drawSelectedColumn(selected);
     if (chosen != null && selected > 0) {
-      frame(chosen, selected);
+      drawSelectionFrame(chosen, selected);
     }
   }
 
   // The overview of the whole log, with the viewport
 
-  private void whole() {
-    double y = layout.wholeTop();
-    double h = layout.wholeHeight();
+  private void drawOverview() {
+    double y = layout.overviewTop();
+    double h = layout.overviewHeight();
     g.setFill(palette.plot());
     g.fillRect(layout.left(), y, layout.cellsWidth(), h);
     NodeId reference = picture.reference();
@@ -94,7 +94,7 @@ final class LogPainter {
       for (LogPiece piece : pieces) {
         double x = layout.left() + (piece.from() - picture.bounds().first()) * scale;
         double w = (piece.to() - piece.from() + 1) * scale;
-        ground(piece, x, y, w, h);
+        drawBackground(piece, x, y, w, h);
       }
     }
     double x0 = layout.left() + (window.left() - picture.bounds().first()) * scale;
@@ -113,7 +113,7 @@ final class LogPainter {
 
   // Indices
 
-  private void axis(long selected, long hovered) {
+  private void drawAxis(long selected, long hovered) {
     double y = layout.axisTop() + layout.px() * 0.65;
     g.setFont(small);
     g.setTextBaseline(VPos.CENTER);
@@ -122,23 +122,23 @@ final class LogPainter {
     g.fillText(i18n.text(LogMsg.AXIS_INDEX), layout.px() * 0.6, y);
     g.setTextAlign(TextAlignment.CENTER);
     long step = LogMarks.labelStep(window.cell(), layout.px() * 5.2);
-    long first = Math.floorDiv(window.first(), step) * step;
+    long first = Math.floorDiv(window.firstIndex(), step) * step;
     long pointed = hovered > 0 ? hovered : selected;
-    for (long index = first; index <= window.last(); index += step) {
-      double x = middle(index);
+    for (long index = first; index <= window.lastIndex(); index += step) {
+      double x = centreX(index);
       boolean inSight = x > layout.left() + layout.px() && x < right() - layout.px();
-      boolean free = pointed == 0 || Math.abs(x - middle(pointed)) > layout.px() * 4.6;
+      boolean free = pointed == 0 || Math.abs(x - centreX(pointed)) > layout.px() * 4.6;
       if (index >= 1 && index <= picture.bounds().last() + 1 && inSight && free) {
         g.fillText(i18n.number((double) index, 0), x, y);
       }
     }
-    if (pointed >= 1 && window.first() <= pointed && pointed <= window.last()) {
+    if (pointed >= 1 && window.firstIndex() <= pointed && pointed <= window.lastIndex()) {
       g.setFont(bold);
       g.setFill(palette.text());
       double edge = layout.px() * 2.5;
       g.fillText(
           i18n.number((double) pointed, 0),
-          Math.clamp(middle(pointed), layout.left() + edge, right() - edge),
+          Math.clamp(centreX(pointed), layout.left() + edge, right() - edge),
           y);
     }
   }
@@ -147,13 +147,13 @@ final class LogPainter {
     return layout.left() + layout.cellsWidth();
   }
 
-  private double middle(long index) {
-    return layout.left() + window.middle(index);
+  private double centreX(long index) {
+    return layout.left() + window.centreX(index);
   }
 
   // Names
 
-  private void name(int at, @Nullable NodeId chosen) {
+  private void drawNodeName(int at, @Nullable NodeId chosen) {
     Row row = picture.rows().get(at);
     double top = layout.rowTop(at);
     double y = layout.cellTop(at) + layout.cellHeight() / 2;
@@ -166,10 +166,10 @@ final class LogPainter {
     g.setFont(bold);
     g.setFill(row.running() ? palette.text() : palette.muted());
     g.fillText(row.node().value(), layout.px() * 0.6, y);
-    role(row, layout.px() * 3.1, y);
+    drawRole(row, layout.px() * 3.1, y);
     TimerEstimate timer = row.timer();
     if (timer != null) {
-      timer(timer, layout.px() * 5.2, y);
+      drawTimer(timer, layout.px() * 5.2, y);
     }
     if (layout.hasLetters() && row.running()) {
       boolean stale = row.mark().shape() == Mark.Shape.STALE_LEADER;
@@ -189,7 +189,7 @@ final class LogPainter {
   }
 
   /** Paints the role's letter, in a dashed ring if the node is a stale leader or is cut off. */
-  private void role(Row row, double x, double y) {
+  private void drawRole(Row row, double x, double y) {
     boolean stale = row.mark().shape() == Mark.Shape.STALE_LEADER;
     g.setFont(normal);
     g.setTextAlign(TextAlignment.CENTER);
@@ -208,7 +208,7 @@ final class LogPainter {
    * Paints the election timer. Half a circle is one timeout; in the second half the timer may fire
    * at any moment.
    */
-  private void timer(TimerEstimate timer, double x, double y) {
+  private void drawTimer(TimerEstimate timer, double x, double y) {
     double r = layout.px() * 0.6;
     g.setLineWidth(1);
     g.setStroke(palette.muted());
@@ -222,43 +222,44 @@ final class LogPainter {
 
   private void clipToCells(int row) {
     g.save();
-    Clips.rectangle(
+    Clips.clipToRectangle(
         g, layout.left() - 1, layout.rowTop(row), layout.cellsWidth() + 2, layout.rowHeight());
   }
 
-  private void cells(int at) {
+  private void drawCells(int at) {
     Row row = picture.rows().get(at);
     double y = layout.cellTop(at);
     for (LogPiece piece :
-        LogPiece.of(row.log(), window.first(), window.last(), 2 * window.step())) {
+        LogPiece.of(
+            row.log(), window.firstIndex(), window.lastIndex(), 2 * window.indicesPerPixel())) {
       boolean celled =
-          window.isCelled()
+          window.hasVisibleCells()
               && (piece.kind() == LogPiece.Kind.ENTRIES || piece.kind() == LogPiece.Kind.NOT_KNOWN);
       if (celled) {
         for (long index = piece.from(); index <= piece.to(); index++) {
-          cell(row, piece, index, y);
+          drawCell(row, piece, index, y);
         }
-        if (!window.isNumbered()) {
-          bandWords(piece, y);
+        if (!window.hasCellLabels()) {
+          drawBandLabel(piece, y);
         }
       } else {
-        band(piece, y);
+        drawBand(piece, y);
       }
     }
-    if (!window.isCelled()) {
-      row.differences().forEach(difference -> differenceBand(difference, y));
+    if (!window.hasVisibleCells()) {
+      row.differences().forEach(difference -> drawDifferenceBand(difference, y));
     }
   }
 
-  private void cell(Row row, LogPiece piece, long index, double y) {
+  private void drawCell(Row row, LogPiece piece, long index, double y) {
     double gap = window.cell() > 12 ? 1.5 : 0.5;
     double x = layout.left() + window.x(index) + gap;
     double w = window.cell() - 2 * gap;
     double h = layout.cellHeight();
     boolean differs = row.differsAt(index);
-    ground(piece, x, y, w, h);
-    border(piece.committed(), differs, x, y, w, h);
-    if (window.isNumbered()) {
+    drawBackground(piece, x, y, w, h);
+    drawBorder(piece.committed(), differs, x, y, w, h);
+    if (window.hasCellLabels()) {
       g.setFont(normal);
       g.setFill(palette.text());
       g.setTextAlign(TextAlignment.CENTER);
@@ -267,11 +268,11 @@ final class LogPainter {
       g.fillText(term, x + w / 2, y + h / 2, w - 2);
     }
     if (differs) {
-      corner(x, y, Math.min(w, layout.px() * 0.75));
+      drawConflictCorner(x, y, Math.min(w, layout.px() * 0.75));
     }
   }
 
-  private void ground(LogPiece piece, double x, double y, double w, double h) {
+  private void drawBackground(LogPiece piece, double x, double y, double w, double h) {
     switch (piece.kind()) {
       case ENTRIES -> {
         g.setFill(TermColours.of(piece.term(), theme));
@@ -285,12 +286,12 @@ final class LogPainter {
         g.setFill(palette.plot());
         g.fillRect(x, y, w, h);
       }
-      case SNAPSHOT -> hatch(x, y, w, h, palette.muted());
-      case MISSING -> hatch(x, y, w, h, palette.alarm());
+      case SNAPSHOT -> drawHatching(x, y, w, h, palette.muted());
+      case MISSING -> drawHatching(x, y, w, h, palette.alarm());
     }
   }
 
-  private void hatch(double x, double y, double w, double h, Color colour) {
+  private void drawHatching(double x, double y, double w, double h, Color colour) {
     g.setFill(palette.plot());
     g.fillRect(x, y, w, h);
     g.setStroke(colour);
@@ -307,11 +308,12 @@ final class LogPainter {
   }
 
   /** Committed entries are solid, uncommitted ones dashed, and conflicting ones thick. */
-  private void border(boolean committed, boolean differs, double x, double y, double w, double h) {
+  private void drawBorder(
+      boolean committed, boolean differs, double x, double y, double w, double h) {
     Color colour = differs ? palette.alarm() : committed ? palette.line() : palette.muted();
     double width = differs ? 2.5 : committed ? 1.4 : 1.2;
     if (committed) {
-      solid(colour, width, x, y, w, h);
+      drawSolidFrame(colour, width, x, y, w, h);
       return;
     }
     g.setStroke(colour);
@@ -325,7 +327,7 @@ final class LogPainter {
    * Draws a frame as four filled bars. Without a graphics card that is much faster than stroking an
    * outline, and most of this picture is frames.
    */
-  private void solid(Color colour, double width, double x, double y, double w, double h) {
+  private void drawSolidFrame(Color colour, double width, double x, double y, double w, double h) {
     double half = width / 2;
     g.setFill(colour);
     g.fillRect(x - half, y - half, w + width, width);
@@ -335,21 +337,21 @@ final class LogPainter {
   }
 
   /** A filled corner marks a conflicting entry. */
-  private void corner(double x, double y, double size) {
+  private void drawConflictCorner(double x, double y, double size) {
     g.setFill(palette.alarm());
     g.fillPolygon(new double[] {x, x + size, x}, new double[] {y, y, y + size}, 3);
   }
 
-  private void band(LogPiece piece, double y) {
+  private void drawBand(LogPiece piece, double y) {
     double x0 = Math.max(layout.left() - 4, layout.left() + window.x(piece.from()));
     double x1 = Math.min(right() + 4, layout.left() + window.x(piece.to() + 1));
     double w = Math.max(1, x1 - x0);
-    ground(piece, x0, y, w, layout.cellHeight());
-    border(piece.committed(), false, x0, y, w, layout.cellHeight());
-    bandWords(piece, y);
+    drawBackground(piece, x0, y, w, layout.cellHeight());
+    drawBorder(piece.committed(), false, x0, y, w, layout.cellHeight());
+    drawBandLabel(piece, y);
   }
 
-  private void bandWords(LogPiece piece, double y) {
+  private void drawBandLabel(LogPiece piece, double y) {
     double x0 = Math.max(layout.left(), layout.left() + window.x(piece.from()));
     double x1 = Math.min(right(), layout.left() + window.x(piece.to() + 1));
     String words =
@@ -371,7 +373,7 @@ final class LogPainter {
       double h = layout.px() * 1.25;
       double middle = (x0 + x1) / 2;
       double centre = y + layout.cellHeight() / 2;
-      if (piece.kind() != LogPiece.Kind.ENTRIES || window.isCelled()) {
+      if (piece.kind() != LogPiece.Kind.ENTRIES || window.hasVisibleCells()) {
         g.setFill(
             piece.kind() == LogPiece.Kind.ENTRIES
                 ? TermColours.of(piece.term(), theme)
@@ -386,20 +388,20 @@ final class LogPainter {
     }
   }
 
-  private void differenceBand(LogDifference difference, double y) {
+  private void drawDifferenceBand(LogDifference difference, double y) {
     double x0 = layout.left() + window.x(difference.from());
     double x1 = layout.left() + window.x(difference.to() + 1);
     if (x1 < layout.left() || x0 > right()) {
       return;
     }
     double w = Math.max(4, x1 - x0);
-    border(false, true, x0, y, w, layout.cellHeight());
-    corner(x0, y, layout.px() * 0.75);
+    drawBorder(false, true, x0, y, w, layout.cellHeight());
+    drawConflictCorner(x0, y, layout.px() * 0.75);
   }
 
   // Marks
 
-  private void marks(int at) {
+  private void drawMarks(int at) {
     Row row = picture.rows().get(at);
     double y = layout.marksTop(at) + 2;
     double s = layout.px() * 0.3;
@@ -422,7 +424,7 @@ final class LogPainter {
   }
 
   /** Points to a log that is outside the viewport. */
-  private void beyond(int at) {
+  private void drawOffscreenIndicator(int at) {
     Row row = picture.rows().get(at);
     NodeLog log = row.log();
     double y = layout.cellTop(at) + layout.cellHeight() / 2;
@@ -432,22 +434,22 @@ final class LogPainter {
     g.setTextAlign(TextAlignment.LEFT);
     if (log.lastIndex() == 0) {
       g.fillText(i18n.text(LogMsg.LOG_EMPTY), layout.left() + 4, y);
-    } else if (log.lastIndex() < window.first()) {
+    } else if (log.lastIndex() < window.firstIndex()) {
       g.fillText(i18n.text(LogMsg.LOG_ENDS_BEFORE, log.lastIndex()), layout.left() + 4, y);
     }
   }
 
   // Selection
 
-  private void column(long selected) {
-    if (selected < window.first() || selected > window.last()) {
+  private void drawSelectedColumn(long selected) {
+    if (selected < window.firstIndex() || selected > window.lastIndex()) {
       return;
     }
     g.save();
-    Clips.rectangle(g, layout.left() - 1, 0, layout.cellsWidth() + 2, layout.height());
+    Clips.clipToRectangle(g, layout.left() - 1, 0, layout.cellsWidth() + 2, layout.height());
     g.setStroke(palette.muted());
     g.setLineWidth(1);
-    double x = Math.floor(middle(selected)) + 0.5;
+    double x = Math.floor(centreX(selected)) + 0.5;
     for (int row = 0; row < picture.rows().size(); row++) {
       double top = layout.rowTop(row);
       g.strokeLine(x, top, x, layout.cellTop(row) - 1);
@@ -455,7 +457,7 @@ final class LogPainter {
     g.restore();
   }
 
-  private void frame(NodeId chosen, long selected) {
+  private void drawSelectionFrame(NodeId chosen, long selected) {
     for (int row = 0; row < picture.rows().size(); row++) {
       double x = layout.left() + window.x(selected);
       double w = Math.max(4, window.cell());

@@ -3,11 +3,11 @@ package io.lifeboat.console.ui.log;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.control.LiveScroll;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import javafx.geometry.VPos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
@@ -46,7 +46,7 @@ public final class LogPanel extends BorderPane {
   private final Label compared = new Label();
   private @Nullable ConsoleState shown;
 
-  public LogPanel(Display display, Actions actions, I18n i18n, Look look) {
+  public LogPanel(Display display, Actions actions, I18n i18n, Appearance look) {
     this.display = display;
     this.actions = actions;
     this.i18n = i18n;
@@ -56,11 +56,11 @@ public final class LogPanel extends BorderPane {
     nodes = new NodesPanel(i18n);
     setId("logs");
     getStyleClass().add("logs");
-    FlowPane bar = bar();
+    FlowPane bar = createToolbar();
     bar.visibleProperty().bind(display.presentingProperty().not());
     bar.managedProperty().bind(bar.visibleProperty());
     setTop(bar);
-    ScrollPane details = new LiveScroll(new LogDetails(entry, votes, nodes, legend()));
+    ScrollPane details = new LiveScrollPane(new LogDetails(entry, votes, nodes, legend()));
     details.setId("log-details");
     details.setFitToWidth(true);
     details.setFocusTraversable(true);
@@ -71,7 +71,7 @@ public final class LogPanel extends BorderPane {
     details.visibleProperty().bind(bar.visibleProperty());
     details.managedProperty().bind(bar.visibleProperty());
     VBox.setVgrow(details, Priority.ALWAYS);
-    ScrollPane body = new LiveScroll(new VBox(canvas, key(), details));
+    ScrollPane body = new LiveScrollPane(new VBox(canvas, createCompactLegend(), details));
     body.setId("log-body");
     body.setFitToWidth(true);
     body.setFitToHeight(true);
@@ -79,40 +79,43 @@ public final class LogPanel extends BorderPane {
     body.setMinHeight(0);
     body.setFocusTraversable(false);
     setCenter(body);
-    canvas.setOnChosen(this::chosen);
-    canvas.choose(null, 0);
-    display.selectedProperty().addListener((o, was, is) -> follow(is));
-    display.presentingProperty().addListener((o, was, is) -> follow(display.selected()));
+    canvas.setOnSelectionChanged(this::onEntrySelected);
+    canvas.selectCell(null, 0);
+    display.selectedProperty().addListener((o, was, is) -> highlightNode(is));
+    display.presentingProperty().addListener((o, was, is) -> highlightNode(display.selected()));
     i18n.languageProperty().addListener((o, was, is) -> refresh());
     look.themeProperty().addListener((o, was, is) -> canvas.paint());
     look.textScaleProperty().addListener((o, was, is) -> canvas.requestLayout());
     setMinSize(280, 150);
-    follow(display.selected());
+    highlightNode(display.selected());
   }
 
-  private FlowPane bar() {
+  private FlowPane createToolbar() {
     ToggleButton follow = new ToggleButton();
-    icon(follow, "log-follow", MaterialDesignA.ARROW_COLLAPSE_RIGHT, LogMsg.FOLLOW_END);
+    configureIconButton(
+        follow, "log-follow", MaterialDesignA.ARROW_COLLAPSE_RIGHT, LogMsg.FOLLOW_END);
     follow.selectedProperty().bindBidirectional(canvas.followProperty());
     Button smaller = new Button();
-    icon(smaller, "log-zoom-out", MaterialDesignM.MAGNIFY_MINUS_OUTLINE, LogMsg.ZOOM_OUT);
+    configureIconButton(
+        smaller, "log-zoom-out", MaterialDesignM.MAGNIFY_MINUS_OUTLINE, LogMsg.ZOOM_OUT);
     smaller.setOnAction(e -> canvas.zoom(1 / ZOOM));
     Button larger = new Button();
-    icon(larger, "log-zoom-in", MaterialDesignM.MAGNIFY_PLUS_OUTLINE, LogMsg.ZOOM_IN);
+    configureIconButton(
+        larger, "log-zoom-in", MaterialDesignM.MAGNIFY_PLUS_OUTLINE, LogMsg.ZOOM_IN);
     larger.setOnAction(e -> canvas.zoom(ZOOM));
     Button cells = new Button();
-    words(cells, "log-cells", LogMsg.ZOOM_CELLS);
-    cells.setOnAction(e -> canvas.zoomCells());
+    configureTextButton(cells, "log-cells", LogMsg.ZOOM_CELLS);
+    cells.setOnAction(e -> canvas.zoomToEntries());
     Button whole = new Button();
-    words(whole, "log-whole", LogMsg.ZOOM_WHOLE);
-    whole.setOnAction(e -> canvas.zoomWhole());
-    words(difference, "log-difference", LogMsg.NEXT_DIFFERENCE);
+    configureTextButton(whole, "log-whole", LogMsg.ZOOM_WHOLE);
+    whole.setOnAction(e -> canvas.zoomToFit());
+    configureTextButton(difference, "log-difference", LogMsg.NEXT_DIFFERENCE);
     difference.setOnAction(e -> canvas.jumpToDifference());
     index.setId("log-index");
     index.setPrefColumnCount(6);
     index.promptTextProperty().bind(i18n.bind(LogMsg.JUMP_TO));
     index.accessibleTextProperty().bind(i18n.bind(LogMsg.JUMP_TO));
-    index.setOnAction(e -> jump());
+    index.setOnAction(e -> jumpToTypedIndex());
     compared.setId("log-compared");
     compared.getStyleClass().add("muted");
     HBox zoom = new HBox(follow, smaller, larger, cells, whole);
@@ -124,7 +127,7 @@ public final class LogPanel extends BorderPane {
   }
 
   /** A one-line legend that stays visible below the cells. */
-  private Label key() {
+  private Label createCompactLegend() {
     Label key = new Label();
     key.setId("log-key");
     key.getStyleClass().addAll("log-key", "muted");
@@ -140,7 +143,7 @@ public final class LogPanel extends BorderPane {
     return key;
   }
 
-  private void icon(ButtonBase button, String id, Ikon icon, LogMsg name) {
+  private void configureIconButton(ButtonBase button, String id, Ikon icon, LogMsg name) {
     button.setId(id);
     button.getStyleClass().addAll("small", "icon-toggle");
     button.setGraphic(new FontIcon(icon));
@@ -150,7 +153,7 @@ public final class LogPanel extends BorderPane {
     button.setTooltip(tooltip);
   }
 
-  private void words(Button button, String id, LogMsg name) {
+  private void configureTextButton(Button button, String id, LogMsg name) {
     button.setId(id);
     button.getStyleClass().add("small");
     button.textProperty().bind(i18n.bind(name));
@@ -176,7 +179,7 @@ public final class LogPanel extends BorderPane {
     return box;
   }
 
-  private void jump() {
+  private void jumpToTypedIndex() {
     String digits = index.getText().replaceAll("\\D", "");
     if (!digits.isEmpty() && digits.length() < 18) {
       canvas.jumpTo(Long.parseLong(digits));
@@ -186,25 +189,25 @@ public final class LogPanel extends BorderPane {
   }
 
   /** Requests the selected entry and selects its node in the other views. */
-  private void chosen() {
-    NodeId node = canvas.chosen();
+  private void onEntrySelected() {
+    NodeId node = canvas.selectedNode();
     if (node == null) {
       return;
     }
     display.selectedProperty().set(node);
-    if (canvas.selected() > 0) {
-      LogInquiry.of(display.latest().logs().log(node), canvas.selected())
+    if (canvas.selectedIndex() > 0) {
+      LogEntryLookup.of(display.latest().logs().log(node), canvas.selectedIndex())
           .ifPresent(actions::submit);
     }
     showEntry();
   }
 
   /** Marks the row of a node that was selected elsewhere, and keeps the selected index. */
-  private void follow(@Nullable NodeId node) {
+  private void highlightNode(@Nullable NodeId node) {
     if (display.presentingProperty().get()) {
-      canvas.choose(null, 0);
-    } else if (node != null && !node.equals(canvas.chosen())) {
-      canvas.choose(node, 0);
+      canvas.selectCell(null, 0);
+    } else if (node != null && !node.equals(canvas.selectedNode())) {
+      canvas.selectCell(node, 0);
     }
   }
 
@@ -220,17 +223,17 @@ public final class LogPanel extends BorderPane {
   /** Draws the logs of this state. */
   public void show(ConsoleState state) {
     shown = state;
-    LogPicture picture = LogPicture.of(state);
+    LogViewModel picture = LogViewModel.of(state);
     canvas.show(picture);
-    showCompared(picture);
+    showComparison(picture);
     showEntry();
     votes.show(state);
     nodes.show(state);
   }
 
-  private void showCompared(LogPicture picture) {
+  private void showComparison(LogViewModel picture) {
     NodeId reference = picture.reference();
-    int count = picture.differences();
+    int count = picture.differenceCount();
     difference.setDisable(count == 0);
     if (reference == null) {
       compared.setText(i18n.text(LogMsg.COMPARED_NONE));
@@ -257,6 +260,6 @@ public final class LogPanel extends BorderPane {
   }
 
   private void showEntry() {
-    entry.show(display.latest(), canvas.chosen(), canvas.selected());
+    entry.show(display.latest(), canvas.selectedNode(), canvas.selectedIndex());
   }
 }

@@ -34,25 +34,25 @@ record LogPiece(Kind kind, long from, long to, long term, boolean committed) {
    * @param step how many indices a piece must have to be distinguished from its neighbours
    */
   static List<LogPiece> of(NodeLog log, long from, long to, long step) {
-    return new Cutter(log, Math.max(1, from), Math.min(to, log.lastIndex()), step).cut();
+    return new Splitter(log, Math.max(1, from), Math.min(to, log.lastIndex()), step).split();
   }
 
   /** Splits one log. The cost depends on the number of pieces, not of entries. */
-  private static final class Cutter {
+  private static final class Splitter {
     private final NodeLog log;
     private final long from;
     private final long to;
     private final long step;
     private final List<LogPiece> pieces = new ArrayList<>();
 
-    Cutter(NodeLog log, long from, long to, long step) {
+    Splitter(NodeLog log, long from, long to, long step) {
       this.log = log;
       this.from = from;
       this.to = to;
       this.step = step;
     }
 
-    List<LogPiece> cut() {
+    List<LogPiece> split() {
       if (from > to) {
         return List.of();
       }

@@ -5,7 +5,7 @@ import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import javafx.scene.layout.BorderPane;
 
 /** Shows the logs in the way that suits the cluster's algorithm. */
@@ -13,7 +13,7 @@ public final class LogsPage extends BorderPane {
   private final Lazy<LogPanel> raft;
   private final Lazy<SlotsPanel> paxos;
 
-  public LogsPage(Display display, Actions actions, I18n i18n, Look look) {
+  public LogsPage(Display display, Actions actions, I18n i18n, Appearance look) {
     raft = new Lazy<>(() -> new LogPanel(display, actions, i18n, look));
     paxos = new Lazy<>(() -> new SlotsPanel(i18n));
     show(display.shown());

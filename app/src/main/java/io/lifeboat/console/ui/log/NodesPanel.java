@@ -10,7 +10,7 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ReplicationView;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.control.NodeWords;
+import io.lifeboat.console.ui.control.NodeFormatter;
 import io.lifeboat.console.ui.control.VoteTally;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
@@ -57,7 +57,7 @@ final class NodesPanel extends VBox {
       head.textProperty().bind(i18n.bind(HEADS.get(column)));
       head.getStyleClass().add("column-head");
       head.setMinWidth(USE_PREF_SIZE);
-      place(head, column, 0);
+      addToGrid(head, column, 0);
     }
     for (Label label : new Label[] {replication, configuration}) {
       label.setWrapText(true);
@@ -74,7 +74,7 @@ final class NodesPanel extends VBox {
     return snappedLeftInset() + grid.prefWidth(-1) + snappedRightInset();
   }
 
-  private void place(Label label, int column, int row) {
+  private void addToGrid(Label label, int column, int row) {
     GridPane.setHalignment(label, column >= 4 ? HPos.RIGHT : HPos.LEFT);
     grid.add(label, column, row);
   }
@@ -96,7 +96,7 @@ final class NodesPanel extends VBox {
         told == null
             ? i18n.text(LogMsg.REPLICATION_NONE)
             : i18n.text(LogMsg.REPLICATION_BY, told.leader(), told.term()));
-    configuration.setText(configuration(state.members()));
+    configuration.setText(describeConfiguration(state.members()));
   }
 
   private void addRow() {
@@ -105,7 +105,7 @@ final class NodesPanel extends VBox {
       Label label = new Label();
       label.setMinWidth(USE_PREF_SIZE);
       label.setId("log-node-" + cells.size() + "-" + column);
-      place(label, column, cells.size() + 1);
+      addToGrid(label, column, cells.size() + 1);
       row.add(label);
     }
     row.getFirst().getStyleClass().add("row-value");
@@ -117,26 +117,26 @@ final class NodesPanel extends VBox {
     ReplicationProgress progress = told == null ? null : told.of(node.node()).orElse(null);
     NodeId belief = node.leaderBelief();
     // A node's zeros mean nothing until it first joins.
-    boolean silent = !node.takesPart() && node.term() == 0 && log.lastIndex() == 0;
+    boolean silent = !node.canParticipate() && node.term() == 0 && log.lastIndex() == 0;
     return List.of(
-        node.node() + " " + i18n.text(NodeWords.role(node)),
-        silent ? NOT_KNOWN : number(node.term()),
+        node.node() + " " + i18n.text(NodeFormatter.role(node)),
+        silent ? NOT_KNOWN : formatNumber(node.term()),
         VoteTally.voteOf(state.elections(), node.node(), node.term())
             .map(NodeId::toString)
             .orElse(NOT_KNOWN),
-        node.takesPart() && belief != null ? belief.toString() : "–",
-        silent ? NOT_KNOWN : number(log.commitIndex()),
-        silent ? NOT_KNOWN : number(log.appliedIndex()),
-        silent ? NOT_KNOWN : number(log.lastIndex()),
-        progress == null ? "–" : number(progress.matchIndex()),
-        progress == null ? "–" : number(progress.nextIndex()));
+        node.canParticipate() && belief != null ? belief.toString() : "–",
+        silent ? NOT_KNOWN : formatNumber(log.commitIndex()),
+        silent ? NOT_KNOWN : formatNumber(log.appliedIndex()),
+        silent ? NOT_KNOWN : formatNumber(log.lastIndex()),
+        progress == null ? "–" : formatNumber(progress.matchIndex()),
+        progress == null ? "–" : formatNumber(progress.nextIndex()));
   }
 
-  private String number(long value) {
+  private String formatNumber(long value) {
     return i18n.number((double) value, 0);
   }
 
-  private String configuration(MembersView members) {
+  private String describeConfiguration(MembersView members) {
     MemberConfiguration current = members.current();
     if (current.members().isEmpty()) {
       return i18n.text(LogMsg.CONFIGURATION_NONE);
@@ -146,10 +146,10 @@ final class NodesPanel extends VBox {
         from == null || current.index() == 0
             ? Text.of(LogMsg.CONFIGURATION_FIRST)
             : Text.of(LogMsg.CONFIGURATION_AT, current.index(), from);
-    Text voters = Text.of(LogMsg.CONFIGURATION_VOTERS, Actions.list(members.voters()));
+    Text voters = Text.of(LogMsg.CONFIGURATION_VOTERS, Actions.formatNodes(members.voters()));
     List<String> words = new ArrayList<>(List.of(i18n.text(where), i18n.text(voters)));
     if (!members.learners().isEmpty()) {
-      words.add(i18n.text(LogMsg.CONFIGURATION_LEARNERS, Actions.list(members.learners())));
+      words.add(i18n.text(LogMsg.CONFIGURATION_LEARNERS, Actions.formatNodes(members.learners())));
     }
     if (members.isChanging()) {
       words.add(i18n.text(LogMsg.CONFIGURATION_CHANGING));

@@ -40,7 +40,7 @@ final class SlotGrid extends GridPane {
   private final List<Line> lines = new ArrayList<>();
 
   /** A row and its heading. */
-  record Named(String name, SlotRow row) {}
+  record NamedRow(String name, SlotRow row) {}
 
   private record Line(Label name, List<Region> cells) {}
 
@@ -64,16 +64,16 @@ final class SlotGrid extends GridPane {
   static Region cell(@Nullable SlotState state) {
     Region cell = new Region();
     cell.getStyleClass().add("slot");
-    style(cell, state);
+    applyStyle(cell, state);
     return cell;
   }
 
-  private static void style(Region cell, @Nullable SlotState state) {
+  private static void applyStyle(Region cell, @Nullable SlotState state) {
     STYLES.forEach((each, style) -> cell.pseudoClassStateChanged(style, each == state));
   }
 
   /** Shows the rows from this slot on. */
-  void show(List<Named> rows, long first) {
+  void show(List<NamedRow> rows, long first) {
     for (int i = 0; i < numbers.size(); i++) {
       numbers.get(i).setText(Long.toString(first + (long) i * NUMBER_EVERY));
     }
@@ -90,7 +90,7 @@ final class SlotGrid extends GridPane {
     }
   }
 
-  private void show(Line line, Named named, long first) {
+  private void show(Line line, NamedRow named, long first) {
     SlotRow row = named.row();
     line.name().setText(named.name());
     line.name()
@@ -104,7 +104,7 @@ final class SlotGrid extends GridPane {
                 row.count(SlotState.HOLE),
                 row.count(SlotState.NO_OP)));
     for (int column = 0; column < COLUMNS; column++) {
-      style(line.cells().get(column), row.at(first + column));
+      applyStyle(line.cells().get(column), row.at(first + column));
     }
   }
 

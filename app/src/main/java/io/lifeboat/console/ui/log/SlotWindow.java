@@ -18,7 +18,7 @@ final class SlotWindow {
     long newest = state.nodes().stream().mapToLong(NodeView::commitIndex).max().orElse(0);
     long decided =
         state.nodes().stream()
-            .filter(node -> node.takesPart() && !node.cutOff())
+            .filter(node -> node.canParticipate() && !node.cutOff())
             .filter(
                 node ->
                     rows.stream()

@@ -43,10 +43,10 @@ final class SlotsPanel extends ScrollPane {
             16,
             2,
             heading(PaxosMsg.SLOTS),
-            key(SlotState.DECIDED, PaxosMsg.SLOT_DECIDED),
-            key(SlotState.ACCEPTED, PaxosMsg.SLOT_ACCEPTED),
-            key(SlotState.HOLE, PaxosMsg.SLOT_HOLE),
-            key(SlotState.NO_OP, PaxosMsg.SLOT_NO_OP));
+            legendEntry(SlotState.DECIDED, PaxosMsg.SLOT_DECIDED),
+            legendEntry(SlotState.ACCEPTED, PaxosMsg.SLOT_ACCEPTED),
+            legendEntry(SlotState.HOLE, PaxosMsg.SLOT_HOLE),
+            legendEntry(SlotState.NO_OP, PaxosMsg.SLOT_NO_OP));
     VBox body = new VBox(4, top, live, takeover);
     body.getStyleClass().add("slots");
     setId("slots");
@@ -63,7 +63,7 @@ final class SlotsPanel extends ScrollPane {
     return label;
   }
 
-  private Label key(SlotState state, PaxosMsg text) {
+  private Label legendEntry(SlotState state, PaxosMsg text) {
     Label label = new Label("", SlotGrid.cell(state));
     label.textProperty().bind(i18n.bind(text));
     return label;
@@ -72,13 +72,13 @@ final class SlotsPanel extends ScrollPane {
   void show(ConsoleState state) {
     SlotsView slots = state.logs().slots();
     live.show(
-        named(slots.rows().values()).stream().map(row -> withStatus(row, state)).toList(),
+        toNamedRows(slots.rows().values()).stream().map(row -> withStatus(row, state)).toList(),
         SlotWindow.firstShown(state));
     Fact.SlotsTakenOver last = slots.takeover();
     takeover.setVisible(last != null);
     if (last != null) {
-      List<SlotGrid.Named> rows = new ArrayList<>(named(last.promises()));
-      rows.add(new SlotGrid.Named(i18n.text(PaxosMsg.PROPOSES, last.node()), last.proposals()));
+      List<SlotGrid.NamedRow> rows = new ArrayList<>(toNamedRows(last.promises()));
+      rows.add(new SlotGrid.NamedRow(i18n.text(PaxosMsg.PROPOSES, last.node()), last.proposals()));
       // No-ops are mostly among the last slots, which the old leader had no time to resend.
       SlotRow proposals = last.proposals();
       reported.show(rows, Math.max(proposals.first(), proposals.last() - SlotGrid.COLUMNS + 1));
@@ -87,18 +87,18 @@ final class SlotsPanel extends ScrollPane {
   }
 
   /** Explains why the row of a dead node does not grow. */
-  private SlotGrid.Named withStatus(SlotGrid.Named named, ConsoleState state) {
+  private SlotGrid.NamedRow withStatus(SlotGrid.NamedRow named, ConsoleState state) {
     return state
         .node(named.row().node())
         .filter(node -> node.status() == NodeStatus.KILLED || node.status() == NodeStatus.STOPPED)
-        .map(node -> new SlotGrid.Named(i18n.text(PaxosMsg.ROW_DOWN, node.node()), named.row()))
+        .map(node -> new SlotGrid.NamedRow(i18n.text(PaxosMsg.ROW_DOWN, node.node()), named.row()))
         .orElse(named);
   }
 
-  private static List<SlotGrid.Named> named(Collection<SlotRow> rows) {
+  private static List<SlotGrid.NamedRow> toNamedRows(Collection<SlotRow> rows) {
     return rows.stream()
         .sorted(Comparator.comparing(SlotRow::node))
-        .map(row -> new SlotGrid.Named(row.node().value(), row))
+        .map(row -> new SlotGrid.NamedRow(row.node().value(), row))
         .toList();
   }
 }

@@ -48,7 +48,7 @@ final class VotesPanel extends VBox {
 
   void show(ConsoleState state) {
     ElectionsView elections = state.elections();
-    List<VoteRoundView> latest = VoteTally.latest(elections, ROUNDS);
+    List<VoteRoundView> latest = VoteTally.latestRounds(elections, ROUNDS);
     SplitVote vote = elections.splitVote();
     boolean over =
         vote != null && state.service().leader() != null && state.service().term() > vote.term();
@@ -63,13 +63,13 @@ final class VotesPanel extends VBox {
     showSplit(vote, over);
     List<Label> lines = new ArrayList<>();
     for (VoteRoundView round : latest) {
-      add(lines, i18n.text(VoteTally.headline(round)), "log-round");
+      addLine(lines, i18n.text(VoteTally.headline(round)), "log-round");
       String answers =
           String.join("   ", VoteTally.answers(round).stream().map(i18n::text).toList());
-      add(lines, answers + "   →  " + i18n.text(VoteTally.outcome(round)), "log-answers");
+      addLine(lines, answers + "   →  " + i18n.text(VoteTally.outcome(round)), "log-answers");
     }
     if (lines.isEmpty()) {
-      add(lines, i18n.text(LogMsg.VOTES_NONE), "log-no-votes");
+      addLine(lines, i18n.text(LogMsg.VOTES_NONE), "log-no-votes");
     }
     rounds.getChildren().setAll(lines);
   }
@@ -85,12 +85,12 @@ final class VotesPanel extends VBox {
           i18n.text(
               over ? LogMsg.SPLIT_VOTE_OVER : LogMsg.SPLIT_VOTE,
               vote.term(),
-              Actions.list(vote.candidates())));
+              Actions.formatNodes(vote.candidates())));
     }
     getChildren().setAll(over ? List.of(heading, rounds, split) : List.of(heading, split, rounds));
   }
 
-  private static void add(List<Label> lines, String text, String style) {
+  private static void addLine(List<Label> lines, String text, String style) {
     Label label = new Label(text);
     label.setId(style + "-" + lines.size() / 2);
     label.getStyleClass().add(style);

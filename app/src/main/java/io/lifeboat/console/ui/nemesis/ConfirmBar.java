@@ -32,11 +32,11 @@ final class ConfirmBar extends VBox {
   }
 
   void open() {
-    SidesPart.shown(true, this);
+    SidesPart.setShown(true, this);
     cancel.requestFocus();
   }
 
   void close() {
-    SidesPart.shown(false, this);
+    SidesPart.setShown(false, this);
   }
 }

@@ -31,7 +31,7 @@ final class EndpointToggles extends FlowPane {
     this.onPressed = onPressed;
     setId(id);
     getStyleClass().add("endpoint-toggles");
-    i18n.languageProperty().addListener((o, was, is) -> buttons.forEach(this::label));
+    i18n.languageProperty().addListener((o, was, is) -> buttons.forEach(this::updateLabel));
   }
 
   /** Shows these endpoints and which of them are selected. */
@@ -52,12 +52,12 @@ final class EndpointToggles extends FlowPane {
       button.getStyleClass().add("chip");
       button.setOnAction(e -> onPressed.accept(endpoint, button.isSelected()));
       buttons.put(endpoint, button);
-      label(endpoint, button);
+      updateLabel(endpoint, button);
       getChildren().add(button);
     }
   }
 
-  private void label(NodeId endpoint, ToggleButton button) {
+  private void updateLabel(NodeId endpoint, ToggleButton button) {
     String name = endpoint.isClient() ? i18n.text(UiMsg.CLIENT_MARK) : endpoint.toString();
     button.setText(name);
     button.setAccessibleText(i18n.text(what) + " " + name);

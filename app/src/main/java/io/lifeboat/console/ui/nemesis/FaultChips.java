@@ -68,7 +68,7 @@ public final class FaultChips extends Region {
 
   private static List<Entry> entries(ConsoleState state) {
     List<Entry> all = new ArrayList<>();
-    if (state.faultsBlocked()) {
+    if (state.areFaultsLocked()) {
       all.add(new Entry("locked", Text.of(FrameMsg.CHIP_LOCKED), null, new RearmFaults()));
     }
     for (FaultView fault : state.faults()) {
@@ -103,7 +103,7 @@ public final class FaultChips extends Region {
       chips.computeIfAbsent(entry.id, id -> add(entry)).show(entry);
     }
     for (String id : ended) {
-      Objects.requireNonNull(chips.get(id)).end();
+      Objects.requireNonNull(chips.get(id)).markEnded();
       if (!isHover()) {
         getChildren().remove(chips.remove(id));
       }
@@ -154,11 +154,11 @@ public final class FaultChips extends Region {
       left.setText(
           entry.secondsLeft == null ? "" : i18n.text(FrameMsg.CHIP_SECONDS, entry.secondsLeft));
       ActionItem item = actions.item(entry.id, entry.end);
-      end.show("×", i18n.text(item.line()), item.isPossible());
+      end.show("×", i18n.text(item.statusText()), item.isPossible());
       end.button().setAccessibleText(i18n.text(FrameMsg.CHIP_END, entry.name));
     }
 
-    void end() {
+    void markEnded() {
       setOpacity(0.4);
       end.show("×", "", false);
     }

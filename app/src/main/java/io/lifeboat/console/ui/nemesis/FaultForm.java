@@ -81,7 +81,7 @@ public record FaultForm(
   }
 
   /** A copy that targets this node. */
-  public static FaultForm on(NodeId node) {
+  public static FaultForm withTargetNode(NodeId node) {
     return of(FaultType.DELAY)
         .withTargets(TargetChoice.named(Set.of(node)))
         .withSides(Set.of(node), Set.of());
@@ -90,7 +90,9 @@ public record FaultForm(
   /** The entered number, or the default. */
   String typed(Parameter parameter) {
     String text = typed.get(parameter);
-    return text != null ? text : Parameter.typed(type.standard().getOrDefault(parameter, 0.0));
+    return text != null
+        ? text
+        : Parameter.format(type.defaultParameters().getOrDefault(parameter, 0.0));
   }
 
   /** Changes the fault type and resets the parameters, whose scales differ between types. */
@@ -118,15 +120,17 @@ public record FaultForm(
   }
 
   /** Toggles an endpoint on the first side and removes it from the second. */
-  FaultForm withInA(NodeId endpoint, boolean in) {
-    return withSides(changed(sideA, endpoint, in), in ? changed(sideB, endpoint, false) : sideB);
+  FaultForm withEndpointInSideA(NodeId endpoint, boolean in) {
+    return withSides(
+        withMembership(sideA, endpoint, in), in ? withMembership(sideB, endpoint, false) : sideB);
   }
 
-  FaultForm withInB(NodeId endpoint, boolean in) {
-    return withSides(in ? changed(sideA, endpoint, false) : sideA, changed(sideB, endpoint, in));
+  FaultForm withEndpointInSideB(NodeId endpoint, boolean in) {
+    return withSides(
+        in ? withMembership(sideA, endpoint, false) : sideA, withMembership(sideB, endpoint, in));
   }
 
-  private static Set<NodeId> changed(Set<NodeId> group, NodeId endpoint, boolean in) {
+  private static Set<NodeId> withMembership(Set<NodeId> group, NodeId endpoint, boolean in) {
     Set<NodeId> next = new HashSet<>(group);
     if (in) {
       next.add(endpoint);
@@ -140,7 +144,7 @@ public record FaultForm(
     return with(draft -> draft.direction = other);
   }
 
-  public FaultForm withPicked(Set<Link> links) {
+  public FaultForm withSelectedLinks(Set<Link> links) {
     return with(draft -> draft.picked = links);
   }
 
@@ -160,21 +164,21 @@ public record FaultForm(
     return with(draft -> draft.shape = other);
   }
 
-  FaultForm withTyped(Parameter parameter, String text) {
+  FaultForm withParameterText(Parameter parameter, String text) {
     Map<Parameter, String> next = new EnumMap<>(Parameter.class);
     next.putAll(typed);
     next.put(parameter, text);
     return with(draft -> draft.typed = next);
   }
 
-  FaultForm withEvenIfLast(boolean wanted) {
+  FaultForm withLastCopyOverride(boolean wanted) {
     return with(draft -> draft.evenIfLast = wanted);
   }
 
   private FaultForm with(Consumer<Draft> change) {
     Draft draft = new Draft(this);
     change.accept(draft);
-    return draft.form();
+    return draft.toForm();
   }
 
   /** A mutable copy of a form. */
@@ -207,7 +211,7 @@ public record FaultForm(
       evenIfLast = form.evenIfLast;
     }
 
-    FaultForm form() {
+    FaultForm toForm() {
       return new FaultForm(
           type,
           targets,

@@ -7,7 +7,7 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionGroup;
 import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.action.FreeNumber;
+import io.lifeboat.console.ui.action.NodeIdAllocator;
 import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -63,15 +63,15 @@ final class FaultFormView extends BorderPane {
             NemesisMsg.FIELD_FAULT,
             i18n,
             t -> Text.of(t.message()),
-            t -> change(f -> f.withType(t)));
+            t -> updateForm(f -> f.withType(t)));
     parts =
         List.of(
-            new TargetPart(i18n, this::change),
-            new SidesPart(i18n, this::change),
-            new MessagePart(i18n, this::change),
-            new NumbersPart(i18n, this::change),
-            new KindsPart(i18n, this::change),
-            new LastCopyPart(i18n, this::change));
+            new TargetPart(i18n, this::updateForm),
+            new SidesPart(i18n, this::updateForm),
+            new MessagePart(i18n, this::updateForm),
+            new NumbersPart(i18n, this::updateForm),
+            new KindsPart(i18n, this::updateForm),
+            new LastCopyPart(i18n, this::updateForm));
     newcomer.setId("newcomer");
     newcomerRow = FormPart.row(i18n, NemesisMsg.FIELD_NEWCOMER, newcomer);
     durationRow =
@@ -93,14 +93,14 @@ final class FaultFormView extends BorderPane {
     scroll.getStyleClass().add("fault-scroll");
     scroll.setMinHeight(90);
     setCenter(scroll);
-    inject = new ActionButton("inject", this::ask);
+    inject = new ActionButton("inject", this::confirmOrInject);
     confirm = new ConfirmBar(i18n, this::cancel, this::inject);
-    setBottom(foot());
+    setBottom(createFooter());
     i18n.languageProperty().addListener((o, was, is) -> show(display.latest()));
     display.faultDurationMsProperty().addListener((o, was, is) -> show(display.latest()));
   }
 
-  private Node foot() {
+  private Node createFooter() {
     preview.setId("fault-preview");
     preview.getStyleClass().addAll("preview-line", "fault-preview");
     preview.setWrapText(true);
@@ -129,7 +129,7 @@ final class FaultFormView extends BorderPane {
           e -> {
             button.setSelected(true);
             if (form.type().family() != family) {
-              change(f -> f.withType(family.types().getFirst()));
+              updateForm(f -> f.withType(family.types().getFirst()));
             }
           });
       families.put(family, button);
@@ -156,7 +156,7 @@ final class FaultFormView extends BorderPane {
       item.setId("preset-" + preset.name().toLowerCase(Locale.ROOT).replace('_', '-'));
       item.setMnemonicParsing(false);
       item.textProperty().bind(i18n.bind(preset.message()));
-      item.setOnAction(e -> setUp(preset.form(display.latest())));
+      item.setOnAction(e -> setForm(preset.form(display.latest())));
       shapes.getItems().add(item);
     }
     HBox.setHgrow(type, Priority.ALWAYS);
@@ -165,13 +165,13 @@ final class FaultFormView extends BorderPane {
     return row;
   }
 
-  private void change(UnaryOperator<FaultForm> change) {
-    setUp(change.apply(form));
+  private void updateForm(UnaryOperator<FaultForm> change) {
+    setForm(change.apply(form));
   }
 
   /** Replaces the current form. */
-  void setUp(FaultForm other) {
-    closeQuestion();
+  void setForm(FaultForm other) {
+    closeConfirmation();
     form = other;
     show(display.latest());
   }
@@ -185,16 +185,16 @@ final class FaultFormView extends BorderPane {
   void show(ConsoleState state) {
     families.forEach((family, button) -> button.setSelected(form.type().family() == family));
     type.show(form.type().family().types(), form.type());
-    about.setText(i18n.text(form.type().about()));
-    SidesPart.shown(aboutButton.isSelected(), about);
+    about.setText(i18n.text(form.type().description()));
+    SidesPart.setShown(aboutButton.isSelected(), about);
     parts.forEach(part -> part.showOrHide(form, state));
     boolean adds = form.type() == FaultType.ADD || form.type() == FaultType.REPLACE;
-    SidesPart.shown(adds, newcomerRow);
+    SidesPart.setShown(adds, newcomerRow);
     newcomer.setText(
-        FreeNumber.in(state)
+        NodeIdAllocator.nextFreeId(state)
             .map(NodeId::toString)
             .orElseGet(() -> i18n.text(NemesisMsg.MISSING_FREE_NUMBER)));
-    SidesPart.shown(form.type().lasts(), durationRow);
+    SidesPart.setShown(form.type().hasDuration(), durationRow);
     showPlan(FaultPlan.of(form, state, display.faultDurationMsProperty().get()));
   }
 
@@ -209,15 +209,15 @@ final class FaultFormView extends BorderPane {
     }
     ActionGroup group = actions.group(plan.commands());
     commands = group.possible();
-    String line = i18n.text(group.line());
+    String line = i18n.text(group.statusText());
     preview.setText(line);
     inject.show(i18n.text(group.name()), line, group.isPossible());
   }
 
   /** Damaging the last majority of intact copies requires confirmation. */
-  private void ask() {
-    if (form.type().damages() && form.evenIfLast()) {
-      SidesPart.shown(false, inject);
+  private void confirmOrInject() {
+    if (form.type().isDestructive() && form.evenIfLast()) {
+      SidesPart.setShown(false, inject);
       confirm.open();
     } else {
       inject();
@@ -225,18 +225,18 @@ final class FaultFormView extends BorderPane {
   }
 
   /** Closes the confirmation and restores the button. */
-  private void closeQuestion() {
+  private void closeConfirmation() {
     confirm.close();
-    SidesPart.shown(true, inject);
+    SidesPart.setShown(true, inject);
   }
 
   private void cancel() {
-    closeQuestion();
+    closeConfirmation();
     inject.button().requestFocus();
   }
 
   private void inject() {
-    closeQuestion();
+    closeConfirmation();
     commands.forEach(actions::submit);
   }
 }

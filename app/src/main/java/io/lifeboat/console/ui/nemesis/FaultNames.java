@@ -22,8 +22,8 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.KindNames;
-import io.lifeboat.console.application.state.narration.LinkWording;
-import io.lifeboat.console.application.state.narration.RecoveryWords;
+import io.lifeboat.console.application.state.narration.LinkFormatter;
+import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.NemesisMsg;
@@ -61,8 +61,10 @@ public final class FaultNames {
               Text.of(NemesisMsg.LEDGER_PARTITION, Wording.of(c.groupA()), Wording.of(c.groupB()));
           case BridgeNodes c -> Text.of(NemesisMsg.LEDGER_BRIDGE, c.bridge());
           case MajoritiesRing _ -> Text.of(NemesisMsg.LEDGER_RING);
-          case DisturbLinks c -> messages(c.links(), c.kinds(), LinkWording.of(c.effect()));
-          case HoldMessages c -> messages(c.links(), c.kinds(), Text.of(NemesisMsg.LEDGER_HELD));
+          case DisturbLinks c ->
+              describeMessageFault(c.links(), c.kinds(), LinkFormatter.of(c.effect()));
+          case HoldMessages c ->
+              describeMessageFault(c.links(), c.kinds(), Text.of(NemesisMsg.LEDGER_HELD));
           case CatchMessage c ->
               Text.of(
                   NemesisMsg.LEDGER_CATCH,
@@ -76,22 +78,22 @@ public final class FaultNames {
           case SlowClient c ->
               Text.of(
                   NemesisMsg.LEDGER_SLOW_CLIENT,
-                  LinkWording.of(
+                  LinkFormatter.of(
                       LinkEffect.NONE.withDelay(c.delayMs(), c.jitterMs(), DelayShape.UNIFORM)));
           case HotKey c -> Text.of(NemesisMsg.LEDGER_HOT_KEY, c.percent());
           case DamageFiles c ->
-              Text.of(CommandMsg.ACTION_DAMAGE, c.node(), RecoveryWords.of(c.damage()));
+              Text.of(CommandMsg.ACTION_DAMAGE, c.node(), RecoveryFormatter.of(c.damage()));
           default -> null;
         });
   }
 
-  private static Text messages(Set<Link> links, Set<MessageKind> kinds, Object effect) {
+  private static Text describeMessageFault(Set<Link> links, Set<MessageKind> kinds, Object effect) {
     return kinds.isEmpty()
-        ? Text.of(NemesisMsg.LEDGER_ALL_MESSAGES, LinkWording.of(links), effect)
+        ? Text.of(NemesisMsg.LEDGER_ALL_MESSAGES, LinkFormatter.of(links), effect)
         : Text.of(
             NemesisMsg.LEDGER_SOME_MESSAGES,
-            LinkWording.of(links),
-            LinkWording.messages(kinds),
+            LinkFormatter.of(links),
+            LinkFormatter.messages(kinds),
             effect);
   }
 }

@@ -35,7 +35,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Endpoints;
-import io.lifeboat.console.ui.action.FreeNumber;
+import io.lifeboat.console.ui.action.NodeIdAllocator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -77,16 +77,16 @@ record FaultPlan(List<Command> commands, @Nullable Text problem) {
     for (Parameter parameter : form.type().parameters()) {
       OptionalDouble value = parameter.parse(form.typed(parameter));
       if (value.isEmpty()) {
-        return new FaultPlan(List.of(), outOfRange(parameter));
+        return new FaultPlan(List.of(), rangeError(parameter));
       }
       numbers.put(parameter, value.getAsDouble());
     }
-    return switch (form.type().aim()) {
-      case NOBODY -> of(forNobody(form.type(), numbers, durationMs));
+    return switch (form.type().targetKind()) {
+      case NOBODY -> of(untargetedCommand(form.type(), numbers, durationMs));
       case NODES -> forNodes(form, state, numbers, durationMs);
       case NODE -> forNode(form, state, numbers, durationMs);
       case NEWCOMER ->
-          FreeNumber.in(state)
+          NodeIdAllocator.nextFreeId(state)
               .map(node -> of(new AddNode(node)))
               .orElseGet(() -> missing(NemesisMsg.MISSING_FREE_NUMBER));
       case SIDES ->
@@ -98,30 +98,33 @@ record FaultPlan(List<Command> commands, @Nullable Text problem) {
     };
   }
 
-  private static Text outOfRange(Parameter parameter) {
+  private static Text rangeError(Parameter parameter) {
     return Text.of(
-        parameter.isWhole() ? NemesisMsg.WRONG_WHOLE_NUMBER : NemesisMsg.WRONG_NUMBER,
+        parameter.isInteger() ? NemesisMsg.WRONG_WHOLE_NUMBER : NemesisMsg.WRONG_NUMBER,
         Text.of(parameter.message()),
-        parameter.least(),
-        parameter.most());
+        parameter.min(),
+        parameter.max());
   }
 
-  private static Command forNobody(FaultType type, Map<Parameter, Double> n, long durationMs) {
+  private static Command untargetedCommand(
+      FaultType type, Map<Parameter, Double> n, long durationMs) {
     return switch (type) {
-      case ROLLING_RESTART -> new RollingRestart(whole(n, Parameter.PAUSE));
+      case ROLLING_RESTART -> new RollingRestart(roundedValue(n, Parameter.PAUSE));
       case MAJORITIES_RING -> new MajoritiesRing(durationMs);
       case SPLIT_VOTE -> new SplitVote(durationMs);
-      case FLAP -> new FlapLeader(whole(n, Parameter.PERIOD), durationMs);
-      case BURST -> new LoadBurst((int) whole(n, Parameter.RATE), durationMs);
+      case FLAP -> new FlapLeader(roundedValue(n, Parameter.PERIOD), durationMs);
+      case BURST -> new LoadBurst((int) roundedValue(n, Parameter.RATE), durationMs);
       case SLOW_CLIENT ->
           new SlowClient(
-              (int) whole(n, Parameter.DELAY), (int) whole(n, Parameter.JITTER), durationMs);
-      case HOT_KEY -> new HotKey((int) whole(n, Parameter.SHARE), durationMs);
+              (int) roundedValue(n, Parameter.DELAY),
+              (int) roundedValue(n, Parameter.JITTER),
+              durationMs);
+      case HOT_KEY -> new HotKey((int) roundedValue(n, Parameter.SHARE), durationMs);
       default -> throw new IllegalArgumentException(type + " needs to be told whom");
     };
   }
 
-  private static long whole(Map<Parameter, Double> numbers, Parameter parameter) {
+  private static long roundedValue(Map<Parameter, Double> numbers, Parameter parameter) {
     return Math.round(numbers.getOrDefault(parameter, 0.0));
   }
 
@@ -132,28 +135,28 @@ record FaultPlan(List<Command> commands, @Nullable Text problem) {
           case KILL -> node -> new KillNode(node, durationMs);
           case STOP -> StopNode::new;
           case START -> StartNode::new;
-          case RESTART -> node -> new RestartNode(node, whole(n, Parameter.PAUSE));
+          case RESTART -> node -> new RestartNode(node, roundedValue(n, Parameter.PAUSE));
           case FREEZE -> node -> new FreezeNode(node, durationMs);
           case UNFREEZE -> UnfreezeNode::new;
           case ISOLATE -> node -> new IsolateNode(node, durationMs);
           case REJOIN -> RejoinNode::new;
           default -> throw new IllegalArgumentException(form.type() + " is not for nodes");
         };
-    Targets targets = form.targets().in(state, form.type());
+    Targets targets = form.targets().resolve(state, form.type());
     return targets.isEmpty()
-        ? nobody(targets)
+        ? missingTargets(targets)
         : new FaultPlan(targets.nodes().stream().map(command).toList(), null);
   }
 
   private static FaultPlan forNode(
       FaultForm form, ConsoleState state, Map<Parameter, Double> n, long durationMs) {
-    Targets targets = form.targets().in(state, form.type());
+    Targets targets = form.targets().resolve(state, form.type());
     if (targets.isEmpty()) {
-      return nobody(targets);
+      return missingTargets(targets);
     }
     NodeId node = targets.nodes().getFirst();
-    if (form.type().damages()) {
-      return of(DataPlan.of(form, node, n));
+    if (form.type().isDestructive()) {
+      return of(DataDamageCommands.of(form, node, n));
     }
     return switch (form.type()) {
       case BRIDGE -> of(new BridgeNodes(node, durationMs));
@@ -162,14 +165,14 @@ record FaultPlan(List<Command> commands, @Nullable Text problem) {
       case FORCE_ELECTION -> of(new ForceElection(node));
       case REMOVE -> of(new RemoveNode(node));
       case REPLACE ->
-          FreeNumber.in(state)
+          NodeIdAllocator.nextFreeId(state)
               .map(with -> of(new ReplaceNode(node, with)))
               .orElseGet(() -> missing(NemesisMsg.MISSING_FREE_NUMBER));
       default -> throw new IllegalArgumentException(form.type() + " is not for one node");
     };
   }
 
-  private static FaultPlan nobody(Targets targets) {
+  private static FaultPlan missingTargets(Targets targets) {
     Text reason = targets.reason();
     return reason == null ? missing(NemesisMsg.MISSING_NODES) : new FaultPlan(List.of(), reason);
   }
@@ -219,14 +222,16 @@ record FaultPlan(List<Command> commands, @Nullable Text problem) {
     LinkEffect effect =
         LinkEffect.NONE
             .withDelay(
-                (int) whole(n, Parameter.DELAY), (int) whole(n, Parameter.JITTER), form.shape())
+                (int) roundedValue(n, Parameter.DELAY),
+                (int) roundedValue(n, Parameter.JITTER),
+                form.shape())
             .withLoss(n.getOrDefault(Parameter.LOSS, 0.0))
             .withDuplicates(n.getOrDefault(Parameter.DUPLICATE, 0.0))
             .withBandwidth(
                 (int) Math.round(n.getOrDefault(Parameter.BANDWIDTH, 0.0) * BYTES_IN_KILOBYTE));
     return reorder == 0
         ? effect
-        : effect.withReordering(reorder, (int) whole(n, Parameter.REORDER_WITHIN));
+        : effect.withReordering(reorder, (int) roundedValue(n, Parameter.REORDER_WITHIN));
   }
 
   private static FaultPlan forMessage(FaultForm form, long durationMs) {

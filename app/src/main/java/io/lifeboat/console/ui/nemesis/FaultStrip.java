@@ -38,8 +38,8 @@ public final class FaultStrip extends HBox {
     for (QuickFault fault : QuickFault.values()) {
       ActionButton button = new ActionButton(fault.id(), () -> inject(fault));
       button.button().getStyleClass().add("destructive");
-      button.hoverProperty().subscribe((was, is) -> point(fault, is));
-      button.button().focusVisibleProperty().subscribe((was, is) -> point(fault, is));
+      button.hoverProperty().subscribe((was, is) -> setHovered(fault, is));
+      button.button().focusVisibleProperty().subscribe((was, is) -> setHovered(fault, is));
       buttons.put(fault, button);
       getChildren().add(button);
     }
@@ -57,7 +57,7 @@ public final class FaultStrip extends HBox {
     return preview;
   }
 
-  private void point(QuickFault fault, boolean on) {
+  private void setHovered(QuickFault fault, boolean on) {
     if (on || previewed == fault) {
       previewed = on ? fault : null;
       display.previewedProperty().set(null);
@@ -68,7 +68,7 @@ public final class FaultStrip extends HBox {
   /** The preview ends with the click, so that the picture shows what really happens. */
   private void inject(QuickFault fault) {
     item(fault).ifPresent(item -> actions.submit(item.command()));
-    point(fault, false);
+    setHovered(fault, false);
   }
 
   private Optional<ActionItem> item(QuickFault fault) {
@@ -85,7 +85,8 @@ public final class FaultStrip extends HBox {
           Optional<Command> possible = item.filter(ActionItem::isPossible).map(ActionItem::command);
           String line =
               i18n.text(
-                  item.map(ActionItem::line).orElseGet(() -> fault.obstacle(display.latest())));
+                  item.map(ActionItem::statusText)
+                      .orElseGet(() -> fault.unavailableReason(display.latest())));
           button.show(i18n.text(fault.label()), line, possible.isPresent());
           if (fault == previewed) {
             preview.setText(line);

@@ -10,14 +10,19 @@ import java.util.Set;
  * or one per target.
  */
 public enum FaultType {
-  KILL(FaultFamily.PROCESSES, NemesisMsg.TYPE_KILL, NemesisMsg.ABOUT_KILL, Aim.NODES, true),
-  STOP(FaultFamily.PROCESSES, NemesisMsg.TYPE_STOP, NemesisMsg.ABOUT_STOP, Aim.NODES, false),
-  START(FaultFamily.PROCESSES, NemesisMsg.TYPE_START, NemesisMsg.ABOUT_START, Aim.NODES, false),
+  KILL(FaultFamily.PROCESSES, NemesisMsg.TYPE_KILL, NemesisMsg.ABOUT_KILL, TargetKind.NODES, true),
+  STOP(FaultFamily.PROCESSES, NemesisMsg.TYPE_STOP, NemesisMsg.ABOUT_STOP, TargetKind.NODES, false),
+  START(
+      FaultFamily.PROCESSES,
+      NemesisMsg.TYPE_START,
+      NemesisMsg.ABOUT_START,
+      TargetKind.NODES,
+      false),
   RESTART(
       FaultFamily.PROCESSES,
       NemesisMsg.TYPE_RESTART,
       NemesisMsg.ABOUT_RESTART,
-      Aim.NODES,
+      TargetKind.NODES,
       false,
       Parameter.PAUSE,
       1_000),
@@ -25,26 +30,42 @@ public enum FaultType {
       FaultFamily.PROCESSES,
       NemesisMsg.TYPE_ROLLING_RESTART,
       NemesisMsg.ABOUT_ROLLING_RESTART,
-      Aim.NOBODY,
+      TargetKind.NOBODY,
       false,
       Parameter.PAUSE,
       1_000),
-  FREEZE(FaultFamily.PROCESSES, NemesisMsg.TYPE_FREEZE, NemesisMsg.ABOUT_FREEZE, Aim.NODES, true),
+  FREEZE(
+      FaultFamily.PROCESSES,
+      NemesisMsg.TYPE_FREEZE,
+      NemesisMsg.ABOUT_FREEZE,
+      TargetKind.NODES,
+      true),
   UNFREEZE(
-      FaultFamily.PROCESSES, NemesisMsg.TYPE_UNFREEZE, NemesisMsg.ABOUT_FREEZE, Aim.NODES, false),
+      FaultFamily.PROCESSES,
+      NemesisMsg.TYPE_UNFREEZE,
+      NemesisMsg.ABOUT_FREEZE,
+      TargetKind.NODES,
+      false),
 
-  ISOLATE(FaultFamily.LINKS, NemesisMsg.TYPE_ISOLATE, NemesisMsg.ABOUT_ISOLATE, Aim.NODES, true),
-  REJOIN(FaultFamily.LINKS, NemesisMsg.TYPE_REJOIN, NemesisMsg.ABOUT_REJOIN, Aim.NODES, false),
+  ISOLATE(
+      FaultFamily.LINKS, NemesisMsg.TYPE_ISOLATE, NemesisMsg.ABOUT_ISOLATE, TargetKind.NODES, true),
+  REJOIN(
+      FaultFamily.LINKS, NemesisMsg.TYPE_REJOIN, NemesisMsg.ABOUT_REJOIN, TargetKind.NODES, false),
   PARTITION(
-      FaultFamily.LINKS, NemesisMsg.TYPE_PARTITION, NemesisMsg.ABOUT_PARTITION, Aim.SIDES, true),
-  BRIDGE(FaultFamily.LINKS, NemesisMsg.TYPE_BRIDGE, NemesisMsg.ABOUT_BRIDGE, Aim.NODE, true),
-  MAJORITIES_RING(FaultFamily.LINKS, NemesisMsg.TYPE_RING, NemesisMsg.ABOUT_RING, Aim.NOBODY, true),
-  CUT(FaultFamily.LINKS, NemesisMsg.TYPE_CUT, NemesisMsg.ABOUT_CUT, Aim.LINKS, true),
+      FaultFamily.LINKS,
+      NemesisMsg.TYPE_PARTITION,
+      NemesisMsg.ABOUT_PARTITION,
+      TargetKind.SIDES,
+      true),
+  BRIDGE(FaultFamily.LINKS, NemesisMsg.TYPE_BRIDGE, NemesisMsg.ABOUT_BRIDGE, TargetKind.NODE, true),
+  MAJORITIES_RING(
+      FaultFamily.LINKS, NemesisMsg.TYPE_RING, NemesisMsg.ABOUT_RING, TargetKind.NOBODY, true),
+  CUT(FaultFamily.LINKS, NemesisMsg.TYPE_CUT, NemesisMsg.ABOUT_CUT, TargetKind.LINKS, true),
   DELAY(
       FaultFamily.LINKS,
       NemesisMsg.TYPE_DELAY,
       NemesisMsg.ABOUT_DELAY,
-      Aim.LINKS,
+      TargetKind.LINKS,
       true,
       Parameter.DELAY,
       200,
@@ -54,7 +75,7 @@ public enum FaultType {
       FaultFamily.LINKS,
       NemesisMsg.TYPE_LOSE,
       NemesisMsg.ABOUT_LOSE,
-      Aim.LINKS,
+      TargetKind.LINKS,
       true,
       Parameter.LOSS,
       20),
@@ -62,7 +83,7 @@ public enum FaultType {
       FaultFamily.LINKS,
       NemesisMsg.TYPE_DUPLICATE,
       NemesisMsg.ABOUT_DUPLICATE,
-      Aim.LINKS,
+      TargetKind.LINKS,
       true,
       Parameter.DUPLICATE,
       20),
@@ -70,7 +91,7 @@ public enum FaultType {
       FaultFamily.LINKS,
       NemesisMsg.TYPE_REORDER,
       NemesisMsg.ABOUT_REORDER,
-      Aim.LINKS,
+      TargetKind.LINKS,
       true,
       Parameter.REORDER,
       20,
@@ -80,7 +101,7 @@ public enum FaultType {
       FaultFamily.LINKS,
       NemesisMsg.TYPE_SLOW,
       NemesisMsg.ABOUT_SLOW,
-      Aim.LINKS,
+      TargetKind.LINKS,
       true,
       Parameter.BANDWIDTH,
       16),
@@ -88,7 +109,7 @@ public enum FaultType {
       FaultFamily.LINKS,
       NemesisMsg.TYPE_DISTURB,
       NemesisMsg.ABOUT_DISTURB,
-      Aim.LINKS,
+      TargetKind.LINKS,
       true,
       Parameter.DELAY,
       50,
@@ -104,48 +125,66 @@ public enum FaultType {
       100,
       Parameter.BANDWIDTH,
       0),
-  HOLD(FaultFamily.LINKS, NemesisMsg.TYPE_HOLD, NemesisMsg.ABOUT_HOLD, Aim.LINKS, true),
-  CATCH(FaultFamily.LINKS, NemesisMsg.TYPE_CATCH, NemesisMsg.ABOUT_CATCH, Aim.MESSAGE, true),
+  HOLD(FaultFamily.LINKS, NemesisMsg.TYPE_HOLD, NemesisMsg.ABOUT_HOLD, TargetKind.LINKS, true),
+  CATCH(FaultFamily.LINKS, NemesisMsg.TYPE_CATCH, NemesisMsg.ABOUT_CATCH, TargetKind.MESSAGE, true),
 
   TRANSFER(
-      FaultFamily.LEADERSHIP, NemesisMsg.TYPE_TRANSFER, NemesisMsg.ABOUT_TRANSFER, Aim.NODE, false),
+      FaultFamily.LEADERSHIP,
+      NemesisMsg.TYPE_TRANSFER,
+      NemesisMsg.ABOUT_TRANSFER,
+      TargetKind.NODE,
+      false),
   STEP_DOWN(
       FaultFamily.LEADERSHIP,
       NemesisMsg.TYPE_STEP_DOWN,
       NemesisMsg.ABOUT_STEP_DOWN,
-      Aim.NODE,
+      TargetKind.NODE,
       false),
   FORCE_ELECTION(
       FaultFamily.LEADERSHIP,
       NemesisMsg.TYPE_FORCE_ELECTION,
       NemesisMsg.ABOUT_FORCE_ELECTION,
-      Aim.NODE,
+      TargetKind.NODE,
       false),
   SPLIT_VOTE(
       FaultFamily.LEADERSHIP,
       NemesisMsg.TYPE_SPLIT_VOTE,
       NemesisMsg.ABOUT_SPLIT_VOTE,
-      Aim.NOBODY,
+      TargetKind.NOBODY,
       true),
   FLAP(
       FaultFamily.LEADERSHIP,
       NemesisMsg.TYPE_FLAP,
       NemesisMsg.ABOUT_FLAP,
-      Aim.NOBODY,
+      TargetKind.NOBODY,
       true,
       Parameter.PERIOD,
       5_000),
 
-  ADD(FaultFamily.MEMBERSHIP, NemesisMsg.TYPE_ADD, NemesisMsg.ABOUT_ADD, Aim.NEWCOMER, false),
-  REMOVE(FaultFamily.MEMBERSHIP, NemesisMsg.TYPE_REMOVE, NemesisMsg.ABOUT_REMOVE, Aim.NODE, false),
+  ADD(
+      FaultFamily.MEMBERSHIP,
+      NemesisMsg.TYPE_ADD,
+      NemesisMsg.ABOUT_ADD,
+      TargetKind.NEWCOMER,
+      false),
+  REMOVE(
+      FaultFamily.MEMBERSHIP,
+      NemesisMsg.TYPE_REMOVE,
+      NemesisMsg.ABOUT_REMOVE,
+      TargetKind.NODE,
+      false),
   REPLACE(
-      FaultFamily.MEMBERSHIP, NemesisMsg.TYPE_REPLACE, NemesisMsg.ABOUT_REPLACE, Aim.NODE, false),
+      FaultFamily.MEMBERSHIP,
+      NemesisMsg.TYPE_REPLACE,
+      NemesisMsg.ABOUT_REPLACE,
+      TargetKind.NODE,
+      false),
 
   BURST(
       FaultFamily.LOAD,
       NemesisMsg.TYPE_BURST,
       NemesisMsg.ABOUT_BURST,
-      Aim.NOBODY,
+      TargetKind.NOBODY,
       true,
       Parameter.RATE,
       1_000),
@@ -153,7 +192,7 @@ public enum FaultType {
       FaultFamily.LOAD,
       NemesisMsg.TYPE_SLOW_CLIENT,
       NemesisMsg.ABOUT_SLOW_CLIENT,
-      Aim.NOBODY,
+      TargetKind.NOBODY,
       true,
       Parameter.DELAY,
       200,
@@ -163,7 +202,7 @@ public enum FaultType {
       FaultFamily.LOAD,
       NemesisMsg.TYPE_HOT_KEY,
       NemesisMsg.ABOUT_HOT_KEY,
-      Aim.NOBODY,
+      TargetKind.NOBODY,
       true,
       Parameter.SHARE,
       80),
@@ -172,7 +211,7 @@ public enum FaultType {
       FaultFamily.DATA,
       NemesisMsg.TYPE_FLIP_BITS,
       NemesisMsg.ABOUT_FLIP_BITS,
-      Aim.NODE,
+      TargetKind.NODE,
       false,
       Parameter.INDEX,
       0,
@@ -182,45 +221,53 @@ public enum FaultType {
       FaultFamily.DATA,
       NemesisMsg.TYPE_TRUNCATE_TAIL,
       NemesisMsg.ABOUT_TRUNCATE_TAIL,
-      Aim.NODE,
+      TargetKind.NODE,
       false),
   ZERO_PAGE(
-      FaultFamily.DATA, NemesisMsg.TYPE_ZERO_PAGE, NemesisMsg.ABOUT_ZERO_PAGE, Aim.NODE, false),
+      FaultFamily.DATA,
+      NemesisMsg.TYPE_ZERO_PAGE,
+      NemesisMsg.ABOUT_ZERO_PAGE,
+      TargetKind.NODE,
+      false),
   MISDIRECT(
-      FaultFamily.DATA, NemesisMsg.TYPE_MISDIRECT, NemesisMsg.ABOUT_MISDIRECT, Aim.NODE, false),
+      FaultFamily.DATA,
+      NemesisMsg.TYPE_MISDIRECT,
+      NemesisMsg.ABOUT_MISDIRECT,
+      TargetKind.NODE,
+      false),
   CORRUPT_SNAPSHOT(
       FaultFamily.DATA,
       NemesisMsg.TYPE_CORRUPT_SNAPSHOT,
       NemesisMsg.ABOUT_CORRUPT_SNAPSHOT,
-      Aim.NODE,
+      TargetKind.NODE,
       false),
   CORRUPT_HEADER(
       FaultFamily.DATA,
       NemesisMsg.TYPE_CORRUPT_HEADER,
       NemesisMsg.ABOUT_CORRUPT_HEADER,
-      Aim.NODE,
+      TargetKind.NODE,
       false),
   CORRUPT_VOTE(
       FaultFamily.DATA,
       NemesisMsg.TYPE_CORRUPT_VOTE,
       NemesisMsg.ABOUT_CORRUPT_VOTE,
-      Aim.NODE,
+      TargetKind.NODE,
       false),
   CHANGE_STATE(
       FaultFamily.DATA,
       NemesisMsg.TYPE_CHANGE_STATE,
       NemesisMsg.ABOUT_CHANGE_STATE,
-      Aim.NODE,
+      TargetKind.NODE,
       false),
   APPLY_WRONGLY(
       FaultFamily.DATA,
       NemesisMsg.TYPE_APPLY_WRONGLY,
       NemesisMsg.ABOUT_APPLY_WRONGLY,
-      Aim.NODE,
+      TargetKind.NODE,
       false);
 
   /** The kind of target that a fault needs. */
-  enum Aim {
+  enum TargetKind {
     NOBODY,
     /** One node or several, by name or by role. */
     NODES,
@@ -239,7 +286,7 @@ public enum FaultType {
   private final FaultFamily family;
   private final NemesisMsg message;
   private final NemesisMsg about;
-  private final Aim aim;
+  private final TargetKind aim;
   private final boolean lasts;
 
   @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable copy
@@ -253,7 +300,7 @@ public enum FaultType {
       FaultFamily family,
       NemesisMsg message,
       NemesisMsg about,
-      Aim aim,
+      TargetKind aim,
       boolean lasts,
       Object... standard) {
     this.family = family;
@@ -278,20 +325,20 @@ public enum FaultType {
   }
 
   /** The description. */
-  NemesisMsg about() {
+  NemesisMsg description() {
     return about;
   }
 
-  Aim aim() {
+  TargetKind targetKind() {
     return aim;
   }
 
-  boolean lasts() {
+  boolean hasDuration() {
     return lasts;
   }
 
   /** The parameters in order, with their defaults. */
-  Map<Parameter, Double> standard() {
+  Map<Parameter, Double> defaultParameters() {
     return standard;
   }
 
@@ -300,7 +347,7 @@ public enum FaultType {
   }
 
   /** Whether it damages data and so could destroy the last majority of intact copies. */
-  boolean damages() {
+  boolean isDestructive() {
     return family == FaultFamily.DATA;
   }
 

@@ -29,13 +29,13 @@ abstract class FormPart extends VBox {
   }
 
   /** Whether this section applies to a fault of this type. */
-  abstract boolean isFor(FaultType type);
+  abstract boolean appliesTo(FaultType type);
 
   /** Shows the form. Called only while this section applies to its type. */
   abstract void show(FaultForm form, ConsoleState state);
 
   final void showOrHide(FaultForm form, ConsoleState state) {
-    boolean mine = isFor(form.type());
+    boolean mine = appliesTo(form.type());
     setVisible(mine);
     setManaged(mine);
     if (mine) {

@@ -5,7 +5,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.nemesis.FaultType.Aim;
+import io.lifeboat.console.ui.nemesis.FaultType.TargetKind;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -32,7 +32,7 @@ final class KindsPart extends FormPart {
       button.getStyleClass().add("chip");
       button.setMnemonicParsing(false);
       button.textProperty().bind(i18n.bind(KindNames.of(kind).label()));
-      button.setOnAction(e -> editor.change(f -> f.withKinds(changed(f.kinds(), kind))));
+      button.setOnAction(e -> editor.change(f -> f.withKinds(toggleKind(f.kinds(), kind))));
       buttons.put(kind, button);
       pane.getChildren().add(button);
     }
@@ -43,7 +43,7 @@ final class KindsPart extends FormPart {
     getChildren().addAll(head, pane);
   }
 
-  private static Set<MessageKind> changed(Set<MessageKind> kinds, MessageKind kind) {
+  private static Set<MessageKind> toggleKind(Set<MessageKind> kinds, MessageKind kind) {
     Set<MessageKind> next = EnumSet.noneOf(MessageKind.class);
     next.addAll(kinds);
     if (!next.remove(kind)) {
@@ -53,8 +53,8 @@ final class KindsPart extends FormPart {
   }
 
   @Override
-  boolean isFor(FaultType type) {
-    return type.aim() == Aim.LINKS;
+  boolean appliesTo(FaultType type) {
+    return type.targetKind() == TargetKind.LINKS;
   }
 
   @Override

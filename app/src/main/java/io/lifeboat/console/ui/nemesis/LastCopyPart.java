@@ -15,13 +15,13 @@ final class LastCopyPart extends FormPart {
     box.setWrapText(true);
     box.setMnemonicParsing(false);
     box.textProperty().bind(i18n.bind(NemesisMsg.EVEN_IF_LAST));
-    box.setOnAction(e -> editor.change(f -> f.withEvenIfLast(box.isSelected())));
+    box.setOnAction(e -> editor.change(f -> f.withLastCopyOverride(box.isSelected())));
     getChildren().add(box);
   }
 
   @Override
-  boolean isFor(FaultType type) {
-    return type.damages();
+  boolean appliesTo(FaultType type) {
+    return type.isDestructive();
   }
 
   @Override

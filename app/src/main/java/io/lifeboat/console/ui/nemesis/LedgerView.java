@@ -8,7 +8,7 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
-import io.lifeboat.console.ui.control.LiveScroll;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.nemesis.LedgerViewModel.Entry;
@@ -53,7 +53,7 @@ final class LedgerView extends BorderPane {
     setId("ledger-page");
     list.setId("ledger");
     list.getStyleClass().add("ledger");
-    ScrollPane scroll = new LiveScroll(list);
+    ScrollPane scroll = new LiveScrollPane(list);
     scroll.setFitToWidth(true);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     scroll.getStyleClass().add("fault-scroll");
@@ -62,7 +62,7 @@ final class LedgerView extends BorderPane {
     heal.button().getStyleClass().add("heal-all");
     rearm = new ActionButton("ledger-rearm", () -> actions.submit(new RearmFaults()));
     lock = new ActionButton("ledger-lock", this::healAndLock);
-    setBottom(foot());
+    setBottom(createFooter());
     i18n.languageProperty()
         .addListener(
             (o, was, is) -> {
@@ -71,7 +71,7 @@ final class LedgerView extends BorderPane {
             });
   }
 
-  private Node foot() {
+  private Node createFooter() {
     reason.setId("heal-reason");
     reason.promptTextProperty().bind(i18n.bind(NemesisMsg.HEAL_REASON));
     reason.accessibleTextProperty().bind(i18n.bind(NemesisMsg.HEAL_REASON));
@@ -106,7 +106,7 @@ final class LedgerView extends BorderPane {
    * @param heal receives the reason, which may be empty
    * @param locks whether faults can be locked in this window
    */
-  void setHealing(Consumer<String> heal, BooleanSupplier locks) {
+  void setHealAllHandler(Consumer<String> heal, BooleanSupplier locks) {
     onHeal = heal;
     mayLock = locks;
   }
@@ -129,7 +129,7 @@ final class LedgerView extends BorderPane {
         i18n.text(HealingMsg.LOCK_LINE),
         actions.isPossible(new HealAll(""), state));
     show(rearm, actions.item("rearm", new RearmFaults()));
-    String why = state.blockedReason();
+    String why = state.lockReason();
     blocked.setText(
         why == null || why.isBlank()
             ? i18n.text(NemesisMsg.BLOCKED)
@@ -142,7 +142,7 @@ final class LedgerView extends BorderPane {
   }
 
   private void show(ActionButton button, ActionItem item) {
-    button.show(i18n.text(item.name()), i18n.text(item.line()), item.isPossible());
+    button.show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
   }
 
   private void render(LedgerViewModel model) {
@@ -201,9 +201,9 @@ final class LedgerView extends BorderPane {
       detail.setText(i18n.text(UiMsg.LEDGER_DETAIL, entry.id(), entry.phase(), entry.timeLeft()));
       String seen = entry.evidence();
       evidence.setText(seen == null ? "" : seen);
-      SidesPart.shown(seen != null && !seen.isBlank(), evidence);
+      SidesPart.setShown(seen != null && !seen.isBlank(), evidence);
       ActionItem item = actions.item("revert", entry.revert());
-      revert.show(i18n.text(UiMsg.REVERT), i18n.text(item.line()), item.isPossible());
+      revert.show(i18n.text(UiMsg.REVERT), i18n.text(item.statusText()), item.isPossible());
       pseudoClassStateChanged(VERIFIED, entry.verified());
     }
   }

@@ -9,7 +9,7 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Endpoints;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.nemesis.FaultType.Aim;
+import io.lifeboat.console.ui.nemesis.FaultType.TargetKind;
 import java.util.List;
 import java.util.Set;
 
@@ -44,13 +44,15 @@ final class MessagePart extends FormPart {
             "from",
             NemesisMsg.FIELD_FROM,
             i18n,
-            (n, in) -> editor.change(f -> f.withSides(one(n, in), without(f.sideB(), n))));
+            (n, in) ->
+                editor.change(f -> f.withSides(singletonOrEmpty(n, in), without(f.sideB(), n))));
     to =
         new EndpointToggles(
             "to",
             NemesisMsg.FIELD_TO,
             i18n,
-            (n, in) -> editor.change(f -> f.withSides(without(f.sideA(), n), one(n, in))));
+            (n, in) ->
+                editor.change(f -> f.withSides(without(f.sideA(), n), singletonOrEmpty(n, in))));
     getChildren()
         .addAll(
             row(NemesisMsg.FIELD_ACTION, action),
@@ -59,7 +61,7 @@ final class MessagePart extends FormPart {
             row(NemesisMsg.FIELD_TO, to));
   }
 
-  private static Set<NodeId> one(NodeId node, boolean in) {
+  private static Set<NodeId> singletonOrEmpty(NodeId node, boolean in) {
     return in ? Set.of(node) : Set.of();
   }
 
@@ -68,8 +70,8 @@ final class MessagePart extends FormPart {
   }
 
   @Override
-  boolean isFor(FaultType type) {
-    return type.aim() == Aim.MESSAGE;
+  boolean appliesTo(FaultType type) {
+    return type.targetKind() == TargetKind.MESSAGE;
   }
 
   @Override

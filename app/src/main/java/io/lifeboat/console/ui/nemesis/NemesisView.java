@@ -56,7 +56,7 @@ public final class NemesisView extends BorderPane {
   }
 
   public void show(ConsoleState state) {
-    activePage.setText(active(state));
+    activePage.setText(activeTabTitle(state));
     if (getCenter() == form) {
       form.show(state);
     } else {
@@ -65,7 +65,7 @@ public final class NemesisView extends BorderPane {
   }
 
   /** "Active · 2 · 8 s": the number of faults, and the time until the next one expires. */
-  private String active(ConsoleState state) {
+  private String activeTabTitle(ConsoleState state) {
     List<FaultView> active =
         state.faults().stream().filter(fault -> fault.phase().isActive()).toList();
     if (active.isEmpty()) {
@@ -81,9 +81,9 @@ public final class NemesisView extends BorderPane {
   }
 
   /** Opens and focuses the fault form with these contents. */
-  public void setUp(FaultForm wanted) {
+  public void openForm(FaultForm wanted) {
     openPage(form);
-    form.setUp(wanted);
+    form.setForm(wanted);
     form.focusType();
   }
 
@@ -94,8 +94,8 @@ public final class NemesisView extends BorderPane {
   }
 
   /** Sets the handler of Heal all, and whether faults can be locked. */
-  public void setHealing(Consumer<String> heal, BooleanSupplier mayLock) {
-    ledger.setHealing(heal, mayLock);
+  public void setHealAllHandler(Consumer<String> heal, BooleanSupplier mayLock) {
+    ledger.setHealAllHandler(heal, mayLock);
   }
 
   /** Opens the list of active faults. */

@@ -51,7 +51,7 @@ final class NumbersPart extends FormPart {
   }
 
   @Override
-  boolean isFor(FaultType type) {
+  boolean appliesTo(FaultType type) {
     return !type.parameters().isEmpty();
   }
 
@@ -82,7 +82,7 @@ final class NumbersPart extends FormPart {
     getChildren().clear();
     for (Parameter parameter : type.parameters()) {
       if (parameter == Parameter.JITTER || parameter == Parameter.REORDER_WITHIN) {
-        beside((HBox) getChildren().getLast(), parameter);
+        addToSameRow((HBox) getChildren().getLast(), parameter);
       } else {
         getChildren().add(row(parameter.message(), field(parameter)));
       }
@@ -93,7 +93,7 @@ final class NumbersPart extends FormPart {
   }
 
   /** Puts a parameter in the same row as the previous, related one: "200 ms ± 50 ms". */
-  private void beside(HBox row, Parameter parameter) {
+  private void addToSameRow(HBox row, Parameter parameter) {
     Label word = new Label();
     word.textProperty().bind(i18n.bind(parameter.message()));
     word.setMinWidth(USE_PREF_SIZE);
@@ -114,10 +114,10 @@ final class NumbersPart extends FormPart {
         .addListener(
             (o, was, is) -> {
               if (!showing) {
-                editor.change(f -> f.withTyped(parameter, is));
+                editor.change(f -> f.withParameterText(parameter, is));
               }
             });
-    field.addEventFilter(KeyEvent.KEY_PRESSED, e -> step(e, parameter, field));
+    field.addEventFilter(KeyEvent.KEY_PRESSED, e -> onArrowKey(e, parameter, field));
     fields.put(parameter, field);
     Label unit = new Label();
     unit.textProperty().bind(i18n.bind(parameter.unit()));
@@ -128,13 +128,13 @@ final class NumbersPart extends FormPart {
     return box;
   }
 
-  private static void step(KeyEvent e, Parameter parameter, TextField field) {
+  private static void onArrowKey(KeyEvent e, Parameter parameter, TextField field) {
     if (e.getCode() != KeyCode.UP && e.getCode() != KeyCode.DOWN) {
       return;
     }
     OptionalDouble now = parameter.parse(field.getText());
-    double next = parameter.step(now.orElse(parameter.least()), e.getCode() == KeyCode.UP ? 1 : -1);
-    field.setText(Parameter.typed(next));
+    double next = parameter.step(now.orElse(parameter.min()), e.getCode() == KeyCode.UP ? 1 : -1);
+    field.setText(Parameter.format(next));
     field.end();
     e.consume();
   }

@@ -46,16 +46,16 @@ enum Parameter {
     return unit;
   }
 
-  double least() {
+  double min() {
     return least;
   }
 
-  double most() {
+  double max() {
     return most;
   }
 
   /** Whether only integers are allowed. */
-  boolean isWhole() {
+  boolean isInteger() {
     return whole;
   }
 
@@ -74,11 +74,11 @@ enum Parameter {
    * range.
    */
   double step(double value, int direction) {
-    double next = direction > 0 ? up(value) : down(value);
+    double next = direction > 0 ? stepUp(value) : stepDown(value);
     return Math.clamp(next, least, most);
   }
 
-  private double up(double value) {
+  private double stepUp(double value) {
     double smallest = whole ? 1 : 0.1;
     if (value < smallest) {
       return smallest;
@@ -92,7 +92,7 @@ enum Parameter {
     return value;
   }
 
-  private double down(double value) {
+  private double stepDown(double value) {
     double smallest = whole ? 1 : 0.1;
     if (value <= smallest) {
       return 0;
@@ -107,7 +107,7 @@ enum Parameter {
   }
 
   /** Formats a number without grouping or trailing zeros. */
-  static String typed(double value) {
+  static String format(double value) {
     return java.math.BigDecimal.valueOf(value)
         .setScale(3, java.math.RoundingMode.HALF_UP)
         .stripTrailingZeros()

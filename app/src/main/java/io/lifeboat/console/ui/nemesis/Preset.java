@@ -39,8 +39,8 @@ public enum Preset {
     return switch (this) {
       case ISOLATE_LEADER ->
           FaultForm.of(FaultType.ISOLATE).withTargets(TargetChoice.of(TargetRole.LEADER, 0));
-      case LEADER_IN_MINORITY -> halves(state, voters(state).size() - quorum(state));
-      case LEADER_IN_MAJORITY -> halves(state, quorum(state));
+      case LEADER_IN_MINORITY -> splitForm(state, voters(state).size() - quorum(state));
+      case LEADER_IN_MAJORITY -> splitForm(state, quorum(state));
       case BRIDGE -> FaultForm.of(FaultType.BRIDGE).withTargets(TargetChoice.of(TargetRole.ONE, 0));
       case MAJORITIES_RING -> FaultForm.of(FaultType.MAJORITIES_RING);
       case LEADER_DEAF ->
@@ -53,7 +53,7 @@ public enum Preset {
     };
   }
 
-  private static FaultForm halves(ConsoleState state, int withLeader) {
+  private static FaultForm splitForm(ConsoleState state, int withLeader) {
     NodeId leader = leader(state);
     List<NodeId> a = new ArrayList<>(List.of(leader));
     List<NodeId> b = new ArrayList<>();

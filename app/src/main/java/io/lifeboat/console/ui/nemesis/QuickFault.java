@@ -51,7 +51,7 @@ enum QuickFault {
   }
 
   /** Why it has no command in this state. */
-  Text obstacle(ConsoleState state) {
+  Text unavailableReason(ConsoleState state) {
     return Text.of(state.service().leader() == null ? FrameMsg.NEEDS_LEADER : missing);
   }
 
@@ -65,7 +65,7 @@ enum QuickFault {
       case KILL_LEADER -> Optional.of(new KillNode(leader, durationMs));
       case SPLIT_NETWORK -> leaderInMinority(state, leader, durationMs);
       case SLOW_LINK ->
-          follower(state, leader)
+          findHealthyFollower(state, leader)
               .map(
                   node ->
                       new DisturbLinks(
@@ -74,7 +74,7 @@ enum QuickFault {
                           LinkEffect.NONE.withDelay(DELAY_MS, 0, DelayShape.UNIFORM),
                           durationMs));
       case DAMAGE_DATA ->
-          follower(state, leader)
+          findHealthyFollower(state, leader)
               .map(node -> new DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, false));
       case OVERLOAD -> Optional.of(new LoadBurst(BURST_PER_SECOND, durationMs));
     };
@@ -97,12 +97,15 @@ enum QuickFault {
   }
 
   /** The last follower that has no problem yet. */
-  private static Optional<NodeId> follower(ConsoleState state, NodeId leader) {
+  private static Optional<NodeId> findHealthyFollower(ConsoleState state, NodeId leader) {
     return state.nodes().reversed().stream()
         .filter(
-            node -> node.counts() && !node.partlyCut() && !state.detection().isDamaged(node.node()))
+            node ->
+                node.isAvailable()
+                    && !node.partlyCut()
+                    && !state.detection().isDamaged(node.node()))
         .map(NodeView::node)
-        .filter(node -> !node.equals(leader) && state.links().link(leader, node).isWhole())
+        .filter(node -> !node.equals(leader) && state.links().link(leader, node).isHealthy())
         .filter(
             node ->
                 state.ledger().damage().stream().noneMatch(damage -> damage.node().equals(node)))

@@ -3,13 +3,13 @@ package io.lifeboat.console.ui.nemesis;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.narration.LinkWording;
+import io.lifeboat.console.application.state.narration.LinkFormatter;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Endpoints;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.nemesis.FaultForm.Direction;
-import io.lifeboat.console.ui.nemesis.FaultType.Aim;
+import io.lifeboat.console.ui.nemesis.FaultType.TargetKind;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,11 +40,12 @@ final class SidesPart extends FormPart {
 
   SidesPart(I18n i18n, Editor editor) {
     super(i18n, editor);
-    a = new EndpointToggles("group-A", NemesisMsg.FIELD_SIDE_A, i18n, this::pressedA);
-    b = new EndpointToggles("group-B", NemesisMsg.FIELD_SIDE_B, i18n, this::pressedB);
-    linksOf = new EndpointToggles("links-of", NemesisMsg.FIELD_LINKS_OF, i18n, this::pressedA);
+    a = new EndpointToggles("group-A", NemesisMsg.FIELD_SIDE_A, i18n, this::onSideAToggled);
+    b = new EndpointToggles("group-B", NemesisMsg.FIELD_SIDE_B, i18n, this::onSideBToggled);
+    linksOf =
+        new EndpointToggles("links-of", NemesisMsg.FIELD_LINKS_OF, i18n, this::onSideAToggled);
     linksWith =
-        new EndpointToggles("links-with", NemesisMsg.FIELD_LINKS_WITH, i18n, this::pressedB);
+        new EndpointToggles("links-with", NemesisMsg.FIELD_LINKS_WITH, i18n, this::onSideBToggled);
     direction =
         new Choice<>(
             "direction",
@@ -62,7 +63,7 @@ final class SidesPart extends FormPart {
     clear.setId("picked-clear");
     clear.getStyleClass().add("small");
     clear.textProperty().bind(i18n.bind(NemesisMsg.PICKED_CLEAR));
-    clear.setOnAction(e -> editor.change(f -> f.withPicked(Set.of())));
+    clear.setOnAction(e -> editor.change(f -> f.withSelectedLinks(Set.of())));
     clear.setMinWidth(Region.USE_PREF_SIZE);
     sideA = row(NemesisMsg.FIELD_SIDE_A, a);
     sideB = row(NemesisMsg.FIELD_SIDE_B, b);
@@ -83,33 +84,34 @@ final class SidesPart extends FormPart {
         });
   }
 
-  private void pressedA(NodeId endpoint, boolean in) {
-    editor.change(f -> f.withInA(endpoint, in));
+  private void onSideAToggled(NodeId endpoint, boolean in) {
+    editor.change(f -> f.withEndpointInSideA(endpoint, in));
   }
 
-  private void pressedB(NodeId endpoint, boolean in) {
-    editor.change(f -> f.withInB(endpoint, in));
+  private void onSideBToggled(NodeId endpoint, boolean in) {
+    editor.change(f -> f.withEndpointInSideB(endpoint, in));
   }
 
   @Override
-  boolean isFor(FaultType type) {
-    return type.aim() == Aim.SIDES || type.aim() == Aim.LINKS;
+  boolean appliesTo(FaultType type) {
+    return type.targetKind() == TargetKind.SIDES || type.targetKind() == TargetKind.LINKS;
   }
 
   @Override
   void show(FaultForm form, ConsoleState state) {
-    boolean partition = form.type().aim() == Aim.SIDES;
+    boolean partition = form.type().targetKind() == TargetKind.SIDES;
     boolean byHand = !partition && !form.picked().isEmpty();
     List<NodeId> all = Endpoints.all(state);
-    shown(partition, sideA, sideB);
-    shown(!partition && !byHand, links, with, directionRow);
-    shown(byHand, pickedRow);
-    shown(!partition && !byHand && form.sideB().isEmpty() && !form.sideA().isEmpty(), nobodyNamed);
+    setShown(partition, sideA, sideB);
+    setShown(!partition && !byHand, links, with, directionRow);
+    setShown(byHand, pickedRow);
+    setShown(
+        !partition && !byHand && form.sideB().isEmpty() && !form.sideA().isEmpty(), nobodyNamed);
     if (partition) {
       a.show(all, form.sideA());
       b.show(all, form.sideB());
     } else if (byHand) {
-      showPicked(form.picked());
+      showSelectedLinks(form.picked());
     } else {
       linksOf.show(all, form.sideA());
       linksWith.show(all, form.sideB());
@@ -117,11 +119,11 @@ final class SidesPart extends FormPart {
     }
   }
 
-  private void showPicked(Set<Link> links) {
-    picked.setText(i18n.text(LinkWording.of(new TreeSet<>(links))));
+  private void showSelectedLinks(Set<Link> links) {
+    picked.setText(i18n.text(LinkFormatter.of(new TreeSet<>(links))));
   }
 
-  static void shown(boolean visible, Region... rows) {
+  static void setShown(boolean visible, Region... rows) {
     for (Region row : rows) {
       row.setVisible(visible);
       row.setManaged(visible);

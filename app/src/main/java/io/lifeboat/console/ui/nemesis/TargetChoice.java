@@ -37,14 +37,14 @@ public record TargetChoice(@Nullable TargetRole role, Set<NodeId> named, long se
   }
 
   /** Resolves the targets in this state, or explains why there are none. */
-  Targets in(ConsoleState state, FaultType type) {
+  Targets resolve(ConsoleState state, FaultType type) {
     return role == null
         ? new Targets(List.copyOf(named), null)
-        : RoleTargets.resolve(role, state, canBeMeant(type), seed);
+        : RoleTargets.resolve(role, state, eligibilityFilter(type), seed);
   }
 
   /** The nodes that this fault type can target. For example, running nodes cannot be started. */
-  private static Predicate<NodeView> canBeMeant(FaultType type) {
+  private static Predicate<NodeView> eligibilityFilter(FaultType type) {
     return switch (type) {
       case START ->
           node ->
@@ -53,7 +53,7 @@ public record TargetChoice(@Nullable TargetRole role, Set<NodeId> named, long se
                   || node.status() == NodeStatus.KILLED;
       case UNFREEZE -> node -> node.status() == NodeStatus.FROZEN;
       case REJOIN -> node -> node.cutOff() || node.partlyCut();
-      default -> NodeView::takesPart;
+      default -> NodeView::canParticipate;
     };
   }
 }

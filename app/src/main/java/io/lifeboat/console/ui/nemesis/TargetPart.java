@@ -8,7 +8,7 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Endpoints;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.nemesis.FaultType.Aim;
+import io.lifeboat.console.ui.nemesis.FaultType.TargetKind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,8 +37,9 @@ final class TargetPart extends FormPart {
   TargetPart(I18n i18n, Editor editor) {
     super(i18n, editor);
     role =
-        new Choice<>("target-role", NemesisMsg.FIELD_TARGETS, i18n, TargetPart::name, this::byRole);
-    nodes = new EndpointToggles("target", NemesisMsg.FIELD_TARGETS, i18n, this::pressed);
+        new Choice<>(
+            "target-role", NemesisMsg.FIELD_TARGETS, i18n, TargetPart::name, this::selectByRole);
+    nodes = new EndpointToggles("target", NemesisMsg.FIELD_TARGETS, i18n, this::onNodeToggled);
     getChildren().addAll(row(NemesisMsg.FIELD_TARGETS, role), nodes);
   }
 
@@ -47,21 +48,21 @@ final class TargetPart extends FormPart {
   }
 
   @Override
-  boolean isFor(FaultType type) {
-    return type.aim() == Aim.NODES || type.aim() == Aim.NODE;
+  boolean appliesTo(FaultType type) {
+    return type.targetKind() == TargetKind.NODES || type.targetKind() == TargetKind.NODE;
   }
 
   @Override
   void show(FaultForm now, ConsoleState state) {
     form = now;
-    chosen = new TreeSet<>(now.targets().in(state, now.type()).nodes());
-    if (isSingle() && chosen.size() > 1) {
+    chosen = new TreeSet<>(now.targets().resolve(state, now.type()).nodes());
+    if (isSingleTarget() && chosen.size() > 1) {
       chosen = Set.of(chosen.iterator().next());
     }
     List<Optional<TargetRole>> offered = new ArrayList<>();
     offered.add(Optional.empty());
     for (TargetRole each : ROLES) {
-      if (!isSingle() || SINGLE.contains(each)) {
+      if (!isSingleTarget() || SINGLE.contains(each)) {
         offered.add(Optional.of(each));
       }
     }
@@ -69,11 +70,11 @@ final class TargetPart extends FormPart {
     nodes.show(Endpoints.nodes(state), chosen);
   }
 
-  private boolean isSingle() {
-    return form.type().aim() == Aim.NODE;
+  private boolean isSingleTarget() {
+    return form.type().targetKind() == TargetKind.NODE;
   }
 
-  private void byRole(Optional<TargetRole> wanted) {
+  private void selectByRole(Optional<TargetRole> wanted) {
     editor.change(
         f ->
             f.withTargets(
@@ -83,8 +84,8 @@ final class TargetPart extends FormPart {
   }
 
   /** Clicking a name switches to selection by name. */
-  private void pressed(NodeId node, boolean in) {
-    Set<NodeId> next = new HashSet<>(isSingle() ? Set.of() : chosen);
+  private void onNodeToggled(NodeId node, boolean in) {
+    Set<NodeId> next = new HashSet<>(isSingleTarget() ? Set.of() : chosen);
     if (in) {
       next.add(node);
     } else {

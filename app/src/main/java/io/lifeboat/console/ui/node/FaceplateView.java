@@ -173,15 +173,15 @@ public final class FaceplateView extends VBox {
     }
     rest.visibleProperty().bind(more.selectedProperty());
     rest.managedProperty().bind(more.selectedProperty());
-    ActionButton setUp = new ActionButton("action-set-up", this::setUp);
-    setUp.setOnLook(() -> previewAction("set-up"));
+    ActionButton setUp = new ActionButton("action-set-up", this::openFaultForm);
+    setUp.setOnPreview(() -> previewAction("set-up"));
     byId.put("set-up", setUp);
     rest.add(setUp, 0, REST.size() / 2, 2, 1);
   }
 
   private ActionButton button(String id) {
-    ActionButton button = new ActionButton("action-" + id, () -> act(id));
-    button.setOnLook(() -> previewAction(id));
+    ActionButton button = new ActionButton("action-" + id, () -> runAction(id));
+    button.setOnPreview(() -> previewAction(id));
     button
         .hoverProperty()
         .subscribe((was, is) -> display.previewedProperty().set(is ? command(id) : null));
@@ -203,14 +203,14 @@ public final class FaceplateView extends VBox {
   }
 
   /** Opens the fault form for the selected node. */
-  private void setUp() {
+  private void openFaultForm() {
     NodeId node = display.selected();
     if (node != null) {
       onSetUp.accept(node);
     }
   }
 
-  public void setOnSetUp(Consumer<NodeId> listener) {
+  public void setOnOpenFaultForm(Consumer<NodeId> listener) {
     onSetUp = listener;
   }
 
@@ -223,7 +223,7 @@ public final class FaceplateView extends VBox {
         .orElse(null);
   }
 
-  private void act(String id) {
+  private void runAction(String id) {
     display.previewedProperty().set(null);
     items.stream()
         .filter(item -> item.id().equals(id))
@@ -259,8 +259,9 @@ public final class FaceplateView extends VBox {
     mark.nameProperty().set(model.node().toString());
     name.setText(model.node().toString());
     role.setText(i18n.text(model.role()));
-    optional(disagreement, model.disagreement() == null ? null : i18n.text(model.disagreement()));
-    optional(reason, model.statusReason());
+    setTextOrHide(
+        disagreement, model.disagreement() == null ? null : i18n.text(model.disagreement()));
+    setTextOrHide(reason, model.statusReason());
     arrange(model);
     fill(model);
   }
@@ -287,16 +288,16 @@ public final class FaceplateView extends VBox {
     for (Row row : model.indexes()) {
       Label caption = new Label(i18n.text(row.label()));
       caption.getStyleClass().add("figure-caption");
-      indexes.add(new VBox(value("face-" + row.id()), caption), column++, 0);
+      indexes.add(new VBox(createValueLabel("face-" + row.id()), caption), column++, 0);
     }
     rows.getChildren().clear();
     int line = 0;
     for (Row row : model.rows()) {
-      Label value = value("face-" + row.id());
+      Label value = createValueLabel("face-" + row.id());
       value.setWrapText(true);
       Label label = label(row.label());
       if ("suspicion".equals(row.id())) {
-        explain(label, value);
+        installPhiTooltip(label, value);
       }
       rows.add(label, 0, line);
       rows.add(value, 1, line);
@@ -311,8 +312,8 @@ public final class FaceplateView extends VBox {
     int line = 1;
     for (Comparison item : model.comparisons()) {
       comparison.add(label(item.label()), 0, line);
-      comparison.add(value("face-belief-" + line), 1, line);
-      comparison.add(value("face-truth-" + line), 2, line);
+      comparison.add(createValueLabel("face-belief-" + line), 1, line);
+      comparison.add(createValueLabel("face-truth-" + line), 2, line);
       line++;
     }
   }
@@ -334,14 +335,14 @@ public final class FaceplateView extends VBox {
     value.pseudoClassStateChanged(ABNORMAL, abnormal);
   }
 
-  private static void optional(Label label, @Nullable String text) {
+  private static void setTextOrHide(Label label, @Nullable String text) {
     label.setText(text == null ? "" : text);
     label.setVisible(text != null);
     label.setManaged(text != null);
   }
 
   /** A tooltip explains φ and cites its source. */
-  private void explain(Label... labels) {
+  private void installPhiTooltip(Label... labels) {
     Tooltip tooltip = new Tooltip(i18n.text(DetectionPanelMsg.PHI_MEANS));
     tooltip.setWrapText(true);
     tooltip.setMaxWidth(420);
@@ -363,7 +364,7 @@ public final class FaceplateView extends VBox {
     return label;
   }
 
-  private Label value(String id) {
+  private Label createValueLabel(String id) {
     Label label = new Label();
     label.setId(id);
     label.getStyleClass().add("row-value");
@@ -385,7 +386,7 @@ public final class FaceplateView extends VBox {
     for (ActionItem item : items) {
       ActionButton button = byId.get(item.id());
       if (button != null) {
-        button.show(i18n.text(item.name()), i18n.text(item.line()), item.isPossible());
+        button.show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
       }
     }
     ActionButton setUp = byId.get("set-up");
@@ -401,7 +402,7 @@ public final class FaceplateView extends VBox {
         items.stream()
             .filter(item -> item.id().equals(lookedAt))
             .findFirst()
-            .map(item -> i18n.text(item.line()))
+            .map(item -> i18n.text(item.statusText()))
             .orElseGet(
                 () ->
                     i18n.text(

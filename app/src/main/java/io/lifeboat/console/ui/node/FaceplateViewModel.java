@@ -10,9 +10,9 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.SurroundingsRows;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.control.Lengths;
+import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.control.Mark;
-import io.lifeboat.console.ui.control.NodeWords;
+import io.lifeboat.console.ui.control.NodeFormatter;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ record FaceplateViewModel(
     return new FaceplateViewModel(
         node.node(),
         Mark.of(node, state.nodes().size()),
-        NodeWords.role(node),
+        NodeFormatter.role(node),
         comparisons,
         disagreement(state, node, comparisons),
         indexes(node),
@@ -60,7 +60,7 @@ record FaceplateViewModel(
         node.statusReason());
   }
 
-  private static boolean believes(NodeView node) {
+  private static boolean hasLocalView(NodeView node) {
     return node.status() == NodeStatus.RUNNING || node.status() == NodeStatus.FROZEN;
   }
 
@@ -72,7 +72,7 @@ record FaceplateViewModel(
             ? Text.of(UiMsg.PLAIN, truth)
             : Text.of(state.service().term() == 0 ? UiMsg.NOT_KNOWN : UiMsg.LEADER_NOBODY);
     Text beliefText =
-        !believes(node)
+        !hasLocalView(node)
             ? Text.of(UiMsg.BELIEF_NONE)
             : belief == null
                 ? Text.of(UiMsg.LEADER_KNOWS_NONE)
@@ -80,14 +80,14 @@ record FaceplateViewModel(
                     ? Text.of(UiMsg.LEADER_ITSELF, belief)
                     : Text.of(UiMsg.PLAIN, belief);
     boolean leaderDiffers =
-        believes(node) && (belief == null ? truth != null : !belief.equals(truth));
+        hasLocalView(node) && (belief == null ? truth != null : !belief.equals(truth));
     long term = state.service().term();
-    boolean termDiffers = believes(node) && node.term() != term;
+    boolean termDiffers = hasLocalView(node) && node.term() != term;
     return List.of(
         new Comparison(Text.of(UiMsg.FACE_LEADER), beliefText, truthText, leaderDiffers),
         new Comparison(
             Text.of(UiMsg.FACE_TERM),
-            believes(node) ? number(node.term()) : Text.of(UiMsg.BELIEF_NONE),
+            hasLocalView(node) ? number(node.term()) : Text.of(UiMsg.BELIEF_NONE),
             term == 0 ? Text.of(UiMsg.NOT_KNOWN) : number(term),
             termDiffers));
   }
@@ -137,9 +137,9 @@ record FaceplateViewModel(
             Text.of(UiMsg.FACE_DIGEST),
             digest(node),
             node.digestVerdict() == DigestMatch.DIFFERS));
-    Text cut = cut(state, node.node());
+    Text cut = describeCutLinks(state, node.node());
     rows.add(suspicion(state, node));
-    rows.add(new Row("links", Text.of(UiMsg.FACE_LINKS), cut, !isNoneCut(cut)));
+    rows.add(new Row("links", Text.of(UiMsg.FACE_LINKS), cut, !hasNoCutLinks(cut)));
     return List.copyOf(rows);
   }
 
@@ -163,7 +163,7 @@ record FaceplateViewModel(
             DetectionPanelMsg.FACE_SUSPICION_VALUE,
             phi,
             link.by(),
-            Lengths.ofMillis(link.silentMs()));
+            DurationFormatter.ofMillis(link.silentMs()));
   }
 
   private static Row row(String id, MessageKey label, Text value) {
@@ -175,16 +175,16 @@ record FaceplateViewModel(
         ? Text.of(UiMsg.NOT_KNOWN)
         : Text.of(
             UiMsg.FACE_DIGEST_VALUE,
-            NodeWords.digest(node),
-            NodeWords.verdict(node.digestVerdict()),
+            NodeFormatter.digest(node),
+            NodeFormatter.verdict(node.digestVerdict()),
             node.digestIndex());
   }
 
-  private static boolean isNoneCut(Text cut) {
+  private static boolean hasNoCutLinks(Text cut) {
     return cut.key() == UiMsg.LINKS_NONE_CUT || cut.key() == UiMsg.NOT_KNOWN;
   }
 
-  private static Text cut(ConsoleState state, NodeId node) {
+  private static Text describeCutLinks(ConsoleState state, NodeId node) {
     TreeSet<NodeId> to = new TreeSet<>();
     TreeSet<NodeId> from = new TreeSet<>();
     for (Link link : state.cutLinks()) {
@@ -199,16 +199,16 @@ record FaceplateViewModel(
       return Text.of(state.ledger().hidden() ? UiMsg.NOT_KNOWN : UiMsg.LINKS_NONE_CUT);
     }
     if (to.equals(from)) {
-      return Text.of(UiMsg.LINKS_CUT_BOTH, names(to));
+      return Text.of(UiMsg.LINKS_CUT_BOTH, joinNames(to));
     }
     return from.isEmpty()
-        ? Text.of(UiMsg.LINKS_CUT_TO, names(to))
+        ? Text.of(UiMsg.LINKS_CUT_TO, joinNames(to))
         : to.isEmpty()
-            ? Text.of(UiMsg.LINKS_CUT_FROM, names(from))
-            : Text.of(UiMsg.LINKS_CUT_MIXED, names(to), names(from));
+            ? Text.of(UiMsg.LINKS_CUT_FROM, joinNames(from))
+            : Text.of(UiMsg.LINKS_CUT_MIXED, joinNames(to), joinNames(from));
   }
 
-  private static String names(TreeSet<NodeId> nodes) {
+  private static String joinNames(TreeSet<NodeId> nodes) {
     return String.join(", ", nodes.stream().map(NodeId::toString).toList());
   }
 

@@ -67,13 +67,14 @@ final class EventDetail extends VBox {
         new Label(
             i18n.text(
                 UiMsg.DETAIL_WHEN,
-                Clock.absolute(open.atMicros()),
+                Clock.formatAbsolute(open.atMicros()),
                 Long.toString(open.sequence())));
     when.getStyleClass().add("muted");
     when.setWrapText(true);
     getChildren().addAll(head, when, explanation);
     Glossary glossary = Glossary.of(i18n.language());
-    Set<Term> terms = glossary.in(i18n.text(open.title()) + "\n" + i18n.text(open.explanation()));
+    Set<Term> terms =
+        glossary.findTerms(i18n.text(open.title()) + "\n" + i18n.text(open.explanation()));
     if (!terms.isEmpty()) {
       getChildren().add(new TermLinks(glossary, terms, term -> openTerm.accept(term)));
     }
@@ -103,14 +104,14 @@ final class EventDetail extends VBox {
     Label heading = new Label(i18n.text(UiMsg.DETAIL_KIN));
     heading.getStyleClass().add("column-head");
     getChildren().add(heading);
-    state.occurrences().stream()
+    state.events().stream()
         .filter(o -> cause.equals(o.cause()))
         .limit(20)
         .forEach(
             o -> {
               Label line =
                   new Label(
-                      Clock.relative(o.atMicros(), open.atMicros(), i18n)
+                      Clock.formatRelative(o.atMicros(), open.atMicros(), i18n)
                           + "  "
                           + i18n.text(o.title()));
               line.setWrapText(true);

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.occurrence;
 
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ record EventGroup(List<ClusterEvent> events) {
   }
 
   /** The most severe weight, so that folding hides no abnormal mark. */
-  Weight weight() {
+  Severity weight() {
     // Having no leader yet is not abnormal while a cluster starts.
     boolean startup = events.getFirst().title().key() == FactsMsg.CLUSTER_STARTING;
     return events.stream()
@@ -70,7 +70,8 @@ record EventGroup(List<ClusterEvent> events) {
   List<ClusterEvent> summary() {
     ClusterEvent cause =
         events.stream()
-            .filter(event -> event.weight() == Weight.ABNORMAL && CAUSES.contains(event.category()))
+            .filter(
+                event -> event.weight() == Severity.ABNORMAL && CAUSES.contains(event.category()))
             .findFirst()
             .orElse(events.getFirst());
     return Stream.concat(
@@ -84,6 +85,6 @@ record EventGroup(List<ClusterEvent> events) {
     return key == FactsMsg.LEADER_ELECTED
         || key == FactsMsg.LEADER_ELECTED_WITH
         || key == FactsMsg.READ_RETURNED
-        || (event.category() == Category.DETECTION && event.weight() != Weight.NORMAL);
+        || (event.category() == Category.DETECTION && event.weight() != Severity.NORMAL);
   }
 }

@@ -92,7 +92,7 @@ public final class EventLogView extends BorderPane {
     setId("occurrences");
     getStyleClass().add("occurrences");
     buildList();
-    setTop(bar());
+    setTop(createToolbar());
     ScrollPane scroll = new ScrollPane(detail);
     scroll.setFitToWidth(true);
     pane.setMasterNode(list);
@@ -142,8 +142,8 @@ public final class EventLogView extends BorderPane {
                 follow.setSelected(false);
               }
             });
-    list.addEventFilter(ScrollEvent.SCROLL, e -> scrolled(e.getDeltaY() > 0));
-    list.addEventFilter(MouseEvent.MOUSE_RELEASED, e -> scrolled(false));
+    list.addEventFilter(ScrollEvent.SCROLL, e -> onScrolled(e.getDeltaY() > 0));
+    list.addEventFilter(MouseEvent.MOUSE_RELEASED, e -> onScrolled(false));
     list.addEventHandler(
         KeyEvent.KEY_PRESSED,
         e -> {
@@ -158,7 +158,7 @@ public final class EventLogView extends BorderPane {
   }
 
   /** Scrolling back stops following. Returning to the end does not resume it. */
-  private void scrolled(boolean up) {
+  private void onScrolled(boolean up) {
     if (up) {
       follow.setSelected(false);
     } else {
@@ -184,7 +184,7 @@ public final class EventLogView extends BorderPane {
     return true;
   }
 
-  private Region bar() {
+  private Region createToolbar() {
     filterField.setId("occurrence-filter");
     filterField.promptTextProperty().bind(i18n.bind(UiMsg.FILTER_PROMPT));
     filterField.accessibleTextProperty().bind(i18n.bind(UiMsg.FILTER_PROMPT));
@@ -203,9 +203,10 @@ public final class EventLogView extends BorderPane {
       categories.put(category, item);
       toggles.getItems().add(item);
     }
-    toggle(onlySelected, "only-selected", UiMsg.FILTER_SELECTED_NODE, MaterialDesignT.TARGET);
+    configureToggle(
+        onlySelected, "only-selected", UiMsg.FILTER_SELECTED_NODE, MaterialDesignT.TARGET);
     onlySelected.selectedProperty().addListener((o, was, is) -> update());
-    toggle(follow, "follow", UiMsg.FOLLOW, MaterialDesignA.ARROW_COLLAPSE_DOWN);
+    configureToggle(follow, "follow", UiMsg.FOLLOW, MaterialDesignA.ARROW_COLLAPSE_DOWN);
     follow.setSelected(true);
     follow
         .selectedProperty()
@@ -216,7 +217,7 @@ public final class EventLogView extends BorderPane {
                 scrollToEnd();
               }
             });
-    toggle(absolute, "absolute-time", UiMsg.ABSOLUTE_TIME, MaterialDesignC.CLOCK_OUTLINE);
+    configureToggle(absolute, "absolute-time", UiMsg.ABSOLUTE_TIME, MaterialDesignC.CLOCK_OUTLINE);
     absolute.selectedProperty().bindBidirectional(display.absoluteTimeProperty());
     count.setId("occurrence-count");
     count.getStyleClass().add("muted");
@@ -227,7 +228,7 @@ public final class EventLogView extends BorderPane {
     return flow;
   }
 
-  private void toggle(ToggleButton button, String id, UiMsg key, Ikon icon) {
+  private void configureToggle(ToggleButton button, String id, UiMsg key, Ikon icon) {
     button.setId(id);
     button.getStyleClass().addAll("small", "icon-toggle");
     button.setGraphic(new FontIcon(icon));
@@ -254,7 +255,7 @@ public final class EventLogView extends BorderPane {
   }
 
   /** Sets the handler that looks up a term. */
-  public void setOnTerm(Consumer<Term> open) {
+  public void setOnGlossaryLookup(Consumer<Term> open) {
     detail.setOnTerm(open);
   }
 
@@ -309,7 +310,7 @@ public final class EventLogView extends BorderPane {
   }
 
   /** The sequence number of the event whose explanation is open, or null. */
-  public @Nullable Long openSequence() {
+  public @Nullable Long openEventSequence() {
     ClusterEvent open = selectedEvent();
     return open == null ? null : open.sequence();
   }
@@ -336,7 +337,7 @@ public final class EventLogView extends BorderPane {
   }
 
   private static @Nullable ClusterEvent newest(ConsoleState state) {
-    return state.occurrences().isEmpty() ? null : state.occurrences().getLast();
+    return state.events().isEmpty() ? null : state.events().getLast();
   }
 
   private EventFilter filter() {
@@ -352,7 +353,7 @@ public final class EventLogView extends BorderPane {
   }
 
   private void update() {
-    List<ClusterEvent> all = state.occurrences();
+    List<ClusterEvent> all = state.events();
     last = newest(state);
     Long origin = Clock.lastFaultMicros(state);
     boolean originMoved = !Objects.equals(origin, originMicros);
@@ -375,7 +376,7 @@ public final class EventLogView extends BorderPane {
   private void showRows(@Nullable EventRow selected) {
     ClusterEvent before = selectedEvent();
     List<EventRow> next =
-        filter().equals(EventFilter.ALL) ? foldedRows(selected) : EventRow.flat(matching);
+        filter().equals(EventFilter.ALL) ? foldedRows(selected) : EventRow.flatRows(matching);
     int same = 0;
     while (same < Math.min(rows.size(), next.size()) && rows.get(same).equals(next.get(same))) {
       same++;
@@ -408,7 +409,7 @@ public final class EventLogView extends BorderPane {
           .filter(group -> group.events().contains(single.event()))
           .forEach(group -> opened.add(group.id()));
     }
-    return EventRow.folded(groups, opened);
+    return EventRow.foldedRows(groups, opened);
   }
 
   private @Nullable ClusterEvent selectedEvent() {
@@ -419,10 +420,10 @@ public final class EventLogView extends BorderPane {
 
   private void showCount(int all) {
     count.setText(
-        state.occurrencesDropped() == 0
+        state.droppedEventCount() == 0
             ? i18n.text(UiMsg.OCCURRENCES_COUNT, matching.size(), all)
             : i18n.text(
-                UiMsg.OCCURRENCES_COUNT_DROPPED, matching.size(), all, state.occurrencesDropped()));
+                UiMsg.OCCURRENCES_COUNT_DROPPED, matching.size(), all, state.droppedEventCount()));
   }
 
   private void scrollToEnd() {
@@ -435,11 +436,11 @@ public final class EventLogView extends BorderPane {
     return titles.computeIfAbsent(occurrence, o -> i18n.text(o.title()));
   }
 
-  private String time(ClusterEvent occurrence) {
+  private String formatTime(ClusterEvent occurrence) {
     Long origin = originMicros;
     return display.absoluteTimeProperty().get() || origin == null
-        ? Clock.absolute(occurrence.atMicros())
-        : Clock.relative(occurrence.atMicros(), origin, i18n);
+        ? Clock.formatAbsolute(occurrence.atMicros())
+        : Clock.formatRelative(occurrence.atMicros(), origin, i18n);
   }
 
   private void showDetail() {
@@ -500,8 +501,9 @@ public final class EventLogView extends BorderPane {
       }
     }
 
-    private void fill(ClusterEvent first, ClusterEvent.Weight severity, String kind, String words) {
-      time.setText(time(first));
+    private void fill(
+        ClusterEvent first, ClusterEvent.Severity severity, String kind, String words) {
+      time.setText(formatTime(first));
       weight.setText(
           switch (severity) {
             case NORMAL -> "";

@@ -14,12 +14,12 @@ sealed interface EventRow {
   /** The heading of a group. */
   record Heading(EventGroup group, boolean open) implements EventRow {}
 
-  static List<EventRow> flat(List<ClusterEvent> events) {
+  static List<EventRow> flatRows(List<ClusterEvent> events) {
     return events.stream().<EventRow>map(event -> new Single(event, false)).toList();
   }
 
   /** One row for each group, followed by its events if its id is among the open ones. */
-  static List<EventRow> folded(List<EventGroup> groups, Set<Long> opened) {
+  static List<EventRow> foldedRows(List<EventGroup> groups, Set<Long> opened) {
     List<EventRow> rows = new ArrayList<>();
     for (EventGroup group : groups) {
       boolean open = opened.contains(group.id());

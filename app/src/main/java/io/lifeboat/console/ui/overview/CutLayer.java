@@ -45,7 +45,7 @@ final class CutLayer extends Pane {
   }
 
   /** The two patterns, which go below all other layers to keep text legible. */
-  Pane ground() {
+  Pane backgroundLayer() {
     return ground;
   }
 
@@ -71,10 +71,10 @@ final class CutLayer extends Pane {
     beyond.setEndX(endX);
     beyond.setEndY(endY);
     // The left hand of (ux, uy), with y growing downwards, is (uy, -ux).
-    side(areaA, startX, startY, endX, endY, uy * far, -ux * far);
-    side(areaB, startX, startY, endX, endY, -uy * far, ux * far);
-    letter(letterA, cut.sideA(), layout);
-    letter(letterB, cut.sideB(), layout);
+    shapeSide(areaA, startX, startY, endX, endY, uy * far, -ux * far);
+    shapeSide(areaB, startX, startY, endX, endY, -uy * far, ux * far);
+    placeSideLabel(letterA, cut.sideA(), layout);
+    placeSideLabel(letterB, cut.sideB(), layout);
     words.setText(said);
     for (var node : new javafx.scene.Node[] {drawn, beyond, words}) {
       node.pseudoClassStateChanged(REFUSED, !possible);
@@ -86,13 +86,13 @@ final class CutLayer extends Pane {
     setVisible(false);
   }
 
-  private static void side(
+  private static void shapeSide(
       Polygon area, double x1, double y1, double x2, double y2, double dx, double dy) {
     area.getPoints().setAll(x1, y1, x2, y2, x2 + dx, y2 + dy, x1 + dx, y1 + dy);
   }
 
   /** Centres the letter among that side's nodes, clear of the client. */
-  private static void letter(Label letter, Collection<NodeId> side, RingLayout layout) {
+  private static void placeSideLabel(Label letter, Collection<NodeId> side, RingLayout layout) {
     letter.setVisible(!side.isEmpty());
     double x = 0;
     double y = 0;

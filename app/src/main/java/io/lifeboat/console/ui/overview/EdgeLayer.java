@@ -42,33 +42,33 @@ final class EdgeLayer extends Group {
     getChildren().clear();
     // Marks come last, so that no line runs over a letter.
     for (Edge edge : edges) {
-      if (edge.isDrawn() && layout.knows(edge.a()) && layout.knows(edge.b())) {
-        lines(edge, layout);
+      if (edge.isDrawn() && layout.hasPosition(edge.a()) && layout.hasPosition(edge.b())) {
+        drawLines(edge, layout);
       }
     }
     for (Edge edge : edges) {
-      if (edge.isDrawn() && layout.knows(edge.a()) && layout.knows(edge.b())) {
-        marks(edge, layout);
+      if (edge.isDrawn() && layout.hasPosition(edge.a()) && layout.hasPosition(edge.b())) {
+        drawMarks(edge, layout);
       }
     }
   }
 
-  private void lines(Edge edge, RingLayout layout) {
+  private void drawLines(Edge edge, RingLayout layout) {
     if (edge.forth().equals(edge.back())) {
       if (edge.forth().contains(LinkMark.CUT)) {
-        part(edge, layout, 0, MIDDLE - GAP, edge.forth());
-        part(edge, layout, MIDDLE + GAP, 1, edge.forth());
+        drawPartialLine(edge, layout, 0, MIDDLE - GAP, edge.forth());
+        drawPartialLine(edge, layout, MIDDLE + GAP, 1, edge.forth());
       } else {
-        whole(edge, layout, edge.forth());
+        drawFullLine(edge, layout, edge.forth());
       }
     } else {
       // Each half has the look of the direction that starts there.
-      part(edge, layout, 0, MIDDLE, edge.forth());
-      part(edge, layout, MIDDLE, 1, edge.back());
+      drawPartialLine(edge, layout, 0, MIDDLE, edge.forth());
+      drawPartialLine(edge, layout, MIDDLE, 1, edge.back());
     }
   }
 
-  private void whole(Edge edge, RingLayout layout, Set<LinkMark> marks) {
+  private void drawFullLine(Edge edge, RingLayout layout, Set<LinkMark> marks) {
     NodeId a = edge.a();
     NodeId b = edge.b();
     if (layout.bend(a, b) == 0) {
@@ -87,7 +87,8 @@ final class EdgeLayer extends Group {
     }
   }
 
-  private void part(Edge edge, RingLayout layout, double from, double to, Set<LinkMark> marks) {
+  private void drawPartialLine(
+      Edge edge, RingLayout layout, double from, double to, Set<LinkMark> marks) {
     int pieces = layout.bend(edge.a(), edge.b()) == 0 ? 1 : 12;
     Polyline line = new Polyline();
     for (int i = 0; i <= pieces; i++) {
@@ -106,7 +107,7 @@ final class EdgeLayer extends Group {
     if (edge.a().isClient()) {
       line.getStyleClass().add("client-edge");
     }
-    if (edge.use() == OverviewViewModel.Use.REPLICATION) {
+    if (edge.use() == OverviewViewModel.LinkUsage.REPLICATION) {
       line.getStyleClass().add("replication");
     }
     marks.stream()
@@ -117,17 +118,17 @@ final class EdgeLayer extends Group {
     getChildren().add(line);
   }
 
-  private void marks(Edge edge, RingLayout layout) {
+  private void drawMarks(Edge edge, RingLayout layout) {
     if (edge.forth().equals(edge.back())) {
-      mark(edge.a(), edge.b(), layout, MIDDLE, edge.forth(), false);
+      drawMark(edge.a(), edge.b(), layout, MIDDLE, edge.forth(), false);
     } else {
-      mark(edge.a(), edge.b(), layout, NEAR, edge.forth(), true);
-      mark(edge.b(), edge.a(), layout, NEAR, edge.back(), true);
+      drawMark(edge.a(), edge.b(), layout, NEAR, edge.forth(), true);
+      drawMark(edge.b(), edge.a(), layout, NEAR, edge.back(), true);
     }
   }
 
   /** Places the letters at this fraction of the link, with an arrow for a one-way fault. */
-  private void mark(
+  private void drawMark(
       NodeId from, NodeId to, RingLayout layout, double at, Set<LinkMark> marks, boolean arrow) {
     if (marks.isEmpty()) {
       return;
@@ -138,17 +139,17 @@ final class EdgeLayer extends Group {
         Math.atan2(layout.pointY(from, to, at + 0.02) - y, layout.pointX(from, to, at + 0.02) - x);
     double reach;
     if (marks.contains(LinkMark.CUT)) {
-      cross(x, y);
+      drawCross(x, y);
       reach = CROSS + 3;
     } else {
-      reach = badge(x, y, LinkMark.letters(marks), angle);
+      reach = drawBadge(x, y, LinkMark.letters(marks), angle);
     }
     if (arrow) {
-      arrow(x + reach * Math.cos(angle), y + reach * Math.sin(angle), angle, marks);
+      drawArrow(x + reach * Math.cos(angle), y + reach * Math.sin(angle), angle, marks);
     }
   }
 
-  private void cross(double x, double y) {
+  private void drawCross(double x, double y) {
     for (double dy : new double[] {CROSS, -CROSS}) {
       Line bar = new Line(x - CROSS, y - dy, x + CROSS, y + dy);
       bar.getStyleClass().add("cut-mark");
@@ -158,7 +159,7 @@ final class EdgeLayer extends Group {
   }
 
   /** Says how far the badge reaches in this direction. */
-  private double badge(double x, double y, String letters, double angle) {
+  private double drawBadge(double x, double y, String letters, double angle) {
     Text text = new Text(letters);
     text.getStyleClass().add("link-letter");
     text.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER);
@@ -180,7 +181,7 @@ final class EdgeLayer extends Group {
     return Math.abs(Math.cos(angle)) * width / 2 + Math.abs(Math.sin(angle)) * height / 2 + 2;
   }
 
-  private void arrow(double x, double y, double angle, Set<LinkMark> marks) {
+  private void drawArrow(double x, double y, double angle, Set<LinkMark> marks) {
     double length = 9;
     double tipX = x + length * Math.cos(angle);
     double tipY = y + length * Math.sin(angle);

@@ -61,12 +61,14 @@ final class ElectionLayer extends Group {
       List<VoteRoundView> rounds = new ArrayList<>();
       for (NodeView node : state.nodes()) {
         VoteRoundView running = state.elections().roundOf(node.node());
-        Optional.ofNullable(running).or(() -> lastOf(node.node(), state)).ifPresent(rounds::add);
+        Optional.ofNullable(running)
+            .or(() -> lastRoundOf(node.node(), state))
+            .ifPresent(rounds::add);
       }
       return List.copyOf(rounds);
     }
 
-    private static Optional<VoteRoundView> lastOf(NodeId node, ConsoleState state) {
+    private static Optional<VoteRoundView> lastRoundOf(NodeId node, ConsoleState state) {
       List<VoteRoundView> ended = state.elections().ended();
       for (int i = ended.size() - 1; i >= 0; i--) {
         VoteRoundView round = ended.get(i);
@@ -107,7 +109,7 @@ final class ElectionLayer extends Group {
    * @param nextArea votes stay inside it
    * @param nextTaken the marks and texts that votes must not cover
    */
-  void place(RingLayout next, Bounds nextArea, List<Bounds> nextTaken) {
+  void setRingLayout(RingLayout next, Bounds nextArea, List<Bounds> nextTaken) {
     if (!next.equals(layout) || !nextArea.equals(area) || !nextTaken.equals(taken)) {
       layout = next;
       area = nextArea;
@@ -120,11 +122,12 @@ final class ElectionLayer extends Group {
   void draw() {
     getChildren().clear();
     for (Timer timer : shown.timers()) {
-      if (layout.knows(timer.node())) {
+      if (layout.hasPosition(timer.node())) {
         draw(timer);
       }
     }
-    drawTallies(shown.rounds().stream().filter(round -> layout.knows(round.candidate())).toList());
+    drawTallies(
+        shown.rounds().stream().filter(round -> layout.hasPosition(round.candidate())).toList());
   }
 
   private void draw(Timer timer) {
@@ -154,21 +157,22 @@ final class ElectionLayer extends Group {
    * below the candidate's mark show the same votes.
    */
   private void drawTallies(List<VoteRoundView> rounds) {
-    List<Label> words = fit(rounds, VoteTally::brief);
+    List<Label> words = addFittingLabels(rounds, VoteTally::shortSummary);
     if (words.size() < rounds.size()) {
       getChildren().removeAll(words);
-      fit(rounds, VoteTally::figures);
+      addFittingLabels(rounds, VoteTally::figures);
     }
   }
 
   /** Adds a label for each round that has room for one, and returns these labels. */
-  private List<Label> fit(List<VoteRoundView> rounds, Function<VoteRoundView, Text> text) {
-    FreeSpace space = new FreeSpace(layout, area, taken);
+  private List<Label> addFittingLabels(
+      List<VoteRoundView> rounds, Function<VoteRoundView, Text> text) {
+    LabelPlacer space = new LabelPlacer(layout, area, taken);
     List<Label> placed = new ArrayList<>();
     for (VoteRoundView round : rounds) {
-      Label label = tally(round, text.apply(round));
+      Label label = tallyLabel(round, text.apply(round));
       space
-          .takeNextTo(round.candidate(), label.getWidth(), label.getHeight())
+          .reserveNextTo(round.candidate(), label.getWidth(), label.getHeight())
           .ifPresentOrElse(
               place -> {
                 label.relocate(place.getMinX(), place.getMinY());
@@ -179,11 +183,12 @@ final class ElectionLayer extends Group {
     return placed;
   }
 
-  private Label tally(VoteRoundView round, Text words) {
+  private Label tallyLabel(VoteRoundView round, Text words) {
     Label label = new Label(i18n.text(words));
     label.setId("tally-" + round.candidate());
     label.getStyleClass().add("vote-tally");
-    String all = i18n.text(VoteTally.headline(round)) + "\n" + i18n.text(VoteTally.brief(round));
+    String all =
+        i18n.text(VoteTally.headline(round)) + "\n" + i18n.text(VoteTally.shortSummary(round));
     label.setAccessibleText(all);
     label.setTooltip(new Tooltip(all));
     getChildren().add(label);

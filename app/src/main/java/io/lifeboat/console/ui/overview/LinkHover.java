@@ -4,7 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.links.LinkFacts;
+import io.lifeboat.console.ui.links.LinkDescriptions;
 import io.lifeboat.console.ui.overview.OverviewViewModel.Edge;
 import java.util.List;
 import java.util.function.Supplier;
@@ -39,10 +39,10 @@ final class LinkHover extends Pane {
   }
 
   /** The mouse is here; shows the link under it, if there is one. */
-  void move(RingLayout layout, List<Edge> edges, double x, double y) {
+  void onMouseMoved(RingLayout layout, List<Edge> edges, double x, double y) {
     mouseX = x;
     mouseY = y;
-    edge = LinkPick.at(layout, edges, x, y).map(LinkPick::edge).orElse(null);
+    edge = LinkHit.at(layout, edges, x, y).map(LinkHit::edge).orElse(null);
     refresh(layout);
   }
 
@@ -55,7 +55,7 @@ final class LinkHover extends Pane {
   /** Updates the details. */
   void refresh(RingLayout layout) {
     Edge at = edge;
-    if (at == null || !layout.knows(at.a()) || !layout.knows(at.b())) {
+    if (at == null || !layout.hasPosition(at.a()) || !layout.hasPosition(at.b())) {
       hide();
       return;
     }
@@ -68,7 +68,7 @@ final class LinkHover extends Pane {
     line.setEndX(layout.x(b));
     line.setEndY(layout.y(b));
     line.setVisible(true);
-    List<Text> lines = LinkFacts.of(a, b, shown.get());
+    List<Text> lines = LinkDescriptions.of(a, b, shown.get());
     facts.setText(lines.stream().map(i18n::text).collect(Collectors.joining("\n")));
     facts.setVisible(true);
     double width = Math.min(facts.prefWidth(-1), Math.max(160, getWidth() - 24));

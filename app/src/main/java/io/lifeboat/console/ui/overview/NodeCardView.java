@@ -4,7 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.control.RoleMark;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.overview.RingLayout.Place;
+import io.lifeboat.console.ui.overview.RingLayout.Position;
 import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.geometry.BoundingBox;
@@ -69,7 +69,7 @@ final class NodeCardView extends Region {
   }
 
   /** Updates the node, and returns whether its parts have kept their sizes. */
-  boolean show(Card card, I18n i18n) {
+  boolean show(NodeCardModel card, I18n i18n) {
     String words = card.note() == null ? "" : i18n.text(card.note());
     boolean same =
         card.mark().equals(mark.markProperty().get()) && words.length() == note.getText().length();
@@ -117,7 +117,7 @@ final class NodeCardView extends Region {
    * @param follower the diameter of a follower's mark
    * @param ringWidth the note stays inside it
    */
-  void place(Place place, double follower, double ringWidth) {
+  void place(Position place, double follower, double ringWidth) {
     Mark shown = mark.markProperty().get();
     double largest = follower * RingLayout.LEADER_SCALE;
     double d = shown.shape() == Mark.Shape.LEADER ? largest : follower;
@@ -132,7 +132,7 @@ final class NodeCardView extends Region {
   }
 
   /** A damaged node is wider, and its badge sits at the upper right. A note keeps clear of both. */
-  private void placeNote(Place place, double gap, double ringWidth, double badge) {
+  private void placeNote(Position place, double gap, double ringWidth, double badge) {
     double room =
         switch (place.side()) {
           case LEFT -> place.x() - gap - badge / 2;

@@ -11,7 +11,7 @@ import io.lifeboat.console.ui.i18n.LogMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.nemesis.FaultForm;
 import io.lifeboat.console.ui.overview.OverviewViewModel.Edge;
-import io.lifeboat.console.ui.overview.RingLayout.Place;
+import io.lifeboat.console.ui.overview.RingLayout.Position;
 import io.lifeboat.console.ui.theme.Palette;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,7 +58,7 @@ public final class OverviewView extends Region {
   private final CutLayer cutLayer = new CutLayer();
   private final SideLayer sideLayer;
   private final PreviewLayer previewLayer;
-  private final PartitionDrawing drawing;
+  private final PartitionGesture drawing;
   private final LinkHover hover;
   private final RingMenus menus;
   private final ContextMenu menu = new ContextMenu();
@@ -79,7 +79,7 @@ public final class OverviewView extends Region {
     this.display = display;
     this.i18n = i18n;
     this.palette = palette;
-    this.drawing = new PartitionDrawing(display, actions, i18n, cutLayer, () -> layout);
+    this.drawing = new PartitionGesture(display, actions, i18n, cutLayer, () -> layout);
     this.hover = new LinkHover(i18n, display::shown);
     this.menus = new RingMenus(display, actions, i18n);
     this.electionLayer = new ElectionLayer(i18n);
@@ -109,12 +109,17 @@ public final class OverviewView extends Region {
     legend.setCache(true);
     getChildren()
         .addAll(
-            sideLayer, previewLayer.ground(), cutLayer.ground(), edgeLayer, particleLayer, client);
+            sideLayer,
+            previewLayer.backgroundLayer(),
+            cutLayer.backgroundLayer(),
+            edgeLayer,
+            particleLayer,
+            client);
     getChildren().addAll(cardLayer, electionLayer, previewLayer, caption, legend, notice);
     getChildren().addAll(cutLayer, hover);
     caption.visibleProperty().bind(display.presentingProperty().not());
-    wireDrawing();
-    wireLinks();
+    installDrawingHandlers();
+    installLinkHandlers();
     display
         .selectedProperty()
         .addListener(
@@ -129,12 +134,12 @@ public final class OverviewView extends Region {
     setMinSize(320, 210);
   }
 
-  private void wireDrawing() {
+  private void installDrawingHandlers() {
     setOnMousePressed(
         e -> {
           if (e.getButton() == MouseButton.PRIMARY) {
             menu.hide();
-            drawing.press(e.getX(), e.getY());
+            drawing.onMousePressed(e.getX(), e.getY());
           } else {
             drawing.cancel();
           }
@@ -142,29 +147,29 @@ public final class OverviewView extends Region {
     setOnMouseDragged(
         e -> {
           hover.hide();
-          drawing.drag(e.getX(), e.getY());
+          drawing.onMouseDragged(e.getX(), e.getY());
         });
     setOnMouseReleased(
         e -> {
           if (e.getButton() == MouseButton.PRIMARY) {
-            drawing.release();
+            drawing.onMouseReleased();
           }
         });
   }
 
-  private void wireLinks() {
+  private void installLinkHandlers() {
     setOnMouseMoved(
         e -> {
-          if (hasWordsOfItsOwn(e.getTarget()) || menu.isShowing()) {
+          if (isOverNodeOrElection(e.getTarget()) || menu.isShowing()) {
             hover.hide();
           } else {
-            hover.move(layout, edges, e.getX(), e.getY());
+            hover.onMouseMoved(layout, edges, e.getX(), e.getY());
           }
         });
     setOnMouseExited(e -> hover.hide());
     setOnContextMenuRequested(
         e ->
-            LinkPick.at(layout, edges, e.getX(), e.getY())
+            LinkHit.at(layout, edges, e.getX(), e.getY())
                 .ifPresent(
                     pick -> {
                       hover.hide();
@@ -174,7 +179,7 @@ public final class OverviewView extends Region {
                     }));
   }
 
-  private static boolean hasWordsOfItsOwn(EventTarget target) {
+  private static boolean isOverNodeOrElection(EventTarget target) {
     Node at = target instanceof Node node ? node : null;
     while (at != null && !(at instanceof NodeCardView) && !(at instanceof ElectionLayer)) {
       at = at.getParent();
@@ -183,8 +188,8 @@ public final class OverviewView extends Region {
   }
 
   /** Sets the handler that opens the fault form. */
-  public void setOnSetUp(Consumer<FaultForm> listener) {
-    menus.setOnSetUp(listener);
+  public void setOnOpenFaultForm(Consumer<FaultForm> listener) {
+    menus.setOnOpenFaultForm(listener);
   }
 
   /** Forgets a partition that is being drawn; returns whether there was one. */
@@ -201,29 +206,29 @@ public final class OverviewView extends Region {
    * Applies changes of marks and links immediately, so that elections are not delayed. Figures wait
    * for the next {@link #show}.
    */
-  public void showAtOnce(ConsoleState state) {
-    takeTraffic(state);
+  public void showImmediately(ConsoleState state) {
+    updateTraffic(state);
     OverviewViewModel model = OverviewViewModel.of(state);
     OverviewViewModel before = last;
-    if (before == null || !model.looksLike(before)) {
+    if (before == null || !model.hasSameAppearance(before)) {
       render(model);
     }
   }
 
-  private void takeTraffic(ConsoleState state) {
-    if (field.leaveIfElsewhere(state)) {
+  private void updateTraffic(ConsoleState state) {
+    if (field.clearIfDiscontinuous(state)) {
       hasNewMarks = true;
     }
     if (!resting && !display.reduceMotionProperty().get() && !display.frozenProperty().get()) {
-      field.take(state.traffic());
-      field.follow(state);
+      field.addTraffic(state.traffic());
+      field.update(state);
       hasNewMarks = true;
     }
   }
 
   /** Updates the view; does nothing when nothing changed. */
   public void show(ConsoleState state) {
-    takeTraffic(state);
+    updateTraffic(state);
     markSelection();
     electionLayer.show(state);
     showCaption();
@@ -245,12 +250,15 @@ public final class OverviewView extends Region {
 
   private void render(OverviewViewModel model) {
     boolean sameNodes =
-        model.cards().stream().map(Card::node).toList().equals(List.copyOf(cards.keySet()));
+        model.cards().stream()
+            .map(NodeCardModel::node)
+            .toList()
+            .equals(List.copyOf(cards.keySet()));
     if (!sameNodes) {
       rebuildCards(model);
     }
-    boolean fits = sameNodes && last != null && model.looksLike(last);
-    for (Card card : model.cards()) {
+    boolean fits = sameNodes && last != null && model.hasSameAppearance(last);
+    for (NodeCardModel card : model.cards()) {
       fits &= Objects.requireNonNull(cards.get(card.node())).show(card, i18n);
     }
     notice.setText(model.notice() == null ? "" : i18n.text(model.notice()));
@@ -272,17 +280,17 @@ public final class OverviewView extends Region {
   private void rebuildCards(OverviewViewModel model) {
     cards.clear();
     cardLayer.getChildren().clear();
-    for (Card card : model.cards()) {
+    for (NodeCardModel card : model.cards()) {
       NodeCardView view = new NodeCardView(card.node());
-      wire(view);
+      installCardHandlers(view);
       cards.put(card.node(), view);
       cardLayer.getChildren().addAll(view, view.note());
     }
     markSelection();
   }
 
-  private void wire(NodeCardView card) {
-    card.setOnFire(() -> enter(card));
+  private void installCardHandlers(NodeCardView card) {
+    card.setOnFire(() -> activateCard(card));
     card.setOnMousePressed(
         e -> {
           card.requestFocus();
@@ -306,7 +314,7 @@ public final class OverviewView extends Region {
     card.setOnKeyPressed(
         e -> {
           if (e.getCode() == KeyCode.ENTER) {
-            enter(card);
+            activateCard(card);
             e.consume();
           }
         });
@@ -316,7 +324,7 @@ public final class OverviewView extends Region {
    * Selects the node; if it is selected already, opens its menu. The focus alone selects nothing:
    * it also moves when a panel closes or a button is disabled.
    */
-  private void enter(NodeCardView card) {
+  private void activateCard(NodeCardView card) {
     if (card.node().equals(display.selected())) {
       menus.fill(menu, card.node());
       menu.show(card, Side.BOTTOM, 0, 0);
@@ -339,7 +347,7 @@ public final class OverviewView extends Region {
    * @param adds whether more messages set out; those on their way arrive in any case
    * @return whether there is more to move in the next frame
    */
-  public boolean frame(double seconds, double pace, boolean adds) {
+  public boolean renderFrame(double seconds, double pace, boolean adds) {
     if (display.frozenProperty().get()) {
       return false;
     }
@@ -351,13 +359,13 @@ public final class OverviewView extends Region {
       resting = !adds;
       showCaption();
     }
-    boolean moved = field.moves(pace);
+    boolean moved = field.isMoving(pace);
     field.advance(seconds, pace);
     if (moved || still || hasNewMarks) {
       hasNewMarks = false;
       particleLayer.draw(field, layout, palette);
     }
-    return !still && ((adds && pace > 0) || field.moves(pace));
+    return !still && ((adds && pace > 0) || field.isMoving(pace));
   }
 
   private void showCaption() {
@@ -392,18 +400,18 @@ public final class OverviewView extends Region {
   }
 
   private void layOutRing(double width, double room, double height) {
-    RingLayout next = RingLayout.of(places(), width, room, client.getFont().getSize());
+    RingLayout next = RingLayout.of(positionCount(), width, room, client.getFont().getSize());
     cardLayer.resizeRelocate(0, 0, width, height);
     cutLayer.resizeRelocate(0, 0, width, height);
     hover.resizeRelocate(0, 0, width, height);
     if (!next.equals(layout)) {
       layout = next;
-      particleLayer.cover(layout);
+      particleLayer.resizeToRing(layout);
       hasNewMarks = true;
       edgeLayer.draw(edges, layout);
     }
     List<Bounds> taken = new ArrayList<>();
-    for (Place place : layout.places()) {
+    for (Position place : layout.places()) {
       NodeCardView card = cards.get(place.node());
       if (card != null) {
         card.place(place, layout.mark(), width);
@@ -417,12 +425,12 @@ public final class OverviewView extends Region {
     taken.add(client.getBoundsInParent());
     Bounds area = new BoundingBox(0, 0, width, room);
     drawRegions(area, taken);
-    electionLayer.place(layout, area, taken);
+    electionLayer.setRingLayout(layout, area, taken);
   }
 
   /** Regions are large, so they are drawn again only when they change. */
   private void drawRegions(Bounds area, List<Bounds> taken) {
-    Sides sides = last == null ? Sides.NONE : last.sides();
+    PartitionSides sides = last == null ? PartitionSides.NONE : last.sides();
     List<Object> wanted = List.of(sides, layout, area);
     if (!wanted.equals(drawnSides)) {
       drawnSides = wanted;
@@ -438,7 +446,7 @@ public final class OverviewView extends Region {
   }
 
   /** The highest node number. A removed node leaves a gap, so the others do not move. */
-  private int places() {
+  private int positionCount() {
     return cards.keySet().stream().mapToInt(NodeId::number).max().orElse(0);
   }
 }

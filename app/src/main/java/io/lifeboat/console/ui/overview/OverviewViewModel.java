@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param notice the message shown when no cluster is running, or null
  */
 record OverviewViewModel(
-    List<Card> cards,
+    List<NodeCardModel> cards,
     List<Edge> edges,
-    Sides sides,
+    PartitionSides sides,
     Optional<Long> messagesPerSecond,
     @Nullable Text notice) {
 
   /** What a link carries. */
-  enum Use {
+  enum LinkUsage {
     IDLE,
     MESSAGES,
     /** The log, from the leader to a node that follows it. */
@@ -47,14 +47,14 @@ record OverviewViewModel(
    * @param forth what is wrong on the way from a to b
    * @param back what is wrong on the way from b to a
    */
-  record Edge(NodeId a, NodeId b, Set<LinkMark> forth, Set<LinkMark> back, Use use) {
-    boolean isWhole() {
+  record Edge(NodeId a, NodeId b, Set<LinkMark> forth, Set<LinkMark> back, LinkUsage use) {
+    boolean isHealthy() {
       return forth.isEmpty() && back.isEmpty();
     }
 
     /** The regions of a partition replace its many cut links. */
     boolean isDrawn() {
-      return use != Use.SEPARATED && (use != Use.IDLE || !isWhole());
+      return use != LinkUsage.SEPARATED && (use != LinkUsage.IDLE || !isHealthy());
     }
   }
 
@@ -87,24 +87,25 @@ record OverviewViewModel(
   }
 
   /** Whether marks, links and notice are the same, whatever the figures. */
-  boolean looksLike(OverviewViewModel other) {
+  boolean hasSameAppearance(OverviewViewModel other) {
     return edges.equals(other.edges)
         && sides.equals(other.sides)
         && Objects.equals(notice, other.notice)
         && cards.stream()
-            .map(Card::mark)
+            .map(NodeCardModel::mark)
             .toList()
-            .equals(other.cards.stream().map(Card::mark).toList());
+            .equals(other.cards.stream().map(NodeCardModel::mark).toList());
   }
 
   static OverviewViewModel of(ConsoleState state) {
-    Sides sides = Sides.of(state);
-    List<Card> cards = state.nodes().stream().map(node -> Card.of(state, node, sides)).toList();
+    PartitionSides sides = PartitionSides.of(state);
+    List<NodeCardModel> cards =
+        state.nodes().stream().map(node -> NodeCardModel.of(state, node, sides)).toList();
     return new OverviewViewModel(
         cards, edges(state, sides), sides, messagesPerSecond(state), notice(state));
   }
 
-  private static List<Edge> edges(ConsoleState state, Sides sides) {
+  private static List<Edge> edges(ConsoleState state, PartitionSides sides) {
     List<NodeId> endpoints = new ArrayList<>(List.of(NodeId.CLIENT));
     state.nodes().stream()
         .filter(node -> node.status() != NodeStatus.REMOVED)
@@ -115,35 +116,38 @@ record OverviewViewModel(
         NodeId a = endpoints.get(i);
         LinkView forth = state.links().link(a, b);
         LinkView back = state.links().link(b, a);
-        Use use =
-            forth.cut() && back.cut() && sides.separates(a, b) ? Use.SEPARATED : use(a, b, state);
+        LinkUsage use =
+            forth.cut() && back.cut() && sides.areSeparated(a, b)
+                ? LinkUsage.SEPARATED
+                : linkUsage(a, b, state);
         edges.add(new Edge(a, b, LinkMark.of(forth), LinkMark.of(back), use));
       }
     }
     return List.copyOf(edges);
   }
 
-  private static Use use(NodeId a, NodeId b, ConsoleState state) {
-    if (!answers(a, state) || !answers(b, state)) {
-      return Use.IDLE;
+  private static LinkUsage linkUsage(NodeId a, NodeId b, ConsoleState state) {
+    if (!isResponsive(a, state) || !isResponsive(b, state)) {
+      return LinkUsage.IDLE;
     }
     NodeId leader = state.service().leader();
     if (a.isClient()) {
       // Sessions also send a message to other nodes now and then, which would make lines flicker.
-      return b.equals(leader) && state.workload().enabled() ? Use.MESSAGES : Use.IDLE;
+      return b.equals(leader) && state.workload().enabled() ? LinkUsage.MESSAGES : LinkUsage.IDLE;
     }
-    if ((a.equals(leader) && follows(b, a, state)) || (b.equals(leader) && follows(a, b, state))) {
-      return Use.REPLICATION;
+    if ((a.equals(leader) && isFollowing(b, a, state))
+        || (b.equals(leader) && isFollowing(a, b, state))) {
+      return LinkUsage.REPLICATION;
     }
     boolean asks = state.elections().roundOf(a) != null || state.elections().roundOf(b) != null;
-    return asks || a.equals(leader) || b.equals(leader) ? Use.MESSAGES : Use.IDLE;
+    return asks || a.equals(leader) || b.equals(leader) ? LinkUsage.MESSAGES : LinkUsage.IDLE;
   }
 
-  private static boolean answers(NodeId endpoint, ConsoleState state) {
-    return endpoint.isClient() || state.node(endpoint).filter(NodeView::counts).isPresent();
+  private static boolean isResponsive(NodeId endpoint, ConsoleState state) {
+    return endpoint.isClient() || state.node(endpoint).filter(NodeView::isAvailable).isPresent();
   }
 
-  private static boolean follows(NodeId node, NodeId leader, ConsoleState state) {
+  private static boolean isFollowing(NodeId node, NodeId leader, ConsoleState state) {
     return state.node(node).filter(view -> leader.equals(view.leaderBelief())).isPresent();
   }
 

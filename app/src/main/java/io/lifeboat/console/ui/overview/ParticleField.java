@@ -43,7 +43,7 @@ final class ParticleField {
     }
 
     /** A lost message stops at the gap in its link. */
-    double end() {
+    double endProgress() {
       return lost ? 0.46 : 1;
     }
   }
@@ -61,7 +61,7 @@ final class ParticleField {
    * Removes all marks if this state does not continue the last one, as when a replay starts or
    * ends. Returns whether it did.
    */
-  boolean leaveIfElsewhere(ConsoleState state) {
+  boolean clearIfDiscontinuous(ConsoleState state) {
     ConsoleState before = last;
     long step = before == null ? 0 : state.nowMicros() - before.nowMicros();
     if (step >= 0 && step < JUMP_MICROS) {
@@ -74,7 +74,7 @@ final class ParticleField {
   }
 
   /** Adds marks for a counting period that has not been drawn yet. */
-  void take(TrafficView traffic) {
+  void addTraffic(TrafficView traffic) {
     if (traffic.number() == lastNumber || traffic.periodMs() == 0) {
       return;
     }
@@ -95,7 +95,7 @@ final class ParticleField {
    * Adds the responses since the last state, and removes the marks of nodes that have fallen
    * silent.
    */
-  void follow(ConsoleState state) {
+  void update(ConsoleState state) {
     for (Responses.Response each : Responses.between(last == null ? state : last, state)) {
       if (particles.size() < CAPACITY) {
         Particle mark =
@@ -133,12 +133,12 @@ final class ParticleField {
         particle -> {
           // An election is replayed so slowly that its votes would never arrive.
           particle.progress += step * (particle.response ? Math.max(pace, SLOWEST_RESPONSE) : pace);
-          return particle.progress >= particle.end();
+          return particle.progress >= particle.endProgress();
         });
   }
 
   /** Whether a mark moves at this pace. In a paused replay, only responses do. */
-  boolean moves(double pace) {
+  boolean isMoving(double pace) {
     return particles.stream().anyMatch(particle -> pace > 0 || particle.response);
   }
 

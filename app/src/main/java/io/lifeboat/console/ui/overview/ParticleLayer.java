@@ -18,12 +18,12 @@ final class ParticleLayer extends Canvas {
   }
 
   /** Covers only the ring, because each frame repaints the whole canvas. */
-  void cover(RingLayout layout) {
+  void resizeToRing(RingLayout layout) {
     double left = layout.centreX();
     double right = layout.centreX();
     double top = layout.centreY();
     double bottom = layout.centreY();
-    for (RingLayout.Place place : layout.places()) {
+    for (RingLayout.Position place : layout.places()) {
       left = Math.min(left, place.x());
       right = Math.max(right, place.x());
       top = Math.min(top, place.y());
@@ -45,7 +45,9 @@ final class ParticleLayer extends Canvas {
     g.save();
     g.translate(-getLayoutX(), -getLayoutY());
     for (Particle particle : field.particles()) {
-      if (particle.progress >= 0 && layout.knows(particle.from) && layout.knows(particle.to)) {
+      if (particle.progress >= 0
+          && layout.hasPosition(particle.from)
+          && layout.hasPosition(particle.to)) {
         draw(g, particle, layout, palette);
       }
     }
@@ -71,7 +73,7 @@ final class ParticleLayer extends Canvas {
       return;
     }
     switch (p.kind) {
-      case POLL, VOTE -> triangle(g, x, y, palette, p.kind == MessageKind.VOTE);
+      case POLL, VOTE -> drawTriangle(g, x, y, palette, p.kind == MessageKind.VOTE);
       case HEARTBEAT -> {
         g.setFill(palette.leader());
         g.fillOval(x - 2.5, y - 2.5, 5, 5);
@@ -92,7 +94,7 @@ final class ParticleLayer extends Canvas {
     }
   }
 
-  private static void triangle(
+  private static void drawTriangle(
       GraphicsContext g, double x, double y, Palette palette, boolean filled) {
     double[] xs = {x, x + 7, x - 7};
     double[] ys = {y - 7, y + 5, y + 5};

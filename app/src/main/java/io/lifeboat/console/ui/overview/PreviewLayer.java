@@ -41,7 +41,7 @@ final class PreviewLayer extends Group {
   }
 
   /** The regions, which go below the nodes. */
-  Node ground() {
+  Node backgroundLayer() {
     return sides;
   }
 
@@ -57,22 +57,22 @@ final class PreviewLayer extends Group {
       Bounds area,
       List<Bounds> taken) {
     marks.getChildren().clear();
-    Sides forecast = sides(command, state.topology());
+    PartitionSides forecast = sides(command, state.topology());
     hasSides = !forecast.groups().isEmpty();
     sides.draw(forecast, layout, area, taken);
     switch (command) {
-      case KillNode c -> cross(c.node(), layout);
-      case StopNode c -> cross(c.node(), layout);
-      case RestartNode c -> cross(c.node(), layout);
-      case RemoveNode c -> cross(c.node(), layout);
-      case FreezeNode c -> ring(c.node(), layout);
-      case DamageFiles c -> ring(c.node(), layout);
+      case KillNode c -> drawCross(c.node(), layout);
+      case StopNode c -> drawCross(c.node(), layout);
+      case RestartNode c -> drawCross(c.node(), layout);
+      case RemoveNode c -> drawCross(c.node(), layout);
+      case FreezeNode c -> drawRing(c.node(), layout);
+      case DamageFiles c -> drawRing(c.node(), layout);
       case DisturbLinks c ->
           c.links().stream()
               .filter(link -> link.from().compareTo(link.to()) < 0)
-              .forEach(link -> link(link.from(), link.to(), layout));
+              .forEach(link -> drawLink(link.from(), link.to(), layout));
       case LoadBurst _ ->
-          link(
+          drawLink(
               NodeId.CLIENT,
               Objects.requireNonNullElse(state.service().leader(), NodeId.CLIENT),
               layout);
@@ -80,23 +80,23 @@ final class PreviewLayer extends Group {
     }
   }
 
-  private static Sides sides(@Nullable Command command, Topology now) {
+  private static PartitionSides sides(@Nullable Command command, Topology now) {
     return switch (command) {
-      case PartitionNodes c -> Sides.of(now.withCut(c.groupA(), c.groupB()));
-      case IsolateNode c -> Sides.of(now.withIsolated(c.node()));
-      case null, default -> Sides.NONE;
+      case PartitionNodes c -> PartitionSides.of(now.withCut(c.groupA(), c.groupB()));
+      case IsolateNode c -> PartitionSides.of(now.withIsolated(c.node()));
+      case null, default -> PartitionSides.NONE;
     };
   }
 
-  private void ring(NodeId node, RingLayout layout) {
-    if (layout.knows(node)) {
+  private void drawRing(NodeId node, RingLayout layout) {
+    if (layout.hasPosition(node)) {
       add(new Circle(layout.x(node), layout.y(node), layout.mark() * 0.9), "preview-mark");
     }
   }
 
-  private void cross(NodeId node, RingLayout layout) {
-    if (layout.knows(node)) {
-      ring(node, layout);
+  private void drawCross(NodeId node, RingLayout layout) {
+    if (layout.hasPosition(node)) {
+      drawRing(node, layout);
       double x = layout.x(node);
       double y = layout.y(node);
       double reach = layout.mark() * 0.64;
@@ -105,8 +105,8 @@ final class PreviewLayer extends Group {
     }
   }
 
-  private void link(NodeId a, NodeId b, RingLayout layout) {
-    if (layout.knows(a) && layout.knows(b)) {
+  private void drawLink(NodeId a, NodeId b, RingLayout layout) {
+    if (layout.hasPosition(a) && layout.hasPosition(b)) {
       add(
           new QuadCurve(
               layout.x(a),

@@ -36,14 +36,14 @@ final class Responses {
       if (after.run().algorithm() == Algorithm.PAXOS
           && leader != null
           && !leader.equals(node.node())
-          && hasGrown(node, before)) {
+          && hasLogGrown(node, before)) {
         found.add(new Response(node.node(), leader, MessageKind.APPEND));
       }
     }
     return found;
   }
 
-  private static boolean hasGrown(NodeView node, ConsoleState before) {
+  private static boolean hasLogGrown(NodeView node, ConsoleState before) {
     return before
         .node(node.node())
         .filter(was -> was.lastLogIndex() < node.lastLogIndex())

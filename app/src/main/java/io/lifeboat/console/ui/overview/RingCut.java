@@ -32,7 +32,7 @@ record RingCut(Set<NodeId> sideA, Set<NodeId> sideB, Set<NodeId> touched) {
       return Math.hypot(toX - fromX, toY - fromY);
     }
 
-    boolean isLine() {
+    boolean isLongEnough() {
       return length() >= SHORTEST;
     }
 

@@ -11,7 +11,7 @@ import javafx.geometry.Point2D;
  *
  * @param mark the diameter of a follower's mark
  */
-record RingLayout(List<Place> places, double centreX, double centreY, double mark) {
+record RingLayout(List<Position> places, double centreX, double centreY, double mark) {
 
   /** The side of the mark on which the labels go, away from the centre. */
   enum Side {
@@ -21,7 +21,7 @@ record RingLayout(List<Place> places, double centreX, double centreY, double mar
   }
 
   /** One node's place: the middle of its mark. */
-  record Place(NodeId node, double x, double y, Side side) {}
+  record Position(NodeId node, double x, double y, Side side) {}
 
   RingLayout {
     places = List.copyOf(places);
@@ -54,7 +54,7 @@ record RingLayout(List<Place> places, double centreX, double centreY, double mar
             Math.max(mark * 2, width / 2 - NOTE_EMS * em - reach), radiusY * (crowded ? 2 : 1.55));
     double centreX = width / 2;
     double centreY = top + radiusY;
-    List<Place> places = new ArrayList<>();
+    List<Position> places = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
       double angle = 2 * Math.PI * i / nodes;
       double sine = Math.sin(angle);
@@ -63,7 +63,7 @@ record RingLayout(List<Place> places, double centreX, double centreY, double mar
         side = Side.ABOVE;
       }
       places.add(
-          new Place(
+          new Position(
               NodeId.of(i + 1),
               Math.round(centreX + radiusX * sine),
               Math.round(centreY - radiusY * Math.cos(angle)),
@@ -84,7 +84,7 @@ record RingLayout(List<Place> places, double centreX, double centreY, double mar
     return new Point2D(x(endpoint), y(endpoint));
   }
 
-  boolean knows(NodeId endpoint) {
+  boolean hasPosition(NodeId endpoint) {
     return endpoint.isClient() || endpoint.number() <= places.size();
   }
 

@@ -47,34 +47,36 @@ final class RingMenus {
     this.i18n = i18n;
   }
 
-  void setOnSetUp(Consumer<FaultForm> listener) {
+  void setOnOpenFaultForm(Consumer<FaultForm> listener) {
     onSetUp = listener;
   }
 
   /** A node's actions, grouped by family to fit the smallest window. */
   void fill(ContextMenu menu, NodeId node) {
     List<ActionItem> all = actions.forNode(node, duration());
-    Menu links = family("menu-links", NemesisMsg.FAMILY_LINKS, only(LINKS, all));
+    Menu links = familyMenu("menu-links", NemesisMsg.FAMILY_LINKS, filterByIds(LINKS, all));
     addFaults(links.getItems(), linksOf(node), "");
-    Menu data = family("menu-data", NemesisMsg.FAMILY_DATA, only(DATA, all));
+    Menu data = familyMenu("menu-data", NemesisMsg.FAMILY_DATA, filterByIds(DATA, all));
     actions.dataFaults(node).forEach(item -> data.getItems().add(entry(item, "")));
     menu.getItems()
         .setAll(
-            family("menu-processes", NemesisMsg.FAMILY_PROCESSES, only(PROCESSES, all)),
+            familyMenu("menu-processes", NemesisMsg.FAMILY_PROCESSES, filterByIds(PROCESSES, all)),
             links,
-            family("menu-leadership", NemesisMsg.FAMILY_LEADERSHIP, only(LEADERSHIP, all)),
-            family("menu-membership", NemesisMsg.FAMILY_MEMBERSHIP, only(MEMBERSHIP, all)),
+            familyMenu(
+                "menu-leadership", NemesisMsg.FAMILY_LEADERSHIP, filterByIds(LEADERSHIP, all)),
+            familyMenu(
+                "menu-membership", NemesisMsg.FAMILY_MEMBERSHIP, filterByIds(MEMBERSHIP, all)),
             data,
-            family("menu-detection", NemesisMsg.MENU_DETECTION, actions.recovery(node)),
+            familyMenu("menu-detection", NemesisMsg.MENU_DETECTION, actions.recovery(node)),
             new SeparatorMenuItem(),
-            setUp(FaultForm.on(node)));
+            faultFormItem(FaultForm.withTargetNode(node)));
   }
 
-  private static List<ActionItem> only(List<String> ids, List<ActionItem> all) {
+  private static List<ActionItem> filterByIds(List<String> ids, List<ActionItem> all) {
     return all.stream().filter(item -> ids.contains(item.id())).toList();
   }
 
-  private Menu family(String id, NemesisMsg name, List<ActionItem> items) {
+  private Menu familyMenu(String id, NemesisMsg name, List<ActionItem> items) {
     Menu menu = new Menu(i18n.text(name));
     menu.setId(id);
     menu.setMnemonicParsing(false);
@@ -100,7 +102,8 @@ final class RingMenus {
       addFaults(only.getItems(), Set.of(one), "-" + one.from());
       menu.getItems().add(only);
     }
-    menu.getItems().add(setUp(FaultForm.of(FaultType.DELAY).withPicked(Set.of(there, back))));
+    menu.getItems()
+        .add(faultFormItem(FaultForm.of(FaultType.DELAY).withSelectedLinks(Set.of(there, back))));
     List<ActionItem> reverts = LinkActions.reverts(actions, Set.of(there, back), display.latest());
     if (!reverts.isEmpty()) {
       menu.getItems().add(new SeparatorMenuItem());
@@ -116,7 +119,7 @@ final class RingMenus {
     return display.faultDurationMsProperty().get();
   }
 
-  private MenuItem setUp(FaultForm form) {
+  private MenuItem faultFormItem(FaultForm form) {
     MenuItem item = new MenuItem(i18n.text(NemesisMsg.LINK_SET_UP));
     item.setId("menu-set-up");
     item.setMnemonicParsing(false);
@@ -126,7 +129,7 @@ final class RingMenus {
 
   private MenuItem entry(ActionItem item, String suffix) {
     Label name = new Label(i18n.text(item.name()));
-    Text said = item.line();
+    Text said = item.statusText();
     Label line = new Label(i18n.text(said));
     line.getStyleClass().add("menu-line");
     line.setWrapText(true);

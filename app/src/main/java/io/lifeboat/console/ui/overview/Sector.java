@@ -37,14 +37,14 @@ record Sector(NodeId node, List<Corner> corners) {
     Point2D own = Objects.requireNonNull(directions.get(node));
     for (Map.Entry<NodeId, Point2D> other : directions.entrySet()) {
       if (!other.getKey().equals(node)) {
-        corners = cut(corners, apex, other.getValue().subtract(own), other.getKey());
+        corners = clip(corners, apex, other.getValue().subtract(own), other.getKey());
       }
     }
     return new Sector(node, corners);
   }
 
   /** Cuts off what lies beyond the apex in this direction. */
-  private static List<Corner> cut(List<Corner> corners, Point2D apex, Point2D away, NodeId other) {
+  private static List<Corner> clip(List<Corner> corners, Point2D apex, Point2D away, NodeId other) {
     List<Corner> kept = new ArrayList<>();
     for (int i = 0; i < corners.size(); i++) {
       Corner from = corners.get(i);

@@ -48,16 +48,16 @@ final class SideLayer extends Group {
    *
    * @param taken what the names must not cover
    */
-  void draw(Sides sides, RingLayout layout, Bounds area, List<Bounds> taken) {
+  void draw(PartitionSides sides, RingLayout layout, Bounds area, List<Bounds> taken) {
     getChildren().clear();
     Point2D apex = apex(sides, layout);
     Map<NodeId, Point2D> directions = new TreeMap<>();
-    for (Sides.Group group : sides.groups()) {
+    for (PartitionSides.Group group : sides.groups()) {
       nodes(group, layout)
           .forEach(node -> directions.put(node, layout.point(node).subtract(apex).normalize()));
     }
-    Path risk = styled(new Path(), "no-quorum");
-    Path border = styled(new Path(), "border");
+    Path risk = withStyleClass(new Path(), "no-quorum");
+    Path border = withStyleClass(new Path(), "border");
     for (NodeId node : directions.keySet()) {
       Sector sector = Sector.of(node, directions, apex, area);
       if (!sides.groupOf(node).orElseThrow().hasQuorum()) {
@@ -67,9 +67,9 @@ final class SideLayer extends Group {
     }
     getChildren().addAll(risk, border);
     List<Bounds> used = new ArrayList<>(taken);
-    for (Sides.Group group : sides.groups()) {
+    for (PartitionSides.Group group : sides.groups()) {
       Label name =
-          styled(
+          withStyleClass(
               new Label(i18n.text(sides.name(group))),
               group.hasQuorum() ? "side-name" : "side-name-risk");
       name.setId(
@@ -84,7 +84,7 @@ final class SideLayer extends Group {
       name.autosize();
       Predicate<Point2D> isOwn =
           point -> group.endpoints().contains(nearest(point.subtract(apex), directions));
-      Optional<Bounds> place = place(name, area, isOwn, used);
+      Optional<Bounds> place = findLabelPosition(name, area, isOwn, used);
       name.setVisible(place.isPresent());
       place.ifPresent(
           found -> {
@@ -95,7 +95,7 @@ final class SideLayer extends Group {
     applyCss();
   }
 
-  private static <T extends Node> T styled(T node, String styleClass) {
+  private static <T extends Node> T withStyleClass(T node, String styleClass) {
     node.getStyleClass().add(styleClass);
     return node;
   }
@@ -108,13 +108,13 @@ final class SideLayer extends Group {
     }
   }
 
-  private static void outline(Path path, Sector sector, Sides sides) {
+  private static void outline(Path path, Sector sector, PartitionSides sides) {
     for (int i = 0; i < sector.corners().size(); i++) {
       Sector.Corner from = sector.corners().get(i);
       NodeId other = from.neighbour();
       if (other != null
           && other.compareTo(sector.node()) > 0
-          && sides.separates(sector.node(), other)) {
+          && sides.areSeparated(sector.node(), other)) {
         Point2D to = sector.corners().get((i + 1) % sector.corners().size()).at();
         path.getElements()
             .addAll(
@@ -123,14 +123,14 @@ final class SideLayer extends Group {
     }
   }
 
-  private static List<NodeId> nodes(Sides.Group group, RingLayout layout) {
+  private static List<NodeId> nodes(PartitionSides.Group group, RingLayout layout) {
     return group.endpoints().stream()
-        .filter(each -> !each.isClient() && layout.knows(each))
+        .filter(each -> !each.isClient() && layout.hasPosition(each))
         .toList();
   }
 
   /** Where the borders meet: next to the client, so that it stands on the side that it reaches. */
-  private static Point2D apex(Sides sides, RingLayout layout) {
+  private static Point2D apex(PartitionSides sides, RingLayout layout) {
     Point2D centre = layout.point(NodeId.CLIENT);
     List<Point2D> reached =
         sides.groupOf(NodeId.CLIENT).stream()
@@ -152,7 +152,7 @@ final class SideLayer extends Group {
   }
 
   /** The free place in the region that is nearest to a corner of the picture. */
-  private static Optional<Bounds> place(
+  private static Optional<Bounds> findLabelPosition(
       Label name, Bounds area, Predicate<Point2D> isOwn, List<Bounds> used) {
     double width = name.getWidth();
     double height = name.getHeight();
@@ -174,7 +174,7 @@ final class SideLayer extends Group {
     return places.stream()
         .filter(
             place -> used.stream().noneMatch(place::intersects) && corners(place).allMatch(isOwn))
-        .min(Comparator.comparingDouble(place -> fromCorner(place, area)));
+        .min(Comparator.comparingDouble(place -> cornerDistance(place, area)));
   }
 
   private static Stream<Point2D> corners(Bounds box) {
@@ -186,7 +186,7 @@ final class SideLayer extends Group {
   }
 
   /** The upper corners are preferred. */
-  private static double fromCorner(Bounds place, Bounds area) {
+  private static double cornerDistance(Bounds place, Bounds area) {
     double x = Math.min(place.getMinX() - area.getMinX(), area.getMaxX() - place.getMaxX());
     return x
         + Math.min(place.getMinY() - area.getMinY(), area.getMaxY() - place.getMaxY() + 5 * INSET);

@@ -42,21 +42,21 @@ public final class FaultEntries {
       all.add(
           new PaletteEntry(
               i18n.text(NemesisMsg.CMD_REVERT, fault.id(), i18n.text(FaultNames.of(fault, state))),
-              i18n.text(item.line()),
+              i18n.text(item.statusText()),
               "",
               item.isPossible(),
               () -> actions.submit(item.command())));
     }
     for (Preset preset : Preset.values()) {
-      all.add(setUp(i18n.text(preset.message()), preset.form(state)));
+      all.add(faultFormEntry(i18n.text(preset.message()), preset.form(state)));
     }
     for (FaultType type : FaultType.values()) {
-      all.add(setUp(i18n.text(type.message()), FaultForm.of(type)));
+      all.add(faultFormEntry(i18n.text(type.message()), FaultForm.of(type)));
     }
     return all;
   }
 
-  private PaletteEntry setUp(String name, FaultForm form) {
+  private PaletteEntry faultFormEntry(String name, FaultForm form) {
     return new PaletteEntry(
         i18n.text(NemesisMsg.CMD_SET_UP, name), "", "", true, () -> setUp.accept(form));
   }

@@ -76,13 +76,13 @@ public final class PaletteEntries {
       Stream.of(Hazard.values())
           .forEach(hazard -> all.add(entry(actions.hazard(hazard, selected), "")));
     }
-    actions.forAll(duration).forEach(item -> all.add(entry(item, "")));
+    actions.forCluster(duration).forEach(item -> all.add(entry(item, "")));
     if (!state.ledger().hidden()) {
       ActionItem heal = actions.healAll();
       all.add(
           new PaletteEntry(
               i18n.text(heal.name()),
-              i18n.text(heal.line()),
+              i18n.text(heal.statusText()),
               ShellCommand.HEAL_ALL.keys(),
               heal.isPossible(),
               () -> run.accept(ShellCommand.HEAL_ALL)));
@@ -122,25 +122,25 @@ public final class PaletteEntries {
     }
     NodeId leader = state.service().leader();
     if (leader != null) {
-      all.addAll(ofLeader(leader, duration));
+      all.addAll(leaderEntries(leader, duration));
     }
     return all;
   }
 
   /** The actions on the leader once more, so that "Kill leader" is found without its number. */
-  private List<PaletteEntry> ofLeader(NodeId leader, long duration) {
+  private List<PaletteEntry> leaderEntries(NodeId leader, long duration) {
     String named = i18n.text(UiMsg.PALETTE_LEADER, leader);
     return actions.forNode(leader, duration).stream()
         .map(item -> entry(item, ""))
         .filter(entry -> entry.name().contains(leader.value()))
-        .map(entry -> entry.named(entry.name().replace(leader.value(), named)))
+        .map(entry -> entry.withName(entry.name().replace(leader.value(), named)))
         .toList();
   }
 
   private PaletteEntry entry(ActionItem item, String keys) {
     return new PaletteEntry(
         i18n.text(item.name()),
-        i18n.text(item.line()),
+        i18n.text(item.statusText()),
         keys,
         item.isPossible(),
         () -> actions.submit(item.command()),

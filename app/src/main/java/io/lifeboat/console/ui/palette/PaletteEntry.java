@@ -18,7 +18,7 @@ public record PaletteEntry(
     this(name, line, keys, possible, run, run);
   }
 
-  public PaletteEntry named(String other) {
+  public PaletteEntry withName(String other) {
     return new PaletteEntry(other, line, keys, possible, run, unnamed);
   }
 
@@ -32,11 +32,11 @@ public record PaletteEntry(
       return all;
     }
     return all.stream()
-        .filter(e -> Fuzzy.score(typed, e.name()) != Fuzzy.NO_MATCH)
+        .filter(e -> FuzzyMatcher.score(typed, e.name()) != FuzzyMatcher.NO_MATCH)
         .sorted(
-            Comparator.comparing((PaletteEntry e) -> !Fuzzy.isExact(typed, e.name()))
+            Comparator.comparing((PaletteEntry e) -> !FuzzyMatcher.isExact(typed, e.name()))
                 .thenComparing(e -> !e.possible())
-                .thenComparingInt(e -> -Fuzzy.score(typed, e.name())))
+                .thenComparingInt(e -> -FuzzyMatcher.score(typed, e.name())))
         .toList();
   }
 }

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.palette;
 
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
-import io.lifeboat.console.ui.keys.InputMethodKeys;
+import io.lifeboat.console.ui.keys.InputMethodKeyFilter;
 import java.util.List;
 import java.util.function.Supplier;
 import javafx.collections.FXCollections;
@@ -27,7 +27,7 @@ public final class PaletteView extends StackPane {
   private final TextField field = new TextField();
   private final ObservableList<PaletteEntry> shown = FXCollections.observableArrayList();
   private final ListView<PaletteEntry> list = new ListView<>(shown);
-  private final InputMethodKeys inputMethod = InputMethodKeys.of(field);
+  private final InputMethodKeyFilter inputMethod = InputMethodKeyFilter.of(field);
   private List<PaletteEntry> all = List.of();
 
   /** Whether the user has chosen an entry by moving to it. */
@@ -62,25 +62,25 @@ public final class PaletteView extends StackPane {
             close();
           }
         });
-    addEventFilter(KeyEvent.KEY_PRESSED, this::key);
+    addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     list.setOnMouseClicked(
         e -> {
           chosen = true;
-          run();
+          runSelected();
         });
   }
 
-  private void key(KeyEvent e) {
-    if (inputMethod.press()) {
+  private void onKeyPressed(KeyEvent e) {
+    if (inputMethod.handleKeyPress()) {
       return;
     }
     switch (e.getCode()) {
       case ESCAPE -> close();
-      case ENTER -> run();
-      case DOWN -> move(1);
-      case UP -> move(-1);
-      case PAGE_DOWN -> move(8);
-      case PAGE_UP -> move(-8);
+      case ENTER -> runSelected();
+      case DOWN -> moveSelection(1);
+      case UP -> moveSelection(-1);
+      case PAGE_DOWN -> moveSelection(8);
+      case PAGE_UP -> moveSelection(-8);
       default -> {
         return;
       }
@@ -116,7 +116,7 @@ public final class PaletteView extends StackPane {
     list.scrollTo(0);
   }
 
-  private void move(int by) {
+  private void moveSelection(int by) {
     if (!shown.isEmpty()) {
       int at = list.getSelectionModel().getSelectedIndex();
       chosen = true;
@@ -126,7 +126,7 @@ public final class PaletteView extends StackPane {
     }
   }
 
-  private void run() {
+  private void runSelected() {
     PaletteEntry entry = list.getSelectionModel().getSelectedItem();
     if (entry != null && entry.possible()) {
       boolean named = chosen || !field.getText().isBlank();

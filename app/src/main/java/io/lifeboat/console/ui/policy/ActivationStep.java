@@ -2,13 +2,13 @@ package io.lifeboat.console.ui.policy;
 
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.Treatment;
-import io.lifeboat.console.application.policy.Activation;
+import io.lifeboat.console.application.policy.ActivationController;
 import io.lifeboat.console.application.policy.Draft;
 import io.lifeboat.console.application.policy.DraftFault;
 import io.lifeboat.console.application.policy.HealthSample;
 import io.lifeboat.console.application.policy.PolicyComparison;
 import io.lifeboat.console.application.policy.PolicyResults;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -29,7 +29,7 @@ import javafx.scene.layout.VBox;
 final class ActivationStep extends BorderPane {
   private static final PseudoClass DIFFERS = PseudoClass.getPseudoClass("differs");
 
-  private final Activation activation;
+  private final ActivationController activation;
   private final I18n i18n;
   private final Label title = new Label();
   private final Label summary = new Label();
@@ -37,7 +37,7 @@ final class ActivationStep extends BorderPane {
   private final Button cancel = new Button();
   private final Button confirm = new Button();
 
-  ActivationStep(Activation activation, I18n i18n) {
+  ActivationStep(ActivationController activation, I18n i18n) {
     this.activation = activation;
     this.i18n = i18n;
     setId("activation");
@@ -70,7 +70,7 @@ final class ActivationStep extends BorderPane {
   }
 
   void show() {
-    Draft wanted = activation.wanted();
+    Draft wanted = activation.pendingDraft();
     if (wanted == null) {
       return;
     }
@@ -78,87 +78,90 @@ final class ActivationStep extends BorderPane {
     confirm.setText(i18n.text(PolicyMsg.STEP_CONFIRM, wanted.fileName()));
     confirm.setDisable(!activation.isReady());
     rows.getChildren().clear();
-    Activation.Preview preview = activation.preview();
+    ActivationController.Preview preview = activation.preview();
     if (preview == null) {
       summary.setText(i18n.text(PolicyMsg.STEP_WAITING));
       return;
     }
-    summary.setText(i18n.text(sentence(preview)));
-    for (Activation.Row row : preview.rows()) {
-      add(row, rows.getRowCount());
+    summary.setText(i18n.text(summary(preview)));
+    for (ActivationController.Row row : preview.rows()) {
+      addRow(row, rows.getRowCount());
     }
   }
 
-  private static Text sentence(Activation.Preview preview) {
+  private static Text summary(ActivationController.Preview preview) {
     if (!preview.faults().isEmpty()) {
-      return Text.of(PolicyMsg.STEP_REFUSED, PolicyWords.of(preview.faults().getFirst()));
+      return Text.of(PolicyMsg.STEP_REFUSED, PolicyLabels.of(preview.faults().getFirst()));
     }
     if (preview.isFirst()) {
       return Text.of(PolicyMsg.STEP_FIRST);
     }
-    long differing = preview.differing();
+    long differing = preview.differenceCount();
     return differing == 0
         ? Text.of(PolicyMsg.STEP_EQUAL)
         : Text.of(PolicyMsg.STEP_DIFFERS, differing, preview.rows().size());
   }
 
-  private void add(Activation.Row row, int index) {
+  private void addRow(ActivationController.Row row, int index) {
     HealthSample sample = row.sample();
-    Label name = new Label(i18n.text(sample == null ? PolicyMsg.STEP_NOW : PolicyWords.of(sample)));
+    Label name =
+        new Label(i18n.text(sample == null ? PolicyMsg.STEP_NOW : PolicyLabels.of(sample)));
     name.setMinWidth(Region.USE_PREF_SIZE);
     name.getStyleClass().add("column-head");
-    Label words = new Label(words(row.comparison()));
+    Label words = new Label(describeComparison(row.comparison()));
     words.setId("activation-row-" + index);
     words.setWrapText(true);
     words.setMinHeight(Region.USE_PREF_SIZE);
-    words.pseudoClassStateChanged(DIFFERS, row.comparison().differs());
+    words.pseudoClassStateChanged(DIFFERS, row.comparison().hasDifferences());
     words.getStyleClass().add("activation-words");
     rows.addRow(index, name, words);
     GridPane.setValignment(name, VPos.TOP);
   }
 
-  private String words(PolicyComparison comparison) {
+  private String describeComparison(PolicyComparison comparison) {
     DraftFault fault = comparison.mine().fault();
     if (fault != null) {
-      return "✕ " + i18n.text(PolicyWords.of(fault));
+      return "✕ " + i18n.text(PolicyLabels.of(fault));
     }
     PolicyResults before = comparison.other();
     if (before == null) {
-      return i18n.text(changes(notFull(comparison.mine())));
+      return i18n.text(describeChanges(degradedRequestClasses(comparison.mine())));
     }
     if (before.fault() != null) {
       return "✕ "
-          + i18n.text(PolicyMsg.DRY_FAILED, PolicyMsg.THE_ACTIVE, PolicyWords.of(before.fault()));
+          + i18n.text(PolicyMsg.DRY_FAILED, PolicyMsg.THE_ACTIVE, PolicyLabels.of(before.fault()));
     }
     List<Object> changes = new ArrayList<>();
     for (RequestClass request : comparison.differences()) {
       changes.add(
           Text.of(
               PolicyMsg.STEP_CHANGE,
-              DegradationWords.heading(request.kind()),
-              DegradationWords.heading(request.priority()),
-              DegradationWords.of(before.treatment(request)),
-              DegradationWords.of(comparison.mine().treatment(request))));
+              DegradationFormatter.heading(request.kind()),
+              DegradationFormatter.heading(request.priority()),
+              DegradationFormatter.of(before.treatment(request)),
+              DegradationFormatter.of(comparison.mine().treatment(request))));
     }
-    return changes.isEmpty() ? i18n.text(PolicyMsg.STEP_SAME) : "≠ " + i18n.text(changes(changes));
+    return changes.isEmpty()
+        ? i18n.text(PolicyMsg.STEP_SAME)
+        : "≠ " + i18n.text(describeChanges(changes));
   }
 
-  private static Text changes(List<Object> changes) {
+  private static Text describeChanges(List<Object> changes) {
     return changes.isEmpty()
         ? Text.of(PolicyMsg.STEP_ALL_FULL)
         : Text.of(PolicyMsg.STEP_CHANGES, changes.size(), changes);
   }
 
-  private static List<Object> notFull(PolicyResults verdicts) {
+  private static List<Object> degradedRequestClasses(PolicyResults verdicts) {
     List<Object> words = new ArrayList<>();
     for (RequestClass request : RequestClass.values()) {
       if (verdicts.treatment(request) != Treatment.FULL) {
         words.add(
             Text.of(
                 PolicyMsg.STEP_VERDICT,
-                DegradationWords.heading(request.kind()),
-                DegradationWords.heading(request.priority()),
-                DegradationWords.of(verdicts.treatment(request))));
+                DegradationFormatter.heading(request.kind()),
+                DegradationFormatter.heading(request.priority()),
+                DegradationFormatter.of(verdicts.treatment(request))));
       }
     }
     return words;

@@ -37,7 +37,7 @@ final class CodeStyles {
     while (at < text.length()) {
       int lineEnd = text.indexOf('\n', at);
       lineEnd = lineEnd < 0 ? text.length() : lineEnd + 1;
-      int underlineFrom = faulty.contains(line) ? indented(text, at, lineEnd) : lineEnd;
+      int underlineFrom = faulty.contains(line) ? skipIndentation(text, at, lineEnd) : lineEnd;
       while (at < lineEnd) {
         while (token < tokens.size() && tokens.get(token).end() <= at) {
           token++;
@@ -63,7 +63,7 @@ final class CodeStyles {
     return spans.create();
   }
 
-  private static int indented(String text, int from, int to) {
+  private static int skipIndentation(String text, int from, int to) {
     int at = from;
     while (at < to && Character.isWhitespace(text.charAt(at))) {
       at++;

@@ -26,7 +26,7 @@ import org.fxmisc.richtext.CodeArea;
 final class CodeView extends BorderPane {
   private static final PseudoClass FAULTY = PseudoClass.getPseudoClass("faulty");
 
-  private final CodeArea area = new SpokenCodeArea();
+  private final CodeArea area = new AccessibleCodeArea();
   private final Function<DraftFault, String> words;
   private final Consumer<String> onType;
   private Map<Integer, List<DraftFault>> faults = new TreeMap<>();
@@ -48,8 +48,8 @@ final class CodeView extends BorderPane {
     area.getStyleClass().add("policy-code");
     area.setParagraphGraphicFactory(this::gutter);
     area.setAutoScrollOnDragDesired(true);
-    area.textProperty().addListener((o, was, is) -> typed(is));
-    area.addEventFilter(KeyEvent.KEY_PRESSED, this::keys);
+    area.textProperty().addListener((o, was, is) -> onTextChanged(is));
+    area.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     setCenter(new VirtualizedScrollPane<>(area));
     getStyleClass().add("policy-code-box");
     setMinHeight(90);
@@ -76,12 +76,12 @@ final class CodeView extends BorderPane {
       area.moveTo(0);
       area.requestFollowCaret();
     }
-    style();
+    updateHighlighting();
     area.setParagraphGraphicFactory(this::gutter);
   }
 
   /** Replaces the error marks. */
-  void mark(List<DraftFault> found) {
+  void setErrorMarks(List<DraftFault> found) {
     Map<Integer, List<DraftFault>> next = new TreeMap<>();
     for (DraftFault fault : found) {
       if (fault.line() > 0) {
@@ -94,7 +94,7 @@ final class CodeView extends BorderPane {
     TreeSet<Integer> touched = new TreeSet<>(faults.keySet());
     touched.addAll(next.keySet());
     faults = next;
-    style();
+    updateHighlighting();
     for (int line : touched) {
       if (line <= area.getParagraphs().size()) {
         area.recreateParagraphGraphic(line - 1);
@@ -103,22 +103,22 @@ final class CodeView extends BorderPane {
   }
 
   /** Focuses the editor and moves the caret to a line, counted from 1. */
-  void goTo(int line) {
+  void goToLine(int line) {
     int paragraph = Math.clamp(line - 1L, 0, area.getParagraphs().size() - 1);
     area.moveTo(paragraph, 0);
     area.requestFollowCaret();
     area.requestFocus();
   }
 
-  private void typed(String text) {
+  private void onTextChanged(String text) {
     draft = draft.withText(text);
-    style();
+    updateHighlighting();
     if (!replacing) {
       onType.accept(text);
     }
   }
 
-  private void style() {
+  private void updateHighlighting() {
     if (!draft.text().isEmpty()) {
       area.setStyleSpans(0, CodeStyles.of(draft, faults.keySet()));
     }
@@ -145,7 +145,7 @@ final class CodeView extends BorderPane {
   }
 
   /** Tab inserts spaces, Enter keeps the indentation, and Ctrl+S saves. */
-  private void keys(KeyEvent e) {
+  private void onKeyPressed(KeyEvent e) {
     if (e.isShortcutDown() && e.getCode() == KeyCode.S) {
       onSave.run();
       e.consume();

@@ -1,16 +1,16 @@
 package io.lifeboat.console.ui.policy;
 
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.policy.Draft;
 import io.lifeboat.console.application.policy.DraftFault;
-import io.lifeboat.console.application.policy.DryRunDesk;
+import io.lifeboat.console.application.policy.DryRunController;
+import io.lifeboat.console.application.policy.HealthFormatter;
 import io.lifeboat.console.application.policy.HealthSample;
-import io.lifeboat.console.application.policy.HealthWords;
 import io.lifeboat.console.application.policy.PolicyComparison;
-import io.lifeboat.console.application.policy.PolicyDesk;
+import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.policy.PolicyEditor;
 import io.lifeboat.console.application.policy.PolicyEditor.CheckState;
 import io.lifeboat.console.application.policy.PolicyResults;
-import io.lifeboat.console.application.policy.ShippedPolicies;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
@@ -38,14 +38,15 @@ final class DryRunPage extends VBox {
   private static final String ACTIVE = "";
 
   private final PolicyEditor editor;
-  private final DryRunDesk dryRun;
+  private final DryRunController dryRun;
   private final I18n i18n;
-  private final Map<DryRunDesk.Choice, RadioButton> choices =
-      new EnumMap<>(DryRunDesk.Choice.class);
-  private final Map<DryRunDesk.Choice, Label> reasons = new EnumMap<>(DryRunDesk.Choice.class);
+  private final Map<DryRunController.Choice, RadioButton> choices =
+      new EnumMap<>(DryRunController.Choice.class);
+  private final Map<DryRunController.Choice, Label> reasons =
+      new EnumMap<>(DryRunController.Choice.class);
   private final ChoiceBox<HealthSample> samples = new ChoiceBox<>();
   private final ChoiceBox<String> yardstick = new ChoiceBox<>();
-  private final RecordedBar recorded;
+  private final RecordedDifferencesBar recorded;
   private final Label summary = new Label();
   private final Label health = new Label();
   private final Label floor = new Label();
@@ -54,7 +55,7 @@ final class DryRunPage extends VBox {
   private final FlowPane tables;
   private boolean showing;
 
-  DryRunPage(PolicyDesk desk, I18n i18n) {
+  DryRunPage(PolicyController desk, I18n i18n) {
     this.editor = desk.editor();
     this.dryRun = desk.dryRun();
     this.i18n = i18n;
@@ -63,7 +64,7 @@ final class DryRunPage extends VBox {
     other = new VerdictGrid("other", i18n);
     tables = new FlowPane(mine, other);
     tables.getStyleClass().add("verdict-tables");
-    recorded = new RecordedBar(dryRun, i18n);
+    recorded = new RecordedDifferencesBar(dryRun, i18n);
     summary.setId("dry-run-summary");
     summary.getStyleClass().add("dry-run-summary");
     health.setId("dry-run-health");
@@ -74,27 +75,27 @@ final class DryRunPage extends VBox {
       words.setWrapText(true);
       words.setMinHeight(Region.USE_PREF_SIZE);
     }
-    getChildren().addAll(choosing(), recorded, summary, tables, health, floor);
+    getChildren().addAll(createChoiceBar(), recorded, summary, tables, health, floor);
     dryRun.setOnChange(this::show);
   }
 
   // Selection
 
-  private FlowPane choosing() {
+  private FlowPane createChoiceBar() {
     ToggleGroup group = new ToggleGroup();
     FlowPane with = new FlowPane(12, 4);
     with.getStyleClass().add("dry-run-choices");
-    for (DryRunDesk.Choice each : DryRunDesk.Choice.values()) {
+    for (DryRunController.Choice each : DryRunController.Choice.values()) {
       RadioButton button = new RadioButton();
       button.setId("try-" + each.name().toLowerCase(Locale.ROOT));
-      button.textProperty().bind(i18n.bind(word(each)));
+      button.textProperty().bind(i18n.bind(choiceLabel(each)));
       button.setToggleGroup(group);
       button.setOnAction(e -> dryRun.choose(each));
       choices.put(each, button);
       Label reason = new Label();
       reason.getStyleClass().add("muted");
       reasons.put(each, reason);
-      HBox box = new HBox(6, button, each == DryRunDesk.Choice.SAMPLE ? samples : reason);
+      HBox box = new HBox(6, button, each == DryRunController.Choice.SAMPLE ? samples : reason);
       box.setAlignment(Pos.CENTER_LEFT);
       with.getChildren().add(box);
     }
@@ -115,7 +116,7 @@ final class DryRunPage extends VBox {
             });
     yardstick.setId("compare-with");
     yardstick.getItems().add(ACTIVE);
-    yardstick.getItems().addAll(ShippedPolicies.NAMES);
+    yardstick.getItems().addAll(BuiltInPolicies.NAMES);
     yardstick.setValue(ACTIVE);
     yardstick
         .valueProperty()
@@ -138,7 +139,7 @@ final class DryRunPage extends VBox {
     return label;
   }
 
-  private static PolicyMsg word(DryRunDesk.Choice choice) {
+  private static PolicyMsg choiceLabel(DryRunController.Choice choice) {
     return switch (choice) {
       case SAMPLE -> PolicyMsg.WITH_SAMPLE;
       case NOW -> PolicyMsg.WITH_NOW;
@@ -146,7 +147,7 @@ final class DryRunPage extends VBox {
     };
   }
 
-  private <T> StringConverter<T> names(Function<T, String> name) {
+  private <T> StringConverter<T> createConverter(Function<T, String> name) {
     return new StringConverter<>() {
       @Override
       public String toString(@Nullable T value) {
@@ -163,9 +164,9 @@ final class DryRunPage extends VBox {
   /** Labels the choices in the current language. */
   void refresh() {
     showing = true;
-    samples.setConverter(names(sample -> i18n.text(PolicyWords.of(sample))));
+    samples.setConverter(createConverter(sample -> i18n.text(PolicyLabels.of(sample))));
     yardstick.setConverter(
-        names(name -> name.equals(ACTIVE) ? i18n.text(PolicyMsg.THE_ACTIVE) : name));
+        createConverter(name -> name.equals(ACTIVE) ? i18n.text(PolicyMsg.THE_ACTIVE) : name));
     showing = false;
   }
 
@@ -180,11 +181,11 @@ final class DryRunPage extends VBox {
           button.setDisable(!possible);
           button.setSelected(each == dryRun.choice());
           PolicyMsg reason =
-              each == DryRunDesk.Choice.NOW ? PolicyMsg.NOW_NONE : PolicyMsg.RECORDED_NONE;
+              each == DryRunController.Choice.NOW ? PolicyMsg.NOW_NONE : PolicyMsg.RECORDED_NONE;
           Label words = reasons.get(each);
           if (words != null) {
             words.setText(possible ? "" : "(" + i18n.text(reason) + ")");
-            PromptBar.shown(words, !possible);
+            PromptBar.setShown(words, !possible);
           }
         });
     showing = false;
@@ -195,43 +196,44 @@ final class DryRunPage extends VBox {
     recorded.show();
     PolicyComparison comparison = dryRun.comparison();
     boolean done = comparison != null && editor.state() == CheckState.SOUND;
-    PromptBar.shown(tables, done);
-    PromptBar.shown(health, done);
-    PromptBar.shown(floor, done);
+    PromptBar.setShown(tables, done);
+    PromptBar.setShown(health, done);
+    PromptBar.setShown(floor, done);
     if (comparison != null && done) {
       show(comparison);
     } else {
-      summary.setText(waiting());
+      summary.setText(placeholderText());
       summary.pseudoClassStateChanged(TROUBLED, editor.state() == CheckState.FAULTY);
     }
   }
 
-  private String waiting() {
+  private String placeholderText() {
     if (editor.state() == CheckState.FAULTY || editor.state() == CheckState.NOT_KNOWN) {
       return i18n.text(PolicyMsg.DRY_FAULTY);
     }
-    if (dryRun.underWay() > 0) {
-      return i18n.text(PolicyMsg.RECORDED_RUNNING, dryRun.underWay());
+    if (dryRun.pendingCount() > 0) {
+      return i18n.text(PolicyMsg.RECORDED_RUNNING, dryRun.pendingCount());
     }
-    boolean noOther = dryRun.choice() == DryRunDesk.Choice.RECORDED && dryRun.other().isEmpty();
+    boolean noOther =
+        dryRun.choice() == DryRunController.Choice.RECORDED && dryRun.baseline().isEmpty();
     return i18n.text(noOther ? PolicyMsg.RECORDED_NO_OTHER : PolicyMsg.DRY_WAITING);
   }
 
   private void show(PolicyComparison comparison) {
-    Optional<Draft> against = dryRun.other();
+    Optional<Draft> against = dryRun.baseline();
     PolicyResults otherVerdicts = comparison.other();
     mine.show(
         i18n.text(PolicyMsg.THIS_TEXT) + ": " + editor.draft().fileName(),
         comparison.mine(),
         otherVerdicts);
     String name = name(against);
-    PromptBar.shown(other, otherVerdicts != null);
+    PromptBar.setShown(other, otherVerdicts != null);
     if (otherVerdicts != null) {
       other.show(name, otherVerdicts, comparison.mine());
     }
-    health.setText(HealthWords.of(comparison.health()));
-    summary.setText(sentence(comparison, name));
-    summary.pseudoClassStateChanged(TROUBLED, !comparison.mine().isSaid());
+    health.setText(HealthFormatter.of(comparison.health()));
+    summary.setText(summary(comparison, name));
+    summary.pseudoClassStateChanged(TROUBLED, !comparison.mine().hasResult());
   }
 
   private String name(Optional<Draft> against) {
@@ -239,26 +241,26 @@ final class DryRunPage extends VBox {
       return "";
     }
     String policy = against.get().name();
-    return dryRun.yardstick() == null ? i18n.text(PolicyMsg.THE_ACTIVE) + ": " + policy : policy;
+    return dryRun.baselineName() == null ? i18n.text(PolicyMsg.THE_ACTIVE) + ": " + policy : policy;
   }
 
-  private String sentence(PolicyComparison comparison, String name) {
+  private String summary(PolicyComparison comparison, String name) {
     DraftFault fault = comparison.mine().fault();
     if (fault != null) {
-      return failed(i18n.text(PolicyMsg.THIS_TEXT), fault);
+      return describeFailure(i18n.text(PolicyMsg.THIS_TEXT), fault);
     }
     PolicyResults beside = comparison.other();
     if (beside == null) {
       return i18n.text(PolicyMsg.DRY_ALONE);
     }
     if (beside.fault() != null) {
-      return failed(name, beside.fault());
+      return describeFailure(name, beside.fault());
     }
     int count = comparison.differences().size();
     return count == 0 ? i18n.text(PolicyMsg.DRY_EQUAL) : i18n.text(PolicyMsg.DRY_DIFFERS, count);
   }
 
-  private String failed(String who, DraftFault fault) {
-    return "✕ " + i18n.text(PolicyMsg.DRY_FAILED, who, PolicyWords.of(fault));
+  private String describeFailure(String who, DraftFault fault) {
+    return "✕ " + i18n.text(PolicyMsg.DRY_FAILED, who, PolicyLabels.of(fault));
   }
 }

@@ -1,14 +1,14 @@
 package io.lifeboat.console.ui.policy;
 
-import io.lifeboat.console.application.policy.Activation;
+import io.lifeboat.console.application.policy.ActivationController;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.policy.Draft;
 import io.lifeboat.console.application.policy.DraftFault;
-import io.lifeboat.console.application.policy.FileWork;
-import io.lifeboat.console.application.policy.PolicyDesk;
+import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.policy.PolicyEditor;
 import io.lifeboat.console.application.policy.PolicyEditor.CheckState;
+import io.lifeboat.console.application.policy.PolicyFileController;
 import io.lifeboat.console.application.policy.ScriptLanguage;
-import io.lifeboat.console.application.policy.ShippedPolicies;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
@@ -37,8 +37,8 @@ final class EditorPage extends BorderPane {
   private static final PseudoClass TROUBLED = PseudoClass.getPseudoClass("troubled");
 
   private final PolicyEditor editor;
-  private final FileWork files;
-  private final Activation activation;
+  private final PolicyFileController files;
+  private final ActivationController activation;
   private final I18n i18n;
   private final FilePicker picker;
   private final CodeView code;
@@ -50,26 +50,28 @@ final class EditorPage extends BorderPane {
   private final ActionButton activate = new ActionButton("policy-activate", this::activate);
   private final Label name = new Label();
   private final Label state = new Label();
-  private final FaultList faults;
+  private final PolicyErrorList faults;
   private final Button cancel;
   private final PromptBar ask;
   private final PromptBar refusal;
 
-  EditorPage(PolicyDesk desk, I18n i18n, FilePicker picker) {
+  EditorPage(PolicyController desk, I18n i18n, FilePicker picker) {
     this.editor = desk.editor();
     this.files = desk.files();
     this.activation = desk.activation();
     this.i18n = i18n;
     this.picker = picker;
-    code = new CodeView(editor.draft(), fault -> i18n.text(PolicyWords.of(fault)), editor::type);
+    code =
+        new CodeView(
+            editor.draft(), fault -> i18n.text(PolicyLabels.of(fault)), editor::onTextEdited);
     code.setOnSave(this::save);
-    faults = new FaultList(i18n, code::goTo);
+    faults = new PolicyErrorList(i18n, code::goToLine);
     cancel = button("policy-ask-cancel", PolicyMsg.CANCEL);
     Button saveFirst = button("policy-ask-save", PolicyMsg.ASK_SAVE);
     saveFirst.setOnAction(e -> save());
     Button discard = button("policy-ask-discard", PolicyMsg.DISCARD);
     discard.setOnAction(e -> editor.discard());
-    cancel.setOnAction(e -> editor.keep());
+    cancel.setOnAction(e -> editor.keepCurrent());
     ask = new PromptBar("policy-ask", cancel, saveFirst, discard);
     Button close = button("policy-refusal-close", PolicyMsg.CLOSE_MESSAGE);
     close.setOnAction(e -> files.clear());
@@ -79,7 +81,7 @@ final class EditorPage extends BorderPane {
     state.setId("policy-state");
     state.getStyleClass().add("policy-state");
     state.setWrapText(true);
-    VBox top = new VBox(tools(), ask, refusal);
+    VBox top = new VBox(createToolbar(), ask, refusal);
     top.getStyleClass().add("policy-tools");
     VBox bottom = new VBox(state, faults);
     bottom.getStyleClass().add("policy-judgement");
@@ -99,7 +101,7 @@ final class EditorPage extends BorderPane {
     return button;
   }
 
-  private FlowPane tools() {
+  private FlowPane createToolbar() {
     SegmentedButton language = new SegmentedButton();
     language.getStyleClass().add("pages");
     language.accessibleTextProperty().bind(i18n.bind(PolicyMsg.LANGUAGE));
@@ -117,11 +119,11 @@ final class EditorPage extends BorderPane {
     examples.setId("policy-examples");
     examples.textProperty().bind(i18n.bind(PolicyMsg.EXAMPLES));
     for (ScriptLanguage each : ScriptLanguage.values()) {
-      for (String shipped : ShippedPolicies.NAMES) {
+      for (String shipped : BuiltInPolicies.NAMES) {
         MenuItem item = new MenuItem(shipped + each.suffix());
         item.setId("example-" + shipped + "-" + each.name().toLowerCase(Locale.ROOT));
         item.setMnemonicParsing(false);
-        item.setOnAction(e -> editor.open(Draft.shipped(shipped, each), null));
+        item.setOnAction(e -> editor.open(Draft.builtIn(shipped, each), null));
         examples.getItems().add(item);
       }
       examples.getItems().add(new SeparatorMenuItem());
@@ -169,11 +171,11 @@ final class EditorPage extends BorderPane {
   }
 
   private void activate() {
-    activation.begin(editor.draft());
+    activation.open(editor.draft());
   }
 
   /** The current font size in pixels. */
-  double em() {
+  double fontSize() {
     return state.getFont().getSize();
   }
 
@@ -195,10 +197,10 @@ final class EditorPage extends BorderPane {
     saveAs.show(i18n.text(PolicyMsg.SAVE_AS), i18n.text(PolicyMsg.SAVE_AS_LINE), true);
     showActivate();
     showBars(draft);
-    state.setText(sentence());
+    state.setText(statusText());
     state.pseudoClassStateChanged(
         TROUBLED, editor.state() == CheckState.FAULTY || editor.state() == CheckState.NOT_KNOWN);
-    code.mark(editor.faults());
+    code.setErrorMarks(editor.faults());
     faults.show(editor.faults(), editor.state() == CheckState.WAITING);
   }
 
@@ -239,7 +241,7 @@ final class EditorPage extends BorderPane {
     }
   }
 
-  private String sentence() {
+  private String statusText() {
     return switch (editor.state()) {
       case WAITING -> i18n.text(PolicyMsg.STATE_WAITING);
       case PYTHON_STARTS -> i18n.text(PolicyMsg.STATE_PYTHON);

@@ -24,8 +24,8 @@ public interface FilePicker {
   Optional<Path> saveReport(Window owner, String kind, String suggested);
 
   /** Asks for a file with this extension; empty if cancelled. */
-  Optional<Path> openAny(Window owner, String kind, String suffix);
+  Optional<Path> openWithExtension(Window owner, String kind, String suffix);
 
   /** Asks where to save a file with this extension; empty if cancelled. */
-  Optional<Path> saveAny(Window owner, String kind, String suffix, String suggested);
+  Optional<Path> saveWithExtension(Window owner, String kind, String suffix, String suggested);
 }

@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.policy;
 
-import io.lifeboat.console.application.policy.PolicyDesk;
+import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
@@ -23,7 +23,7 @@ public final class PolicyPanel extends BorderPane {
   /** The width at which a table fits next to eighty characters. */
   private static final double WIDE_EM = 74;
 
-  private final PolicyDesk desk;
+  private final PolicyController desk;
   private final EditorPage editor;
   private final DryRunPage dryRun;
   private final VersionsPage versions;
@@ -56,7 +56,7 @@ public final class PolicyPanel extends BorderPane {
    *
    * @param picker asks for files
    */
-  public PolicyPanel(PolicyDesk desk, I18n i18n, FilePicker picker) {
+  public PolicyPanel(PolicyController desk, I18n i18n, FilePicker picker) {
     this.desk = desk;
     setId("policies");
     getStyleClass().add("policies");
@@ -91,12 +91,12 @@ public final class PolicyPanel extends BorderPane {
               dryRun.refresh();
               refresh();
             });
-    widthProperty().addListener((o, was, is) -> widen(is.doubleValue()));
+    widthProperty().addListener((o, was, is) -> onWidthChanged(is.doubleValue()));
     layOut();
   }
 
-  private void widen(double width) {
-    boolean now = width >= WIDE_EM * editor.em();
+  private void onWidthChanged(double width) {
+    boolean now = width >= WIDE_EM * editor.fontSize();
     if (now != wide) {
       wide = now;
       layOut();
@@ -111,7 +111,7 @@ public final class PolicyPanel extends BorderPane {
   }
 
   /** Opens and focuses the editor. */
-  public void write() {
+  public void openEditor() {
     openPage(Page.TEXT);
     editor.focusText();
   }
@@ -120,8 +120,8 @@ public final class PolicyPanel extends BorderPane {
     Page beside = page == Page.TEXT ? Page.DRY_RUN : page;
     Page shown = wide ? beside : page;
     buttons.forEach((each, button) -> button.setSelected(each == shown));
-    PromptBar.shown(Objects.requireNonNull(buttons.get(Page.TEXT)), !wide);
-    stepOpen = desk.activation().wanted() != null;
+    PromptBar.setShown(Objects.requireNonNull(buttons.get(Page.TEXT)), !wide);
+    stepOpen = desk.activation().pendingDraft() != null;
     if (!both.getItems().isEmpty()) {
       divider = both.getDividerPositions()[0];
     }
@@ -161,7 +161,7 @@ public final class PolicyPanel extends BorderPane {
   }
 
   private void refresh() {
-    boolean asks = desk.activation().wanted() != null;
+    boolean asks = desk.activation().pendingDraft() != null;
     if (asks != stepOpen) {
       layOut();
       if (asks) {

@@ -24,15 +24,15 @@ final class PromptBar extends VBox {
   boolean show(String text) {
     boolean was = isVisible();
     words.setText(text);
-    shown(this, true);
+    setShown(this, true);
     return !was;
   }
 
   void hide() {
-    shown(this, false);
+    setShown(this, false);
   }
 
-  static void shown(Node node, boolean on) {
+  static void setShown(Node node, boolean on) {
     node.setVisible(on);
     node.setManaged(on);
   }

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.policy.PolicyResults;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -43,10 +43,10 @@ final class VerdictGrid extends VBox {
     GridPane grid = new GridPane();
     grid.getStyleClass().add("verdicts-grid");
     for (RequestPriority priority : RequestPriority.values()) {
-      grid.add(head(DegradationWords.heading(priority)), priority.ordinal() + 1, 0);
+      grid.add(createHeader(DegradationFormatter.heading(priority)), priority.ordinal() + 1, 0);
     }
     for (RequestKind kind : RequestKind.values()) {
-      Label head = head(DegradationWords.heading(kind));
+      Label head = createHeader(DegradationFormatter.heading(kind));
       GridPane.setHalignment(head, HPos.LEFT);
       grid.add(head, 0, kind.ordinal() + 1);
       for (RequestPriority priority : RequestPriority.values()) {
@@ -61,7 +61,7 @@ final class VerdictGrid extends VBox {
     getChildren().addAll(title, grid);
   }
 
-  private Label head(MessageKey text) {
+  private Label createHeader(MessageKey text) {
     Label head = new Label();
     head.textProperty().bind(i18n.bind(text));
     head.getStyleClass().add("column-head");
@@ -81,16 +81,16 @@ final class VerdictGrid extends VBox {
           Treatment treatment = verdicts.treatments().get(request);
           Treatment beside = other == null ? null : other.treatments().get(request);
           boolean differs = treatment != null && beside != null && treatment != beside;
-          String word = treatment == null ? "–" : i18n.text(DegradationWords.of(treatment));
+          String word = treatment == null ? "–" : i18n.text(DegradationFormatter.of(treatment));
           cell.setText(differs ? "≠ " + word : word);
           cell.pseudoClassStateChanged(DIFFERS, differs);
           cell.pseudoClassStateChanged(LESS, treatment != null && treatment != Treatment.FULL);
-          PolicyMsg kind = DegradationWords.heading(request.kind());
-          PolicyMsg priority = DegradationWords.heading(request.priority());
+          PolicyMsg kind = DegradationFormatter.heading(request.kind());
+          PolicyMsg priority = DegradationFormatter.heading(request.priority());
           cell.setAccessibleText(
               differs && beside != null
                   ? i18n.text(
-                      PolicyMsg.CELL_DIFFERS, kind, priority, word, DegradationWords.of(beside))
+                      PolicyMsg.CELL_DIFFERS, kind, priority, word, DegradationFormatter.of(beside))
                   : i18n.text(PolicyMsg.CELL, kind, priority, word));
         });
   }

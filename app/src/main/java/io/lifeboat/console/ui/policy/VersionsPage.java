@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.policy;
 
-import io.lifeboat.console.application.policy.Activation;
+import io.lifeboat.console.application.policy.ActivationController;
 import io.lifeboat.console.application.policy.LineDiff;
 import io.lifeboat.console.application.policy.LineDiff.Change;
-import io.lifeboat.console.application.policy.PolicyDesk;
+import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.policy.PolicyEditor;
 import io.lifeboat.console.application.policy.PolicyHistory;
 import io.lifeboat.console.application.policy.PolicyVersion;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class VersionsPage extends VBox {
   private final PolicyEditor editor;
   private final PolicyVersions versions;
-  private final Activation activation;
+  private final ActivationController activation;
   private final I18n i18n;
   private final Runnable onEdit;
   private final Label problem = new Label();
@@ -49,7 +49,7 @@ final class VersionsPage extends VBox {
   private final FlowPane tools;
   private boolean showing;
 
-  VersionsPage(PolicyDesk desk, I18n i18n, Runnable onEdit) {
+  VersionsPage(PolicyController desk, I18n i18n, Runnable onEdit) {
     this.editor = desk.editor();
     this.versions = desk.versions();
     this.activation = desk.activation();
@@ -75,7 +75,7 @@ final class VersionsPage extends VBox {
         .addListener(
             (o, was, is) -> {
               if (!showing) {
-                versions.choose(is);
+                versions.select(is);
               }
             });
     differences.setId("version-differences");
@@ -102,7 +102,7 @@ final class VersionsPage extends VBox {
   }
 
   private void edit() {
-    PolicyVersion chosen = versions.chosen();
+    PolicyVersion chosen = versions.selected();
     if (chosen != null) {
       editor.open(chosen.draft(), null);
       onEdit.run();
@@ -110,9 +110,9 @@ final class VersionsPage extends VBox {
   }
 
   private void rollBack() {
-    PolicyVersion chosen = versions.chosen();
+    PolicyVersion chosen = versions.selected();
     if (chosen != null) {
-      activation.begin(chosen.draft());
+      activation.open(chosen.draft());
     }
   }
 
@@ -120,24 +120,24 @@ final class VersionsPage extends VBox {
     showing = true;
     if (!list.getItems().equals(versions.versions())) {
       list.getItems().setAll(versions.versions());
-      list.getSelectionModel().select(versions.chosen());
+      list.getSelectionModel().select(versions.selected());
     }
     list.refresh();
     showing = false;
     Text why = versions.problem();
     problem.setText(why == null ? "" : i18n.text(why));
-    PromptBar.shown(problem, why != null);
+    PromptBar.setShown(problem, why != null);
     boolean none = versions.versions().isEmpty();
     empty.setText(
         versions.isLoaded()
             ? i18n.text(PolicyMsg.VERSIONS_NONE, PolicyHistory.MOST)
             : i18n.text(PolicyMsg.VERSIONS_READING));
-    PromptBar.shown(empty, none);
-    PromptBar.shown(list, !none);
-    PromptBar.shown(tools, !none);
-    PromptBar.shown(summary, !none);
-    PolicyVersion chosen = versions.chosen();
-    PromptBar.shown(lines, chosen != null);
+    PromptBar.setShown(empty, none);
+    PromptBar.setShown(list, !none);
+    PromptBar.setShown(tools, !none);
+    PromptBar.setShown(summary, !none);
+    PolicyVersion chosen = versions.selected();
+    PromptBar.setShown(lines, chosen != null);
     edit.show(
         i18n.text(PolicyMsg.VERSION_TO_EDITOR),
         i18n.text(chosen == null ? PolicyMsg.VERSION_CHOOSE : PolicyMsg.VERSION_TO_EDITOR_LINE),

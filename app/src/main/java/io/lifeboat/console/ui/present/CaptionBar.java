@@ -31,9 +31,9 @@ final class CaptionBar extends VBox {
     line.setWrapText(true);
     line.setMinSize(0, USE_PREF_SIZE);
     getChildren().addAll(title, line);
-    title.textProperty().subscribe(this::fit);
-    title.widthProperty().subscribe(this::fit);
-    title.heightProperty().subscribe(this::fit);
+    title.textProperty().subscribe(this::fitText);
+    title.widthProperty().subscribe(this::fitText);
+    title.heightProperty().subscribe(this::fitText);
   }
 
   void show(String caption, String small) {
@@ -41,7 +41,7 @@ final class CaptionBar extends VBox {
     line.setText(small);
   }
 
-  private void fit() {
+  private void fitText() {
     Text measure = new Text(title.getText());
     measure.setWrappingWidth(title.getWidth());
     measure.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER);

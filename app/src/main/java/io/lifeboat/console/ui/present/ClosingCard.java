@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.present;
 
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.demo.StageFigures;
+import io.lifeboat.console.application.training.demo.DemoMetrics;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import javafx.scene.control.Label;
@@ -19,7 +19,7 @@ final class ClosingCard extends VBox {
     setVisible(false);
   }
 
-  void show(Demo demo, StageFigures figures) {
+  void show(Demo demo, DemoMetrics figures) {
     Label title = new Label(demo.title().in(i18n.language()));
     title.setId("closing-title");
     title.setWrapText(true);

@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.present;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.control.Lengths;
+import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import javafx.css.PseudoClass;
@@ -30,7 +30,7 @@ final class Figure extends VBox {
   }
 
   void showTime(@Nullable Long micros, MessageKey name) {
-    show(micros == null ? NONE : Lengths.of(micros, i18n), Text.of(name));
+    show(micros == null ? NONE : DurationFormatter.of(micros, i18n), Text.of(name));
   }
 
   void showCount(long count, Text name) {

@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.present;
 
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.training.demo.StageFigures;
+import io.lifeboat.console.application.training.demo.DemoMetrics;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
-import io.lifeboat.console.ui.log.LogEndsView;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.log.LogTailsView;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Themes;
 import javafx.css.PseudoClass;
 import javafx.scene.layout.VBox;
@@ -20,14 +20,14 @@ final class FigureColumn extends VBox {
   private final Figure leaderless;
   private final Figure written;
   private final Figure lost;
-  private final LogEndsView logs;
+  private final LogTailsView logs;
 
-  FigureColumn(I18n i18n, Look look) {
+  FigureColumn(I18n i18n, Appearance look) {
     setId("stage-figures");
     leaderless = new Figure("stage-leaderless", i18n);
     written = new Figure("stage-written", i18n);
     lost = new Figure("stage-lost", i18n);
-    logs = new LogEndsView("stage-logs", i18n, look);
+    logs = new LogTailsView("stage-logs", i18n, look);
     getChildren().addAll(leaderless, written, lost, logs);
     setMinHeight(0);
     heightProperty()
@@ -37,7 +37,7 @@ final class FigureColumn extends VBox {
                     LOW, height.doubleValue() < LOW_EMS * Themes.textPx(look.textScale())));
   }
 
-  void show(StageFigures figures, ConsoleState state) {
+  void show(DemoMetrics figures, ConsoleState state) {
     leaderless.showTime(figures.leaderlessMicros(), PresentMsg.DEMO_MEASURED);
     written.showWritten(figures.writes());
     lost.showLost(figures.writes());

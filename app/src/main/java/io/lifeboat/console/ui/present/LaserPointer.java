@@ -33,8 +33,8 @@ public final class LaserPointer extends Pane {
     }
     getChildren().setAll(dots);
     setVisible(false);
-    scene.addEventFilter(MouseEvent.MOUSE_MOVED, this::moved);
-    scene.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::moved);
+    scene.addEventFilter(MouseEvent.MOUSE_MOVED, this::onMouseMoved);
+    scene.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::onMouseMoved);
     on.addListener(
         (o, was, is) -> {
           setVisible(is);
@@ -42,17 +42,17 @@ public final class LaserPointer extends Pane {
         });
   }
 
-  public BooleanProperty onProperty() {
+  public BooleanProperty enabledProperty() {
     return on;
   }
 
-  private void moved(MouseEvent e) {
+  private void onMouseMoved(MouseEvent e) {
     x = e.getSceneX();
     y = e.getSceneY();
   }
 
   /** Advances one frame. The tail covers half of its remaining distance. */
-  public void frame() {
+  public void advanceFrame() {
     if (!isVisible()) {
       return;
     }

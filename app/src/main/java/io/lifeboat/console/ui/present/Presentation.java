@@ -9,12 +9,12 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.demo.DemoPictures;
+import io.lifeboat.console.application.training.demo.DemoMetrics;
+import io.lifeboat.console.application.training.demo.DemoPresenter;
 import io.lifeboat.console.application.training.demo.DemoRun;
-import io.lifeboat.console.application.training.demo.ShippedDemos;
-import io.lifeboat.console.application.training.demo.StageFigures;
-import io.lifeboat.console.application.training.drill.DrillDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
@@ -23,7 +23,7 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.palette.PaletteEntry;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -40,19 +40,19 @@ public final class Presentation {
 
   private final Display display;
   private final I18n i18n;
-  private final Look look;
+  private final Appearance look;
   private final PresentationHost host;
   private final Consumer<Command> submit;
   private final Consumer<String> say;
   private final Runnable heal;
   private final CaptionBar caption = new CaptionBar();
-  private final Captions events = new Captions();
+  private final CaptionNavigator events = new CaptionNavigator();
   private final Lazy<FigureColumn> figures;
   private final ClosingCard card;
   private final LaserPointer laser;
   private final SlowReplay replay;
   private RecentFacts facts = new RecentFacts();
-  private @Nullable Running demo;
+  private @Nullable ActiveDemo demo;
   private @Nullable Consumer<Demo> onOtherAlgorithm;
   private String page = CLUSTER;
   private boolean asksAudience;
@@ -60,7 +60,7 @@ public final class Presentation {
   /** The node that the audience had killed during a demonstration, which waits meanwhile. */
   private @Nullable NodeId victim;
 
-  private record Running(DemoRun run, DemoPictures pictures) {}
+  private record ActiveDemo(DemoRun run, DemoPresenter pictures) {}
 
   /**
    * Creates the mode, switched off.
@@ -73,7 +73,7 @@ public final class Presentation {
       Scene scene,
       Display display,
       I18n i18n,
-      Look look,
+      Appearance look,
       PresentationHost host,
       Consumer<Command> submit,
       Consumer<String> say,
@@ -89,9 +89,9 @@ public final class Presentation {
     card = new ClosingCard(i18n);
     laser = new LaserPointer(scene);
     replay = new SlowReplay(display);
-    display.presentingProperty().addListener((o, was, is) -> present(is));
+    display.presentingProperty().addListener((o, was, is) -> setPresenting(is));
     display.frozenProperty().addListener((o, was, is) -> replay.stop());
-    display.addOnPick(this::picked);
+    display.addPickListener(this::onNodePicked);
   }
 
   /** The pointer, which must be placed above everything else. */
@@ -113,25 +113,25 @@ public final class Presentation {
     onOtherAlgorithm = open;
   }
 
-  private boolean isOn() {
+  private boolean isActive() {
     return display.presentingProperty().get();
   }
 
-  private void present(boolean on) {
-    look.present(on);
-    host.present(on);
-    laser.onProperty().set(false);
+  private void setPresenting(boolean on) {
+    look.setPresenting(on);
+    host.setPresenting(on);
+    laser.enabledProperty().set(false);
     asksAudience = false;
     card.setVisible(false);
     host.stage().setBottom(on ? caption : null);
     if (on) {
       showPage(CLUSTER);
-      events.follow();
+      events.returnToLive();
       if (demo == null) {
         say.accept(i18n.text(PresentMsg.KEYS));
       }
     } else {
-      end();
+      stopDemo();
       host.stage().setRight(null);
     }
   }
@@ -144,8 +144,8 @@ public final class Presentation {
   }
 
   public void toggleLaser() {
-    if (isOn()) {
-      laser.onProperty().set(!laser.onProperty().get());
+    if (isActive()) {
+      laser.enabledProperty().set(!laser.enabledProperty().get());
     } else {
       say.accept(i18n.text(PresentMsg.LASER_OFF));
     }
@@ -159,17 +159,17 @@ public final class Presentation {
     if (demo == null) {
       events.step(display.shown(), by);
     } else if (by > 0) {
-      demo.run.goOn();
+      demo.run.skipToNext();
     } else {
       demo.run.goBack();
     }
   }
 
   /** Pauses or resumes the demonstration. Returns false if there is none. */
-  public boolean hold() {
-    Running running = demo;
+  public boolean togglePause() {
+    ActiveDemo running = demo;
     if (running != null && !asksAudience && !resume()) {
-      running.run.pause(!running.run.isPaused());
+      running.run.setPaused(!running.run.isPaused());
     }
     return running != null;
   }
@@ -181,7 +181,7 @@ public final class Presentation {
     }
     asksAudience = false;
     if (demo != null && victim == null) {
-      demo.run.pause(false);
+      demo.run.setPaused(false);
     }
     return true;
   }
@@ -190,23 +190,23 @@ public final class Presentation {
 
   /** Asks which node to kill. The next one that is clicked or named by its key is killed. */
   public void askAudience() {
-    if (!isOn()) {
+    if (!isActive()) {
       say.accept(i18n.text(PresentMsg.AUDIENCE_OFF));
-    } else if (demo != null && !demo.run.mayInterrupt(display.latest())) {
+    } else if (demo != null && !demo.run.canInterrupt(display.latest())) {
       say.accept(i18n.text(PresentMsg.AUDIENCE_LATER));
     } else {
       replay.stop();
       card.setVisible(false);
-      events.follow();
+      events.returnToLive();
       showPage(CLUSTER);
       asksAudience = true;
       if (demo != null) {
-        demo.run.pause(true);
+        demo.run.setPaused(true);
       }
     }
   }
 
-  private void picked(NodeId node) {
+  private void onNodePicked(NodeId node) {
     if (asksAudience) {
       asksAudience = false;
       victim = demo == null ? null : node;
@@ -222,19 +222,19 @@ public final class Presentation {
     }
     victim = null;
     submit.accept(new StartNode(killed));
-    demo.run.pause(false);
+    demo.run.setPaused(false);
     demo.run.awaitRecovery();
     return true;
   }
 
   // Replays
 
-  public boolean mayReplay() {
-    return RecentFacts.lastElection(display.latest()).filter(facts::has).isPresent();
+  public boolean canReplay() {
+    return RecentFacts.lastElection(display.latest()).filter(facts::canReplay).isPresent();
   }
 
   /** Shows the last election in slow motion. A demonstration has its own replays. */
-  public void replaySlowly() {
+  public void replayInSlowMotion() {
     if (demo != null && victim == null) {
       return;
     }
@@ -247,69 +247,73 @@ public final class Presentation {
   }
 
   /** What tells the user that the last election is replayed; null while it is not. */
-  public @Nullable Text replayMark() {
-    return replay.mark();
+  public @Nullable Text replayIndicator() {
+    return replay.indicatorText();
   }
 
   /** Whether a slow-motion replay is running. */
-  public boolean isShowingAgain() {
-    return replay.isRunning() || (demo != null && demo.pictures.slowedBy() > 0);
+  public boolean isReplaying() {
+    return replay.isRunning() || (demo != null && demo.pictures.slowdownFactor() > 0);
   }
 
   /** The playback speed of the displayed state. */
-  public double pace() {
-    return demo == null || replay.isRunning() ? replay.pace() : demo.pictures.pace();
+  public double playbackSpeed() {
+    return demo == null || replay.isRunning()
+        ? replay.playbackSpeed()
+        : demo.pictures.playbackSpeed();
   }
 
   /** Whether the pointer's tail moves. */
-  public boolean isPointing() {
+  public boolean isPointerMoving() {
     return laser.isVisible();
   }
 
   /** Called once a frame. */
-  public void frame(long nowNanos) {
-    laser.frame();
+  public void onFrame(long nowNanos) {
+    laser.advanceFrame();
     if (replay.isRunning()) {
-      replay.frame(nowNanos);
+      replay.onFrame(nowNanos);
     } else if (demo != null) {
-      display.showInstead(demo.pictures.at(display.latest(), nowNanos));
+      display.overrideShownState(demo.pictures.stateAt(display.latest(), nowNanos));
     }
   }
 
   /** Called ten times a second. */
   public void show(ConsoleState shown, Headline headline, long nowNanos) {
-    lead(nowNanos);
-    if (!isOn()) {
+    advanceDemo(nowNanos);
+    if (!isActive()) {
       return;
     }
-    Running scripted = asksAudience || victim != null ? null : demo;
+    ActiveDemo scripted = asksAudience || victim != null ? null : demo;
     figures
         .get()
-        .show(scripted == null ? StageFigures.of(shown, 0) : scripted.pictures.figures(), shown);
-    ClusterEvent held = events.held();
+        .show(scripted == null ? DemoMetrics.of(shown, 0) : scripted.pictures.figures(), shown);
+    ClusterEvent held = events.pinnedEvent();
     if (scripted != null) {
       caption.show(
-          DemoWords.caption(scripted.run, scripted.pictures, i18n),
-          DemoWords.line(scripted.run, scripted.pictures, i18n));
+          DemoCaptions.caption(scripted.run, scripted.pictures, i18n),
+          DemoCaptions.statusLine(scripted.run, scripted.pictures, i18n));
     } else if (asksAudience) {
       caption.show(i18n.text(PresentMsg.AUDIENCE_ASKS), i18n.text(PresentMsg.AUDIENCE_HOW));
     } else if (held != null) {
       caption.show(
           i18n.text(held.title()),
           i18n.text(
-              PresentMsg.CAPTION_EARLIER, Clock.absolute(held.atMicros()), held.explanation()));
+              PresentMsg.CAPTION_EARLIER,
+              Clock.formatAbsolute(held.atMicros()),
+              held.explanation()));
     } else {
-      caption.show(i18n.text(headline.sentence()), line());
+      caption.show(i18n.text(headline.sentence()), statusLine());
     }
   }
 
-  private String line() {
-    Text mark = replay.mark();
+  private String statusLine() {
+    Text mark = replay.indicatorText();
     if (mark != null) {
       return i18n.text(mark);
     }
     if (display.frozenProperty().get()) {
-      return i18n.text(UiMsg.FROZEN_MARK, display.behindMicros() / 1_000_000L);
+      return i18n.text(UiMsg.FROZEN_MARK, display.lagMicros() / 1_000_000L);
     }
     return victim == null ? "" : i18n.text(PresentMsg.AUDIENCE_RESUME, victim);
   }
@@ -317,12 +321,12 @@ public final class Presentation {
   // Demonstrations
 
   /** Starts a demonstration on the current cluster. */
-  public void begin(Demo wanted, long seed) {
-    end();
+  public void startDemo(Demo wanted, long seed) {
+    stopDemo();
     replay.stop();
     card.setVisible(false);
     DemoRun run = new DemoRun(wanted, seed);
-    demo = new Running(run, new DemoPictures(run, facts));
+    demo = new ActiveDemo(run, new DemoPresenter(run, facts));
     display.frozenProperty().set(false);
     display.presentingProperty().set(true);
   }
@@ -331,16 +335,16 @@ public final class Presentation {
    * Restores the settings that the demonstration changed. If it stopped early, also repairs the
    * cluster.
    */
-  private void end() {
-    Running running = demo;
+  private void stopDemo() {
+    ActiveDemo running = demo;
     if (running == null) {
       return;
     }
     boolean early = !running.run.isOver();
-    running.run.leave(display.latest()).forEach(submit);
+    running.run.undoCommands(display.latest()).forEach(submit);
     demo = null;
     victim = null;
-    display.showInstead(null);
+    display.overrideShownState(null);
     if (early) {
       heal.run();
       say.accept(i18n.text(PresentMsg.DEMO_OVER));
@@ -351,21 +355,21 @@ public final class Presentation {
   }
 
   /** Runs the demonstration's next step when due, even while the window is hidden. */
-  public void lead(long now) {
+  public void advanceDemo(long now) {
     if (demo == null) {
       return;
     }
     DemoRun run = demo.run;
     run.next(display.latest(), now).forEach(submit);
     if (run.isOver()) {
-      end();
+      stopDemo();
     } else if (!asksAudience && victim == null && !run.part().show().equals(page)) {
       showPage(run.part().show());
     }
   }
 
-  public List<PaletteEntry> entries() {
-    return ShippedDemos.NAMES.stream().map(ShippedDemos::demo).map(this::entry).toList();
+  public List<PaletteEntry> paletteEntries() {
+    return BuiltInDemos.NAMES.stream().map(BuiltInDemos::load).map(this::entry).toList();
   }
 
   private PaletteEntry entry(Demo each) {
@@ -376,6 +380,7 @@ public final class Presentation {
       return new PaletteEntry(
           name, "", "", elsewhere != null, () -> Objects.requireNonNull(elsewhere).accept(each));
     }
-    return new PaletteEntry(name, "", "", true, () -> begin(each, DrillDesk.anySeed()));
+    return new PaletteEntry(
+        name, "", "", true, () -> startDemo(each, DrillController.randomSeed()));
   }
 }

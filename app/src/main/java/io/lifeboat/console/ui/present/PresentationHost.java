@@ -6,7 +6,7 @@ import javafx.scene.layout.BorderPane;
 public interface PresentationHost {
 
   /** Hides or restores everything but the current page, and enters or leaves full screen. */
-  void present(boolean on);
+  void setPresenting(boolean on);
 
   /** Shows the page with this id. */
   void showPage(String id);

@@ -26,11 +26,12 @@ final class SlowReplay {
 
   /** Returns false if there is no election to show. */
   boolean start(RecentFacts facts) {
-    motion = SlowMotion.of(Demo.Again.ELECTION, display.latest(), facts, PLAY_MICROS).orElse(null);
+    motion =
+        SlowMotion.of(Demo.ReplayPoint.ELECTION, display.latest(), facts, PLAY_MICROS).orElse(null);
     startedNanos = System.nanoTime();
     if (motion != null) {
       display.frozenProperty().set(false);
-      frame(startedNanos);
+      onFrame(startedNanos);
     }
     return motion != null;
   }
@@ -40,7 +41,7 @@ final class SlowReplay {
     boolean was = isRunning();
     if (was) {
       motion = null;
-      display.showInstead(null);
+      display.overrideShownState(null);
     }
     return was;
   }
@@ -49,22 +50,22 @@ final class SlowReplay {
     return motion != null;
   }
 
-  void frame(long nowNanos) {
+  void onFrame(long nowNanos) {
     ranMicros = (nowNanos - startedNanos) / 1_000;
     SlowMotion running = motion;
     if (running == null || running.isOver(ranMicros - LINGERS_MICROS)) {
       stop();
     } else {
-      display.showInstead(running.at(ranMicros));
+      display.overrideShownState(running.stateAt(ranMicros));
     }
   }
 
-  double pace() {
-    return motion == null ? 1 : motion.pace(ranMicros);
+  double playbackSpeed() {
+    return motion == null ? 1 : motion.playbackSpeed(ranMicros);
   }
 
   /** What tells the user that this is not the present; null while nothing is replayed. */
-  @Nullable Text mark() {
-    return motion == null ? null : Text.of(FrameMsg.REPLAY_MARK, motion.slowedBy());
+  @Nullable Text indicatorText() {
+    return motion == null ? null : Text.of(FrameMsg.REPLAY_MARK, motion.slowdownFactor());
   }
 }

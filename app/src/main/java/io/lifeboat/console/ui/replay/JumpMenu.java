@@ -36,10 +36,10 @@ final class JumpMenu extends MenuButton {
             new Jump(ReplayMsg.PREVIOUS_NOTE, Kind.NOTE, false));
 
     /** Jumps and returns whether a target existed. */
-    void go(ReplayController controller, Consumer<Boolean> jumped) {
+    void execute(ReplayController controller, Consumer<Boolean> jumped) {
       ReplayPlayer player = controller.player();
       if (player != null) {
-        controller.touched();
+        controller.onUserInteraction();
         jumped.accept(forward ? player.next(kind) : player.previous(kind));
       }
     }
@@ -54,11 +54,11 @@ final class JumpMenu extends MenuButton {
     this.jumped = jumped;
     setId("replay-jump");
     textProperty().bind(i18n.bind(ReplayMsg.JUMP));
-    setOnShowing(e -> fill());
-    fill();
+    setOnShowing(e -> rebuildItems());
+    rebuildItems();
   }
 
-  private void fill() {
+  private void rebuildItems() {
     List<MenuItem> items = new ArrayList<>();
     Kind before = Kind.FAULT;
     for (Jump jump : Jump.ALL) {
@@ -68,7 +68,7 @@ final class JumpMenu extends MenuButton {
       }
       MenuItem item = new MenuItem(i18n.text(jump.name()));
       item.setId("jump-" + jump.name().key());
-      item.setOnAction(e -> jump.go(controller, jumped));
+      item.setOnAction(e -> jump.execute(controller, jumped));
       items.add(item);
     }
     ReplayPlayer player = controller.player();
@@ -87,13 +87,14 @@ final class JumpMenu extends MenuButton {
   }
 
   private MenuItem item(Landmark mark) {
-    MenuItem item = new MenuItem(Moments.of(mark.atMicros()) + "  " + i18n.text(mark.title()));
+    MenuItem item =
+        new MenuItem(ReplayTimeFormatter.format(mark.atMicros()) + "  " + i18n.text(mark.title()));
     item.setMnemonicParsing(false);
     item.setOnAction(
         e -> {
           ReplayPlayer player = controller.player();
           if (player != null) {
-            controller.touched();
+            controller.onUserInteraction();
             player.pause();
             player.seek(mark.atMicros());
           }

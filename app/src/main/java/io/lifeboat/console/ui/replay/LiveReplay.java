@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.recording.replay.RecordingIndex;
 import io.lifeboat.console.application.recording.replay.ReplayPlayer;
-import io.lifeboat.console.application.recording.replay.ReplayPlayer.Standing;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer.PlaybackStatus;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.fx.FxThread;
 import java.io.IOException;
@@ -37,10 +37,10 @@ public final class LiveReplay implements ReplayController, AutoCloseable {
     this.file = file;
     this.display = display;
     this.commands = commands;
-    display.frozenProperty().addListener((o, was, is) -> freeze(is));
+    display.frozenProperty().addListener((o, was, is) -> onFreezeChanged(is));
   }
 
-  private void freeze(boolean frozen) {
+  private void onFreezeChanged(boolean frozen) {
     touched = false;
     frozenAt = display.shown().nowMicros();
     ReplayPlayer ready = player;
@@ -59,13 +59,13 @@ public final class LiveReplay implements ReplayController, AutoCloseable {
   private void open() {
     try {
       ReplayPlayer opened = ReplayPlayer.of(file, RecordingIndex.open(file, true));
-      FxThread.later(() -> opened(opened));
+      FxThread.later(() -> onPlayerOpened(opened));
     } catch (IOException e) {
       log.warn("The recording of this run cannot be read", e);
     }
   }
 
-  private void opened(ReplayPlayer ready) {
+  private void onPlayerOpened(ReplayPlayer ready) {
     if (closed) {
       ready.close();
       return;
@@ -85,13 +85,13 @@ public final class LiveReplay implements ReplayController, AutoCloseable {
   }
 
   @Override
-  public void touched() {
+  public void onUserInteraction() {
     touched = true;
   }
 
   /** The frozen state stays until the user touches the bar. */
   @Override
-  public long atMicros(Standing standing) {
+  public long positionMicros(PlaybackStatus standing) {
     return touched ? standing.atMicros() : frozenAt;
   }
 
@@ -101,7 +101,7 @@ public final class LiveReplay implements ReplayController, AutoCloseable {
   }
 
   /** Passes the player's state to the display. Called once a frame. */
-  public void follow() {
+  public void updateDisplay() {
     ReplayPlayer ready = player;
     if (ready != null && touched && display.frozenProperty().get()) {
       display.showPast(ready.latest());
@@ -110,12 +110,12 @@ public final class LiveReplay implements ReplayController, AutoCloseable {
 
   /** Writes a note to the live run's logbook, with the current time. */
   @Override
-  public void write(String text, boolean bookmark) {
+  public void saveNote(String text, boolean bookmark) {
     commands.submit(new LogbookCommand.WriteNote(text, bookmark));
   }
 
   @Override
-  public long notedAt(long shownMicros) {
+  public long noteTimestamp(long shownMicros) {
     return display.latest().nowMicros();
   }
 

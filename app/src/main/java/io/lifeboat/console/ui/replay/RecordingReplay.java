@@ -12,17 +12,17 @@ import java.util.function.Consumer;
 public record RecordingReplay(ReplayPlayer player, Consumer<ReportFormat> reporting)
     implements ReplayController {
   @Override
-  public void write(String text, boolean bookmark) {
-    player.write(text, bookmark);
+  public void saveNote(String text, boolean bookmark) {
+    player.addNote(text, bookmark);
   }
 
   @Override
-  public boolean canReport() {
+  public boolean canExportReport() {
     return true;
   }
 
   @Override
-  public void report(ReportFormat format) {
+  public void exportReport(ReportFormat format) {
     reporting.accept(format);
   }
 }

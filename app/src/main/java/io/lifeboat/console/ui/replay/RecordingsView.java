@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.replay;
 
 import io.lifeboat.console.application.recording.RecordingSummary;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.recording.archive.RecordingsDesk;
+import io.lifeboat.console.application.recording.archive.RecordingsController;
 import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.RecordingMsg;
@@ -43,7 +43,7 @@ public final class RecordingsView extends BorderPane {
   private static final double BYTES_PER_MEGABYTE = 1_048_576;
 
   private final I18n i18n;
-  private final RecordingsDesk desk;
+  private final RecordingsController desk;
   private final FilePicker files;
   private final Consumer<Path> open;
   private final ObservableList<RecordingSummary> rows = FXCollections.observableArrayList();
@@ -57,7 +57,8 @@ public final class RecordingsView extends BorderPane {
   /**
    * @param open opens a recording in a separate window
    */
-  public RecordingsView(I18n i18n, RecordingsDesk desk, FilePicker files, Consumer<Path> open) {
+  public RecordingsView(
+      I18n i18n, RecordingsController desk, FilePicker files, Consumer<Path> open) {
     this.i18n = i18n;
     this.desk = desk;
     this.files = files;
@@ -74,12 +75,12 @@ public final class RecordingsView extends BorderPane {
             i18n.bind(
                 RecordingMsg.KEPT_WITHIN,
                 Text.of(RecordingMsg.MEGABYTES, Recordings.MOST_BYTES / BYTES_PER_MEGABYTE)));
-    buildQuestion();
+    buildConfirmation();
     VBox below = new VBox(buttons(), asking, note, room);
     below.getStyleClass().add("recordings-below");
     setCenter(table);
     setBottom(below);
-    addEventFilter(KeyEvent.KEY_PRESSED, this::back);
+    addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     desk.setOnChange(this::show);
     i18n.languageProperty().addListener((o, was, is) -> show());
     sceneProperty()
@@ -92,10 +93,10 @@ public final class RecordingsView extends BorderPane {
   }
 
   /** Esc cancels a pending deletion. */
-  private void back(KeyEvent e) {
+  private void onKeyPressed(KeyEvent e) {
     if (e.getCode() == KeyCode.ESCAPE && asking.isVisible()) {
       e.consume();
-      ask(null);
+      confirmDeletion(null);
     }
   }
 
@@ -103,19 +104,19 @@ public final class RecordingsView extends BorderPane {
     table.setId("recordings-table");
     table.getStyleClass().add("dense");
     table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-    column(RecordingMsg.COLUMN_ABOUT, 255, this::about);
-    column(RecordingMsg.COLUMN_STARTED, 200, this::started);
-    column(RecordingMsg.COLUMN_LENGTH, 70, RecordingsView::length);
-    column(RecordingMsg.COLUMN_NODES, 60, one -> String.valueOf(one.nodes()));
-    column(
+    addColumn(RecordingMsg.COLUMN_ABOUT, 255, this::describe);
+    addColumn(RecordingMsg.COLUMN_STARTED, 200, this::formatStartTime);
+    addColumn(RecordingMsg.COLUMN_LENGTH, 70, RecordingsView::formatDuration);
+    addColumn(RecordingMsg.COLUMN_NODES, 60, one -> String.valueOf(one.nodes()));
+    addColumn(
         RecordingMsg.COLUMN_LEADER_CHANGES,
         130,
         one -> i18n.number((double) one.leaderChanges(), 0));
-    column(RecordingMsg.COLUMN_FAULTS, 60, one -> i18n.number((double) one.faults(), 0));
-    column(RecordingMsg.COLUMN_BOOKMARKS, 85, one -> i18n.number((double) one.bookmarks(), 0));
-    column(RecordingMsg.COLUMN_SIZE, 80, one -> megabytes(one.bytes()));
-    column(RecordingMsg.COLUMN_STATE, 110, this::state);
-    column(RecordingMsg.COLUMN_NAME, 150, RecordingSummary::name);
+    addColumn(RecordingMsg.COLUMN_FAULTS, 60, one -> i18n.number((double) one.faults(), 0));
+    addColumn(RecordingMsg.COLUMN_BOOKMARKS, 85, one -> i18n.number((double) one.bookmarks(), 0));
+    addColumn(RecordingMsg.COLUMN_SIZE, 80, one -> formatMegabytes(one.bytes()));
+    addColumn(RecordingMsg.COLUMN_STATE, 110, this::formatState);
+    addColumn(RecordingMsg.COLUMN_NAME, 150, RecordingSummary::name);
     Label empty = new Label();
     empty.getStyleClass().add("empty-words");
     empty.textProperty().bind(note.textProperty());
@@ -123,13 +124,13 @@ public final class RecordingsView extends BorderPane {
     table.setOnMouseClicked(
         e -> {
           if (e.getClickCount() == 2) {
-            withChosen(one -> open.accept(one.file()));
+            withSelected(one -> open.accept(one.file()));
           }
         });
     table.setOnKeyPressed(
         e -> {
           if (e.getCode() == KeyCode.ENTER) {
-            withChosen(one -> open.accept(one.file()));
+            withSelected(one -> open.accept(one.file()));
           }
         });
     table
@@ -137,12 +138,12 @@ public final class RecordingsView extends BorderPane {
         .selectedItemProperty()
         .addListener(
             (o, was, is) -> {
-              ask(null);
+              confirmDeletion(null);
               title.setText(is == null ? "" : is.title());
             });
   }
 
-  private void column(MessageKey name, double width, Function<RecordingSummary, String> cell) {
+  private void addColumn(MessageKey name, double width, Function<RecordingSummary, String> cell) {
     TableColumn<RecordingSummary, String> column = new TableColumn<>();
     column.textProperty().bind(i18n.bind(name));
     column.setPrefWidth(width);
@@ -169,22 +170,22 @@ public final class RecordingsView extends BorderPane {
             table.getSelectionModel().selectedItemProperty());
     Button openIt = button("recording-open", RecordingMsg.OPEN, one -> open.accept(one.file()));
     openIt.disableProperty().bind(cannotOpen);
-    ReportMenu report = new ReportMenu(i18n, this::report);
+    ReportMenu report = new ReportMenu(i18n, this::exportReport);
     report.disableProperty().bind(cannotOpen);
     Button export = button("recording-export", RecordingMsg.EXPORT, this::export);
     export.disableProperty().bind(nothing);
-    Button delete = button("recording-delete", RecordingMsg.DELETE, this::ask);
+    Button delete = button("recording-delete", RecordingMsg.DELETE, this::confirmDeletion);
     delete.disableProperty().bind(nothing);
     title.setId("recording-title");
     title.promptTextProperty().bind(i18n.bind(RecordingMsg.TITLE_PROMPT));
     title.accessibleTextProperty().bind(i18n.bind(RecordingMsg.TITLE_PROMPT));
     title.disableProperty().bind(nothing);
-    title.setOnAction(e -> withChosen(one -> desk.entitle(one.file(), title.getText())));
+    title.setOnAction(e -> withSelected(one -> desk.setTitle(one.file(), title.getText())));
     Button give =
         button(
             "recording-entitle",
             RecordingMsg.GIVE_TITLE,
-            one -> desk.entitle(one.file(), title.getText()));
+            one -> desk.setTitle(one.file(), title.getText()));
     give.disableProperty().bind(nothing);
     Region gap = new Region();
     HBox.setHgrow(gap, Priority.ALWAYS);
@@ -194,7 +195,8 @@ public final class RecordingsView extends BorderPane {
     other.setOnAction(
         e ->
             files
-                .openAny(getScene().getWindow(), i18n.text(RecordingMsg.FILES), Recordings.SUFFIX)
+                .openWithExtension(
+                    getScene().getWindow(), i18n.text(RecordingMsg.FILES), Recordings.SUFFIX)
                 .ifPresent(open));
     HBox row = new HBox(8, openIt, report, export, delete, title, give, gap, other);
     row.setAlignment(Pos.CENTER_LEFT);
@@ -206,11 +208,11 @@ public final class RecordingsView extends BorderPane {
     button.setId(id);
     button.setMinWidth(USE_PREF_SIZE);
     button.textProperty().bind(i18n.bind(name));
-    button.setOnAction(e -> withChosen(act));
+    button.setOnAction(e -> withSelected(act));
     return button;
   }
 
-  private void withChosen(Consumer<RecordingSummary> act) {
+  private void withSelected(Consumer<RecordingSummary> act) {
     RecordingSummary chosen = table.getSelectionModel().getSelectedItem();
     if (chosen != null) {
       act.accept(chosen);
@@ -219,35 +221,35 @@ public final class RecordingsView extends BorderPane {
 
   // Delete confirmation, with Cancel as the default
 
-  private void buildQuestion() {
+  private void buildConfirmation() {
     question.setId("recording-question");
     Button no = new Button();
     no.setId("recording-delete-no");
     no.setDefaultButton(true);
     no.textProperty().bind(i18n.bind(RecordingMsg.DELETE_NO));
-    no.setOnAction(e -> ask(null));
+    no.setOnAction(e -> confirmDeletion(null));
     Button yes =
         button(
             "recording-delete-yes",
             RecordingMsg.DELETE_YES,
             one -> {
-              ask(null);
+              confirmDeletion(null);
               desk.delete(one.file());
             });
     asking.getChildren().addAll(question, yes, no);
     asking.setSpacing(8);
     asking.setAlignment(Pos.CENTER_LEFT);
-    ask(null);
+    confirmDeletion(null);
   }
 
-  private void ask(@Nullable RecordingSummary one) {
+  private void confirmDeletion(@Nullable RecordingSummary one) {
     if (one != null) {
       Text words =
-          one.mayGoOn()
+          one.mayBeInProgress()
               ? Text.of(RecordingMsg.GOES_ON_STILL)
               : Text.of(RecordingMsg.DELETE_ASKED, one.name());
       question.setText(i18n.text(words));
-      asking.getChildren().get(1).setDisable(one.mayGoOn());
+      asking.getChildren().get(1).setDisable(one.mayBeInProgress());
     }
     asking.setVisible(one != null);
     asking.setManaged(one != null);
@@ -255,28 +257,28 @@ public final class RecordingsView extends BorderPane {
 
   private void export(RecordingSummary one) {
     files
-        .saveAny(
+        .saveWithExtension(
             getScene().getWindow(), i18n.text(RecordingMsg.FILES), Recordings.SUFFIX, one.name())
         .ifPresent(to -> desk.export(one.file(), to));
   }
 
-  private void report(ReportFormat format) {
-    withChosen(
+  private void exportReport(ReportFormat format) {
+    withSelected(
         one ->
             files
-                .saveAny(
+                .saveWithExtension(
                     getScene().getWindow(),
                     i18n.text(RecordingMsg.REPORT),
                     format.suffix(),
                     one.name().replace(Recordings.SUFFIX, "") + format.suffix())
-                .ifPresent(to -> desk.report(one.file(), format, i18n.language(), to)));
+                .ifPresent(to -> desk.writeReport(one.file(), format, i18n.language(), to)));
   }
 
   // Drawing
 
   private void show() {
     RecordingSummary chosen = table.getSelectionModel().getSelectedItem();
-    rows.setAll(desk.listed());
+    rows.setAll(desk.recordings());
     rows.stream()
         .filter(row -> chosen != null && row.file().equals(chosen.file()))
         .findFirst()
@@ -288,7 +290,7 @@ public final class RecordingsView extends BorderPane {
               }
             });
     table.refresh();
-    String said = i18n.text(desk.note());
+    String said = i18n.text(desk.message());
     note.setText(
         desk.deleted().isEmpty()
             ? said
@@ -298,12 +300,12 @@ public final class RecordingsView extends BorderPane {
   }
 
   /** The recording's title, if any, and a summary of what happened. */
-  private String about(RecordingSummary one) {
-    String about = i18n.text(one.about());
+  private String describe(RecordingSummary one) {
+    String about = i18n.text(one.description());
     return one.title().isEmpty() ? about : one.title() + ": " + about;
   }
 
-  private String started(RecordingSummary one) {
+  private String formatStartTime(RecordingSummary one) {
     return one.startedAt() == null
         ? "–"
         : DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM)
@@ -312,16 +314,16 @@ public final class RecordingsView extends BorderPane {
             .format(one.startedAt());
   }
 
-  private static String length(RecordingSummary one) {
+  private static String formatDuration(RecordingSummary one) {
     long seconds = one.lengthMicros() / MICROS_PER_SECOND;
     return "%d:%02d:%02d".formatted(seconds / 3_600, seconds / 60 % 60, seconds % 60);
   }
 
-  private String megabytes(long bytes) {
+  private String formatMegabytes(long bytes) {
     return i18n.text(RecordingMsg.MEGABYTES, bytes / BYTES_PER_MEGABYTE);
   }
 
-  private String state(RecordingSummary one) {
+  private String formatState(RecordingSummary one) {
     return i18n.text(one.state());
   }
 }

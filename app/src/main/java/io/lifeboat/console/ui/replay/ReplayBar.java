@@ -4,12 +4,12 @@ import io.lifeboat.console.application.recording.Recorder;
 import io.lifeboat.console.application.recording.replay.Landmark;
 import io.lifeboat.console.application.recording.replay.RecordingIndex.Progress;
 import io.lifeboat.console.application.recording.replay.ReplayPlayer;
-import io.lifeboat.console.application.recording.replay.ReplayPlayer.Standing;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer.PlaybackStatus;
 import io.lifeboat.console.application.recording.replay.ReplaySpeed;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,13 +62,13 @@ public final class ReplayBar extends VBox {
    * @param controller controls the replay
    * @param say shows a line to the user
    */
-  public ReplayBar(I18n i18n, Look look, ReplayController controller, Consumer<String> say) {
+  public ReplayBar(I18n i18n, Appearance look, ReplayController controller, Consumer<String> say) {
     this.i18n = i18n;
     this.controller = controller;
     this.say = say;
     setId("replay-bar");
     getStyleClass().add("replay-bar");
-    track = new ScrubTrack(look, moment -> with(player -> player.seek(moment)));
+    track = new ScrubTrack(look, moment -> withPlayer(player -> player.seek(moment)));
     track.accessibleTextProperty().bind(i18n.bind(ReplayMsg.TRACK));
     HBox.setHgrow(track, Priority.ALWAYS);
     position.setId("replay-position");
@@ -83,14 +83,19 @@ public final class ReplayBar extends VBox {
 
   private HBox controls() {
     Button begin =
-        button("replay-begin", MaterialDesignP.PAGE_FIRST, ReplayMsg.TO_BEGIN, "Home", this::begin);
+        button(
+            "replay-begin",
+            MaterialDesignP.PAGE_FIRST,
+            ReplayMsg.TO_BEGIN,
+            "Home",
+            this::seekToStart);
     Button back =
         button(
             "replay-back",
             MaterialDesignR.REWIND_5,
             ReplayMsg.BACK_FIVE,
             "Shift+←",
-            () -> by(-STEP_MICROS));
+            () -> seekBy(-STEP_MICROS));
     Button previous =
         button(
             "replay-previous",
@@ -98,8 +103,8 @@ public final class ReplayBar extends VBox {
             ReplayMsg.PREVIOUS,
             "←",
             () -> step(-1));
-    icon(play, "replay-play", MaterialDesignP.PLAY);
-    play.setOnAction(e -> toggle());
+    configureIconButton(play, "replay-play", MaterialDesignP.PLAY);
+    play.setOnAction(e -> togglePlayback());
     Button next =
         button("replay-next", MaterialDesignS.SKIP_NEXT, ReplayMsg.NEXT, "→", () -> step(1));
     Button on =
@@ -108,14 +113,14 @@ public final class ReplayBar extends VBox {
             MaterialDesignF.FAST_FORWARD_5,
             ReplayMsg.ON_FIVE,
             "Shift+→",
-            () -> by(STEP_MICROS));
+            () -> seekBy(STEP_MICROS));
     Button end =
         button(
             "replay-end",
             MaterialDesignP.PAGE_LAST,
             controller.isLive() ? ReplayMsg.TO_LIVE : ReplayMsg.TO_END,
             "End",
-            this::end);
+            this::seekToEnd);
     if (controller.isLive()) {
       end.textProperty().bind(i18n.bind(ReplayMsg.TO_LIVE));
       end.getStyleClass().remove("icon-button");
@@ -126,12 +131,12 @@ public final class ReplayBar extends VBox {
             MaterialDesignB.BOOKMARK_PLUS_OUTLINE,
             ReplayMsg.BOOKMARK,
             "B",
-            this::bookmark);
+            this::addBookmark);
     note.setId("replay-note");
     note.setPrefColumnCount(16);
     note.promptTextProperty().bind(i18n.bind(ReplayMsg.NOTE_PROMPT));
     note.accessibleTextProperty().bind(i18n.bind(ReplayMsg.NOTE_PROMPT));
-    note.setOnAction(e -> write());
+    note.setOnAction(e -> saveNote());
     status.setId("replay-status");
     status.getStyleClass().add("muted");
     status.setMaxWidth(Double.MAX_VALUE);
@@ -147,14 +152,14 @@ public final class ReplayBar extends VBox {
             next,
             on,
             end,
-            speeds(),
-            new JumpMenu(i18n, controller, this::jumped),
+            createSpeedChoice(),
+            new JumpMenu(i18n, controller, this::onJumpFinished),
             mark,
             note,
             status);
-    if (controller.canReport()) {
+    if (controller.canExportReport()) {
       row.getChildren()
-          .add(row.getChildren().indexOf(mark), new ReportMenu(i18n, controller::report));
+          .add(row.getChildren().indexOf(mark), new ReportMenu(i18n, controller::exportReport));
     }
     row.setAlignment(Pos.CENTER_LEFT);
     row.getStyleClass().add("replay-row");
@@ -164,7 +169,7 @@ public final class ReplayBar extends VBox {
     return row;
   }
 
-  private ChoiceBox<ReplaySpeed> speeds() {
+  private ChoiceBox<ReplaySpeed> createSpeedChoice() {
     speed.setId("replay-speed");
     speed.setPrefWidth(82);
     speed.getItems().setAll(ReplaySpeed.values());
@@ -190,7 +195,7 @@ public final class ReplayBar extends VBox {
         .addListener(
             (o, was, is) -> {
               if (!showing && is != null) {
-                with(player -> player.setSpeed(is));
+                withPlayer(player -> player.setSpeed(is));
               }
             });
     return speed;
@@ -198,7 +203,7 @@ public final class ReplayBar extends VBox {
 
   private Button button(String id, Ikon ikon, ReplayMsg name, String key, Runnable act) {
     Button button = new Button();
-    icon(button, id, ikon);
+    configureIconButton(button, id, ikon);
     Tooltip tooltip = new Tooltip();
     tooltip.textProperty().bind(i18n.bind(ReplayMsg.WITH_KEY, name, key));
     button.setTooltip(tooltip);
@@ -207,7 +212,7 @@ public final class ReplayBar extends VBox {
     return button;
   }
 
-  private static void icon(ButtonBase button, String id, Ikon ikon) {
+  private static void configureIconButton(ButtonBase button, String id, Ikon ikon) {
     button.setId(id);
     button.setGraphic(new FontIcon(ikon));
     button.getStyleClass().addAll("icon-button", "flat");
@@ -215,91 +220,94 @@ public final class ReplayBar extends VBox {
 
   // Transport controls, also used by shortcuts
 
-  public void toggle() {
-    with(ReplayPlayer::toggle);
+  public void togglePlayback() {
+    withPlayer(ReplayPlayer::toggle);
   }
 
   /** Moves to the next or the previous event. */
   public void step(int by) {
-    with(player -> jumped(by > 0 ? player.nextOccurrence() : player.previousOccurrence()));
+    withPlayer(player -> onJumpFinished(by > 0 ? player.nextEvent() : player.previousEvent()));
   }
 
-  void by(long micros) {
-    with(player -> player.seekBy(micros));
+  void seekBy(long micros) {
+    withPlayer(player -> player.seekBy(micros));
   }
 
-  void begin() {
-    with(player -> player.seek(0));
+  void seekToStart() {
+    withPlayer(player -> player.seek(0));
   }
 
-  void end() {
+  void seekToEnd() {
     if (controller.isLive()) {
       controller.returnToLive();
     } else {
-      with(ReplayPlayer::toEnd);
+      withPlayer(ReplayPlayer::seekToEnd);
     }
   }
 
-  void slower() {
-    with(ReplayPlayer::slower);
+  void slowDown() {
+    withPlayer(ReplayPlayer::slowDown);
   }
 
-  void faster() {
-    with(ReplayPlayer::faster);
+  void speedUp() {
+    withPlayer(ReplayPlayer::speedUp);
   }
 
-  void bookmark() {
+  void addBookmark() {
     ReplayPlayer player = controller.player();
     if (player != null) {
       String text = note.getText().strip();
       note.clear();
-      controller.write(text.isEmpty() ? i18n.text(ReplayMsg.BOOKMARK_UNNAMED) : text, true);
+      controller.saveNote(text.isEmpty() ? i18n.text(ReplayMsg.BOOKMARK_UNNAMED) : text, true);
       say.accept(
           i18n.text(
-              ReplayMsg.BOOKMARKED, Moments.of(controller.notedAt(player.standing().atMicros()))));
+              ReplayMsg.BOOKMARKED,
+              ReplayTimeFormatter.format(controller.noteTimestamp(player.status().atMicros()))));
     }
   }
 
-  private void write() {
+  private void saveNote() {
     ReplayPlayer player = controller.player();
     String text = note.getText().strip();
     if (player != null && !text.isEmpty()) {
       note.clear();
-      controller.write(text, false);
+      controller.saveNote(text, false);
       say.accept(
-          i18n.text(ReplayMsg.NOTED, Moments.of(controller.notedAt(player.standing().atMicros()))));
+          i18n.text(
+              ReplayMsg.NOTED,
+              ReplayTimeFormatter.format(controller.noteTimestamp(player.status().atMicros()))));
     }
   }
 
   /** The playback speed; 0 while paused. */
-  public double pace() {
+  public double playbackSpeed() {
     ReplayPlayer player = controller.player();
-    if (player == null || !player.standing().playing()) {
+    if (player == null || !player.status().playing()) {
       return 0;
     }
-    return player.standing().speed().factor();
+    return player.status().speed().factor();
   }
 
   /** The bar's commands by name. */
   public Map<ReplayMsg, Runnable> commands() {
     Map<ReplayMsg, Runnable> all = new LinkedHashMap<>();
-    all.put(ReplayMsg.PLAY, this::toggle);
+    all.put(ReplayMsg.PLAY, this::togglePlayback);
     all.put(ReplayMsg.NEXT, () -> step(1));
     all.put(ReplayMsg.PREVIOUS, () -> step(-1));
-    all.put(ReplayMsg.TO_BEGIN, this::begin);
-    all.put(controller.isLive() ? ReplayMsg.TO_LIVE : ReplayMsg.TO_END, this::end);
-    all.put(ReplayMsg.BACK_FIVE, () -> by(-STEP_MICROS));
-    all.put(ReplayMsg.ON_FIVE, () -> by(STEP_MICROS));
-    all.put(ReplayMsg.SLOWER, this::slower);
-    all.put(ReplayMsg.FASTER, this::faster);
-    all.put(ReplayMsg.BOOKMARK, this::bookmark);
+    all.put(ReplayMsg.TO_BEGIN, this::seekToStart);
+    all.put(controller.isLive() ? ReplayMsg.TO_LIVE : ReplayMsg.TO_END, this::seekToEnd);
+    all.put(ReplayMsg.BACK_FIVE, () -> seekBy(-STEP_MICROS));
+    all.put(ReplayMsg.ON_FIVE, () -> seekBy(STEP_MICROS));
+    all.put(ReplayMsg.SLOWER, this::slowDown);
+    all.put(ReplayMsg.FASTER, this::speedUp);
+    all.put(ReplayMsg.BOOKMARK, this::addBookmark);
     JumpMenu.Jump.ALL.forEach(
-        jump -> all.put(jump.name(), () -> jump.go(controller, this::jumped)));
+        jump -> all.put(jump.name(), () -> jump.execute(controller, this::onJumpFinished)));
     return all;
   }
 
   /** A command's shortcut as text; empty if it has none. */
-  public String key(ReplayMsg command) {
+  public String shortcutText(ReplayMsg command) {
     return switch (command) {
       case PLAY -> controller.isLive() ? "" : "Space";
       case NEXT -> "→";
@@ -315,16 +323,16 @@ public final class ReplayBar extends VBox {
     };
   }
 
-  private void jumped(boolean found) {
+  private void onJumpFinished(boolean found) {
     if (!found) {
       say.accept(i18n.text(ReplayMsg.NOTHING_THERE));
     }
   }
 
-  private void with(Consumer<ReplayPlayer> act) {
+  private void withPlayer(Consumer<ReplayPlayer> act) {
     ReplayPlayer player = controller.player();
     if (player != null) {
-      controller.touched();
+      controller.onUserInteraction();
       act.accept(player);
     }
   }
@@ -337,14 +345,16 @@ public final class ReplayBar extends VBox {
     if (player == null) {
       return;
     }
-    Standing standing = player.standing();
-    long at = controller.atMicros(standing);
-    Progress progress = follow(player, standing);
+    PlaybackStatus standing = player.status();
+    long at = controller.positionMicros(standing);
+    Progress progress = updateLandmarks(player, standing);
     long end = progress.endMicros();
-    track.show(at, end, Math.max(controller.endMicros(), whole(progress)), landmarks);
+    track.show(at, end, Math.max(controller.endMicros(), estimateTotalMicros(progress)), landmarks);
     position.setText(
         i18n.text(
-            ReplayMsg.POSITION, Moments.of(at), Moments.of(Math.max(end, controller.endMicros()))));
+            ReplayMsg.POSITION,
+            ReplayTimeFormatter.format(at),
+            ReplayTimeFormatter.format(Math.max(end, controller.endMicros()))));
     showing = true;
     speed.setValue(standing.speed());
     showing = false;
@@ -363,11 +373,11 @@ public final class ReplayBar extends VBox {
   }
 
   /** Updates the landmarks when that is due. Returns the progress to show with them. */
-  private Progress follow(ReplayPlayer player, Standing standing) {
+  private Progress updateLandmarks(ReplayPlayer player, PlaybackStatus standing) {
     long now = System.nanoTime();
     Progress last = drawn;
     if (last != null
-        && isReading(standing.progress())
+        && isLoading(standing.progress())
         && standing.atMicros() <= last.endMicros()
         && now - landmarksAt < READING_NANOS) {
       return last;
@@ -382,31 +392,31 @@ public final class ReplayBar extends VBox {
   }
 
   /** While loading, the total length is estimated from the part already read. */
-  private static long whole(Progress progress) {
+  private static long estimateTotalMicros(Progress progress) {
     return progress.complete() || progress.bytesRead() == 0
         ? progress.endMicros()
         : (long) (progress.endMicros() * ((double) progress.bytes() / progress.bytesRead()));
   }
 
-  private static boolean isReading(Progress progress) {
+  private static boolean isLoading(Progress progress) {
     return !progress.complete() && progress.bytesRead() + 65_536 < progress.bytes();
   }
 
-  private String status(Standing standing, Progress progress) {
-    Text damage = progress.damageWords();
+  private String status(PlaybackStatus standing, Progress progress) {
+    Text damage = progress.describeDamage();
     if (standing.notesProblem() != null) {
       return i18n.text(ReplayMsg.NOTES_NOT_KEPT, standing.notesProblem());
     }
     if (damage != null) {
       return i18n.text(damage);
     }
-    if (isReading(progress)) {
+    if (isLoading(progress)) {
       double part = (double) progress.bytesRead() / Math.max(1, progress.bytes());
       return i18n.text(ReplayMsg.STATUS_READING, part);
     }
     if (controller.isLive()) {
       return i18n.text(ReplayMsg.STATUS_LIVE, Recorder.BEHIND_MS / 1_000);
     }
-    return i18n.text(progress.endWords());
+    return i18n.text(progress.describeEnd());
   }
 }

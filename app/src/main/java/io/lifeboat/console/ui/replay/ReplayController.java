@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.replay;
 
 import io.lifeboat.console.application.recording.replay.ReplayPlayer;
-import io.lifeboat.console.application.recording.replay.ReplayPlayer.Standing;
+import io.lifeboat.console.application.recording.replay.ReplayPlayer.PlaybackStatus;
 import io.lifeboat.console.application.recording.report.ReportFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +17,10 @@ public interface ReplayController {
   }
 
   /** Hands the display over to the player when the user touches the bar. */
-  default void touched() {}
+  default void onUserInteraction() {}
 
   /** The moment shown. */
-  default long atMicros(Standing standing) {
+  default long positionMicros(PlaybackStatus standing) {
     return standing.atMicros();
   }
 
@@ -30,20 +30,20 @@ public interface ReplayController {
   }
 
   /** Saves a note. */
-  void write(String text, boolean bookmark);
+  void saveNote(String text, boolean bookmark);
 
   /** The timestamp for a new note. */
-  default long notedAt(long shownMicros) {
+  default long noteTimestamp(long shownMicros) {
     return shownMicros;
   }
 
   /** Whether a report can be created. */
-  default boolean canReport() {
+  default boolean canExportReport() {
     return false;
   }
 
   /** Asks for a destination and writes a report. */
-  default void report(ReportFormat format) {}
+  default void exportReport(ReportFormat format) {}
 
   /** Returns to the live state. */
   default void returnToLive() {}

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.replay;
 
 import io.lifeboat.console.application.recording.replay.Landmark;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Palette;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +30,7 @@ final class ScrubTrack extends Region {
   private static final double SAMPLE_DISTANCE = 3 * MARK;
   private static final long STEP_MICROS = 1_000_000;
 
-  private final Look look;
+  private final Appearance look;
   private final Canvas canvas = new Canvas();
 
   /** A separate layer, because a long recording has hundreds of marks that rarely move. */
@@ -46,7 +46,7 @@ final class ScrubTrack extends Region {
   /**
    * @param onScrub called with the moment the user points to
    */
-  ScrubTrack(Look look, LongConsumer onScrub) {
+  ScrubTrack(Appearance look, LongConsumer onScrub) {
     this.look = look;
     this.onScrub = onScrub;
     setId("replay-track");
@@ -56,8 +56,8 @@ final class ScrubTrack extends Region {
     setPrefHeight(HEIGHT);
     setMaxHeight(HEIGHT);
     getChildren().addAll(marks, canvas);
-    setOnMousePressed(this::point);
-    setOnMouseDragged(this::point);
+    setOnMousePressed(this::scrubToPointer);
+    setOnMouseDragged(this::scrubToPointer);
     setOnMouseReleased(e -> dragged = false);
     look.themeProperty().addListener((o, was, is) -> paintAll());
     focusedProperty().addListener((o, was, is) -> paint());
@@ -84,7 +84,7 @@ final class ScrubTrack extends Region {
     notifyAccessibleAttributeChanged(AccessibleAttribute.VALUE);
   }
 
-  private void point(MouseEvent e) {
+  private void scrubToPointer(MouseEvent e) {
     requestFocus();
     dragged = true;
     double part = (e.getX() - MARGIN) / Math.max(1, getWidth() - 2 * MARGIN);
@@ -171,9 +171,9 @@ final class ScrubTrack extends Region {
     Palette palette = look.theme().palette();
     g.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
     double right = getWidth() - MARGIN;
-    line(g, palette.faint(), MARGIN, right, 4);
-    line(g, palette.muted(), MARGIN, x(readable), 4);
-    line(g, palette.notice(), MARGIN, x(at), 4);
+    drawLine(g, palette.faint(), MARGIN, right, 4);
+    drawLine(g, palette.muted(), MARGIN, x(readable), 4);
+    drawLine(g, palette.notice(), MARGIN, x(at), 4);
     double x = x(at);
     g.setFill(palette.plot());
     g.setStroke(isFocused() ? palette.notice() : palette.line());
@@ -182,7 +182,8 @@ final class ScrubTrack extends Region {
     g.strokeOval(x - THUMB, LINE_Y - THUMB, 2 * THUMB, 2 * THUMB);
   }
 
-  private static void line(GraphicsContext g, Color color, double from, double to, double width) {
+  private static void drawLine(
+      GraphicsContext g, Color color, double from, double to, double width) {
     g.setFill(color);
     g.fillRect(from, LINE_Y - width / 2, Math.max(0, to - from), width);
   }
@@ -196,19 +197,19 @@ final class ScrubTrack extends Region {
     switch (mark.kind()) {
       case FAULT -> {
         g.setFill(palette.alarm());
-        polygon(
+        drawPolygon(
             g, new double[] {x, x + MARK, x - MARK}, new double[] {y - MARK, y + MARK, y + MARK});
       }
       case ALARM -> {
         g.setFill(palette.alarm());
-        polygon(
+        drawPolygon(
             g, new double[] {x, x + MARK, x, x - MARK}, new double[] {y - MARK, y, y + MARK, y});
       }
       case LEADER_CHANGE -> g.strokeOval(x - MARK, y - MARK, 2 * MARK, 2 * MARK);
       case BOOKMARK -> {
         g.setFill(palette.notice());
         g.strokeLine(x, y - MARK, x, LINE_Y - THUMB);
-        polygon(
+        drawPolygon(
             g, new double[] {x, x + 2 * MARK, x}, new double[] {y - MARK - 1, y - 1, y + MARK - 1});
       }
       case NOTE -> {
@@ -219,7 +220,7 @@ final class ScrubTrack extends Region {
     }
   }
 
-  private static void polygon(GraphicsContext g, double[] xs, double[] ys) {
+  private static void drawPolygon(GraphicsContext g, double[] xs, double[] ys) {
     g.fillPolygon(xs, ys, xs.length);
     g.strokePolygon(xs, ys, xs.length);
   }

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.safety;
 
+import io.lifeboat.console.application.recording.linearizability.ConflictDiagramModel;
 import io.lifeboat.console.application.recording.linearizability.LinearizabilityMsg;
-import io.lifeboat.console.application.recording.linearizability.ShownConflict;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.scene.control.Label;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The picture of operations without a legal order, with its legend; hidden when there is none. */
 final class ConflictSection extends VBox {
   private final I18n i18n;
-  private final ConflictPicture picture = new ConflictPicture();
+  private final ConflictDiagram picture = new ConflictDiagram();
   private final Label legend = new Label();
 
   ConflictSection(I18n i18n) {
@@ -30,7 +30,7 @@ final class ConflictSection extends VBox {
     show(null);
   }
 
-  void show(@Nullable ShownConflict conflict) {
+  void show(@Nullable ConflictDiagramModel conflict) {
     setVisible(conflict != null);
     setManaged(conflict != null);
     if (conflict != null) {

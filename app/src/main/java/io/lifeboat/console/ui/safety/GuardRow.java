@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.safety;
 
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.console.application.state.narration.SwitchWords;
+import io.lifeboat.console.application.state.narration.SwitchFormatter;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -53,7 +53,7 @@ final class GuardRow extends VBox {
     words.setText(
         i18n.text(
             on ? SafetyPanelMsg.GUARD_ON : SafetyPanelMsg.GUARD_OFF,
-            i18n.text(SwitchWords.why(name, on))));
+            i18n.text(SwitchFormatter.effect(name, on))));
     words.getStyleClass().remove("guard-off");
     if (!on) {
       words.getStyleClass().add("guard-off");

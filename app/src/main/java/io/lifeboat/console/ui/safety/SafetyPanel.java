@@ -2,11 +2,11 @@ package io.lifeboat.console.ui.safety;
 
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.SafetyView.Judgement;
 import io.lifeboat.console.application.state.SafetyView.Property;
+import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
 import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.control.LiveScroll;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -73,7 +73,7 @@ public final class SafetyPanel extends BorderPane {
             new GuardRow(SwitchName.RECORD_GUARD, SafetyPanelMsg.RECORD_GUARD, actions, i18n));
     body.getChildren().add(conflict);
     body.getChildren().addAll(guards);
-    ScrollPane scroll = new LiveScroll(body);
+    ScrollPane scroll = new LiveScrollPane(body);
     scroll.setFitToWidth(true);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     setCenter(scroll);
@@ -98,14 +98,14 @@ public final class SafetyPanel extends BorderPane {
     shown = model;
     rows.forEach((property, row) -> row.setVisible(model.has(property)));
     summary.setText(i18n.text(model.summary()));
-    for (Judgement judgement : model.judgements()) {
+    for (PropertyResult judgement : model.judgements()) {
       Objects.requireNonNull(rows.get(judgement.property())).show(judgement, model);
     }
     conflict.show(model.conflict());
     guards.forEach(guard -> guard.show(model));
   }
 
-  private String verdict(Judgement judgement, SafetyPanelModel model) {
+  private String verdict(PropertyResult judgement, SafetyPanelModel model) {
     return switch (judgement.verdict()) {
       case HOLDS -> i18n.text(SafetyPanelMsg.HOLDS);
       case NOT_KNOWN -> i18n.text(SafetyPanelMsg.NOT_KNOWN);
@@ -115,7 +115,9 @@ public final class SafetyPanel extends BorderPane {
         String when =
             at == null
                 ? "–"
-                : origin == null ? Clock.absolute(at) : Clock.relative(at, origin, i18n);
+                : origin == null
+                    ? Clock.formatAbsolute(at)
+                    : Clock.formatRelative(at, origin, i18n);
         yield i18n.text(SafetyPanelMsg.BROKEN_SINCE, when);
       }
     };
@@ -160,7 +162,7 @@ public final class SafetyPanel extends BorderPane {
       setFocusTraversable(true);
     }
 
-    void show(Judgement judgement, SafetyPanelModel model) {
+    void show(PropertyResult judgement, SafetyPanelModel model) {
       boolean broken = judgement.verdict() == Verdict.BROKEN;
       mark.show(judgement.verdict());
       name.setText(i18n.text(SafetyPanelModel.name(property)));
@@ -170,7 +172,7 @@ public final class SafetyPanel extends BorderPane {
         verdict.getStyleClass().add("broken");
       }
       evidence.setText(i18n.text(judgement.evidence()));
-      meaning.setText(i18n.text(SafetyPanelModel.meaning(property)));
+      meaning.setText(i18n.text(SafetyPanelModel.definition(property)));
       sequence = judgement.sequences().isEmpty() ? -1 : judgement.sequences().getLast();
       moment.setVisible(broken && sequence >= 0);
       moment.setManaged(moment.isVisible());

@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.safety;
 
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.console.application.recording.linearizability.ShownConflict;
+import io.lifeboat.console.application.recording.linearizability.ConflictDiagramModel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SafetyMsg;
-import io.lifeboat.console.application.state.SafetyView.Judgement;
 import io.lifeboat.console.application.state.SafetyView.Property;
+import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.display.Clock;
@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  * @param conflict operations without a legal order, or null
  */
 record SafetyPanelModel(
-    List<Judgement> judgements,
+    List<PropertyResult> judgements,
     Set<SwitchName> switchesOn,
     @Nullable Long originMicros,
-    @Nullable ShownConflict conflict) {
+    @Nullable ConflictDiagramModel conflict) {
 
   static SafetyPanelModel of(ConsoleState state) {
-    List<Judgement> all = new ArrayList<>();
+    List<PropertyResult> all = new ArrayList<>();
     for (Property property : Property.values()) {
       if (!property.appliesTo(state.run().algorithm())) {
         continue;
@@ -37,17 +37,17 @@ record SafetyPanelModel(
           state.safety().judgements().stream()
               .filter(judgement -> judgement.property() == property)
               .findFirst()
-              .orElseGet(() -> unknown(property)));
+              .orElseGet(() -> unknownResult(property)));
     }
     return new SafetyPanelModel(
         List.copyOf(all),
         state.switchesOn(),
         Clock.lastFaultMicros(state),
-        ShownConflict.of(state));
+        ConflictDiagramModel.of(state));
   }
 
-  private static Judgement unknown(Property property) {
-    return new Judgement(
+  private static PropertyResult unknownResult(Property property) {
+    return new PropertyResult(
         property, Verdict.NOT_KNOWN, 0, Text.of(SafetyPanelMsg.NOTHING_COMPARED), List.of(), null);
   }
 
@@ -93,7 +93,7 @@ record SafetyPanelModel(
   }
 
   /** The definition of the property, with the paper's section. */
-  static Text meaning(Property property) {
+  static Text definition(Property property) {
     return Text.of(
         switch (property) {
           case ELECTION_SAFETY -> SafetyPanelMsg.MEANS_ELECTION_SAFETY;

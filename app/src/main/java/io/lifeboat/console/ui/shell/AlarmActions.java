@@ -6,7 +6,7 @@ import io.lifeboat.console.application.state.alarm.AlarmDisplay;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
-import io.lifeboat.console.application.state.alarm.ShelfTime;
+import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.alarm.AlarmOperator;
 import io.lifeboat.console.ui.display.Display;
@@ -51,7 +51,7 @@ final class AlarmActions implements AlarmOperator {
   /** An action on an alarm also applies to the consequences grouped under it. */
   @Override
   public void submit(AlarmAction action) {
-    AlarmsView shown = display.latest().shownAlarms();
+    AlarmsView shown = display.latest().visibleAlarms();
     boolean taken = true;
     for (AlarmAction each : shown.withConsequences(action)) {
       taken &= store.test(each);
@@ -89,16 +89,16 @@ final class AlarmActions implements AlarmOperator {
 
   /** The palette entries for the current alarms. */
   List<PaletteEntry> entries() {
-    AlarmsView alarms = display.latest().shownAlarms();
+    AlarmsView alarms = display.latest().visibleAlarms();
     List<PaletteEntry> entries = new ArrayList<>();
-    for (AlarmLine line : alarms.listed()) {
-      if (line.state().wantsAcknowledgement()) {
+    for (AlarmLine line : alarms.listedAlarms()) {
+      if (line.state().needsAcknowledgement()) {
         entries.add(
             entry(AlarmBoardMsg.ACKNOWLEDGE, line, new AlarmAction.Acknowledge(line.key())));
       }
-      entries.add(shelve(AlarmBoardMsg.SHELVE_FIVE, line, ShelfTime.FIVE_MINUTES));
-      entries.add(shelve(AlarmBoardMsg.SHELVE_QUARTER, line, ShelfTime.A_QUARTER));
-      entries.add(shelve(AlarmBoardMsg.SHELVE_HOUR, line, ShelfTime.AN_HOUR));
+      entries.add(shelveEntry(AlarmBoardMsg.SHELVE_FIVE, line, ShelvingPeriod.FIVE_MINUTES));
+      entries.add(shelveEntry(AlarmBoardMsg.SHELVE_QUARTER, line, ShelvingPeriod.A_QUARTER));
+      entries.add(shelveEntry(AlarmBoardMsg.SHELVE_HOUR, line, ShelvingPeriod.AN_HOUR));
     }
     for (AlarmLine line : alarms.shelved()) {
       entries.add(entry(AlarmBoardMsg.UNSHELVE, line, new AlarmAction.Unshelve(line.key())));
@@ -106,7 +106,7 @@ final class AlarmActions implements AlarmOperator {
     return entries;
   }
 
-  private PaletteEntry shelve(AlarmBoardMsg name, AlarmLine line, ShelfTime time) {
+  private PaletteEntry shelveEntry(AlarmBoardMsg name, AlarmLine line, ShelvingPeriod time) {
     return entry(name, line, new AlarmAction.Shelve(line.key(), time));
   }
 

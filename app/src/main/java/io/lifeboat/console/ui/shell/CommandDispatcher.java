@@ -6,16 +6,16 @@ import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
 import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.frame.Arrangement;
+import io.lifeboat.console.ui.frame.WorkspaceLayout;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.keys.ShellCommand;
-import io.lifeboat.console.ui.keys.WindowKeys;
+import io.lifeboat.console.ui.keys.WindowKeyHandler;
 import io.lifeboat.console.ui.present.Presentation;
-import io.lifeboat.console.ui.status.HealingDesk;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.status.HealingController;
+import io.lifeboat.console.ui.theme.Appearance;
 import java.util.Set;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Scene;
@@ -35,31 +35,31 @@ final class CommandDispatcher {
       Display display,
       Actions actions,
       I18n i18n,
-      Look look,
-      Arrangement arrangement,
+      Appearance look,
+      WorkspaceLayout arrangement,
       ConsolePanels panels,
       Overlays overlays,
       AlarmActions alarms,
       AlarmBanner banner,
-      HealingDesk healing,
-      ReplayPlace replay,
+      HealingController healing,
+      ReplayCoordinator replay,
       Presentation presentation,
-      WindowUser user) {}
+      WindowRoleController user) {}
 
   /** Listens to the keys of the window. */
   CommandDispatcher(Parts parts) {
     this.parts = parts;
-    WindowKeys keys =
-        new WindowKeys(
+    WindowKeyHandler keys =
+        new WindowKeyHandler(
             parts.display,
             parts.overlays.palette()::isOpen,
-            parts.overlays.tour()::enter,
+            parts.overlays.tour()::handleEnterKey,
             this::run,
             this::injectByKey,
-            this::back,
+            this::handleEscape,
             parts.presentation::step);
     keys.listenTo(parts.scene);
-    parts.panels.all().setOnDetach(keys::listenTo);
+    parts.panels.registry().setOnDetach(keys::listenTo);
   }
 
   void run(ShellCommand command) {
@@ -69,8 +69,8 @@ final class CommandDispatcher {
     }
     switch (command) {
       case FREEZE -> {
-        if (!parts.presentation.hold()) {
-          parts.replay.freezeOrPlay();
+        if (!parts.presentation.togglePause()) {
+          parts.replay.togglePause();
         }
       }
       case NEXT -> step(1);
@@ -83,26 +83,26 @@ final class CommandDispatcher {
       case ACKNOWLEDGE_ALL -> parts.alarms.submit(new AlarmAction.AcknowledgeAll());
       case ALARM_ADVICE -> parts.banner.openAdvice();
       case FILTER -> {
-        parts.panels.all().select(ConsolePanels.EVENTS);
+        parts.panels.registry().select(ConsolePanels.EVENTS);
         parts.panels.events().focusFilter();
       }
       case HELP -> parts.overlays.toggleHelp();
       case GLOSSARY -> parts.overlays.toggleGlossary();
       case TOUR -> startTour();
       case PALETTE -> parts.overlays.palette().open();
-      case HEAL_ALL -> parts.healing.begin("");
+      case HEAL_ALL -> parts.healing.start("");
       case PRESENTATION -> toggle(parts.display.presentingProperty());
       case LASER -> parts.presentation.toggleLaser();
       case AUDIENCE -> parts.presentation.askAudience();
-      case REPLAY_SLOWLY -> parts.presentation.replaySlowly();
+      case REPLAY_SLOWLY -> parts.presentation.replayInSlowMotion();
       case FULL_SCREEN -> {
         if (parts.scene.getWindow() instanceof Stage stage) {
           stage.setFullScreen(!stage.isFullScreen());
         }
       }
-      case LARGER -> parts.look.larger();
-      case SMALLER -> parts.look.smaller();
-      case NORMAL_SIZE -> parts.look.normal();
+      case LARGER -> parts.look.increaseTextSize();
+      case SMALLER -> parts.look.decreaseTextSize();
+      case NORMAL_SIZE -> parts.look.resetTextSize();
       case THEME -> parts.look.switchTheme();
       case LANGUAGE -> parts.i18n.switchLanguage();
       case REDUCE_MOTION -> toggle(parts.display.reduceMotionProperty());
@@ -122,20 +122,20 @@ final class CommandDispatcher {
     if (parts.display.presentingProperty().get()) {
       parts.actions.submit(command);
     } else {
-      say(parts.i18n.text(UiMsg.SINGLE_KEY_OFF, Actions.name(command)));
+      showMessage(parts.i18n.text(UiMsg.SINGLE_KEY_OFF, Actions.name(command)));
     }
   }
 
   /** Whether another control has the keyboard, so that keys must not reach the replay bar. */
-  boolean isKeyElsewhere() {
-    return WindowKeys.isTyping(parts.scene)
+  boolean isFocusElsewhere() {
+    return WindowKeyHandler.isTyping(parts.scene)
         || parts.overlays.palette().isOpen()
         || parts.overlays.isHelpShown()
         || parts.display.presentingProperty().get();
   }
 
   /** Closes the topmost overlay or leaves the current mode. */
-  private void back() {
+  private void handleEscape() {
     if (parts.panels.overview().cancelDrawing()
         || parts.overlays.close()
         || parts.presentation.cancel()) {
@@ -143,8 +143,8 @@ final class CommandDispatcher {
     }
     if (parts.display.presentingProperty().get()) {
       parts.display.presentingProperty().set(false);
-    } else if (WindowKeys.isTyping(parts.scene)) {
-      boolean ring = parts.panels.all().isOnScreen(ConsolePanels.CLUSTER);
+    } else if (WindowKeyHandler.isTyping(parts.scene)) {
+      boolean ring = parts.panels.registry().isOnScreen(ConsolePanels.CLUSTER);
       (ring ? parts.panels.overview() : parts.arrangement.pane()).requestFocus();
     } else if (!parts.panels.closeDetail() && !parts.banner.closeAdvice()) {
       parts.overlays.message().clear();
@@ -153,25 +153,25 @@ final class CommandDispatcher {
 
   /** Starts the tour from its first step. */
   void startTour() {
-    if (!parts.user.role().mayShow()) {
-      say(parts.i18n.text(PresentMsg.TOUR_ELSEWHERE));
+    if (!parts.user.role().canRunDemos()) {
+      showMessage(parts.i18n.text(PresentMsg.TOUR_ELSEWHERE));
       return;
     }
     parts.display.presentingProperty().set(false);
     parts.display.frozenProperty().set(false);
-    parts.overlays.tour().begin(parts.display.latest());
+    parts.overlays.tour().start(parts.display.latest());
   }
 
   private void acknowledge() {
     if (parts.banner.alarm() == null) {
-      say(parts.i18n.text(AlarmBoardMsg.NOTHING_TO_ACKNOWLEDGE));
+      showMessage(parts.i18n.text(AlarmBoardMsg.NOTHING_TO_ACKNOWLEDGE));
     } else {
       parts.banner.acknowledge();
     }
   }
 
   private void step(int by) {
-    parts.panels.all().select(ConsolePanels.EVENTS);
+    parts.panels.registry().select(ConsolePanels.EVENTS);
     if (parts.replay.canStep()) {
       parts.replay.step(by);
     } else {
@@ -179,7 +179,7 @@ final class CommandDispatcher {
     }
   }
 
-  private void say(String text) {
-    parts.overlays.message().say(text);
+  private void showMessage(String text) {
+    parts.overlays.message().showMessage(text);
   }
 }

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.shell;
 
-import io.lifeboat.console.application.policy.PolicyDesk;
-import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
+import io.lifeboat.console.application.policy.PolicyController;
+import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.failover.FailoverRow;
 import io.lifeboat.console.application.text.ComparisonMsg;
@@ -39,7 +39,7 @@ import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.policy.PolicyPanel;
 import io.lifeboat.console.ui.safety.SafetyPanel;
 import io.lifeboat.console.ui.surroundings.SurroundingsPanel;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.timeline.TimelineChart;
 import io.lifeboat.console.ui.trend.TrendChart;
 import java.util.List;
@@ -72,7 +72,7 @@ final class ConsolePanels {
   private final TrendChart trends;
   private final Lazy<TimelineChart> timeline;
   private final Lazy<AlarmListView> alarmList;
-  private final PolicyDesk policyDesk;
+  private final PolicyController policyDesk;
   private final PageEntries pages;
 
   /**
@@ -85,10 +85,10 @@ final class ConsolePanels {
       Display display,
       Actions actions,
       I18n i18n,
-      Look look,
+      Appearance look,
       AlarmActions alarms,
-      PolicyDesk policyDesk,
-      ComparisonDesk comparisonDesk,
+      PolicyController policyDesk,
+      ComparisonController comparisonDesk,
       FilePicker files,
       Consumer<FaultForm> setUpFault,
       ClusterPage.Handlers handlers) {
@@ -96,12 +96,12 @@ final class ConsolePanels {
     this.i18n = i18n;
     this.policyDesk = policyDesk;
     this.panels = panels;
-    centre = panels.deck(WindowLayout.PAGES, new Deck());
+    centre = panels.registerDeck(WindowLayout.PAGES, new Deck());
     centre.setId("page");
-    dock = panels.deck(WindowLayout.DOCK, new TabGroup(WindowLayout.DOCK));
+    dock = panels.registerDeck(WindowLayout.DOCK, new TabGroup(WindowLayout.DOCK));
 
     overview = new OverviewView(display, actions, i18n, look.theme().palette());
-    overview.setOnSetUp(setUpFault);
+    overview.setOnOpenFaultForm(setUpFault);
     cluster = new ClusterPage(overview, display, actions, i18n, handlers);
     Lazy<LogsPage> logs = new Lazy<>(() -> new LogsPage(display, actions, i18n, look));
     Lazy<LinksPane> links = new Lazy<>(() -> new LinksPane(display, actions, i18n, setUpFault));
@@ -164,13 +164,13 @@ final class ConsolePanels {
   private DegradationPanel degradationPanel(Actions actions) {
     DegradationPanel panel = new DegradationPanel(display, actions, i18n, this::openEvent);
     if (panels.has("policies")) {
-      panel.offerPolicyEditor(() -> panels.select("policies"));
+      panel.addPolicyEditorLink(() -> panels.select("policies"));
     }
     return panel;
   }
 
   /** The registry, for operations common to all panels. */
-  Panels all() {
+  Panels registry() {
     return panels;
   }
 
@@ -195,7 +195,7 @@ final class ConsolePanels {
   }
 
   /** The pages of panels, for the palette. */
-  List<PaletteEntry> pages() {
+  List<PaletteEntry> pageEntries() {
     return pages.entries();
   }
 
@@ -207,16 +207,19 @@ final class ConsolePanels {
    */
   void show(ConsoleState shown, long nowNanos, boolean eventful, boolean skipsCostly) {
     ConsoleState latest = display.latest();
-    badge(dock, AlarmActions.LIST, latest.shownAlarms().active().size());
-    badge(centre, DETECTION, DetectionPanel.damaged(latest));
+    updateBadge(dock, AlarmActions.LIST, latest.visibleAlarms().active().size());
+    updateBadge(centre, DETECTION, DetectionPanel.countDamagedNodes(latest));
     // Before the first leader, the policy turns on switches that need no attention.
-    badge(centre, DEGRADATION, latest.run().isComingUp() ? 0 : DegradationPanel.on(latest));
-    policyDesk.follow();
-    trends.setEventful(eventful);
+    updateBadge(
+        centre,
+        DEGRADATION,
+        latest.run().isStarting() ? 0 : DegradationPanel.countActiveSwitches(latest));
+    policyDesk.recordActivePolicy();
+    trends.setFastRefresh(eventful);
     panels.show(shown, nowNanos, skipsCostly ? COSTLY : Set.of());
   }
 
-  private void badge(Deck group, String panel, long count) {
+  private void updateBadge(Deck group, String panel, long count) {
     group.setBadge(panel, count == 0 ? "" : i18n.number((double) count, 0));
   }
 
@@ -237,11 +240,12 @@ final class ConsolePanels {
   private void openFailover(FailoverRow row) {
     long from = row.failover().startedAtMicros();
     panels.select(TIMELINE);
-    timeline.get().showStretch(from, from + (long) (row.lengthMs() * 1_000));
+    timeline.get().showInterval(from, from + (long) (row.durationMs() * 1_000));
   }
 
   /** Closes the details of an event or of an alarm; false when none were open. */
   boolean closeDetail() {
-    return events.closeDetail() || alarmList.ifMade().map(AlarmListView::closeDetail).orElse(false);
+    return events.closeDetail()
+        || alarmList.ifCreated().map(AlarmListView::closeDetail).orElse(false);
   }
 }

@@ -1,28 +1,28 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.cluster.model.Placement;
-import io.lifeboat.console.application.command.ClusterChoice;
 import io.lifeboat.console.application.command.CommandService;
-import io.lifeboat.console.application.policy.PolicyDesk;
-import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
+import io.lifeboat.console.application.command.NewClusterSettings;
+import io.lifeboat.console.application.policy.PolicyController;
+import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.drill.DrillDesk;
-import io.lifeboat.console.application.training.instructor.InstructorDesk;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.application.training.tour.Tour;
 import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.action.Actions.Refused;
+import io.lifeboat.console.ui.action.Actions.Refusal;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
 import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.frame.Arrangement;
 import io.lifeboat.console.ui.frame.FooterView;
 import io.lifeboat.console.ui.frame.MessageLine;
+import io.lifeboat.console.ui.frame.NavigationRail;
 import io.lifeboat.console.ui.frame.Panels;
-import io.lifeboat.console.ui.frame.Rail;
 import io.lifeboat.console.ui.frame.WindowLayout;
+import io.lifeboat.console.ui.frame.WorkspaceLayout;
 import io.lifeboat.console.ui.fx.Carets;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -36,10 +36,10 @@ import io.lifeboat.console.ui.present.Presentation;
 import io.lifeboat.console.ui.replay.LiveReplay;
 import io.lifeboat.console.ui.replay.RecordingReplay;
 import io.lifeboat.console.ui.replay.RecordingsView;
-import io.lifeboat.console.ui.status.HealingDesk;
+import io.lifeboat.console.ui.status.HealingController;
 import io.lifeboat.console.ui.status.StatusBand;
-import io.lifeboat.console.ui.theme.LiveStyles;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
+import io.lifeboat.console.ui.theme.StyleSheetReloader;
 import io.lifeboat.console.ui.theme.Themes;
 import java.util.List;
 import java.util.Map;
@@ -57,24 +57,24 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignO;
 
 /**
  * Assembles the window. {@link ConsolePanels} holds the panels, {@link CommandDispatcher} handles
- * keys and buttons, {@link FrameLoop} schedules drawing, and {@link WindowUser} handles the
- * differences between an operator, a trainee and an instructor.
+ * keys and buttons, {@link FrameLoop} schedules drawing, and {@link WindowRoleController} handles
+ * the differences between an operator, a trainee and an instructor.
  */
 public final class ConsoleWindow {
   private final I18n i18n;
-  private final Look look;
+  private final Appearance look;
   private final Display display;
   private final Actions actions;
   private final MessageLine message = new MessageLine();
   private final StatusBand status;
   private final FooterView footer;
-  private final HealingDesk healing;
+  private final HealingController healing;
   private final Presentation presentation;
-  private final ReplayPlace replay;
+  private final ReplayCoordinator replay;
   private final ConsolePanels panels;
   private final SideTabs side;
-  private final Arrangement arrangement;
-  private final WindowUser user;
+  private final WorkspaceLayout arrangement;
+  private final WindowRoleController user;
   private final Overlays overlays;
   private final CommandDispatcher commands;
   private final FrameLoop frames;
@@ -88,34 +88,48 @@ public final class ConsoleWindow {
       CommandService commandService,
       Predicate<AlarmAction> alarms,
       I18n i18n,
-      Look look,
+      Appearance look,
       Display display,
-      PolicyDesk policyDesk,
+      PolicyController policyDesk,
       FilePicker files,
-      ComparisonDesk comparisonDesk) {
+      ComparisonController comparisonDesk) {
     this.i18n = i18n;
     this.look = look;
     this.display = display;
     actions = new Actions(commandService, display::latest);
-    actions.setOnRefused(this::refused);
+    actions.setOnRefused(this::onCommandRefused);
     footer = new FooterView(i18n);
     VBox foot = new VBox();
-    replay = new ReplayPlace(scene, foot, display, i18n, look, this::say, this::isKeyElsewhere);
+    replay =
+        new ReplayCoordinator(
+            scene, foot, display, i18n, look, this::showMessage, this::isFocusElsewhere);
     AlarmActions alarmActions =
         new AlarmActions(
-            display, i18n, action -> replay.isOver() || alarms.test(action), this::open, this::say);
+            display,
+            i18n,
+            action -> replay.isShowingHistory() || alarms.test(action),
+            this::open,
+            this::showMessage);
     AlarmBanner alarmBanner = new AlarmBanner(display, alarmActions, i18n);
     status = new StatusBand(actions, display, i18n, alarmBanner, () -> run(ShellCommand.HEAL_ALL));
-    healing = new HealingDesk(display, actions, alarmActions::submit, this::mayLock);
-    Panels all = new Panels(i18n, look, deck -> arrangement().reveal(deck));
+    healing = new HealingController(display, actions, alarmActions::submit, this::canLockFaults);
+    Panels all = new Panels(i18n, look, deck -> workspaceLayout().reveal(deck));
     side =
-        new SideTabs(all, display, actions, i18n, look, this::say, healing::begin, this::mayLock);
+        new SideTabs(
+            all,
+            display,
+            actions,
+            i18n,
+            look,
+            this::showMessage,
+            healing::start,
+            this::canLockFaults);
     ClusterPage.Handlers handlers =
         new ClusterPage.Handlers(
             side::showForm,
             side::showLedger,
             () -> run(ShellCommand.REPLAY_SLOWLY),
-            this::mayReplay);
+            this::canReplay);
     panels =
         new ConsolePanels(
             all,
@@ -127,10 +141,10 @@ public final class ConsoleWindow {
             policyDesk,
             comparisonDesk,
             files,
-            side::setUpFault,
+            side::openFaultForm,
             handlers);
-    arrangement = new Arrangement(panels.centre(), side.pane(), panels.dock());
-    Rail rail = new Rail(panels.centre(), i18n, this::run);
+    arrangement = new WorkspaceLayout(panels.centre(), side.pane(), panels.dock());
+    NavigationRail rail = new NavigationRail(panels.centre(), i18n, this::run);
     WindowBody body =
         new WindowBody(
             new WindowBody.Parts(rail, status, alarmBanner.advice(), arrangement, foot, footer),
@@ -139,19 +153,27 @@ public final class ConsoleWindow {
             look);
     presentation =
         new Presentation(
-            scene, display, i18n, look, body, actions::submit, this::say, () -> healing.begin(""));
+            scene,
+            display,
+            i18n,
+            look,
+            body,
+            actions::submit,
+            this::showMessage,
+            () -> healing.start(""));
     user =
-        new WindowUser(i18n, look, panels, side, status, display, body::showAbovePage, this::say);
+        new WindowRoleController(
+            i18n, look, panels, side, status, display, body::showAbovePage, this::showMessage);
     overlays =
         new Overlays(
             scene,
             body,
             i18n,
             message,
-            panels.all()::about,
+            panels.registry()::describe,
             paletteEntries(alarmActions)::entries,
             this::openForTour);
-    panels.events().setOnTerm(overlays.glossary()::open);
+    panels.events().setOnGlossaryLookup(overlays.glossary()::open);
     commands =
         new CommandDispatcher(
             new CommandDispatcher.Parts(
@@ -178,7 +200,7 @@ public final class ConsoleWindow {
             replay,
             healing,
             presentation,
-            this::isSeen,
+            this::isAnyWindowVisible,
             this::draw);
     root.getChildren().add(body);
     root.getChildren().add(presentation.closingCard());
@@ -187,25 +209,25 @@ public final class ConsoleWindow {
     addLayoutTools();
     display.presentingProperty().addListener((o, was, is) -> panels.overview().requestFocus());
     display.presentingProperty().subscribe(message::setPresenting);
-    followLook();
+    bindAppearance();
   }
 
   private PaletteEntries paletteEntries(AlarmActions alarmActions) {
     FaultEntries faults =
-        new FaultEntries(actions, display, i18n, side::setUpFault, side::showLedger);
+        new FaultEntries(actions, display, i18n, side::openFaultForm, side::showLedger);
     return new PaletteEntries(
         actions,
         display,
         i18n,
-        command -> command != ShellCommand.TOUR || user.role().mayShow(),
+        command -> command != ShellCommand.TOUR || user.role().canRunDemos(),
         this::run,
         command -> commands.injectByKey(command),
-        this::mayLock,
+        this::canLockFaults,
         List.of(
-            panels.all()::entries,
-            () -> user.role().mayBreakThings() ? faults.entries() : List.of(),
-            panels::pages,
-            () -> user.role().mayShow() ? presentation.entries() : List.of(),
+            panels.registry()::paletteEntries,
+            () -> user.role().canInjectFaults() ? faults.entries() : List.of(),
+            panels::pageEntries,
+            () -> user.role().canRunDemos() ? presentation.paletteEntries() : List.of(),
             this::clusterEntries,
             replay::entries,
             user::entries,
@@ -224,12 +246,12 @@ public final class ConsoleWindow {
         "detach-page",
         MaterialDesignO.OPEN_IN_NEW,
         UiMsg.DETACH,
-        () -> panels.all().toggleDetached(panels.centre().selected()));
+        () -> panels.registry().toggleDetached(panels.centre().selected()));
   }
 
-  private void followLook() {
+  private void bindAppearance() {
     Themes.apply(scene, look.theme(), look.textScale());
-    Carets.keepCalm(scene);
+    Carets.stopBlinkingWhenUnfocused(scene);
     look.themeProperty()
         .addListener(
             (o, was, is) -> {
@@ -237,7 +259,7 @@ public final class ConsoleWindow {
               restyle();
             });
     look.textScaleProperty().addListener((o, was, is) -> restyle());
-    LiveStyles.onChange(this::restyle);
+    StyleSheetReloader.onChange(this::restyle);
     i18n.languageProperty()
         .addListener(
             (o, was, is) -> {
@@ -249,7 +271,7 @@ public final class ConsoleWindow {
 
   private void restyle() {
     Themes.apply(scene, look.theme(), look.textScale());
-    panels.all().restyle();
+    panels.registry().restyle();
     panels.overview().refresh();
   }
 
@@ -272,8 +294,8 @@ public final class ConsoleWindow {
   }
 
   /** Lets the user rewind the live run while the display is frozen. */
-  public void setLive(LiveReplay controller) {
-    replay.setLive(controller);
+  public void setLiveReplay(LiveReplay controller) {
+    replay.setLiveReplay(controller);
   }
 
   /**
@@ -281,22 +303,22 @@ public final class ConsoleWindow {
    *
    * @param trainee whether this is a trainee's window, where the tasks replace the Faults tab
    */
-  public void setDrills(DrillDesk desk, boolean trainee) {
+  public void setDrills(DrillController desk, boolean trainee) {
     offerDrills(user.setDrills(desk, trainee ? WindowRole.TRAINEE : user.role()));
   }
 
   /** Makes this the trainee's window in an instructor-led exercise. */
-  public void setLed(DrillDesk desk) {
-    offerDrills(user.setLed(desk));
+  public void setInstructorLed(DrillController desk) {
+    offerDrills(user.setInstructorLed(desk));
   }
 
   /** Makes this the window of an instructor. */
-  public void setInstructor(InstructorDesk desk, DrillDesk drillDesk) {
+  public void setInstructor(InstructorController desk, DrillController drillDesk) {
     offerDrills(user.setInstructor(desk, drillDesk));
   }
 
-  private void offerDrills(DrillPlace place) {
-    overlays.tour().setOnDrill(place::startFirst);
+  private void offerDrills(DrillUiCoordinator place) {
+    overlays.tour().setOnDrill(place::startFirstDrill);
   }
 
   /**
@@ -304,14 +326,15 @@ public final class ConsoleWindow {
    *
    * @param demonstrate opens a separate cluster for a demonstration of the other algorithm
    */
-  public void offerOtherClusters(Consumer<ClusterChoice> start, Consumer<Demo> demonstrate) {
+  public void enableClusterSwitching(
+      Consumer<NewClusterSettings> start, Consumer<Demo> demonstrate) {
     newCluster =
         () -> {
           ConsoleState now = display.latest();
           NewClusterView form =
               new NewClusterView(
                   i18n,
-                  new ClusterChoice(
+                  new NewClusterSettings(
                       now.run().algorithm(),
                       now.members().voters().size(),
                       now.run().surroundings().placement() != Placement.THREADS),
@@ -320,7 +343,7 @@ public final class ConsoleWindow {
           overlays.showForm(form);
           form.focus();
         };
-    footer.offerNewCluster(newCluster);
+    footer.addNewClusterLink(newCluster);
     presentation.setOnOtherAlgorithm(demonstrate);
   }
 
@@ -335,8 +358,8 @@ public final class ConsoleWindow {
    *
    * @param afterwards called when the user leaves the presentation mode
    */
-  public void demonstrate(Demo demo, Runnable afterwards) {
-    presentation.begin(demo, DrillDesk.anySeed());
+  public void startDemo(Demo demo, Runnable afterwards) {
+    presentation.startDemo(demo, DrillController.randomSeed());
     display.presentingProperty().addListener((o, was, is) -> afterwards.run());
   }
 
@@ -346,7 +369,7 @@ public final class ConsoleWindow {
   }
 
   /** Whether faults can be locked, which only instructors and presenters may do. */
-  private boolean mayLock() {
+  private boolean canLockFaults() {
     return user.role() == WindowRole.INSTRUCTOR || display.presentingProperty().get();
   }
 
@@ -378,7 +401,7 @@ public final class ConsoleWindow {
   /** Stops drawing, and closes the separate windows of panels. */
   public void stop() {
     frames.stop();
-    panels.all().attachAll();
+    panels.registry().attachAll();
   }
 
   public Scene scene() {
@@ -387,17 +410,18 @@ public final class ConsoleWindow {
 
   /** The user's layout of this window. */
   public WindowLayout layout() {
-    return new WindowLayout(arrangement, panels.all(), side.moreActionsShown());
+    return new WindowLayout(arrangement, panels.registry(), side.moreActionsShown());
   }
 
   /** What the user has selected. */
   public WindowSelection selection() {
-    Map<String, String> chosen = panels.all().chosen();
+    Map<String, String> chosen = panels.registry().selectedPanels();
     // A user who comes back from a drill wants to see the cluster, not the list of drills.
-    chosen.replaceAll((group, id) -> DrillPlace.PANEL.equals(id) ? ConsolePanels.CLUSTER : id);
+    chosen.replaceAll(
+        (group, id) -> DrillUiCoordinator.PANEL.equals(id) ? ConsolePanels.CLUSTER : id);
     return new WindowSelection(
         display.selected(),
-        panels.events().openSequence(),
+        panels.events().openEventSequence(),
         chosen,
         display.faultDurationMsProperty().get(),
         display.absoluteTimeProperty().get());
@@ -408,21 +432,21 @@ public final class ConsoleWindow {
     display.selectedProperty().set(selection.node());
     display.faultDurationMsProperty().set(selection.faultDurationMs());
     display.absoluteTimeProperty().set(selection.absoluteTime());
-    panels.all().choose(selection.panels());
+    panels.registry().restoreSelection(selection.panels());
     Long event = selection.event();
     if (event != null) {
       // The explanation is written before the first frame has chosen the algorithm's terms.
-      i18n.speakOf(display.shown().run().algorithm());
+      i18n.useTerminology(display.shown().run().algorithm());
       panels.events().open(event);
     }
   }
 
   /** Covers the window with a message and blocks all keys and clicks, or uncovers it. */
-  public void hold(boolean on) {
+  public void setBlocked(boolean on) {
     if (on) {
-      panels.all().attachAll();
+      panels.registry().attachAll();
     }
-    overlays.hold(on);
+    overlays.setBlocked(on);
     if (!on) {
       panels.overview().requestFocus();
     }
@@ -434,17 +458,18 @@ public final class ConsoleWindow {
   }
 
   /** Shows a line to the user. */
-  public void say(String text) {
-    message.say(text);
+  public void showMessage(String text) {
+    message.showMessage(text);
   }
 
-  private void refused(Refused refused) {
-    say(i18n.text(UiMsg.REFUSED, Actions.name(refused.command()), refused.reason()));
+  private void onCommandRefused(Refusal refused) {
+    showMessage(i18n.text(UiMsg.REFUSED, Actions.name(refused.command()), refused.reason()));
   }
 
   /** Whether any window is visible. Minimised windows are not drawn. */
-  private boolean isSeen() {
-    return (stage.isShowing() && !stage.isIconified()) || panels.all().hasSeenWindow();
+  private boolean isAnyWindowVisible() {
+    return (stage.isShowing() && !stage.isIconified())
+        || panels.registry().hasVisibleDetachedWindow();
   }
 
   /** Draws the latest state without waiting for the next frame. */
@@ -453,21 +478,21 @@ public final class ConsoleWindow {
   }
 
   private void draw(ConsoleState shown, long now) {
-    i18n.speakOf(shown.run().algorithm());
-    selectSomething(shown);
+    i18n.useTerminology(shown.run().algorithm());
+    ensureNodeSelected(shown);
     Headline headline = healing.headline(shown);
-    status.show(shown, headline, presentation.replayMark(), now);
+    status.show(shown, headline, presentation.replayIndicator(), now);
     presentation.show(shown, headline, now);
     footer.show(shown);
     overlays.tour().show(display.latest(), display.selected());
     side.show(shown);
     user.show();
-    panels.show(shown, now, frames.isEventful(now), frames.skipsCostlyPanels());
+    panels.show(shown, now, frames.hasRecentEvent(now), frames.shouldSkipCostlyPanels());
     message.tick(now);
   }
 
   /** Selects the first node initially, so that the faceplate is not empty. */
-  private void selectSomething(ConsoleState state) {
+  private void ensureNodeSelected(ConsoleState state) {
     if (display.selected() == null && !state.nodes().isEmpty()) {
       display.selectedProperty().set(state.nodes().getFirst().node());
     }
@@ -476,13 +501,13 @@ public final class ConsoleWindow {
   // The tour
 
   /** Starts the tour from its first step. */
-  public void beginTour() {
+  public void startTour() {
     commands.startTour();
   }
 
   /** Whether the tour was finished or skipped in this window. */
-  public boolean isTourSeen() {
-    return overlays.isTourSeen();
+  public boolean hasSeenTour() {
+    return overlays.hasSeenTour();
   }
 
   /** Opens the panel that a tour step describes. */
@@ -503,7 +528,7 @@ public final class ConsoleWindow {
 
   /** Opens a panel or a tab at the side, by its id. */
   private void open(String id) {
-    panels.all().select(panels.all().has(id) ? id : ConsolePanels.CLUSTER);
+    panels.registry().select(panels.registry().has(id) ? id : ConsolePanels.CLUSTER);
   }
 
   // Callbacks for components that are created before their targets
@@ -512,15 +537,15 @@ public final class ConsoleWindow {
     commands.run(command);
   }
 
-  private boolean isKeyElsewhere() {
-    return commands.isKeyElsewhere();
+  private boolean isFocusElsewhere() {
+    return commands.isFocusElsewhere();
   }
 
-  private boolean mayReplay() {
-    return presentation.mayReplay();
+  private boolean canReplay() {
+    return presentation.canReplay();
   }
 
-  private Arrangement arrangement() {
+  private WorkspaceLayout workspaceLayout() {
     return arrangement;
   }
 }

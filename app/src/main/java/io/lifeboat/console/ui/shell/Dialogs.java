@@ -9,5 +9,5 @@ public interface Dialogs {
    * @param code such as "LB-001"
    * @param afterwards called when it has been read and closed
    */
-  void error(String code, String headline, String detail, Runnable afterwards);
+  void showError(String code, String headline, String detail, Runnable afterwards);
 }

@@ -5,7 +5,7 @@ import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.frame.Panels;
 import io.lifeboat.console.ui.fx.FrameClock;
 import io.lifeboat.console.ui.present.Presentation;
-import io.lifeboat.console.ui.status.HealingDesk;
+import io.lifeboat.console.ui.status.HealingController;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javafx.scene.Scene;
@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules a window's drawing. Each frame takes the latest state and advances animations. {@link
- * FramePace} decides when the rest is drawn.
+ * FrameRatePolicy} decides when the rest is drawn.
  */
 final class FrameLoop {
   private final Supplier<ConsoleState> states;
   private final Display display;
   private final ConsolePanels panels;
-  private final ReplayPlace replay;
-  private final HealingDesk healing;
+  private final ReplayCoordinator replay;
+  private final HealingController healing;
   private final Presentation presentation;
   private final BooleanSupplier isSeen;
   private final Panels.Painter painter;
-  private final FrameClock clock = new FrameClock(this::frame);
-  private final FramePace pace = new FramePace();
+  private final FrameClock clock = new FrameClock(this::onFrame);
+  private final FrameRatePolicy pace = new FrameRatePolicy();
   private long lastFrame;
   private @Nullable ConsoleState taken;
 
@@ -43,8 +43,8 @@ final class FrameLoop {
       Scene scene,
       Display display,
       ConsolePanels panels,
-      ReplayPlace replay,
-      HealingDesk healing,
+      ReplayCoordinator replay,
+      HealingController healing,
       Presentation presentation,
       BooleanSupplier isSeen,
       Panels.Painter painter) {
@@ -56,10 +56,10 @@ final class FrameLoop {
     this.presentation = presentation;
     this.isSeen = isSeen;
     this.painter = painter;
-    scene.addEventFilter(InputEvent.ANY, e -> pace.use(System.nanoTime()));
+    scene.addEventFilter(InputEvent.ANY, e -> pace.recordInput(System.nanoTime()));
     panels
         .overview()
-        .addEventFilter(MouseEvent.MOUSE_MOVED, e -> pace.lookAtRing(System.nanoTime()));
+        .addEventFilter(MouseEvent.MOUSE_MOVED, e -> pace.recordRingHover(System.nanoTime()));
   }
 
   void start() {
@@ -71,61 +71,64 @@ final class FrameLoop {
   }
 
   /** Whether something happened in the cluster a moment ago. */
-  boolean isEventful(long now) {
-    return pace.isEventful(now);
+  boolean hasRecentEvent(long now) {
+    return pace.hasRecentEvent(now);
   }
 
   /** Whether costly panels omit the current drawing. */
-  boolean skipsCostlyPanels() {
-    return pace.skipsCostlyPanels();
+  boolean shouldSkipCostlyPanels() {
+    return pace.shouldSkipCostlyPanels();
   }
 
-  private void frame(long now) {
+  private void onFrame(long now) {
     double seconds = lastFrame == 0 ? 0 : Math.min(0.1, (now - lastFrame) / 1e9);
     lastFrame = now;
-    take(states.get());
-    healing.lead(now);
+    updateState(states.get());
+    healing.advance(now);
     if (!isSeen.getAsBoolean()) {
-      clock.setLively(false);
-      presentation.lead(now);
+      clock.setAnimating(false);
+      presentation.advanceDemo(now);
       return;
     }
-    replay.frame();
-    presentation.frame(now);
+    replay.onFrame();
+    presentation.onFrame(now);
     ConsoleState shown = display.shown();
-    pace.see(shown, now);
-    boolean ring = panels.all().isOnScreen(ConsolePanels.CLUSTER);
-    boolean plays = replay.isPlaying() || presentation.isShowingAgain();
+    pace.recordState(shown, now);
+    boolean ring = panels.registry().isOnScreen(ConsolePanels.CLUSTER);
+    boolean plays = replay.isPlaying() || presentation.isReplaying();
     if (plays) {
-      pace.use(now);
+      pace.recordInput(now);
     }
     boolean watched = plays || display.presentingProperty().get();
-    double speed = replay.pace() * presentation.pace();
+    double speed = replay.playbackSpeed() * presentation.playbackSpeed();
     boolean moves =
-        ring && panels.overview().frame(seconds, speed, watched || pace.showsMessages(now));
+        ring
+            && panels
+                .overview()
+                .renderFrame(seconds, speed, watched || pace.shouldAnimateMessages(now));
     // The replay position follows the mouse while it is dragged.
-    boolean dragged = replay.canStep() && pace.isUsed(now);
-    clock.setLively(moves || plays || dragged || presentation.isPointing());
+    boolean dragged = replay.canStep() && pace.hasRecentInput(now);
+    clock.setAnimating(moves || plays || dragged || presentation.isPointerMoving());
     if (pace.isDue(now)) {
       painter.show(shown, now);
     } else if (ring) {
-      panels.overview().showAtOnce(shown);
+      panels.overview().showImmediately(shown);
     }
   }
 
   /** Draws the latest state without waiting for the next frame. */
   void drawNow() {
-    pace.drawAll();
-    take(states.get());
+    pace.recordFullRedraw();
+    updateState(states.get());
     painter.show(display.shown(), System.nanoTime());
   }
 
   // A new state is a new object, and comparing deep states would cost more than drawing them.
   @SuppressWarnings("ReferenceEquality")
-  private void take(ConsoleState latest) {
+  private void updateState(ConsoleState latest) {
     if (latest != taken) {
       taken = latest;
-      display.take(latest);
+      display.update(latest);
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.console.application.command.ClusterChoice;
+import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -27,7 +27,8 @@ final class NewClusterView extends StackPane {
   private final ToggleGroup algorithms = new ToggleGroup();
   private final ComboBox<Integer> nodes = new ComboBox<>();
 
-  NewClusterView(I18n i18n, ClusterChoice now, Consumer<ClusterChoice> start, Runnable cancel) {
+  NewClusterView(
+      I18n i18n, NewClusterSettings now, Consumer<NewClusterSettings> start, Runnable cancel) {
     this.i18n = i18n;
     Algorithm current = now.algorithm();
     processes.setId("new-cluster-processes");
@@ -66,8 +67,8 @@ final class NewClusterView extends StackPane {
     ((RadioButton) algorithms.getSelectedToggle()).requestFocus();
   }
 
-  private ClusterChoice choice() {
-    return new ClusterChoice(
+  private NewClusterSettings choice() {
+    return new NewClusterSettings(
         (Algorithm) algorithms.getSelectedToggle().getUserData(),
         nodes.getValue(),
         processes.isSelected());

@@ -44,7 +44,7 @@ final class Overlays {
       Pane body,
       I18n i18n,
       MessageLine message,
-      Supplier<List<GlossaryView.About>> about,
+      Supplier<List<GlossaryView.PanelDescription>> about,
       Supplier<List<PaletteEntry>> entries,
       Consumer<Tour> openForTour) {
     this.message = message;
@@ -83,7 +83,7 @@ final class Overlays {
     return tour;
   }
 
-  boolean isTourSeen() {
+  boolean hasSeenTour() {
     return tourSeen;
   }
 
@@ -116,8 +116,8 @@ final class Overlays {
       help.setVisible(false);
     } else if (form.isVisible()) {
       form.setVisible(false);
-    } else if (tour.isUnderWay()) {
-      tour.end();
+    } else if (tour.isRunning()) {
+      tour.stop();
     } else {
       return false;
     }
@@ -125,7 +125,7 @@ final class Overlays {
   }
 
   /** Covers the window with a message and blocks all keys and clicks, or uncovers it. */
-  void hold(boolean on) {
+  void setBlocked(boolean on) {
     held.setVisible(on);
     if (on) {
       palette.close();

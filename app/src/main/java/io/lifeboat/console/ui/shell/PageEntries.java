@@ -47,7 +47,7 @@ final class PageEntries {
       Text name = Text.of(page.message());
       add(all, "detection", () -> detection.get().openPage(page), DetectionPanelMsg.CMD_PAGE, name);
     }
-    add(all, "policies", () -> policies.get().write(), PolicyMsg.CMD_OPEN);
+    add(all, "policies", () -> policies.get().openEditor(), PolicyMsg.CMD_OPEN);
     for (DegradationPanel.Page page : DegradationPanel.Page.values()) {
       Text name = Text.of(page.message());
       add(
@@ -57,7 +57,7 @@ final class PageEntries {
           DegradationPanelMsg.CMD_PAGE,
           name);
     }
-    add(all, "comparison", () -> comparison.get().begin(), ComparisonMsg.CMD_OPEN);
+    add(all, "comparison", () -> comparison.get().focusForm(), ComparisonMsg.CMD_OPEN);
     add(
         all,
         "comparison",

@@ -4,7 +4,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Lazy;
-import io.lifeboat.console.ui.control.LiveScroll;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.TabGroup;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.frame.Page;
@@ -13,12 +13,12 @@ import io.lifeboat.console.ui.frame.WindowLayout;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PictureMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
-import io.lifeboat.console.ui.log.LogEndsView;
+import io.lifeboat.console.ui.log.LogTailsView;
 import io.lifeboat.console.ui.nemesis.DurationChooser;
 import io.lifeboat.console.ui.nemesis.FaultForm;
 import io.lifeboat.console.ui.nemesis.NemesisView;
 import io.lifeboat.console.ui.node.FaceplateView;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.workload.WorkloadView;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -44,7 +44,7 @@ final class SideTabs {
   private final TabGroup tabs;
   private final FaceplateView faceplate;
   private final Lazy<NemesisView> nemesis;
-  private final LogEndsView logEnds;
+  private final LogTailsView logEnds;
   private final VBox pane;
 
   /**
@@ -59,7 +59,7 @@ final class SideTabs {
       Display display,
       Actions actions,
       I18n i18n,
-      Look look,
+      Appearance look,
       Consumer<String> say,
       Consumer<String> healAll,
       BooleanSupplier mayLock) {
@@ -69,47 +69,48 @@ final class SideTabs {
     faceplate =
         new FaceplateView(
             display, actions, i18n, new DurationChooser("face-duration", display, i18n));
-    faceplate.setOnSetUp(node -> setUpFault(FaultForm.on(node)));
+    faceplate.setOnOpenFaultForm(node -> openFaultForm(FaultForm.withTargetNode(node)));
     nemesis =
         new Lazy<>(
             () -> {
               NemesisView view = new NemesisView(display, actions, i18n);
-              view.setHealing(healAll, mayLock);
+              view.setHealAllHandler(healAll, mayLock);
               return view;
             });
     Lazy<WorkloadView> workload =
         new Lazy<>(
             () -> {
               WorkloadView view = new WorkloadView(actions, i18n);
-              view.setOnSetUp(this::setUpFault);
+              view.setOnOpenFaultForm(this::openFaultForm);
               return view;
             });
-    tabs = panels.deck(WindowLayout.SIDE, new TabGroup(WindowLayout.SIDE));
-    panels.add(tabs, NODE, UiMsg.PANEL_NODE, scrolled(faceplate), (s, now) -> faceplate.show(s));
+    tabs = panels.registerDeck(WindowLayout.SIDE, new TabGroup(WindowLayout.SIDE));
+    panels.add(
+        tabs, NODE, UiMsg.PANEL_NODE, wrapInScrollPane(faceplate), (s, now) -> faceplate.show(s));
     panels.add(tabs, FAULTS, UiMsg.PANEL_FAULTS, nemesis, (s, now) -> nemesis.get().show(s));
     panels.add(
         tabs,
         LOAD,
         UiMsg.PANEL_LOAD,
-        new Lazy<>(() -> scrolled(workload.get())),
+        new Lazy<>(() -> wrapInScrollPane(workload.get())),
         (s, now) -> workload.get().show(s));
     tabs.setMinSize(0, 0);
     tabs.setPrefHeight(0);
     VBox.setVgrow(tabs, Priority.ALWAYS);
-    logEnds = new LogEndsView("log-ends", i18n, look);
-    pane = new VBox(tabs, logs());
+    logEnds = new LogTailsView("log-ends", i18n, look);
+    pane = new VBox(tabs, createLogsSection());
     pane.setId("side");
     pane.setMinSize(330, 0);
   }
 
-  private static ScrollPane scrolled(Node content) {
-    ScrollPane scroll = new LiveScroll(content);
+  private static ScrollPane wrapInScrollPane(Node content) {
+    ScrollPane scroll = new LiveScrollPane(content);
     scroll.setFitToWidth(true);
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     return scroll;
   }
 
-  private VBox logs() {
+  private VBox createLogsSection() {
     Hyperlink open = new Hyperlink();
     open.setId("log-ends-open");
     open.textProperty().bind(i18n.bind(PictureMsg.LOGS));
@@ -155,9 +156,9 @@ final class SideTabs {
   }
 
   /** Opens and focuses the fault form with these contents. */
-  void setUpFault(FaultForm form) {
+  void openFaultForm(FaultForm form) {
     if (openFaults()) {
-      nemesis.get().setUp(form);
+      nemesis.get().openForm(form);
     }
   }
 

@@ -22,7 +22,7 @@ public final class StageDialogs implements Dialogs {
   }
 
   @Override
-  public void error(String code, String headline, String detail, Runnable afterwards) {
+  public void showError(String code, String headline, String detail, Runnable afterwards) {
     // The standard button follows the system's language.
     ButtonType close =
         i18n == null

@@ -1,13 +1,13 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.frame.Arrangement;
 import io.lifeboat.console.ui.frame.FooterView;
+import io.lifeboat.console.ui.frame.NavigationRail;
 import io.lifeboat.console.ui.frame.Panels;
-import io.lifeboat.console.ui.frame.Rail;
+import io.lifeboat.console.ui.frame.WorkspaceLayout;
 import io.lifeboat.console.ui.present.PresentationHost;
 import io.lifeboat.console.ui.status.StatusBand;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Themes;
 import java.util.List;
 import javafx.css.PseudoClass;
@@ -30,7 +30,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
   private static final PseudoClass PRESENTED = PseudoClass.getPseudoClass("presented");
 
   private final Panels panels;
-  private final Arrangement arrangement;
+  private final WorkspaceLayout arrangement;
   private final VBox head;
   private final BorderPane stage;
   private final List<Node> chrome;
@@ -42,14 +42,14 @@ final class WindowBody extends BorderPane implements PresentationHost {
    * @param foot holds the footer, and the bar of a replay
    */
   record Parts(
-      Rail rail,
+      NavigationRail rail,
       StatusBand band,
       Node advice,
-      Arrangement arrangement,
+      WorkspaceLayout arrangement,
       VBox foot,
       FooterView footer) {}
 
-  WindowBody(Parts parts, Panels panels, Display display, Look look) {
+  WindowBody(Parts parts, Panels panels, Display display, Appearance look) {
     this.panels = panels;
     arrangement = parts.arrangement;
     setId("console");
@@ -68,7 +68,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
     Runnable fit =
         () -> {
           double ems = getWidth() / Themes.textPx(look.textScale());
-          boolean narrow = getWidth() < NARROW_EMS * Themes.textPx(look.ordinaryTextScale());
+          boolean narrow = getWidth() < NARROW_EMS * Themes.textPx(look.normalTextScale());
           pseudoClassStateChanged(WIDE, ems >= WIDE_EMS);
           parts.rail.setNarrow(narrow);
           parts.band.setNarrow(narrow);
@@ -84,8 +84,8 @@ final class WindowBody extends BorderPane implements PresentationHost {
   }
 
   @Override
-  public void present(boolean on) {
-    arrangement.present(on);
+  public void setPresenting(boolean on) {
+    arrangement.setPresenting(on);
     arrangement.pane().pseudoClassStateChanged(PRESENTED, on);
     for (Node part : chrome) {
       part.setVisible(!on);

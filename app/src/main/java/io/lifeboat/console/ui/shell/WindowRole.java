@@ -18,12 +18,12 @@ enum WindowRole {
   INSTRUCTOR;
 
   /** Whether this role may inject faults. */
-  boolean mayBreakThings() {
+  boolean canInjectFaults() {
     return this == OPERATOR || this == INSTRUCTOR;
   }
 
   /** Whether demonstrations and the tour may control the cluster. */
-  boolean mayShow() {
+  boolean canRunDemos() {
     return this == OPERATOR;
   }
 }

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.status;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Fonts;
@@ -49,13 +49,13 @@ final class HeadlineView extends HBox {
     when.getStyleClass().add("muted");
     when.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(sentence, when);
-    sentence.textProperty().addListener((o, was, is) -> fit());
-    sentence.widthProperty().addListener((o, was, is) -> fit());
-    heightProperty().addListener((o, was, is) -> fit());
+    sentence.textProperty().addListener((o, was, is) -> fitText());
+    sentence.widthProperty().addListener((o, was, is) -> fitText());
+    heightProperty().addListener((o, was, is) -> fitText());
   }
 
   /** Shows a long sentence in a smaller font, because the bar must not grow. */
-  private void fit() {
+  private void fitText() {
     if (sentence.getWidth() <= 0) {
       return;
     }
@@ -77,6 +77,7 @@ final class HeadlineView extends HBox {
         at == null
             ? ""
             : i18n.text(
-                HeadlineMsg.AGO, DegradationWords.span((state.nowMicros() - at) / MICROS_PER_MS)));
+                HeadlineMsg.AGO,
+                DegradationFormatter.formatDuration((state.nowMicros() - at) / MICROS_PER_MS)));
   }
 }

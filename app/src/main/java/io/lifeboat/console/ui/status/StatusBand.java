@@ -48,7 +48,7 @@ public final class StatusBand extends VBox {
   private final Label state = label("status-state");
   private final Tooltip level = new Tooltip();
   private final Label leader = label("status-leader");
-  private final QuorumPips pips = new QuorumPips();
+  private final QuorumIndicator pips = new QuorumIndicator();
   private final Label quorum = label("status-quorum");
   private final Label writes = label("status-writes");
   private final ActionButton heal;
@@ -75,10 +75,10 @@ public final class StatusBand extends VBox {
             MaterialDesignP.PAUSE,
             i18n.bind(UiMsg.CMD_FREEZE));
     headline = new HeadlineView(i18n);
-    getChildren().addAll(answers(), sentence());
+    getChildren().addAll(createStatusRow(), createHeadlineRow());
   }
 
-  private HBox answers() {
+  private HBox createStatusRow() {
     state.setMinWidth(USE_PREF_SIZE);
     leader.setGraphic(new FontIcon(MaterialDesignC.CROWN));
     Tooltip means = new Tooltip();
@@ -98,7 +98,7 @@ public final class StatusBand extends VBox {
     return row;
   }
 
-  private HBox sentence() {
+  private HBox createHeadlineRow() {
     headline.visibleProperty().bind(alarm.visibleProperty().not());
     StackPane words = new StackPane(headline, alarm);
     words.setMinWidth(0);
@@ -133,7 +133,7 @@ public final class StatusBand extends VBox {
   }
 
   /** Labels the window permanently with its role. */
-  public void mark(String id, MessageKey words, Ikon icon) {
+  public void showRoleBadge(String id, MessageKey words, Ikon icon) {
     Label mark = pill(id, icon);
     mark.textProperty().bind(i18n.bind(words));
     marks.getChildren().addFirst(mark);
@@ -141,7 +141,7 @@ public final class StatusBand extends VBox {
 
   /** Marks the window as a recording and removes the freeze control. */
   public void markRecording() {
-    mark("recording-mark", ReplayMsg.MARK_RECORDING, MaterialDesignF.FILMSTRIP);
+    showRoleBadge("recording-mark", ReplayMsg.MARK_RECORDING, MaterialDesignF.FILMSTRIP);
     freeze.setVisible(false);
   }
 
@@ -154,18 +154,18 @@ public final class StatusBand extends VBox {
     show(StatusModel.of(shown));
     headline.show(news, shown);
     alarm.show(display.latest(), nowNanos);
-    alarm.showNews(alarm.isVisible() ? i18n.text(news.sentence()) : "");
+    alarm.showSecondaryText(alarm.isVisible() ? i18n.text(news.sentence()) : "");
     Text notNow =
         display.frozenProperty().get()
-            ? Text.of(UiMsg.FROZEN_MARK, display.behindMicros() / 1_000_000L)
+            ? Text.of(UiMsg.FROZEN_MARK, display.lagMicros() / 1_000_000L)
             : replay;
     past.setVisible(notNow != null);
     past.setText(notNow == null ? "" : i18n.text(notNow));
     heal.setVisible(!shown.ledger().hidden());
     heal.setManaged(heal.isVisible());
     ActionItem all = actions.healAll();
-    heal.show(i18n.text(all.name()), i18n.text(all.line()), all.isPossible());
-    action.offer(alarm.isVisible() ? alarm.acknowledgement() : offer(news.offer()));
+    heal.show(i18n.text(all.name()), i18n.text(all.statusText()), all.isPossible());
+    action.offer(alarm.isVisible() ? alarm.acknowledgement() : suggestedAction(news.offer()));
   }
 
   private void show(StatusModel model) {
@@ -186,7 +186,7 @@ public final class StatusBand extends VBox {
     }
   }
 
-  private SteadyButton.@Nullable Offer offer(@Nullable Command command) {
+  private SteadyButton.@Nullable Offer suggestedAction(@Nullable Command command) {
     if (command == null) {
       return null;
     }
@@ -195,7 +195,7 @@ public final class StatusBand extends VBox {
         item.id(),
         command,
         i18n.text(item.name()),
-        i18n.text(item.line()),
+        i18n.text(item.statusText()),
         item.isPossible(),
         () -> actions.submit(command));
   }

@@ -9,7 +9,7 @@ import io.lifeboat.console.application.state.RunView;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.state.headline.WriteCount;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -58,8 +58,8 @@ record StatusModel(
    */
   record Pips(int voters, int quorum, @Nullable Integer available) {}
 
-  private record Word(Text text, Tone tone) {
-    Word(Tone tone, FrameMsg key, Object... arguments) {
+  private record StateLabel(Text text, Tone tone) {
+    StateLabel(Tone tone, FrameMsg key, Object... arguments) {
       this(Text.of(key, arguments), tone);
     }
   }
@@ -68,11 +68,11 @@ record StatusModel(
     ServiceView service = state.service();
     boolean known =
         service.voters() > 0 && service.status() != ServiceStatus.UNKNOWN && service.marginKnown();
-    Word word = word(state);
-    Word writes =
+    StateLabel word = stateLabel(state);
+    StateLabel writes =
         WriteCount.of(state)
             .map(StatusModel::writes)
-            .orElseGet(() -> new Word(Tone.UNKNOWN, FrameMsg.WRITES_NONE));
+            .orElseGet(() -> new StateLabel(Tone.UNKNOWN, FrameMsg.WRITES_NONE));
     return new StatusModel(
         word.text,
         word.tone,
@@ -85,45 +85,45 @@ record StatusModel(
         writes.tone);
   }
 
-  private static Word word(ConsoleState state) {
+  private static StateLabel stateLabel(ConsoleState state) {
     return switch (state.service().status()) {
       case UNKNOWN ->
-          state.run().isComingUp()
-              ? new Word(
+          state.run().isStarting()
+              ? new StateLabel(
                   Tone.UNKNOWN,
                   FrameMsg.STATE_STARTING,
-                  state.nodes().stream().filter(NodeView::takesPart).count(),
+                  state.nodes().stream().filter(NodeView::canParticipate).count(),
                   state.nodes().size())
-              : new Word(Tone.UNKNOWN, FrameMsg.STATE_NOT_KNOWN);
-      case DOWN -> down(state);
-      case UP, DEGRADED -> serving(state);
+              : new StateLabel(Tone.UNKNOWN, FrameMsg.STATE_NOT_KNOWN);
+      case DOWN -> unavailableLabel(state);
+      case UP, DEGRADED -> servingLabel(state);
     };
   }
 
-  private static Word down(ConsoleState state) {
+  private static StateLabel unavailableLabel(ConsoleState state) {
     RunView.Pause pause = state.run().pause();
     if (pause != null && state.nowMicros() - pause.untilMicros() < PAUSE_SHOWN_MICROS) {
-      return new Word(Tone.UNKNOWN, FrameMsg.STATE_PAUSED);
+      return new StateLabel(Tone.UNKNOWN, FrameMsg.STATE_PAUSED);
     }
     Long since = state.service().downSinceMicros();
     return since == null
-        ? new Word(Tone.DOWN, FrameMsg.STATE_DOWN)
-        : new Word(
+        ? new StateLabel(Tone.DOWN, FrameMsg.STATE_DOWN)
+        : new StateLabel(
             Tone.DOWN,
             FrameMsg.STATE_DOWN_FOR,
             Math.max(0, (state.nowMicros() - since) / MICROS_PER_SECOND));
   }
 
-  private static Word serving(ConsoleState state) {
+  private static StateLabel servingLabel(ConsoleState state) {
     if (state.degradation().isDegraded()) {
-      return new Word(Tone.RISK, FrameMsg.STATE_DEGRADED);
+      return new StateLabel(Tone.RISK, FrameMsg.STATE_DEGRADED);
     }
     boolean damaged = state.members().all().stream().anyMatch(state.detection()::isDamaged);
     return state.service().status() == ServiceStatus.DEGRADED
             || damaged
-            || state.safety().isBroken()
-        ? new Word(Tone.RISK, FrameMsg.STATE_AT_RISK)
-        : new Word(Tone.NORMAL, FrameMsg.STATE_UP);
+            || state.safety().hasViolation()
+        ? new StateLabel(Tone.RISK, FrameMsg.STATE_AT_RISK)
+        : new StateLabel(Tone.NORMAL, FrameMsg.STATE_UP);
   }
 
   private static Text leader(ServiceView service) {
@@ -144,11 +144,12 @@ record StatusModel(
     return margin == 0 ? Text.of(UiMsg.QUORUM_NO_MARGIN) : Text.of(UiMsg.QUORUM_MARGIN, margin);
   }
 
-  private static Word writes(WriteCount count) {
+  private static StateLabel writes(WriteCount count) {
     Long lost = count.lost();
     return lost == null
-        ? new Word(Tone.UNKNOWN, FrameMsg.WRITES_LOSS_NOT_KNOWN, count.written())
-        : new Word(lost > 0 ? Tone.DOWN : Tone.NORMAL, FrameMsg.WRITES, count.written(), lost);
+        ? new StateLabel(Tone.UNKNOWN, FrameMsg.WRITES_LOSS_NOT_KNOWN, count.written())
+        : new StateLabel(
+            lost > 0 ? Tone.DOWN : Tone.NORMAL, FrameMsg.WRITES, count.written(), lost);
   }
 
   private static @Nullable Text level(ConsoleState state) {
@@ -156,10 +157,12 @@ record StatusModel(
     if (level == null || level.level() == ServiceLevel.NORMAL) {
       return null;
     }
-    Text name = DegradationWords.of(level.level());
-    Text age = DegradationWords.span((state.nowMicros() - level.sinceMicros()) / MICROS_PER_MS);
+    Text name = DegradationFormatter.of(level.level());
+    Text age =
+        DegradationFormatter.formatDuration(
+            (state.nowMicros() - level.sinceMicros()) / MICROS_PER_MS);
     return level.cause() == null
         ? Text.of(UiMsg.LEVEL_SINCE, name, age)
-        : Text.of(UiMsg.LEVEL_SINCE_BECAUSE, name, age, DegradationWords.of(level.cause()));
+        : Text.of(UiMsg.LEVEL_SINCE_BECAUSE, name, age, DegradationFormatter.of(level.cause()));
   }
 }

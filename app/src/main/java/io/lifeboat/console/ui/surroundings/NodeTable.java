@@ -66,8 +66,8 @@ final class NodeTable extends GridPane {
     if (nodes.isEmpty()) {
       return;
     }
-    addRow(0, head(SurroundingsMsg.NODE));
-    columns.forEach(column -> addRow(0, head(column)));
+    addRow(0, columnHeader(SurroundingsMsg.NODE));
+    columns.forEach(column -> addRow(0, columnHeader(column)));
     for (int row = 1; row <= nodes.size(); row++) {
       NodeId node = nodes.get(row - 1);
       addRow(row, name(node));
@@ -90,7 +90,7 @@ final class NodeTable extends GridPane {
     return name;
   }
 
-  private Label head(SurroundingsMsg name) {
+  private Label columnHeader(SurroundingsMsg name) {
     Label label = new Label();
     label.textProperty().bind(i18n.bind(name));
     label.getStyleClass().add("column-head");

@@ -140,17 +140,17 @@ public final class SurroundingsPanel extends ScrollPane {
     for (ActionItem item : items()) {
       buttons
           .computeIfAbsent(item.id(), this::button)
-          .show(i18n.text(item.name()), i18n.text(item.line()), item.isPossible());
+          .show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
       if (lookedAt.isEmpty() || item.id().equals(lookedAt)) {
         lookedAt = item.id();
-        preview.setText(i18n.text(item.line()));
+        preview.setText(i18n.text(item.statusText()));
       }
     }
   }
 
   private ActionButton button(String id) {
-    ActionButton button = new ActionButton("action-" + id, () -> act(id));
-    button.setOnLook(
+    ActionButton button = new ActionButton("action-" + id, () -> runAction(id));
+    button.setOnPreview(
         () -> {
           lookedAt = id;
           showButtons();
@@ -163,7 +163,7 @@ public final class SurroundingsPanel extends ScrollPane {
     return button;
   }
 
-  private void act(String id) {
+  private void runAction(String id) {
     Stream<ActionItem> chosen =
         id.equals(EXPIRE_ALL)
             ? display.latest().members().all().stream()

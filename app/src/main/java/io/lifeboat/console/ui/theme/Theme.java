@@ -19,7 +19,7 @@ public enum Theme {
   }
 
   /** The dark theme for a light one, and vice versa. */
-  public Theme other() {
+  public Theme opposite() {
     return switch (this) {
       case LIGHT -> DARK;
       case DARK -> LIGHT;
@@ -33,7 +33,7 @@ public enum Theme {
     return isDark() ? (strong ? DARK_CONTRAST : DARK) : (strong ? LIGHT_CONTRAST : LIGHT);
   }
 
-  String base() {
+  String baseStylesheet() {
     return isDark()
         ? new PrimerDark().getUserAgentStylesheet()
         : new PrimerLight().getUserAgentStylesheet();

@@ -24,7 +24,7 @@ public final class Themes {
    * @param scale 1 is normal text
    */
   public static void apply(Scene scene, Theme theme, double scale) {
-    Application.setUserAgentStylesheet(theme.base());
+    Application.setUserAgentStylesheet(theme.baseStylesheet());
     List<String> sheets = new ArrayList<>();
     sheets.add(sheet("bridge"));
     theme.sheets().forEach(name -> sheets.add(sheet(name)));
@@ -39,11 +39,11 @@ public final class Themes {
   }
 
   private static String sheet(String name) {
-    String live = LiveStyles.sheet(name);
-    return live != null ? live : builtIn(name);
+    String live = StyleSheetReloader.sheet(name);
+    return live != null ? live : builtInSheet(name);
   }
 
-  private static String builtIn(String name) {
+  private static String builtInSheet(String name) {
     return Objects.requireNonNull(
             Themes.class.getResource("/io/lifeboat/assets/themes/" + name + ".css"),
             "theme sheet " + name)

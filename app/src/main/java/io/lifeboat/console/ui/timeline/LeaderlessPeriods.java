@@ -10,11 +10,11 @@ final class LeaderlessPeriods {
   private LeaderlessPeriods() {}
 
   /** Merges consecutive leaderless intervals. */
-  static List<Interval<LeadershipSpan>> joined(List<Interval<LeadershipSpan>> intervals) {
+  static List<Interval<LeadershipSpan>> merge(List<Interval<LeadershipSpan>> intervals) {
     List<Interval<LeadershipSpan>> joined = new ArrayList<>();
     for (Interval<LeadershipSpan> next : intervals) {
       Interval<LeadershipSpan> last = joined.isEmpty() ? null : joined.getLast();
-      if (last != null && goesOn(last, next)) {
+      if (last != null && isContinuation(last, next)) {
         joined.set(
             joined.size() - 1,
             new Interval<>(
@@ -26,7 +26,8 @@ final class LeaderlessPeriods {
     return joined;
   }
 
-  private static boolean goesOn(Interval<LeadershipSpan> last, Interval<LeadershipSpan> next) {
+  private static boolean isContinuation(
+      Interval<LeadershipSpan> last, Interval<LeadershipSpan> next) {
     Long to = last.toMicros();
     return last.value().leader() == null
         && next.value().leader() == null

@@ -38,9 +38,10 @@ final class MomentFinder {
   }
 
   /** Describes the lane's state and nearby events, and whether a click shows more. */
-  List<String> lines(Row row, long micros) {
-    List<String> lines = new ArrayList<>(new MomentWords(timeline, state, i18n).at(row, micros));
-    List<ClusterEvent> near = near(row, micros);
+  List<String> describe(Row row, long micros) {
+    List<String> lines =
+        new ArrayList<>(new MomentDescriber(timeline, state, i18n).describe(row, micros));
+    List<ClusterEvent> near = nearbyEvents(row, micros);
     near.stream()
         .limit(MOST_LINES)
         .sorted(Comparator.comparingLong(ClusterEvent::sequence))
@@ -48,38 +49,38 @@ final class MomentFinder {
     if (near.size() > MOST_LINES) {
       lines.add("· " + i18n.text(TimelineMsg.MOMENT_MORE, near.size() - MOST_LINES));
     }
-    if (sequence(row, micros).isPresent()) {
+    if (findEventSequence(row, micros).isPresent()) {
       lines.add(i18n.text(TimelineMsg.MOMENT_CLICK));
     }
     return lines;
   }
 
   /** The event nearest to the moment, or else the one that started the band there. */
-  OptionalLong sequence(Row row, long micros) {
+  OptionalLong findEventSequence(Row row, long micros) {
     if (micros > state.nowMicros()) {
       return OptionalLong.empty();
     }
-    List<ClusterEvent> near = near(row, micros);
+    List<ClusterEvent> near = nearbyEvents(row, micros);
     if (!near.isEmpty()) {
       return OptionalLong.of(near.getFirst().sequence());
     }
-    OptionalLong band = beganBy(row, micros);
-    return band.isPresent() && isTold(band.getAsLong()) ? band : OptionalLong.empty();
+    OptionalLong band = startingEventSequence(row, micros);
+    return band.isPresent() && isInEventLog(band.getAsLong()) ? band : OptionalLong.empty();
   }
 
-  private boolean isTold(long sequence) {
-    return state.occurrences().stream().anyMatch(o -> o.sequence() == sequence);
+  private boolean isInEventLog(long sequence) {
+    return state.events().stream().anyMatch(o -> o.sequence() == sequence);
   }
 
   /** The events near the moment, nearest first. */
-  private List<ClusterEvent> near(Row row, long micros) {
-    return state.occurrences().stream()
-        .filter(o -> Math.abs(o.atMicros() - micros) <= nearMicros && concerns(o, row))
+  private List<ClusterEvent> nearbyEvents(Row row, long micros) {
+    return state.events().stream()
+        .filter(o -> Math.abs(o.atMicros() - micros) <= nearMicros && belongsToRow(o, row))
         .sorted(Comparator.comparingLong(o -> Math.abs(o.atMicros() - micros)))
         .toList();
   }
 
-  private static boolean concerns(ClusterEvent occurrence, Row row) {
+  private static boolean belongsToRow(ClusterEvent occurrence, Row row) {
     NodeId node = row.node();
     return switch (row.kind()) {
       case NODE -> node != null && occurrence.nodes().contains(node);
@@ -90,11 +91,11 @@ final class MomentFinder {
     };
   }
 
-  private OptionalLong beganBy(Row row, long micros) {
+  private OptionalLong startingEventSequence(Row row, long micros) {
     NodeId node = row.node();
     return switch (row.kind()) {
-      case LEADERSHIP -> beganBy(timeline.leadership().at(micros));
-      case CLIENTS -> beganBy(timeline.clients().at(micros));
+      case LEADERSHIP -> startingEventSequence(timeline.leadership().at(micros));
+      case CLIENTS -> startingEventSequence(timeline.clients().at(micros));
       case FAULTS -> {
         List<FaultSpan> faults = timeline.faultsWithin(micros, micros);
         yield faults.isEmpty()
@@ -109,13 +110,14 @@ final class MomentFinder {
                   .map(
                       lanes ->
                           lanes.roles().at(micros) == null
-                              ? beganBy(lanes.statuses().at(micros))
-                              : beganBy(lanes.roles().at(micros)))
+                              ? startingEventSequence(lanes.statuses().at(micros))
+                              : startingEventSequence(lanes.roles().at(micros)))
                   .orElse(OptionalLong.empty());
     };
   }
 
-  private static OptionalLong beganBy(@org.jspecify.annotations.Nullable Interval<?> interval) {
+  private static OptionalLong startingEventSequence(
+      @org.jspecify.annotations.Nullable Interval<?> interval) {
     return interval == null ? OptionalLong.empty() : OptionalLong.of(interval.beganBy());
   }
 }

@@ -66,7 +66,7 @@ final class Pen {
   }
 
   /** The x coordinate of a moment, clamped to the edges. */
-  double within(long micros) {
+  double clampedX(long micros) {
     return Math.clamp(x(micros), left, right);
   }
 
@@ -85,7 +85,8 @@ final class Pen {
     g.strokeRect(snap(x0), snap(y), Math.max(1, Math.floor(x1 - x0) - 1), height - 1);
   }
 
-  void horizontal(double x0, double x1, double y, Color color, double width, double... dashes) {
+  void drawHorizontalLine(
+      double x0, double x1, double y, Color color, double width, double... dashes) {
     g.setStroke(color);
     g.setLineWidth(width);
     g.setLineDashes(dashes);
@@ -93,7 +94,8 @@ final class Pen {
     g.setLineDashes();
   }
 
-  void vertical(double x, double y0, double y1, Color color, double width, double... dashes) {
+  void drawVerticalLine(
+      double x, double y0, double y1, Color color, double width, double... dashes) {
     g.setStroke(color);
     g.setLineWidth(width);
     g.setLineDashes(dashes);
@@ -102,7 +104,7 @@ final class Pen {
   }
 
   /** Fills an area with diagonal lines. */
-  void hatch(double x0, double x1, double y, double height, Color color) {
+  void fillHatched(double x0, double x1, double y, double height, Color color) {
     g.setStroke(color);
     g.setLineWidth(1.2);
     double first = Math.floor((x0 - height) / HATCH_STEP) * HATCH_STEP;
@@ -116,7 +118,7 @@ final class Pen {
   }
 
   /** Fills an area with vertical bars. */
-  void bars(double x0, double x1, double y, double height, Color color) {
+  void fillStriped(double x0, double x1, double y, double height, Color color) {
     g.setStroke(color);
     g.setLineWidth(2);
     for (double x = x0 + 3; x < x1 - 1; x += HATCH_STEP) {
@@ -124,7 +126,7 @@ final class Pen {
     }
   }
 
-  void triangle(double x, double y, double size, Color color, boolean filled) {
+  void drawTriangle(double x, double y, double size, Color color, boolean filled) {
     double[] xs = {x - size / 2, x + size / 2, x};
     double[] ys = {y, y, y - size};
     if (filled) {
@@ -137,38 +139,38 @@ final class Pen {
     }
   }
 
-  void square(double x, double y, double size, Color color) {
+  void drawSquare(double x, double y, double size, Color color) {
     g.setFill(color);
     g.fillRect(x - size / 2, y - size, size, size);
   }
 
-  void cross(double x, double y, double size, Color color) {
+  void drawCross(double x, double y, double size, Color color) {
     g.setStroke(color);
     g.setLineWidth(2);
     g.strokeLine(x - size / 2, y - size, x + size / 2, y);
     g.strokeLine(x + size / 2, y - size, x - size / 2, y);
   }
 
-  double width(String text, boolean isBold) {
+  double textWidth(String text, boolean isBold) {
     return widths.computeIfAbsent(
         (isBold ? "b" : "r") + text, key -> Fonts.width(text, isBold ? bold : font));
   }
 
   /** Draws the first text that fits between these edges, and returns whether any did. */
-  boolean label(
+  boolean drawLabel(
       double x0, double x1, double yMiddle, Color color, boolean isBold, String... texts) {
     double room = x1 - x0 - 6;
     for (String text : texts) {
-      if (room > 8 && width(text, isBold) <= room) {
-        write(text, x0 + 4, yMiddle, color, isBold, TextAlignment.LEFT);
+      if (room > 8 && textWidth(text, isBold) <= room) {
+        drawText(text, x0 + 4, yMiddle, color, isBold, TextAlignment.LEFT);
         return true;
       }
     }
     return false;
   }
 
-  /** Like {@link #label}, on an opaque background. Muted text is not bold. */
-  void labelOnGround(
+  /** Like {@link #drawLabel}, on an opaque background. Muted text is not bold. */
+  void drawLabelWithBackground(
       double x0,
       double x1,
       double yMiddle,
@@ -179,16 +181,16 @@ final class Pen {
     double room = x1 - x0 - 10;
     for (String text : texts) {
       boolean isBold = !color.equals(palette.muted());
-      double width = width(text, isBold);
+      double width = textWidth(text, isBold);
       if (room > 8 && width <= room) {
         fill(x0 + 2, x0 + 8 + width, yMiddle - height / 2, height, ground);
-        write(text, x0 + 5, yMiddle, color, isBold, TextAlignment.LEFT);
+        drawText(text, x0 + 5, yMiddle, color, isBold, TextAlignment.LEFT);
         return;
       }
     }
   }
 
-  void write(
+  void drawText(
       String text, double x, double yMiddle, Color color, boolean isBold, TextAlignment align) {
     g.setFont(isBold ? bold : font);
     g.setFill(color);

@@ -68,7 +68,7 @@ record TimeTicks(long stepMicros) {
   /** "+2.5 s", "−0.05 s", "+3:00 min" from the origin; "0:01:04" without one. */
   String label(long atMicros, @Nullable Long originMicros, I18n i18n) {
     if (originMicros == null) {
-      String exact = Clock.absolute(atMicros);
+      String exact = Clock.formatAbsolute(atMicros);
       return stepMicros % SECOND == 0 ? exact.substring(0, exact.indexOf('.')) : exact;
     }
     long offset = atMicros - originMicros;

@@ -23,12 +23,12 @@ record TimeWindow(double fromMicros, double spanMicros, boolean following) {
     return fromMicros + spanMicros / 2;
   }
 
-  boolean shows(long micros) {
+  boolean contains(long micros) {
     return (double) micros >= fromMicros && (double) micros <= toMicros();
   }
 
   /** Advances the range if it follows the present. A young run fills it from the left. */
-  TimeWindow at(long nowMicros) {
+  TimeWindow advancedTo(long nowMicros) {
     return following
         ? new TimeWindow(Math.max(0, nowMicros - spanMicros * (1 - MARGIN)), spanMicros, true)
         : this;
@@ -60,13 +60,13 @@ record TimeWindow(double fromMicros, double spanMicros, boolean following) {
   }
 
   /** Fits this interval with a margin of one third. */
-  static TimeWindow around(long fromMicros, long toMicros) {
+  static TimeWindow fittedTo(long fromMicros, long toMicros) {
     double length = Math.max((double) (toMicros - fromMicros), SHORTEST_MICROS);
     double span = Math.min(length * 5 / 3, LONGEST_MICROS);
     return new TimeWindow((double) fromMicros - length / 3, span, false);
   }
 
   TimeWindow followingFrom(long nowMicros) {
-    return new TimeWindow(fromMicros, spanMicros, true).at(nowMicros);
+    return new TimeWindow(fromMicros, spanMicros, true).advancedTo(nowMicros);
   }
 }

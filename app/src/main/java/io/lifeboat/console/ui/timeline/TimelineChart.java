@@ -9,7 +9,7 @@ import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TimelineMsg;
-import io.lifeboat.console.ui.theme.Look;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Themes;
 import io.lifeboat.console.ui.timeline.LaneRows.Kind;
 import io.lifeboat.console.ui.timeline.LaneRows.Row;
@@ -42,7 +42,7 @@ public final class TimelineChart extends Region {
 
   private final Display display;
   private final I18n i18n;
-  private final Look look;
+  private final Appearance look;
   private final LongConsumer onOpen;
   private final Canvas canvas = new Canvas();
   private final Line crosshair = new Line();
@@ -66,7 +66,7 @@ public final class TimelineChart extends Region {
    *
    * @param onOpen opens the explanation of the event with this sequence number
    */
-  public TimelineChart(Display display, I18n i18n, Look look, LongConsumer onOpen) {
+  public TimelineChart(Display display, I18n i18n, Appearance look, LongConsumer onOpen) {
     this.display = display;
     this.i18n = i18n;
     this.look = look;
@@ -74,7 +74,11 @@ public final class TimelineChart extends Region {
     this.state = display.shown();
     this.tools =
         new TimelineTools(
-            i18n, this::follow, () -> zoom(1 / ZOOM_STEP), () -> zoom(ZOOM_STEP), this::wholeRun);
+            i18n,
+            this::setFollowing,
+            () -> zoom(1 / ZOOM_STEP),
+            () -> zoom(ZOOM_STEP),
+            this::zoomToFit);
     setId("timeline");
     getStyleClass().add("timeline");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
@@ -88,27 +92,27 @@ public final class TimelineChart extends Region {
     scroll.valueProperty().addListener((o, was, is) -> requestLayout());
     getChildren().addAll(canvas, crosshair, scroll, tools);
     tools.setFollowing(true);
-    listen();
+    installListeners();
   }
 
-  private void listen() {
-    canvas.setOnMouseMoved(this::moved);
-    canvas.setOnMousePressed(this::pressed);
-    canvas.setOnMouseDragged(this::dragged);
-    canvas.setOnMouseReleased(this::released);
-    canvas.setOnMouseExited(e -> forgetMouse());
-    addEventHandler(ScrollEvent.SCROLL, this::scrolled);
-    addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
-    i18n.languageProperty().addListener((o, was, is) -> changed());
-    look.themeProperty().addListener((o, was, is) -> changed());
-    look.textScaleProperty().addListener((o, was, is) -> changed());
-    display.absoluteTimeProperty().addListener((o, was, is) -> changed());
-    display.selectedProperty().addListener((o, was, is) -> changed());
-    display.momentProperty().addListener((o, was, is) -> changed());
-    sceneProperty().addListener((o, was, is) -> forgetMouse());
+  private void installListeners() {
+    canvas.setOnMouseMoved(this::onMouseMoved);
+    canvas.setOnMousePressed(this::onMousePressed);
+    canvas.setOnMouseDragged(this::onMouseDragged);
+    canvas.setOnMouseReleased(this::onMouseReleased);
+    canvas.setOnMouseExited(e -> clearHover());
+    addEventHandler(ScrollEvent.SCROLL, this::onScroll);
+    addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
+    i18n.languageProperty().addListener((o, was, is) -> invalidateLayout());
+    look.themeProperty().addListener((o, was, is) -> invalidateLayout());
+    look.textScaleProperty().addListener((o, was, is) -> invalidateLayout());
+    display.absoluteTimeProperty().addListener((o, was, is) -> invalidateLayout());
+    display.selectedProperty().addListener((o, was, is) -> invalidateLayout());
+    display.momentProperty().addListener((o, was, is) -> invalidateLayout());
+    sceneProperty().addListener((o, was, is) -> clearHover());
   }
 
-  private void changed() {
+  private void invalidateLayout() {
     widths.clear();
     requestLayout();
   }
@@ -122,8 +126,8 @@ public final class TimelineChart extends Region {
   }
 
   /** Shows this interval and stops following the present. */
-  public void showStretch(long fromMicros, long toMicros) {
-    showRange(TimeWindow.around(fromMicros, toMicros));
+  public void showInterval(long fromMicros, long toMicros) {
+    showRange(TimeWindow.fittedTo(fromMicros, toMicros));
   }
 
   private void showRange(TimeWindow next) {
@@ -132,21 +136,21 @@ public final class TimelineChart extends Region {
     requestLayout();
   }
 
-  private void follow(boolean on) {
+  private void setFollowing(boolean on) {
     showRange(
         on
             ? window.followingFrom(state.nowMicros())
             : new TimeWindow(window.fromMicros(), window.spanMicros(), false));
   }
 
-  private void wholeRun() {
+  private void zoomToFit() {
     double length = Math.max(state.nowMicros(), 1_000_000) * 1.02;
     showRange(new TimeWindow(0, Math.min(length, TimeWindow.LONGEST_MICROS), false));
   }
 
   private void zoom(double factor) {
     Long moment = display.momentProperty().get();
-    boolean atMoment = moment != null && window.shows(moment);
+    boolean atMoment = moment != null && window.contains(moment);
     showRange(window.zoom(factor, atMoment ? moment : window.centreMicros()));
   }
 
@@ -178,15 +182,15 @@ public final class TimelineChart extends Region {
 
   private void layOutRows(double bottom, double px) {
     TimelineView timeline = state.timeline();
-    window = window.at(state.nowMicros());
+    window = window.advancedTo(state.nowMicros());
     followMoment();
     // Never reduce the number of fault rows, so that lanes do not jump while the user pans.
-    faultRows = Math.max(faultRows, packed().count());
+    faultRows = Math.max(faultRows, packFaultRows().count());
     List<NodeId> nodes = timeline.nodes().stream().map(NodeLanes::node).toList();
     rows = LaneRows.of(nodes, faultRows, bottom, Math.ceil(px * 1.3), Math.ceil(px * 3.2));
   }
 
-  private FaultRows packed() {
+  private FaultRows packFaultRows() {
     return FaultRows.of(
         state
             .timeline()
@@ -198,7 +202,7 @@ public final class TimelineChart extends Region {
     Long moment = display.momentProperty().get();
     boolean isNew = moment != null && !moment.equals(shownMoment);
     shownMoment = moment;
-    if (isNew && !window.shows(moment)) {
+    if (isNew && !window.contains(moment)) {
       window = window.centredOn(moment);
       tools.setFollowing(false);
     }
@@ -224,34 +228,36 @@ public final class TimelineChart extends Region {
             state.nowMicros(),
             window,
             rows,
-            packed(),
+            packFaultRows(),
             origin(),
             display.momentProperty().get(),
             display.selected());
     new TimelinePainter(canvas.getGraphicsContext2D(), pen, scene, frame, i18n)
         .paint(canvas.getHeight());
-    describe();
-    showFacts();
+    updateAccessibleText();
+    showHoverDetails();
   }
 
-  private void describe() {
-    MomentWords words = new MomentWords(state.timeline(), state, i18n);
+  private void updateAccessibleText() {
+    MomentDescriber words = new MomentDescriber(state.timeline(), state, i18n);
     Row leader = new Row(Kind.LEADERSHIP, null, 0, 0, 0);
     setAccessibleText(
         i18n.text(
             TimelineMsg.ACCESSIBLE,
-            time((long) window.fromMicros()),
-            time((long) window.toMicros()),
-            String.join(" ", words.at(leader, state.nowMicros()))));
+            formatTime((long) window.fromMicros()),
+            formatTime((long) window.toMicros()),
+            String.join(" ", words.describe(leader, state.nowMicros()))));
   }
 
   private @Nullable Long origin() {
     return display.absoluteTimeProperty().get() ? null : Clock.lastFaultMicros(state);
   }
 
-  private String time(long micros) {
+  private String formatTime(long micros) {
     Long origin = origin();
-    return origin == null ? Clock.absolute(micros) : Clock.relative(micros, origin, i18n);
+    return origin == null
+        ? Clock.formatAbsolute(micros)
+        : Clock.formatRelative(micros, origin, i18n);
   }
 
   // The moment under the mouse
@@ -266,37 +272,37 @@ public final class TimelineChart extends Region {
     return getWidth() - bar - Themes.textPx(look.textScale()) * 0.6;
   }
 
-  private double micros(double x) {
-    return window.fromMicros() + (x - left()) / microsToPx();
+  private double microsAt(double x) {
+    return window.fromMicros() + (x - left()) / pixelsPerMicro();
   }
 
   /** Pixels per microsecond. */
-  private double microsToPx() {
+  private double pixelsPerMicro() {
     return Math.max(1, right() - left()) / window.spanMicros();
   }
 
-  private Optional<Row> row(double y) {
+  private Optional<Row> rowAt(double y) {
     return y > tools.getLayoutY() ? Optional.empty() : rows.at(y + scroll.getValue());
   }
 
-  private void moved(MouseEvent e) {
+  private void onMouseMoved(MouseEvent e) {
     mouse = e;
-    showFacts();
+    showHoverDetails();
   }
 
-  private void forgetMouse() {
+  private void clearHover() {
     mouse = null;
     crosshair.setVisible(false);
     card.hide();
   }
 
-  private void showFacts() {
+  private void showHoverDetails() {
     MouseEvent at = mouse;
     if (at == null || dragging) {
       card.hide();
       return;
     }
-    Optional<Row> row = row(at.getY());
+    Optional<Row> row = rowAt(at.getY());
     boolean onLanes = at.getX() >= left() && at.getX() <= right() && row.isPresent();
     crosshair.setVisible(onLanes);
     if (!onLanes) {
@@ -307,54 +313,57 @@ public final class TimelineChart extends Region {
     crosshair.setEndX(at.getX());
     crosshair.setStartY(0);
     crosshair.setEndY(Math.min(tools.getLayoutY(), rows.height() - scroll.getValue()));
-    long micros = (long) micros(at.getX());
-    MomentFinder finder = new MomentFinder(state, i18n, 1 / microsToPx());
-    String facts = time(micros) + "\n" + String.join("\n", finder.lines(row.orElseThrow(), micros));
+    long micros = (long) microsAt(at.getX());
+    MomentFinder finder = new MomentFinder(state, i18n, 1 / pixelsPerMicro());
+    String facts =
+        formatTime(micros) + "\n" + String.join("\n", finder.describe(row.orElseThrow(), micros));
     setAccessibleHelp(facts);
     card.show(this, at.getScreenX() + 14, at.getScreenY() + 16, facts);
   }
 
   // Mouse and keys
 
-  private void pressed(MouseEvent e) {
+  private void onMousePressed(MouseEvent e) {
     requestFocus();
     pressedX = e.getX();
     draggedToX = e.getX();
     dragging = false;
   }
 
-  private void dragged(MouseEvent e) {
+  private void onMouseDragged(MouseEvent e) {
     if (e.getButton() != MouseButton.PRIMARY) {
       return;
     }
     dragging = dragging || Math.abs(e.getX() - pressedX) > DRAG_FROM_PX;
     if (dragging) {
-      forgetMouse();
+      clearHover();
       double moved = e.getX() - draggedToX;
       draggedToX = e.getX();
-      showRange(window.pan(-moved / microsToPx(), state.nowMicros()));
+      showRange(window.pan(-moved / pixelsPerMicro(), state.nowMicros()));
     }
   }
 
-  private void released(MouseEvent e) {
+  private void onMouseReleased(MouseEvent e) {
     if (!dragging && e.getButton() == MouseButton.PRIMARY) {
-      row(e.getY()).ifPresent(row -> clicked(row, e));
+      rowAt(e.getY()).ifPresent(row -> onRowClicked(row, e));
     }
     dragging = false;
   }
 
-  private void clicked(Row row, MouseEvent e) {
+  private void onRowClicked(Row row, MouseEvent e) {
     NodeId node = row.node();
     if (node != null) {
       display.selectedProperty().set(node);
     }
     if (e.getX() >= left() && e.getX() <= right()) {
-      long micros = (long) micros(e.getX());
-      new MomentFinder(state, i18n, 1 / microsToPx()).sequence(row, micros).ifPresent(onOpen);
+      long micros = (long) microsAt(e.getX());
+      new MomentFinder(state, i18n, 1 / pixelsPerMicro())
+          .findEventSequence(row, micros)
+          .ifPresent(onOpen);
     }
   }
 
-  private void scrolled(ScrollEvent e) {
+  private void onScroll(ScrollEvent e) {
     if (e.getDeltaY() == 0 && e.getDeltaX() == 0) {
       return;
     }
@@ -362,15 +371,15 @@ public final class TimelineChart extends Region {
       scroll.setValue(Math.clamp(scroll.getValue() - e.getDeltaY(), 0, scroll.getMax()));
     } else if (e.getDeltaY() == 0 || e.isShiftDown()) {
       double moved = e.getDeltaX() == 0 ? e.getDeltaY() : e.getDeltaX();
-      showRange(window.pan(-moved / microsToPx(), state.nowMicros()));
+      showRange(window.pan(-moved / pixelsPerMicro(), state.nowMicros()));
     } else {
       double factor = e.getDeltaY() > 0 ? 1 / ZOOM_STEP : ZOOM_STEP;
-      showRange(window.zoom(factor, micros(e.getX())));
+      showRange(window.zoom(factor, microsAt(e.getX())));
     }
     e.consume();
   }
 
-  private void keyPressed(KeyEvent e) {
+  private void onKeyPressed(KeyEvent e) {
     if (e.isShortcutDown() || e.isAltDown()) {
       return;
     }
@@ -380,10 +389,10 @@ public final class TimelineChart extends Region {
       case RIGHT -> showRange(window.pan(step, state.nowMicros()));
       case PLUS, ADD, EQUALS -> zoom(1 / ZOOM_STEP);
       case MINUS, SUBTRACT -> zoom(ZOOM_STEP);
-      case HOME -> wholeRun();
-      case END -> follow(true);
-      case UP -> select(-1);
-      case DOWN -> select(1);
+      case HOME -> zoomToFit();
+      case END -> setFollowing(true);
+      case UP -> moveSelection(-1);
+      case DOWN -> moveSelection(1);
       default -> {
         return;
       }
@@ -391,7 +400,7 @@ public final class TimelineChart extends Region {
     e.consume();
   }
 
-  private void select(int by) {
+  private void moveSelection(int by) {
     List<NodeId> nodes = state.timeline().nodes().stream().map(NodeLanes::node).toList();
     NodeId selected = display.selected();
     int at = selected == null ? -1 : nodes.indexOf(selected);

@@ -71,38 +71,38 @@ final class TimelinePainter {
   void paint(double canvasHeight) {
     g.clearRect(0, 0, frame.width(), canvasHeight);
     g.save();
-    Clips.rectangle(g, 0, 0, frame.width(), frame.bottom());
+    Clips.clipToRectangle(g, 0, 0, frame.width(), frame.bottom());
     g.translate(0, -frame.scroll());
-    scene.rows().rows().forEach(this::ground);
+    scene.rows().rows().forEach(this::drawBackground);
     List<Long> ticks = ticks().within(scene.window(), scene.originMicros());
     for (long tick : ticks) {
       Long origin = scene.originMicros();
       boolean zero = origin != null && tick == origin;
       Color color = zero ? pen.palette().muted() : pen.palette().faint();
-      pen.vertical(pen.x(tick), 0, scene.rows().height(), color, 1);
+      pen.drawVerticalLine(pen.x(tick), 0, scene.rows().height(), color, 1);
     }
-    scene.rows().rows().forEach(this::row);
-    marks();
+    scene.rows().rows().forEach(this::drawRow);
+    drawMarks();
     g.restore();
     if (scene.timeline().nodes().isEmpty()) {
       double middle = frame.bottom() / 2;
       Color muted = pen.palette().muted();
       String empty = i18n.text(TimelineMsg.EMPTY);
-      pen.write(empty, frame.width() / 2, middle, muted, false, TextAlignment.CENTER);
+      pen.drawText(empty, frame.width() / 2, middle, muted, false, TextAlignment.CENTER);
       return;
     }
-    lines();
-    axis(ticks);
+    drawTimeMarkers();
+    drawAxis(ticks);
   }
 
   private TimeTicks ticks() {
     return TimeTicks.of(scene.window(), pen.right() - pen.left(), frame.px() * 5.5);
   }
 
-  private void ground(Row row) {
+  private void drawBackground(Row row) {
     boolean selected = row.node() != null && row.node().equals(scene.selected());
-    double from = pen.within(0);
-    double to = pen.within(scene.nowMicros());
+    double from = pen.clampedX(0);
+    double to = pen.clampedX(scene.nowMicros());
     if (to > from) {
       pen.fill(from, to, row.y() + 1, row.height() - 2, pen.palette().plot());
     }
@@ -113,7 +113,7 @@ final class TimelinePainter {
     }
     Color color = selected ? pen.palette().text() : pen.palette().muted();
     double middle = row.y() + row.height() / 2;
-    pen.write(name, frame.px() * 0.9, middle, color, selected, TextAlignment.LEFT);
+    pen.drawText(name, frame.px() * 0.9, middle, color, selected, TextAlignment.LEFT);
   }
 
   private String name(Row row) {
@@ -125,32 +125,32 @@ final class TimelinePainter {
     };
   }
 
-  private void row(Row row) {
+  private void drawRow(Row row) {
     switch (row.kind()) {
-      case FAULTS -> faults(row);
-      case LEADERSHIP -> bands.leadership(scene.timeline().leadership(), row.y(), row.height());
-      case CLIENTS -> bands.clients(scene.timeline().clients(), row.y(), row.height());
+      case FAULTS -> drawFaults(row);
+      case LEADERSHIP -> bands.drawLeadership(scene.timeline().leadership(), row.y(), row.height());
+      case CLIENTS -> bands.drawClients(scene.timeline().clients(), row.y(), row.height());
       case NODE -> {
         for (NodeLanes lanes : scene.timeline().nodes()) {
           if (lanes.node().equals(row.node())) {
-            bands.node(lanes, row.y(), row.height());
+            bands.drawNode(lanes, row.y(), row.height());
           }
         }
       }
     }
   }
 
-  private void faults(Row row) {
+  private void drawFaults(Row row) {
     long from = (long) scene.window().fromMicros();
     long to = (long) scene.window().toMicros();
     for (FaultSpan fault : scene.timeline().faultsWithin(from, to)) {
       if (scene.faultRows().row(fault) == row.subRow()) {
-        bands.fault(fault, row.y(), row.height());
+        bands.drawFault(fault, row.y(), row.height());
       }
     }
   }
 
-  private void marks() {
+  private void drawMarks() {
     long from = (long) scene.window().fromMicros();
     long to = (long) scene.window().toMicros();
     Map<TimelineMark.Kind, Set<String>> drawn = new EnumMap<>(TimelineMark.Kind.class);
@@ -159,12 +159,12 @@ final class TimelinePainter {
       // Draw at most one mark per kind and lane in every two pixels.
       String place = mark.node() + " " + Math.round(x / 2);
       if (drawn.computeIfAbsent(mark.kind(), kind -> new HashSet<>()).add(place)) {
-        mark(mark, x);
+        drawMark(mark, x);
       }
     }
   }
 
-  private void mark(TimelineMark mark, double x) {
+  private void drawMark(TimelineMark mark, double x) {
     double size = Math.round(frame.px() * 0.5);
     Row row = rowOf(mark);
     double y = row == null ? scene.rows().height() : row.y() + row.height() - 2;
@@ -172,23 +172,23 @@ final class TimelinePainter {
     Color notice = pen.palette().notice();
     Color alarm = pen.palette().alarm();
     switch (mark.kind()) {
-      case COMMAND -> pen.vertical(x, 0, 4, line, 2);
-      case NOTE -> pen.triangle(x, 4, size, pen.palette().text(), true);
-      case POLL -> pen.triangle(x, y, size, notice, false);
-      case VOTE -> pen.triangle(x, y, size, notice, true);
-      case VOTE_REFUSED -> pen.cross(x, y, size, notice);
-      case CONFIGURATION -> pen.square(x, y, size - 1, line);
-      case COMPACTION -> pen.vertical(x, y - size, y, pen.palette().muted(), 1, 2, 1);
-      case MESSAGE -> pen.square(x, y - 2, 3, notice);
+      case COMMAND -> pen.drawVerticalLine(x, 0, 4, line, 2);
+      case NOTE -> pen.drawTriangle(x, 4, size, pen.palette().text(), true);
+      case POLL -> pen.drawTriangle(x, y, size, notice, false);
+      case VOTE -> pen.drawTriangle(x, y, size, notice, true);
+      case VOTE_REFUSED -> pen.drawCross(x, y, size, notice);
+      case CONFIGURATION -> pen.drawSquare(x, y, size - 1, line);
+      case COMPACTION -> pen.drawVerticalLine(x, y - size, y, pen.palette().muted(), 1, 2, 1);
+      case MESSAGE -> pen.drawSquare(x, y - 2, 3, notice);
       case SUSPECTED -> {
         double top = row == null ? 0 : row.y() + 2;
         pen.fill(x - size / 2, x + size / 2, top, 3, notice);
       }
-      case DAMAGE -> pen.cross(x, y, size + 1, alarm);
-      case REPAIR -> pen.square(x, y, size - 1, notice);
+      case DAMAGE -> pen.drawCross(x, y, size + 1, alarm);
+      case REPAIR -> pen.drawSquare(x, y, size - 1, notice);
       case SAFETY_BROKEN, FACTS_MISSING -> {
-        pen.vertical(x, 0, scene.rows().height(), alarm, 2, 4, 3);
-        pen.cross(x, y, size + 2, alarm);
+        pen.drawVerticalLine(x, 0, scene.rows().height(), alarm, 2, 4, 3);
+        pen.drawCross(x, y, size + 2, alarm);
       }
     }
   }
@@ -206,30 +206,30 @@ final class TimelinePainter {
     return null;
   }
 
-  private void lines() {
+  private void drawTimeMarkers() {
     double lanesEnd = Math.min(frame.bottom(), scene.rows().height() - frame.scroll());
     double now = pen.x(scene.nowMicros());
     if (now > pen.left() && now < pen.right()) {
-      pen.vertical(now, 0, lanesEnd, pen.palette().muted(), 1);
+      pen.drawVerticalLine(now, 0, lanesEnd, pen.palette().muted(), 1);
     }
     Long moment = scene.momentMicros();
-    if (moment != null && scene.window().shows(moment)) {
-      pen.vertical(pen.x(moment), 0, lanesEnd + 4, pen.palette().text(), 1.5, 4, 3);
-      pen.triangle(pen.x(moment), lanesEnd + 6, frame.px() * 0.6, pen.palette().text(), true);
+    if (moment != null && scene.window().contains(moment)) {
+      pen.drawVerticalLine(pen.x(moment), 0, lanesEnd + 4, pen.palette().text(), 1.5, 4, 3);
+      pen.drawTriangle(pen.x(moment), lanesEnd + 6, frame.px() * 0.6, pen.palette().text(), true);
     }
   }
 
-  private void axis(List<Long> ticks) {
+  private void drawAxis(List<Long> ticks) {
     double y = frame.bottom();
     double half = frame.px() * 2.2;
     for (long tick : ticks) {
       double x = pen.x(tick);
-      pen.vertical(x, y, y + 4, pen.palette().faint(), 1);
+      pen.drawVerticalLine(x, y, y + 4, pen.palette().faint(), 1);
       boolean cutOff = x < pen.left() + half * 0.4 || x > frame.right() - half * 0.6;
       if (!cutOff) {
         String label = ticks().label(tick, scene.originMicros(), i18n);
         Color muted = pen.palette().muted();
-        pen.write(label, x, y + 4 + frame.px() * 0.6, muted, false, TextAlignment.CENTER);
+        pen.drawText(label, x, y + 4 + frame.px() * 0.6, muted, false, TextAlignment.CENTER);
       }
     }
   }

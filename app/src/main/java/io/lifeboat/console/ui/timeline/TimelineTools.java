@@ -29,7 +29,8 @@ final class TimelineTools extends HBox {
     setId("timeline-tools");
     getStyleClass().add("timeline-tools");
     setAlignment(Pos.CENTER_LEFT);
-    dress(follow, "timeline-follow", TimelineMsg.FOLLOW_NOW, MaterialDesignA.ARROW_COLLAPSE_RIGHT);
+    configureButton(
+        follow, "timeline-follow", TimelineMsg.FOLLOW_NOW, MaterialDesignA.ARROW_COLLAPSE_RIGHT);
     follow
         .selectedProperty()
         .addListener(
@@ -38,19 +39,19 @@ final class TimelineTools extends HBox {
                 onFollow.accept(is);
               }
             });
-    button("timeline-zoom-out", TimelineMsg.ZOOM_OUT, MaterialDesignM.MINUS, out);
-    button("timeline-zoom-in", TimelineMsg.ZOOM_IN, MaterialDesignP.PLUS, in);
-    button(
+    addButton("timeline-zoom-out", TimelineMsg.ZOOM_OUT, MaterialDesignM.MINUS, out);
+    addButton("timeline-zoom-in", TimelineMsg.ZOOM_IN, MaterialDesignP.PLUS, in);
+    addButton(
         "timeline-all", TimelineMsg.WHOLE_RUN, MaterialDesignA.ARROW_EXPAND_HORIZONTAL, wholeRun);
   }
 
-  private void button(String id, TimelineMsg name, Ikon icon, Runnable run) {
+  private void addButton(String id, TimelineMsg name, Ikon icon, Runnable run) {
     Button button = new Button();
     button.setOnAction(e -> run.run());
-    dress(button, id, name, icon);
+    configureButton(button, id, name, icon);
   }
 
-  private void dress(ButtonBase button, String id, TimelineMsg name, Ikon icon) {
+  private void configureButton(ButtonBase button, String id, TimelineMsg name, Ikon icon) {
     button.setId(id);
     button.getStyleClass().addAll("small", "icon-toggle");
     button.setGraphic(new FontIcon(icon));

@@ -7,7 +7,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.tour.Tour;
 import io.lifeboat.console.application.training.tour.Tour.Step;
-import io.lifeboat.console.ui.control.Lengths;
+import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TourMsg;
 import java.util.function.Consumer;
@@ -69,14 +69,14 @@ public final class TourView extends Pane {
     back.setId("tour-back");
     back.getStyleClass().addAll("flat", "small");
     back.textProperty().bind(i18n.bind(TourMsg.BACK));
-    back.setOnAction(e -> go(tour == null ? null : tour.back()));
+    back.setOnAction(e -> goToStep(tour == null ? null : tour.back()));
     next.setId("tour-next");
     next.getStyleClass().add("small");
     next.setDefaultButton(false);
-    next.setOnAction(e -> onwards());
+    next.setOnAction(e -> advance());
     skip.setId("tour-skip");
     skip.getStyleClass().addAll("flat", "small");
-    skip.setOnAction(e -> end());
+    skip.setOnAction(e -> stop());
     Region gap = new Region();
     HBox.setHgrow(gap, javafx.scene.layout.Priority.ALWAYS);
     HBox buttons = new HBox(6, skip, gap, back, next);
@@ -96,17 +96,17 @@ public final class TourView extends Pane {
   }
 
   /** Starts from the first step. */
-  public void begin(ConsoleState state) {
+  public void start(ConsoleState state) {
     setVisible(true);
-    go(Tour.begin(state));
+    goToStep(Tour.start(state));
   }
 
-  public boolean isUnderWay() {
+  public boolean isRunning() {
     return tour != null;
   }
 
   /** Ends the tour. It can be restarted at any time. */
-  public void end() {
+  public void stop() {
     if (tour != null) {
       tour = null;
       setVisible(false);
@@ -114,19 +114,19 @@ public final class TourView extends Pane {
     }
   }
 
-  private void onwards() {
+  private void advance() {
     Tour now = tour;
     if (now == null || now.step() == Step.DONE) {
-      end();
+      stop();
       if (now != null && drill != null) {
         drill.run();
       }
     } else {
-      go(now.read());
+      goToStep(now.markRead());
     }
   }
 
-  private void go(@Nullable Tour next) {
+  private void goToStep(@Nullable Tour next) {
     Step before = tour == null ? null : tour.step();
     tour = next;
     if (next != null && next.step() != before) {
@@ -140,7 +140,7 @@ public final class TourView extends Pane {
     if (now == null) {
       return;
     }
-    go(now.next(state, selected));
+    goToStep(now.next(state, selected));
     now = tour == null ? now : tour;
     Step step = now.step();
     // The first card names the number of nodes.
@@ -154,18 +154,18 @@ public final class TourView extends Pane {
               case WHY -> TourMsg.READ;
               default -> TourMsg.NEXT;
             }));
-    if (!step.isToRead() && next.isFocused()) {
+    if (!step.isReadingStep() && next.isFocused()) {
       // Hiding a focused button would move the focus to a node.
       callout.requestFocus();
     }
-    next.setVisible(step.isToRead());
-    next.setManaged(step.isToRead());
+    next.setVisible(step.isReadingStep());
+    next.setManaged(step.isReadingStep());
     back.setVisible(step != Step.WELCOME && step.ordinal() <= Step.KILL.ordinal());
     back.setManaged(back.isVisible());
     skip.setText(i18n.text(step == Step.DONE ? TourMsg.CLOSE : TourMsg.SKIP));
     skip.setVisible(step != Step.DONE || drill != null);
-    target = target(now, state, selected);
-    place(target);
+    target = targetId(now, state, selected);
+    positionCallout(target);
   }
 
   /**
@@ -175,13 +175,13 @@ public final class TourView extends Pane {
    * @param focused the focused node
    * @return whether the key was consumed
    */
-  public boolean enter(@Nullable Node focused) {
+  public boolean handleEnterKey(@Nullable Node focused) {
     Tour now = tour;
     if (now == null || back.isFocused() || skip.isFocused()) {
       return false;
     }
-    if (now.step().isToRead()) {
-      onwards();
+    if (now.step().isReadingStep()) {
+      advance();
       return true;
     }
     return focused instanceof ButtonBase && (target == null || !isInside(focused, target));
@@ -200,7 +200,7 @@ public final class TourView extends Pane {
     Object killed = now.killed() == null ? "?" : now.killed();
     NodeId leader = state.service().leader();
     return switch (now.step()) {
-      case WELCOME -> Text.of(TourMsg.WELCOME, members(state));
+      case WELCOME -> Text.of(TourMsg.WELCOME, memberCount(state));
       case QUESTIONS -> Text.of(TourMsg.QUESTIONS);
       case SELECT_LEADER ->
           leader == null
@@ -208,40 +208,41 @@ public final class TourView extends Pane {
               : Text.of(TourMsg.SELECT_LEADER, leader.number());
       case KILL ->
           leader == null ? Text.of(TourMsg.SELECT_NO_LEADER) : Text.of(TourMsg.KILL, leader);
-      case WATCH -> watch(killed, state);
+      case WATCH -> watchStepText(killed, state);
       case WHY ->
           now.failover(state)
-              .map(failover -> why(failover, state))
-              .orElseGet(() -> watch(killed, state));
+              .map(failover -> explanationText(failover, state))
+              .orElseGet(() -> watchStepText(killed, state));
       case RESTORE -> Text.of(TourMsg.RESTORE, killed);
       case DONE -> Text.of(TourMsg.DONE);
     };
   }
 
-  private static Text watch(Object killed, ConsoleState state) {
-    return Text.of(TourMsg.WATCH, killed, Quorum.of(members(state)), members(state));
+  private static Text watchStepText(Object killed, ConsoleState state) {
+    return Text.of(TourMsg.WATCH, killed, Quorum.of(memberCount(state)), memberCount(state));
   }
 
   /** At least 1, because no nodes are known before the first fact. */
-  private static int members(ConsoleState state) {
+  private static int memberCount(ConsoleState state) {
     return Math.max(1, state.nodes().size());
   }
 
-  private static Text why(Failover failover, ConsoleState state) {
+  private static Text explanationText(Failover failover, ConsoleState state) {
     return Text.of(
         TourMsg.WHY,
         failover.leader() == null ? "?" : failover.leader(),
-        ms(failover.firstClientSuccessMs()),
-        Quorum.of(members(state)),
-        members(state));
+        formatMillis(failover.firstClientSuccessMs()),
+        Quorum.of(memberCount(state)),
+        memberCount(state));
   }
 
-  private static Text ms(@Nullable Double ms) {
-    return ms == null ? Text.of(TourMsg.NOT_MEASURED) : Lengths.ofMillis(Math.round(ms));
+  private static Text formatMillis(@Nullable Double ms) {
+    return ms == null ? Text.of(TourMsg.NOT_MEASURED) : DurationFormatter.ofMillis(Math.round(ms));
   }
 
   /** The id of the step's target, or null for the whole window. */
-  private static @Nullable String target(Tour now, ConsoleState state, @Nullable NodeId selected) {
+  private static @Nullable String targetId(
+      Tour now, ConsoleState state, @Nullable NodeId selected) {
     NodeId leader = state.service().leader();
     return switch (now.step()) {
       case WELCOME, DONE -> null;
@@ -258,7 +259,7 @@ public final class TourView extends Pane {
     };
   }
 
-  private void place(@Nullable String id) {
+  private void positionCallout(@Nullable String id) {
     Node node = id == null || getScene() == null ? null : getScene().lookup("#" + id);
     Bounds target =
         node == null || !node.isVisible()

@@ -4,12 +4,12 @@ import io.lifeboat.console.application.state.AdmissionTrends;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.trend.Series;
-import io.lifeboat.console.ui.control.FaultWords;
+import io.lifeboat.console.ui.control.FaultFormatter;
 import io.lifeboat.console.ui.control.HoverCard;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.theme.Fonts;
-import io.lifeboat.console.ui.theme.Look;
 import io.lifeboat.console.ui.theme.Palette;
 import io.lifeboat.console.ui.theme.Themes;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class TrendChart extends Region {
   private static final double LEAST_HEIGHT = 60;
 
   private final I18n i18n;
-  private final Look look;
+  private final Appearance look;
   private final Canvas canvas = new Canvas();
   private final HoverCard card = new HoverCard();
   private @Nullable ConsoleState state;
@@ -54,7 +54,7 @@ public final class TrendChart extends Region {
   private long paintedAtNanos;
   private boolean eventful;
 
-  public TrendChart(I18n i18n, Look look) {
+  public TrendChart(I18n i18n, Appearance look) {
     this.i18n = i18n;
     this.look = look;
     setId("trends");
@@ -62,7 +62,7 @@ public final class TrendChart extends Region {
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setMinSize(240, LEAST_HEIGHT);
     getChildren().add(canvas);
-    canvas.setOnMouseMoved(this::tellFaults);
+    canvas.setOnMouseMoved(this::showFaultsAtPointer);
     canvas.setOnMouseExited(e -> card.hide());
     sceneProperty().addListener((o, was, is) -> card.hide());
     i18n.languageProperty().addListener((o, was, is) -> paint());
@@ -71,7 +71,7 @@ public final class TrendChart extends Region {
   }
 
   /** Whether events call for the higher refresh rate. */
-  public void setEventful(boolean next) {
+  public void setFastRefresh(boolean next) {
     eventful = next;
   }
 
@@ -95,15 +95,15 @@ public final class TrendChart extends Region {
   }
 
   /** The faults that were active at the moment under the mouse. */
-  private void tellFaults(MouseEvent e) {
+  private void showFaultsAtPointer(MouseEvent e) {
     ConsoleState now = state;
     if (now == null || getWidth() < 100) {
       return;
     }
     Painter painter = new Painter(now);
-    long at = painter.micros(e.getX());
+    long at = painter.microsAt(e.getX());
     List<FaultSpan> faults =
-        painter.isPlot(e.getX()) ? now.timeline().faultsWithin(at, at) : List.of();
+        painter.isInPlot(e.getX()) ? now.timeline().faultsWithin(at, at) : List.of();
     if (faults.isEmpty()) {
       card.hide();
       setAccessibleHelp(null);
@@ -111,7 +111,7 @@ public final class TrendChart extends Region {
     }
     String words =
         faults.stream()
-            .map(fault -> FaultWords.at(fault, at, now.nowMicros(), i18n))
+            .map(fault -> FaultFormatter.describeAt(fault, at, now.nowMicros(), i18n))
             .collect(Collectors.joining("\n"));
     setAccessibleHelp(words);
     card.show(this, e.getScreenX() + 14, e.getScreenY() + 16, words);
@@ -161,7 +161,7 @@ public final class TrendChart extends Region {
 
     void paint() {
       g.clearRect(0, 0, getWidth(), getHeight());
-      List<Band> bands = fitting();
+      List<Band> bands = visibleBands();
       double gap = px * 0.7;
       double room = getHeight() - axisHeight - gap * (bands.size() - 1) - px * 0.5;
       double height = room / bands.size();
@@ -170,36 +170,37 @@ public final class TrendChart extends Region {
         paint(band, y, height);
         y += height + gap;
       }
-      axis(y - gap);
+      drawAxis(y - gap);
       setAccessibleText(
           i18n.text(UiMsg.TREND_THROUGHPUT)
               + " "
-              + value(TrendScale.last(shown.trends().throughput()), 0)
+              + formatValue(TrendScale.lastValue(shown.trends().throughput()), 0)
               + " "
               + i18n.text(UiMsg.UNIT_PER_SECOND));
     }
 
     private List<Band> bands() {
       var trends = shown.trends();
-      String latency = latency(trends.p50Ms()) + " / " + latency(trends.p99Ms());
+      String latency = formatLatency(trends.p50Ms()) + " / " + formatLatency(trends.p99Ms());
       return List.of(
-          plain(UiMsg.TREND_THROUGHPUT, UiMsg.UNIT_PER_SECOND, trends.throughput(), 10, 0),
+          singleSeriesBand(
+              UiMsg.TREND_THROUGHPUT, UiMsg.UNIT_PER_SECOND, trends.throughput(), 10, 0),
           new Band(
               UiMsg.TREND_LATENCY,
               UiMsg.UNIT_LATENCY,
               latency,
-              TrendScale.top(5, trends.p50Ms(), trends.p99Ms()),
+              TrendScale.axisMaximum(5, trends.p50Ms(), trends.p99Ms()),
               trends.p50Ms(),
               trends.p99Ms()),
-          plain(UiMsg.TREND_SPREAD, UiMsg.UNIT_ENTRIES, trends.commitSpread(), 10, 0),
-          plain(UiMsg.TREND_SUSPICION, UiMsg.UNIT_PHI, trends.suspicion(), 8, 1));
+          singleSeriesBand(UiMsg.TREND_SPREAD, UiMsg.UNIT_ENTRIES, trends.commitSpread(), 10, 0),
+          singleSeriesBand(UiMsg.TREND_SUSPICION, UiMsg.UNIT_PHI, trends.suspicion(), 8, 1));
     }
 
     /** The bands to draw. If space is short, omits those least relevant to degradation. */
-    private List<Band> fitting() {
+    private List<Band> visibleBands() {
       List<Band> bands = new ArrayList<>(bands());
       int least = bands.size();
-      bands.addAll(admission());
+      bands.addAll(admissionBands());
       int room = Math.max(least, (int) ((getHeight() - axisHeight) / (px * LEAST_BAND_LINES)));
       for (int last = least - 1; bands.size() > room; last--) {
         bands.remove(last);
@@ -210,39 +211,45 @@ public final class TrendChart extends Region {
     }
 
     /** The request handling bands, if the gateway reports figures. */
-    private List<Band> admission() {
+    private List<Band> admissionBands() {
       AdmissionTrends told = shown.trends().admission();
       return told.full().size() == 0
           ? List.of()
           : List.of(
-              both(UiMsg.TREND_ANSWERED, UiMsg.UNIT_STALE_DASHED, told.full(), told.stale()),
-              both(UiMsg.TREND_REFUSED, UiMsg.UNIT_QUEUED_DASHED, told.refused(), told.queued()));
+              twoSeriesBand(
+                  UiMsg.TREND_ANSWERED, UiMsg.UNIT_STALE_DASHED, told.full(), told.stale()),
+              twoSeriesBand(
+                  UiMsg.TREND_REFUSED, UiMsg.UNIT_QUEUED_DASHED, told.refused(), told.queued()));
     }
 
-    private Band both(UiMsg name, UiMsg unit, Series series, Series dashed) {
-      String last = value(TrendScale.last(series), 0) + " / " + value(TrendScale.last(dashed), 0);
-      return new Band(name, unit, last, TrendScale.top(10, series, dashed), series, dashed);
+    private Band twoSeriesBand(UiMsg name, UiMsg unit, Series series, Series dashed) {
+      String last =
+          formatValue(TrendScale.lastValue(series), 0)
+              + " / "
+              + formatValue(TrendScale.lastValue(dashed), 0);
+      return new Band(name, unit, last, TrendScale.axisMaximum(10, series, dashed), series, dashed);
     }
 
-    private Band plain(UiMsg name, UiMsg unit, Series series, int leastTop, int decimals) {
-      String last = value(TrendScale.last(series), decimals);
-      return new Band(name, unit, last, TrendScale.top(leastTop, series), series, null);
+    private Band singleSeriesBand(
+        UiMsg name, UiMsg unit, Series series, int leastTop, int decimals) {
+      String last = formatValue(TrendScale.lastValue(series), decimals);
+      return new Band(name, unit, last, TrendScale.axisMaximum(leastTop, series), series, null);
     }
 
-    private String latency(Series series) {
-      double last = TrendScale.last(series);
-      return value(last, last < 10 ? 1 : 0);
+    private String formatLatency(Series series) {
+      double last = TrendScale.lastValue(series);
+      return formatValue(last, last < 10 ? 1 : 0);
     }
 
-    private String value(double value, int decimals) {
+    private String formatValue(double value, int decimals) {
       return Double.isNaN(value) ? "–" : i18n.number(value, decimals);
     }
 
     private void paint(Band band, double y, double height) {
       g.setFill(palette.plot());
       g.fillRect(left, y, right - left, height);
-      faults(y, height);
-      words(band, y, height);
+      shadeFaultPeriods(y, height);
+      drawLabels(band, y, height);
       g.setFont(small);
       g.setFill(palette.muted());
       g.setTextAlign(TextAlignment.RIGHT);
@@ -257,10 +264,10 @@ public final class TrendChart extends Region {
       Series dashed = band.dashed();
       if (dashed != null) {
         g.setLineDashes(4, 3);
-        line(dashed, y, height, band.top());
+        drawSeries(dashed, y, height, band.top());
         g.setLineDashes();
       }
-      line(band.series(), y, height, band.top());
+      drawSeries(band.series(), y, height, band.top());
       if (band.series().size() == 0) {
         g.setFill(palette.muted());
         g.setTextAlign(TextAlignment.CENTER);
@@ -269,7 +276,7 @@ public final class TrendChart extends Region {
       }
     }
 
-    private void words(Band band, double y, double height) {
+    private void drawLabels(Band band, double y, double height) {
       String unit = i18n.text(band.unit());
       String shorter = band.unit() == UiMsg.UNIT_LATENCY ? i18n.text(UiMsg.UNIT_MS) : "";
       double x = px * 0.9;
@@ -293,7 +300,7 @@ public final class TrendChart extends Region {
       }
     }
 
-    private void line(Series series, double y, double height, double top) {
+    private void drawSeries(Series series, double y, double height, double top) {
       g.setStroke(palette.line());
       g.setLineWidth(1.5);
       g.beginPath();
@@ -317,7 +324,7 @@ public final class TrendChart extends Region {
     }
 
     /** Shades the periods with active faults. Overlapping faults form one band. */
-    private void faults(double y, double height) {
+    private void shadeFaultPeriods(double y, double height) {
       long from = shown.nowMicros() - spanMicros;
       double paintedTo = left;
       for (FaultSpan fault : shown.timeline().faultsWithin(from, shown.nowMicros())) {
@@ -338,11 +345,11 @@ public final class TrendChart extends Region {
       }
     }
 
-    private boolean isPlot(double x) {
+    private boolean isInPlot(double x) {
       return x >= left && x <= right;
     }
 
-    private long micros(double x) {
+    private long microsAt(double x) {
       return shown.nowMicros() - (long) ((right - x) / (right - left) * spanMicros);
     }
 
@@ -351,7 +358,7 @@ public final class TrendChart extends Region {
       return right - ago * (right - left);
     }
 
-    private void axis(double y) {
+    private void drawAxis(double y) {
       g.setFont(small);
       g.setFill(palette.muted());
       g.setStroke(palette.faint());

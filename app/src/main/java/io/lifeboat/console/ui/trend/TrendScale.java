@@ -9,7 +9,7 @@ final class TrendScale {
   /**
    * Rounds the highest known value up to 1, 2, 5, 10, 20, 50 …, with a minimum of {@code least}.
    */
-  static double top(double least, Series... series) {
+  static double axisMaximum(double least, Series... series) {
     double most = least;
     for (Series one : series) {
       for (int i = 0; i < one.size(); i++) {
@@ -28,7 +28,7 @@ final class TrendScale {
   }
 
   /** The last value, NaN when there is none or when it is not known. */
-  static double last(Series series) {
+  static double lastValue(Series series) {
     return series.size() == 0 ? Double.NaN : series.value(series.size() - 1);
   }
 }

@@ -37,7 +37,7 @@ final class ReadFromChooser extends ChoiceBox<NodeId> {
   }
 
   /** Updates the available nodes and keeps the selection. */
-  void offer(List<NodeId> nodes) {
+  void setNodes(List<NodeId> nodes) {
     List<NodeId> items = new ArrayList<>(nodes);
     items.addFirst(THROUGH_LEADER);
     if (!items.equals(getItems())) {
@@ -47,7 +47,7 @@ final class ReadFromChooser extends ChoiceBox<NodeId> {
     }
   }
 
-  Command read(String key) {
+  Command readCommand(String key) {
     NodeId chosen = getValue();
     return chosen == null || chosen.equals(THROUGH_LEADER)
         ? new ClientRead(key)

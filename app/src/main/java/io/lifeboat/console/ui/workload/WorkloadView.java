@@ -74,13 +74,13 @@ public final class WorkloadView extends VBox {
     getChildren()
         .addAll(
             heading(UiMsg.WORKLOAD_HEADING),
-            load(),
+            createLoadSection(),
             heading(UiMsg.HAND_HEADING),
-            byHand(),
+            createManualSection(),
             heading(UiMsg.CLIENT_HEADING),
             figures,
             heading(NemesisMsg.DISTURB_LOAD),
-            disturb());
+            createLoadFaultButtons());
     i18n.languageProperty().addListener((o, was, is) -> refresh());
   }
 
@@ -91,7 +91,7 @@ public final class WorkloadView extends VBox {
     return label;
   }
 
-  private Node load() {
+  private Node createLoadSection() {
     enabled.setId("workload-on");
     enabled.textProperty().bind(i18n.bind(UiMsg.WORKLOAD_ON));
     enabled.selectedProperty().addListener((o, was, is) -> send(settings.withEnabled(is)));
@@ -102,29 +102,29 @@ public final class WorkloadView extends VBox {
         .addListener(
             (o, was, is) -> {
               if (!updating) {
-                turnReadOnly(is);
+                setReadOnly(is);
               }
             });
     rate.setId("workload-rate");
     rate.accessibleTextProperty().bind(i18n.bind(UiMsg.WORKLOAD_RATE));
-    rate.valueProperty().addListener((o, was, is) -> rateMoved());
-    rate.valueChangingProperty().addListener((o, was, is) -> rateMoved());
+    rate.valueProperty().addListener((o, was, is) -> onRateSliderMoved());
+    rate.valueChangingProperty().addListener((o, was, is) -> onRateSliderMoved());
     rateField.setId("workload-rate-field");
     rateField.setPrefColumnCount(5);
     rateField.accessibleTextProperty().bind(i18n.bind(UiMsg.WORKLOAD_RATE));
-    rateField.setOnAction(e -> rateTyped());
+    rateField.setOnAction(e -> onRateEntered());
     rateField
         .focusedProperty()
         .addListener(
             (o, was, is) -> {
               if (!is) {
-                rateTyped();
+                onRateEntered();
               }
             });
     writes.setId("workload-writes");
     writes.accessibleTextProperty().bind(i18n.bind(UiMsg.WORKLOAD_WRITES));
-    writes.valueProperty().addListener((o, was, is) -> writesMoved());
-    writes.valueChangingProperty().addListener((o, was, is) -> writesMoved());
+    writes.valueProperty().addListener((o, was, is) -> onWritesSliderMoved());
+    writes.valueChangingProperty().addListener((o, was, is) -> onWritesSliderMoved());
     GridPane grid = new GridPane();
     grid.getStyleClass().add("load-grid");
     ColumnConstraints labels = new ColumnConstraints();
@@ -148,7 +148,7 @@ public final class WorkloadView extends VBox {
     return new VBox(8, switches, grid);
   }
 
-  private Node byHand() {
+  private Node createManualSection() {
     key.setId("write-key");
     key.accessibleTextProperty().bind(i18n.bind(UiMsg.WRITE_KEY));
     key.promptTextProperty().bind(i18n.bind(UiMsg.WRITE_KEY));
@@ -162,7 +162,7 @@ public final class WorkloadView extends VBox {
     Button read = new Button();
     read.setId("read-once");
     read.textProperty().bind(i18n.bind(UiMsg.READ_ONCE));
-    read.setOnAction(e -> actions.submit(readFrom.read(key.getText())));
+    read.setOnAction(e -> actions.submit(readFrom.readCommand(key.getText())));
     write.setMinWidth(USE_PREF_SIZE);
     read.setMinWidth(USE_PREF_SIZE);
     HBox writing = new HBox(6, key, value, write);
@@ -176,7 +176,7 @@ public final class WorkloadView extends VBox {
   }
 
   /** Opens the fault form for load faults. */
-  private Node disturb() {
+  private Node createLoadFaultButtons() {
     FlowPane row = new FlowPane(6, 6);
     for (FaultType type : List.of(FaultType.BURST, FaultType.SLOW_CLIENT, FaultType.HOT_KEY)) {
       Button button = new Button();
@@ -189,7 +189,7 @@ public final class WorkloadView extends VBox {
     return row;
   }
 
-  public void setOnSetUp(Consumer<FaultForm> listener) {
+  public void setOnOpenFaultForm(Consumer<FaultForm> listener) {
     onSetUp = listener;
   }
 
@@ -201,7 +201,7 @@ public final class WorkloadView extends VBox {
     return label;
   }
 
-  private void rateMoved() {
+  private void onRateSliderMoved() {
     int operations = (int) Math.round(Math.pow(10, rate.getValue()));
     if (!updating) {
       rateField.setText(Integer.toString(operations));
@@ -211,7 +211,7 @@ public final class WorkloadView extends VBox {
     }
   }
 
-  private void rateTyped() {
+  private void onRateEntered() {
     try {
       int typed = Integer.parseInt(rateField.getText().strip().replace(",", ""));
       int operations = Math.clamp(typed, 1, 5_000);
@@ -225,7 +225,7 @@ public final class WorkloadView extends VBox {
     }
   }
 
-  private void writesMoved() {
+  private void onWritesSliderMoved() {
     int percent = (int) Math.round(writes.getValue());
     writesValue.setText(percent + " %");
     if (!updating && !writes.isValueChanging() && percent != settings.writePercent()) {
@@ -240,14 +240,14 @@ public final class WorkloadView extends VBox {
   }
 
   public void show(ConsoleState state) {
-    readFrom.offer(state.nodes().stream().map(NodeView::node).toList());
+    readFrom.setNodes(state.nodes().stream().map(NodeView::node).toList());
     WorkloadViewModel model = WorkloadViewModel.of(state);
     if (!model.equals(last)) {
       render(model);
     }
   }
 
-  private void turnReadOnly(boolean on) {
+  private void setReadOnly(boolean on) {
     SwitchPosition position = on ? SwitchPosition.FORCED_ON : SwitchPosition.AUTO;
     String by = OperatorName.current();
     actions.submit(new ForceSwitch(DegradeSwitch.READ_ONLY, position, by, "", null, false));
@@ -288,25 +288,29 @@ public final class WorkloadView extends VBox {
     figures.getChildren().clear();
     ClientView c = model.client();
     boolean known = model.counted();
-    figure(0, 0, UiMsg.FIGURE_OK, known ? rate(c.acknowledgedPerSecond()) : "–", false);
-    figure(1, 0, UiMsg.FIGURE_REFUSED, known ? rate(c.refusedPerSecond()) : "–", false);
-    figure(2, 0, UiMsg.FIGURE_NOT_KNOWN, known ? rate(c.notKnownPerSecond()) : "–", false);
-    figure(3, 0, UiMsg.FIGURE_IN_FLIGHT, known ? Integer.toString(c.inFlight()) : "–", false);
-    figure(0, 1, UiMsg.FIGURE_P50, latency(c.p50Ms()), false);
-    figure(1, 1, UiMsg.FIGURE_P99, latency(c.p99Ms()), false);
-    figure(0, 2, UiMsg.FIGURE_TOTAL_OK, known ? count(c.totalAcknowledged()) : "–", false);
-    figure(1, 2, UiMsg.FIGURE_TOTAL_REFUSED, known ? count(c.totalRefused()) : "–", false);
-    figure(
+    addFigure(0, 0, UiMsg.FIGURE_OK, known ? formatRate(c.acknowledgedPerSecond()) : "–", false);
+    addFigure(1, 0, UiMsg.FIGURE_REFUSED, known ? formatRate(c.refusedPerSecond()) : "–", false);
+    addFigure(2, 0, UiMsg.FIGURE_NOT_KNOWN, known ? formatRate(c.notKnownPerSecond()) : "–", false);
+    addFigure(3, 0, UiMsg.FIGURE_IN_FLIGHT, known ? Integer.toString(c.inFlight()) : "–", false);
+    addFigure(0, 1, UiMsg.FIGURE_P50, formatLatency(c.p50Ms()), false);
+    addFigure(1, 1, UiMsg.FIGURE_P99, formatLatency(c.p99Ms()), false);
+    addFigure(0, 2, UiMsg.FIGURE_TOTAL_OK, known ? formatCount(c.totalAcknowledged()) : "–", false);
+    addFigure(1, 2, UiMsg.FIGURE_TOTAL_REFUSED, known ? formatCount(c.totalRefused()) : "–", false);
+    addFigure(
         2,
         2,
         UiMsg.FIGURE_TOTAL_NOT_KNOWN,
-        known ? count(c.totalNotKnown()) : "–",
+        known ? formatCount(c.totalNotKnown()) : "–",
         c.totalNotKnown() > 0);
-    figure(
-        3, 2, UiMsg.FIGURE_TOTAL_FAILED, known ? count(c.totalFailed()) : "–", c.totalFailed() > 0);
+    addFigure(
+        3,
+        2,
+        UiMsg.FIGURE_TOTAL_FAILED,
+        known ? formatCount(c.totalFailed()) : "–",
+        c.totalFailed() > 0);
   }
 
-  private void figure(int column, int row, UiMsg key, String text, boolean notable) {
+  private void addFigure(int column, int row, UiMsg key, String text, boolean notable) {
     Label number = new Label(text);
     number.getStyleClass().add("figure-value");
     if (notable) {
@@ -318,15 +322,15 @@ public final class WorkloadView extends VBox {
     figures.add(new VBox(number, caption), column, row);
   }
 
-  private String rate(double perSecond) {
+  private String formatRate(double perSecond) {
     return i18n.number(perSecond, 0);
   }
 
-  private String count(long total) {
+  private String formatCount(long total) {
     return i18n.number((double) total, 0);
   }
 
-  private String latency(double ms) {
+  private String formatLatency(double ms) {
     return Double.isNaN(ms) ? "–" : i18n.number(ms, ms < 10 ? 2 : 0) + " ms";
   }
 }

@@ -48,7 +48,7 @@ class RoleTargetsTest {
     if (killed > 0) {
       facts.killed(killed);
     }
-    Targets targets = RoleTargets.resolve(role, facts.state(), NodeView::takesPart, 1);
+    Targets targets = RoleTargets.resolve(role, facts.state(), NodeView::canParticipate, 1);
     Text reason = targets.reason();
     String told =
         reason == null
@@ -63,9 +63,13 @@ class RoleTargetsTest {
   void sizesMinorityAndMajorityByVoterCount(int size, int minority, int majority) {
     ConsoleState state = Facts.healthy(size).state();
     for (long seed = 0; seed < 20; seed++) {
-      assertThat(RoleTargets.resolve(TargetRole.MINORITY, state, NodeView::takesPart, seed).nodes())
+      assertThat(
+              RoleTargets.resolve(TargetRole.MINORITY, state, NodeView::canParticipate, seed)
+                  .nodes())
           .hasSize(minority);
-      assertThat(RoleTargets.resolve(TargetRole.MAJORITY, state, NodeView::takesPart, seed).nodes())
+      assertThat(
+              RoleTargets.resolve(TargetRole.MAJORITY, state, NodeView::canParticipate, seed)
+                  .nodes())
           .hasSize(majority)
           .isSorted()
           .doesNotHaveDuplicates();
@@ -77,8 +81,8 @@ class RoleTargetsTest {
     ConsoleState state = Facts.healthy(5).state();
     Set<List<NodeId>> seen = new HashSet<>();
     for (long seed = 0; seed < 50; seed++) {
-      Targets one = RoleTargets.resolve(TargetRole.ONE, state, NodeView::takesPart, seed);
-      assertThat(RoleTargets.resolve(TargetRole.ONE, state, NodeView::takesPart, seed))
+      Targets one = RoleTargets.resolve(TargetRole.ONE, state, NodeView::canParticipate, seed);
+      assertThat(RoleTargets.resolve(TargetRole.ONE, state, NodeView::canParticipate, seed))
           .isEqualTo(one);
       seen.add(one.nodes());
     }
@@ -96,7 +100,7 @@ class RoleTargetsTest {
   @Test
   void ignoresFrozenLeader() {
     ConsoleState state = Facts.healthy(3).add(new Fact.NodeFrozen(N1)).state();
-    assertThat(RoleTargets.resolve(TargetRole.LEADER, state, NodeView::takesPart, 1).isEmpty())
+    assertThat(RoleTargets.resolve(TargetRole.LEADER, state, NodeView::canParticipate, 1).isEmpty())
         .isTrue();
   }
 

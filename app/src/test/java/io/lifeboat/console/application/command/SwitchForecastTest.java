@@ -26,7 +26,7 @@ class SwitchForecastTest {
   @Test
   void predictsReadOnlyRejectsOnlyWrites() {
     Map<RequestClass, Treatment> changes =
-        SwitchForecast.ofFlipping(
+        SwitchForecast.afterToggle(
             DegradeSwitch.READ_ONLY, at(ServiceLevel.NORMAL).state().degradation());
     assertThat(changes.keySet()).hasSize(3).allMatch(request -> request.kind().isWrite());
     assertThat(changes.values()).containsOnly(Treatment.READ_ONLY);
@@ -35,7 +35,7 @@ class SwitchForecastTest {
   @Test
   void predictsNoQueueingEffectWhileWritesAreAccepted() {
     assertThat(
-            SwitchForecast.ofFlipping(
+            SwitchForecast.afterToggle(
                 DegradeSwitch.QUEUE_WRITES, at(ServiceLevel.NORMAL).state().degradation()))
         .isEmpty();
   }
@@ -53,7 +53,7 @@ class SwitchForecastTest {
         Facts.healthy(3)
             .add(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON))
             .add(new Fact.TreatmentsChanged(table, Degradations.health(false, 5)));
-    assertThat(SwitchForecast.ofFlipping(DegradeSwitch.READ_ONLY, facts.state().degradation()))
+    assertThat(SwitchForecast.afterToggle(DegradeSwitch.READ_ONLY, facts.state().degradation()))
         .isEmpty();
   }
 

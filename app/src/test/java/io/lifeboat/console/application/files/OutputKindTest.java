@@ -39,17 +39,17 @@ class OutputKindTest {
   void overwritesOnlyFilesOfSameKind(OutputKind kind, String content, boolean replaced)
       throws IOException {
     Path file = Files.writeString(folder.resolve("a"), content);
-    assertThat(kind.mayReplace(file)).isEqualTo(replaced);
+    assertThat(kind.canOverwrite(file)).isEqualTo(replaced);
 
     Files.writeString(file, "\uFEFF" + content);
-    assertThat(kind.mayReplace(file)).isEqualTo(replaced);
+    assertThat(kind.canOverwrite(file)).isEqualTo(replaced);
   }
 
   @Test
   void anyKindMayOverwriteEmptyOrMissingFile() throws IOException {
     for (OutputKind kind : OutputKind.values()) {
-      assertThat(kind.mayReplace(folder.resolve("none"))).isTrue();
-      assertThat(kind.mayReplace(Files.writeString(folder.resolve("empty"), ""))).isTrue();
+      assertThat(kind.canOverwrite(folder.resolve("none"))).isTrue();
+      assertThat(kind.canOverwrite(Files.writeString(folder.resolve("empty"), ""))).isTrue();
     }
   }
 
@@ -58,8 +58,8 @@ class OutputKindTest {
     Path file = Files.writeString(folder.resolve("a"), "");
     Path inner = Files.createDirectory(folder.resolve("inner"));
 
-    assertThat(OutputKind.isSame(file, inner.resolve("..").resolve("a"))).isTrue();
-    assertThat(OutputKind.isSame(inner.resolve("new"), folder.resolve("inner/./new"))).isTrue();
-    assertThat(OutputKind.isSame(file, folder.resolve("b"))).isFalse();
+    assertThat(OutputKind.isSameFile(file, inner.resolve("..").resolve("a"))).isTrue();
+    assertThat(OutputKind.isSameFile(inner.resolve("new"), folder.resolve("inner/./new"))).isTrue();
+    assertThat(OutputKind.isSameFile(file, folder.resolve("b"))).isFalse();
   }
 }

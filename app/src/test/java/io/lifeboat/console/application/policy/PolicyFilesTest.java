@@ -17,7 +17,7 @@ class PolicyFilesTest {
 
   private static String refusal(ThrowingCallable call) {
     RefusedException refused = catchThrowableOfType(RefusedException.class, call);
-    return Messages.strict(Language.ENGLISH).format(refused.why());
+    return Messages.strict(Language.ENGLISH).format(refused.refusalReason());
   }
 
   @Test
@@ -47,14 +47,14 @@ class PolicyFilesTest {
 
   @Test
   void appendsLanguageExtensionWithoutSilentOverwrite() throws Exception {
-    assertThat(PolicyFiles.target(folder.resolve("a"), ScriptLanguage.LUA))
+    assertThat(PolicyFiles.targetFile(folder.resolve("a"), ScriptLanguage.LUA))
         .isEqualTo(folder.resolve("a.lua"));
-    assertThat(PolicyFiles.target(folder.resolve("a.lua"), ScriptLanguage.LUA))
+    assertThat(PolicyFiles.targetFile(folder.resolve("a.lua"), ScriptLanguage.LUA))
         .isEqualTo(folder.resolve("a.lua"));
-    assertThat(refusal(() -> PolicyFiles.target(folder.resolve("a.py"), ScriptLanguage.LUA)))
+    assertThat(refusal(() -> PolicyFiles.targetFile(folder.resolve("a.py"), ScriptLanguage.LUA)))
         .contains("in Lua, so the file name must end in .lua");
     Files.createFile(folder.resolve("a.lua"));
-    assertThat(refusal(() -> PolicyFiles.target(folder.resolve("a"), ScriptLanguage.LUA)))
+    assertThat(refusal(() -> PolicyFiles.targetFile(folder.resolve("a"), ScriptLanguage.LUA)))
         .contains("a.lua already exists");
   }
 }

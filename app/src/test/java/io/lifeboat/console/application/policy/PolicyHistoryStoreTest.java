@@ -34,7 +34,7 @@ class PolicyHistoryStoreTest {
   }
 
   private String problem() {
-    PolicyHistoryStore.Loaded loaded = store.load();
+    PolicyHistoryStore.LoadResult loaded = store.load();
     assertThat(loaded.history().versions()).isEmpty();
     return Messages.strict(Language.ENGLISH).format(Objects.requireNonNull(loaded.problem()));
   }
@@ -44,9 +44,9 @@ class PolicyHistoryStoreTest {
     PolicyHistory history =
         PolicyHistory.none()
             .with(version(1))
-            .with(new PolicyVersion(Draft.shipped("cost-first", ScriptLanguage.PYTHON), AT, "bob"));
+            .with(new PolicyVersion(Draft.builtIn("cost-first", ScriptLanguage.PYTHON), AT, "bob"));
     store.save(history);
-    PolicyHistoryStore.Loaded loaded = store.load();
+    PolicyHistoryStore.LoadResult loaded = store.load();
     assertThat(loaded.problem()).isNull();
     assertThat(loaded.history()).isEqualTo(history);
     try (var files = Files.list(file.getParent())) {
@@ -57,7 +57,8 @@ class PolicyHistoryStoreTest {
 
   @Test
   void missingFileLoadsAsEmptyHistory() {
-    assertThat(store.load()).isEqualTo(new PolicyHistoryStore.Loaded(PolicyHistory.none(), null));
+    assertThat(store.load())
+        .isEqualTo(new PolicyHistoryStore.LoadResult(PolicyHistory.none(), null));
   }
 
   @Test
@@ -93,7 +94,7 @@ class PolicyHistoryStoreTest {
 
   @Test
   void noOpStorePersistsNothing() throws IOException {
-    PolicyHistoryStore nowhere = PolicyHistoryStore.ofNothing();
+    PolicyHistoryStore nowhere = PolicyHistoryStore.withoutFile();
     nowhere.save(PolicyHistory.none().with(version(1)));
     assertThat(nowhere.load().history().versions()).isEmpty();
     assertThat(nowhere.load().problem()).isNull();

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  */
 @Timeout(300)
 class PolicyOverTimeTest {
-  static final List<String> NAMES = ShippedPolicies.NAMES;
+  static final List<String> NAMES = BuiltInPolicies.NAMES;
 
   private static final ScriptEngines ENGINES = new ScriptEngines();
   private static final int TICK_MS = 100;
@@ -98,7 +98,7 @@ class PolicyOverTimeTest {
   @FieldSource("NAMES")
   void healthyClusterReturnsToNormalAfterOutage(String name) throws PolicyFaultException {
     for (int rate : RATES) {
-      try (Policy policy = ENGINES.load(ShippedPolicies.source(name, PolicyLanguage.LUA))) {
+      try (Policy policy = ENGINES.load(BuiltInPolicies.source(name, PolicyLanguage.LUA))) {
         Host host = new Host(policy);
         assertThat(host.pass(1, sound(rate, 5)))
             .as("%d/s at first", rate)
@@ -115,7 +115,7 @@ class PolicyOverTimeTest {
   @FieldSource("NAMES")
   void singleSlowResponseAtLowRateDoesNotDegrade(String name) throws PolicyFaultException {
     for (int rate : RATES) {
-      try (Policy policy = ENGINES.load(ShippedPolicies.source(name, PolicyLanguage.LUA))) {
+      try (Policy policy = ENGINES.load(BuiltInPolicies.source(name, PolicyLanguage.LUA))) {
         assertThat(new Host(policy).pass(5, sound(rate, rate == 0 ? 0 : 4_000)))
             .as("%d/s", rate)
             .isEqualTo(ServiceLevel.NORMAL);
@@ -125,7 +125,7 @@ class PolicyOverTimeTest {
 
   @Test
   void costFirstResumesBatchWorkAfterTenSeconds() throws PolicyFaultException {
-    try (Policy policy = ENGINES.load(ShippedPolicies.source("cost-first", PolicyLanguage.LUA))) {
+    try (Policy policy = ENGINES.load(BuiltInPolicies.source("cost-first", PolicyLanguage.LUA))) {
       Host host = new Host(policy);
       assertThat(host.pass(2, sound(100, 900))).isEqualTo(ServiceLevel.REDUCED);
       assertThat(host.pass(7, sound(100, 5))).isEqualTo(ServiceLevel.REDUCED);

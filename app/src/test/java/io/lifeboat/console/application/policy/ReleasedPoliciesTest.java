@@ -12,7 +12,7 @@ class ReleasedPoliciesTest {
   @Test
   void loadsPolicyHistoryFromReleasedVersion(@TempDir Path directory) throws IOException {
     Path file = Released.unpack(directory).resolve("user/config/lifeboat/policies.json");
-    PolicyHistoryStore.Loaded loaded = new PolicyHistoryStore(file).load();
+    PolicyHistoryStore.LoadResult loaded = new PolicyHistoryStore(file).load();
 
     assertThat(loaded.problem()).isNull();
     assertThat(loaded.history().versions()).isNotEmpty();

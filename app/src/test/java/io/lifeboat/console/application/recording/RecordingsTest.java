@@ -77,10 +77,10 @@ class RecordingsTest {
     RecordingSummary summary = recordings.summary(file);
     assertThat(summary.end()).isEqualTo(History.End.TORN);
     assertThat(summary.facts()).isEqualTo(7);
-    assertThat(summary.mayGoOn()).isTrue();
+    assertThat(summary.mayBeInProgress()).isTrue();
 
     Files.setLastModifiedTime(file, FileTime.from(Instant.now().minusSeconds(3_600)));
-    assertThat(recordings.summary(file).mayGoOn()).isFalse();
+    assertThat(recordings.summary(file).mayBeInProgress()).isFalse();
   }
 
   @Test
@@ -105,7 +105,7 @@ class RecordingsTest {
     List<FactRecord> plain = Facts.healthy(3).records();
     Path marked = old("2026-01-01_00-00-00_1", run().records());
     Path titled = old("2026-01-02_00-00-00_1", plain);
-    recordings.entitle(titled, "The night shift");
+    recordings.setTitle(titled, "The night shift");
     Path oldest = old("2026-01-03_00-00-00_1", plain);
     Path later = old("2026-01-04_00-00-00_1", plain);
     long used = Files.size(oldest) + Files.size(later);
@@ -113,7 +113,7 @@ class RecordingsTest {
         new Recordings(
             folder, used - 1, 10_000, InstantSource.fixed(NOON.plusSeconds(99_999)), Runnable::run);
 
-    small.begin(new FakeCluster()).close();
+    small.startRecording(new FakeCluster()).close();
 
     assertThat(oldest).doesNotExist();
     assertThat(later).exists();
@@ -133,8 +133,8 @@ class RecordingsTest {
         new Recordings(
             folder, Files.size(day) + 500, 10_000, InstantSource.fixed(NOON), Runnable::run);
 
-    small.begin(new FakeCluster()).close();
-    small.begin(new FakeCluster()).close();
+    small.startRecording(new FakeCluster()).close();
+    small.startRecording(new FakeCluster()).close();
 
     assertThat(Files.size(marked)).isGreaterThan(500);
     assertThat(day).exists();
@@ -146,7 +146,7 @@ class RecordingsTest {
     List<FactRecord> plain = Facts.healthy(3).records();
     Path noted = old("2026-01-01_00-00-00_1", plain);
     byte[] latin1 = "{\"title\": \"Prüfung\"}".getBytes(StandardCharsets.ISO_8859_1);
-    Files.write(SideNotes.beside(noted), latin1);
+    Files.write(SideNotes.fileFor(noted), latin1);
     Path damaged = old("2026-01-02_00-00-00_1", plain);
     List<String> lines = Files.readAllLines(damaged);
     lines.set(4, "nonsense");
@@ -157,10 +157,10 @@ class RecordingsTest {
         new Recordings(
             folder, 1, 1_000, InstantSource.fixed(NOON.plusSeconds(99_999)), Runnable::run);
 
-    small.begin(new FakeCluster()).close();
+    small.startRecording(new FakeCluster()).close();
 
     assertThat(noted).exists();
-    assertThat(SideNotes.beside(noted)).hasBinaryContent(latin1);
+    assertThat(SideNotes.fileFor(noted)).hasBinaryContent(latin1);
     assertThat(damaged).exists();
     assertThat(expendable).doesNotExist();
   }
@@ -168,8 +168,8 @@ class RecordingsTest {
   @Test
   void readsTitleFromUtf8AndUtf16WithBom() throws IOException {
     Path file = old("2026-01-01_00-00-00_1", Facts.healthy(3).records());
-    SideNotes.NONE.withTitle("Night shift").keep(file);
-    Path notes = SideNotes.beside(file);
+    SideNotes.NONE.withTitle("Night shift").save(file);
+    Path notes = SideNotes.fileFor(file);
     String text = "\uFEFF" + Files.readString(notes);
 
     for (Charset saved : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
@@ -181,9 +181,9 @@ class RecordingsTest {
   @Test
   void movesUnreadableNotesAsideBeforeSaving() throws IOException {
     Path file = folder.resolve("a.lifeboat");
-    Files.writeString(SideNotes.beside(file), "written by hand");
+    Files.writeString(SideNotes.fileFor(file), "written by hand");
 
-    SideNotes.NONE.withTitle("new").keep(file);
+    SideNotes.NONE.withTitle("new").save(file);
 
     assertThat(SideNotes.of(file).title()).isEqualTo("new");
     assertThat(folder.resolve("a.lifeboat.notes.json.refused")).hasContent("written by hand");
@@ -196,7 +196,7 @@ class RecordingsTest {
     Files.writeString(going, String.join("\n", lines.subList(0, 8)) + "\n");
     Recordings small = new Recordings(folder, 1, 1_000, InstantSource.system(), Runnable::run);
 
-    small.begin(new FakeCluster()).close();
+    small.startRecording(new FakeCluster()).close();
 
     assertThat(going).exists();
     assertThat(small.deleted()).isEmpty();
@@ -205,7 +205,7 @@ class RecordingsTest {
   @Test
   void exportCopiesNotesAndNeverOverwrites() throws IOException {
     Path file = record(run().records());
-    SideNotes.NONE.plus(new SideNote(5_000, "look here", true)).keep(file);
+    SideNotes.NONE.plus(new SideNote(5_000, "look here", true)).save(file);
     Path copy = folder.resolve("elsewhere.lifeboat");
 
     recordings.export(file, copy);
@@ -217,7 +217,7 @@ class RecordingsTest {
 
     recordings.delete(copy);
     assertThat(copy).doesNotExist();
-    assertThat(SideNotes.beside(copy)).doesNotExist();
+    assertThat(SideNotes.fileFor(copy)).doesNotExist();
     assertThat(file).exists();
   }
 
@@ -226,15 +226,15 @@ class RecordingsTest {
     Path file = folder.resolve("a.lifeboat");
     SideNotes notes =
         SideNotes.NONE.plus(new SideNote(9, "later", false)).plus(new SideNote(1, "first", true));
-    notes.withTitle("  Drill 3 ").keep(file);
+    notes.withTitle("  Drill 3 ").save(file);
 
     SideNotes read = SideNotes.of(file);
     assertThat(read.title()).isEqualTo("Drill 3");
     assertThat(read.notes()).extracting(SideNote::text).containsExactly("first", "later");
 
-    Files.writeString(SideNotes.beside(file), "{\"lifeboatNotes\":7,\"title\":\"\",\"notes\":[]}");
+    Files.writeString(SideNotes.fileFor(file), "{\"lifeboatNotes\":7,\"title\":\"\",\"notes\":[]}");
     assertThatThrownBy(() -> SideNotes.of(file)).hasMessageContaining("version");
-    Files.writeString(SideNotes.beside(file), "[]", StandardOpenOption.TRUNCATE_EXISTING);
+    Files.writeString(SideNotes.fileFor(file), "[]", StandardOpenOption.TRUNCATE_EXISTING);
     assertThatThrownBy(() -> SideNotes.of(file)).isInstanceOf(IOException.class);
   }
 
@@ -266,7 +266,7 @@ class RecordingsTest {
 
   private Path record(List<FactRecord> facts) throws IOException {
     FakeCluster cluster = new FakeCluster();
-    try (Recorder recorder = recordings.begin(cluster)) {
+    try (Recorder recorder = recordings.startRecording(cluster)) {
       cluster.tell(facts);
       return recorder.file();
     }

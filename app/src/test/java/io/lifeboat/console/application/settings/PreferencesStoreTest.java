@@ -29,25 +29,25 @@ class PreferencesStoreTest {
   @Test
   void derivesDefaultsFromUserLocale() {
     assertThat(store.load(Locale.CHINA).preferences().language()).isEqualTo(Language.CHINESE);
-    PreferencesStore.Loaded loaded = store.load(Locale.FRANCE);
-    assertThat(loaded.preferences()).isEqualTo(Preferences.standard(Locale.ENGLISH));
+    PreferencesStore.LoadResult loaded = store.load(Locale.FRANCE);
+    assertThat(loaded.preferences()).isEqualTo(Preferences.defaults(Locale.ENGLISH));
     assertThat(loaded.problem()).isNull();
   }
 
   @Test
   void roundTripsPreferences() throws IOException {
     Preferences chosen =
-        Preferences.standard(Locale.ENGLISH)
+        Preferences.defaults(Locale.ENGLISH)
             .withLanguage(Language.CHINESE)
             .withTheme(ThemeChoice.DARK)
             .withTextScale(1.25)
             .withReduceMotion(true)
-            .withWindow(new WindowPlace(-8, 10.5, 1440, 900, true))
+            .withWindow(new WindowBounds(-8, 10.5, 1440, 900, true))
             .withDividers("main", List.of(0.25, 0.75))
-            .withDeck("centre", "logs");
-    store.save(Preferences.standard(Locale.ENGLISH));
+            .withSelectedTab("centre", "logs");
+    store.save(Preferences.defaults(Locale.ENGLISH));
     store.save(chosen);
-    assertThat(store.load(Locale.ENGLISH)).isEqualTo(new PreferencesStore.Loaded(chosen, null));
+    assertThat(store.load(Locale.ENGLISH)).isEqualTo(new PreferencesStore.LoadResult(chosen, null));
     try (var files = Files.list(file.getParent())) {
       assertThat(files).containsExactly(file);
     }
@@ -57,7 +57,7 @@ class PreferencesStoreTest {
   void usesDefaultsForMissingFields() throws IOException {
     write("{\"theme\": \"dark\"}");
     assertThat(store.load(Locale.ENGLISH).preferences())
-        .isEqualTo(Preferences.standard(Locale.ENGLISH).withTheme(ThemeChoice.DARK));
+        .isEqualTo(Preferences.defaults(Locale.ENGLISH).withTheme(ThemeChoice.DARK));
   }
 
   @ParameterizedTest
@@ -81,8 +81,8 @@ class PreferencesStoreTest {
           """)
   void rejectsInvalidSettingAndReportsPosition(String json, String expected) throws IOException {
     write(json);
-    PreferencesStore.Loaded loaded = store.load(Locale.ENGLISH);
-    assertThat(loaded.preferences()).isEqualTo(Preferences.standard(Locale.ENGLISH));
+    PreferencesStore.LoadResult loaded = store.load(Locale.ENGLISH);
+    assertThat(loaded.preferences()).isEqualTo(Preferences.defaults(Locale.ENGLISH));
     assertThat(explanation(loaded))
         .isEqualTo(file + ", " + expected + " The file is kept as " + file + ".refused.");
     assertThat(file).doesNotExist();
@@ -115,7 +115,7 @@ class PreferencesStoreTest {
   @Test
   void acceptsBomAndCrlf() throws IOException {
     write("\uFEFF{\"theme\": \"dark\"}\r\n");
-    PreferencesStore.Loaded loaded = store.load(Locale.ENGLISH);
+    PreferencesStore.LoadResult loaded = store.load(Locale.ENGLISH);
     assertThat(loaded.problem()).isNull();
     assertThat(loaded.preferences().theme()).isEqualTo(ThemeChoice.DARK);
   }
@@ -127,7 +127,7 @@ class PreferencesStoreTest {
     assertThat(explanation(store.load(Locale.ENGLISH))).contains("cannot be read");
     assertThat(file).exists();
 
-    store.save(Preferences.standard(Locale.ENGLISH));
+    store.save(Preferences.defaults(Locale.ENGLISH));
     assertThat(Path.of(file + ".refused").resolve("inside")).hasContent("kept");
     assertThat(store.load(Locale.ENGLISH).problem()).isNull();
   }
@@ -137,7 +137,7 @@ class PreferencesStoreTest {
     Files.writeString(file, json);
   }
 
-  private static String explanation(PreferencesStore.Loaded loaded) {
+  private static String explanation(PreferencesStore.LoadResult loaded) {
     assertThat(loaded.problem()).isNotNull();
     return Messages.strict(Language.ENGLISH).format(loaded.problem().explanation());
   }

@@ -144,7 +144,7 @@ public final class Facts {
   }
 
   public ConsoleReducer fold() {
-    ConsoleReducer fold = ConsoleReducer.blank();
+    ConsoleReducer fold = ConsoleReducer.initial();
     for (FactRecord record : records) {
       fold = fold.next(record);
     }

@@ -22,7 +22,7 @@ class StuckNodesTest {
   private static final NodeId N3 = NodeId.of(3);
 
   private static List<String> told(Facts facts) {
-    return facts.fold().state().occurrences().stream()
+    return facts.fold().state().events().stream()
         .map(each -> ENGLISH.format(each.title()))
         .toList();
   }

@@ -8,8 +8,8 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.DrillParser;
-import io.lifeboat.console.application.training.drill.ShippedDrills;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -142,7 +142,7 @@ class FileErrorTest {
   /** Each part of a drill is replaced by something else, and each place cut off. */
   @Test
   void recognizesEveryDrillAndJsonError() {
-    String drill = ShippedDrills.shipped("the-leader-dies").text();
+    String drill = BuiltInDrills.load("the-leader-dies").text();
     List<Phrase> problems = new ArrayList<>();
     for (String other : List.of("7", "\"x\"", "[]", "{}", "null", "", "tru", "+1")) {
       for (int from = drill.indexOf(": "); from >= 0; from = drill.indexOf(": ", from + 1)) {

@@ -36,7 +36,7 @@ class MessagesTest {
     Messages english = Messages.strict(Language.ENGLISH);
 
     assertThat(english.format(role)).isEqualTo("Candidate");
-    assertThat(english.about(Algorithm.PAXOS).format(role)).isEqualTo("Proposer");
+    assertThat(english.forAlgorithm(Algorithm.PAXOS).format(role)).isEqualTo("Proposer");
     assertThat(Messages.strict(Language.CHINESE).format(role)).isEqualTo("候选者");
   }
 
@@ -81,8 +81,8 @@ class MessagesTest {
 
   @Test
   void selectsLanguageFromLocaleOrTag() {
-    assertThat(Language.suiting(Locale.TAIWAN)).isEqualTo(Language.CHINESE);
-    assertThat(Language.suiting(Locale.GERMANY)).isEqualTo(Language.ENGLISH);
+    assertThat(Language.forLocale(Locale.TAIWAN)).isEqualTo(Language.CHINESE);
+    assertThat(Language.forLocale(Locale.GERMANY)).isEqualTo(Language.ENGLISH);
     assertThat(Language.ofTag("zh-CN")).contains(Language.CHINESE);
     assertThat(Language.ofTag("de")).isEmpty();
   }

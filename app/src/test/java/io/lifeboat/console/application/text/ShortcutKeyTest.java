@@ -9,8 +9,8 @@ class ShortcutKeyTest {
 
   @Test
   void showsCmdInsteadOfCtrlOnMac() {
-    assertThat(ShortcutKey.named(TEXT, "Mac OS X"))
+    assertThat(ShortcutKey.adaptToPlatform(TEXT, "Mac OS X"))
         .isEqualTo("Cmd+K, hold Cmd, and Ctrl+C stops the run");
-    assertThat(ShortcutKey.named(TEXT, "Windows 11")).isEqualTo(TEXT);
+    assertThat(ShortcutKey.adaptToPlatform(TEXT, "Windows 11")).isEqualTo(TEXT);
   }
 }

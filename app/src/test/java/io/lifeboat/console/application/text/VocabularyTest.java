@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.text;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.Algorithm;
@@ -44,7 +43,7 @@ class VocabularyTest {
   @ParameterizedTest
   @EnumSource
   void eventsNeverMentionRaftOrTerms(Language language) {
-    Messages messages = Messages.strict(language).about(Algorithm.PAXOS);
+    Messages messages = Messages.strict(language).forAlgorithm(Algorithm.PAXOS);
     for (FactsMsg key : FactsMsg.values()) {
       assertThat(messages.get(key)).doesNotContainPattern("Raft|\\b[Tt]erms?\\b|任期");
     }
@@ -54,7 +53,7 @@ class VocabularyTest {
   void leavesUserInputUnchanged() {
     assertThat(
             Messages.strict(Language.ENGLISH)
-                .about(Algorithm.PAXOS)
+                .forAlgorithm(Algorithm.PAXOS)
                 .get(FactsMsg.STEPPED_DOWN, "Raft term", 21))
         .isEqualTo("Raft term no longer leads ballot 21.");
   }

@@ -3,8 +3,8 @@ package io.lifeboat.console.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.scenario.RunLimits;
-import io.lifeboat.console.application.diagnostics.bench.AgeStep;
-import io.lifeboat.console.application.diagnostics.bench.Ageing;
+import io.lifeboat.console.application.diagnostics.bench.AgeingBenchmark;
+import io.lifeboat.console.application.diagnostics.bench.AgeingMeasurement;
 import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
 import io.lifeboat.console.application.diagnostics.bench.CpuGroup;
 import io.lifeboat.console.cli.LifeboatCommand;
@@ -37,10 +37,11 @@ class BenchCommandsTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
 
-  private int stepsMeasured = Ageing.STEPS + 1;
+  private int stepsMeasured = AgeingBenchmark.STEPS + 1;
 
-  private static AgeStep step(long writes) {
-    return new AgeStep(writes, 604.4, 21, 1, 310, 1_200, 90 << 20, 6 << 20, 70, null, 1 << 19);
+  private static AgeingMeasurement step(long writes) {
+    return new AgeingMeasurement(
+        writes, 604.4, 21, 1, 310, 1_200, 90 << 20, 6 << 20, 70, null, 1 << 19);
   }
 
   private int execute(String... arguments) {
@@ -53,7 +54,7 @@ class BenchCommandsTest {
             }
             case ConsoleOptions.Bench.Age age -> {
               for (int step = 0; step < stepsMeasured; step++) {
-                age.measured().accept(step(age.plan().writes() * step / Ageing.STEPS));
+                age.measured().accept(step(age.plan().writes() * step / AgeingBenchmark.STEPS));
               }
             }
           }

@@ -7,9 +7,9 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.DrillRun;
 import io.lifeboat.console.application.training.drill.MalfunctionKind;
-import io.lifeboat.console.application.training.drill.ShippedDrills;
 import io.lifeboat.console.cli.FakeAuditedCluster;
 import io.lifeboat.console.cli.LifeboatCommand;
 import io.lifeboat.console.cli.common.ConsoleOptions;
@@ -84,7 +84,7 @@ class DrillCommandTest {
     assertThat(execute("drills", "--lang", "en")).isZero();
     assertThat(out.toString().lines())
         .contains("the-leader-dies · Respond to your first alarm (basic, 3 nodes, at most 3 min)");
-    ShippedDrills.NAMES.forEach(name -> assertThat(out.toString()).contains(name + " · "));
+    BuiltInDrills.NAMES.forEach(name -> assertThat(out.toString()).contains(name + " · "));
   }
 
   @Test

@@ -12,7 +12,7 @@ import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.cli.FakeAuditedCluster;
 import io.lifeboat.console.cli.LifeboatCommand;
-import io.lifeboat.console.cli.common.ShellWord;
+import io.lifeboat.console.cli.common.ShellQuoter;
 import io.lifeboat.console.cli.common.Terminal;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -54,7 +54,8 @@ class HuntCommandTest {
     Path file = directory.resolve("stack-trace-7-2.json");
     assertThat(out.toString())
         .contains("starting at seed 7. Switched off: vote-guard.", "reproduced 5 of 5 times.")
-        .contains("lifeboat run " + ShellWord.of(file.toString()) + " --seed 7", "Findings: 1");
+        .contains(
+            "lifeboat run " + ShellQuoter.quote(file.toString()) + " --seed 7", "Findings: 1");
     Scenario scenario = ScenarioParser.load(file);
     assertThat(scenario.steps()).extracting(Step::word).containsExactly("switch");
     assertThat(scenario.description("zh")).contains("堆栈跟踪", "5 次中重现 5 次");

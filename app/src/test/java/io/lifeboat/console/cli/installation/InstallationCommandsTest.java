@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeStep;
-import io.lifeboat.console.application.settings.Places;
+import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.LifeboatCommand;
@@ -38,19 +38,21 @@ class InstallationCommandsTest {
   private final StringWriter err = new StringWriter();
   private final Terminal terminal =
       new Terminal(new PrintWriter(out, true), new PrintWriter(err, true));
-  private Places places;
+  private UserDirectories places;
 
   @BeforeEach
   void makePlaces() throws IOException {
     Path logs = Files.createDirectories(home.resolve("state").resolve("logs"));
-    places = new Places(home.resolve("config"), home.resolve("data"), logs, home.resolve("cache"));
+    places =
+        new UserDirectories(
+            home.resolve("config"), home.resolve("data"), logs, home.resolve("cache"));
   }
 
   // The doctor
 
   @Test
   void machineReportOmitsSecrets() {
-    Map<MachineFact, Object> found =
+    Map<DoctorItem, Object> found =
         new MachineReport(
                 Map.of(
                     "DISPLAY", "secret-host:10.0",
@@ -59,14 +61,14 @@ class InstallationCommandsTest {
                     "AWS_SECRET", "secret-key"),
                 home,
                 places)
-            .run();
+            .collect();
 
-    assertThat(found).containsOnlyKeys(MachineFact.values());
+    assertThat(found).containsOnlyKeys(DoctorItem.values());
     assertThat(found.toString())
         .doesNotContain("secret", home.toString())
         .contains("path=~", "JAVA_TOOL_OPTIONS", "x11");
-    assertThat(found.get(MachineFact.CONFIG))
-        .asInstanceOf(InstanceOfAssertFactories.type(MachineReport.Place.class))
+    assertThat(found.get(DoctorItem.CONFIG))
+        .asInstanceOf(InstanceOfAssertFactories.type(MachineReport.PathSpace.class))
         .satisfies(
             place -> {
               assertThat(place.path()).isEqualTo(Path.of("~", "config").toString());
@@ -89,9 +91,9 @@ class InstallationCommandsTest {
         2026-11-23T12:00:00.000+01:00 ERROR [main] x: LB-001: uncaught \u4e2d
         """);
 
-    assertThat(ErrorCodes.in(places.logs()))
+    assertThat(ErrorCodes.findRecent(places.logs()))
         .containsExactly("2026-11-23T10:00:00 LB-002", "2026-11-23T12:00:00 LB-001");
-    assertThat(ErrorCodes.in(home.resolve("nowhere"))).isEmpty();
+    assertThat(ErrorCodes.findRecent(home.resolve("nowhere"))).isEmpty();
   }
 
   @Test
@@ -102,7 +104,7 @@ class InstallationCommandsTest {
             .mapToObj(i -> "2026-11-23T10:00:" + i + ".000+01:00 ERROR [main] x: LB-003: y")
             .toList());
 
-    assertThat(ErrorCodes.in(places.logs()))
+    assertThat(ErrorCodes.findRecent(places.logs()))
         .hasSize(10)
         .last()
         .isEqualTo("2026-11-23T10:00:39 LB-003");
@@ -118,8 +120,8 @@ class InstallationCommandsTest {
             command.execute(
                 List.of("doctor", "--lang", language == Language.ENGLISH ? "en" : "zh")))
         .isZero();
-    assertThat(out.toString().lines()).hasSameSizeAs(MachineFact.values());
-    for (MachineFact examined : MachineFact.values()) {
+    assertThat(out.toString().lines()).hasSameSizeAs(DoctorItem.values());
+    for (DoctorItem examined : DoctorItem.values()) {
       assertThat(out.toString()).contains(messages.get(examined.label()));
     }
     assertThat(err.toString()).isEmpty();
@@ -130,7 +132,7 @@ class InstallationCommandsTest {
     assertThat(command(options -> 0).execute(List.of("doctor", "--json"))).isZero();
     JsonNode json = JsonMapper.shared().readTree(out.toString());
 
-    for (MachineFact examined : MachineFact.values()) {
+    for (DoctorItem examined : DoctorItem.values()) {
       assertThat(json.has(examined.name().toLowerCase(Locale.ROOT))).as(examined.name()).isTrue();
     }
     assertThat(json.get("memory").longValue()).isGreaterThan(1 << 20);

@@ -96,9 +96,9 @@ class RepeatedRunTest {
   void countsFailoversWithoutClientSuccessSeparately() {
     Messages english = Messages.of(Language.ENGLISH);
 
-    assertThat(english.format(RepeatedRun.failovers(Arrays.asList(null, null))))
+    assertThat(english.format(RepeatedRun.describeFailovers(Arrays.asList(null, null))))
         .isEqualTo("2 failovers without an observed client success");
-    assertThat(english.format(RepeatedRun.failovers(Arrays.asList(47.0, null))))
+    assertThat(english.format(RepeatedRun.describeFailovers(Arrays.asList(47.0, null))))
         .isEqualTo("One failover without an observed client success; the others took 47 ms");
   }
 
@@ -111,7 +111,7 @@ class RepeatedRunTest {
     List<String> rows =
         out.toString().lines().filter(line -> line.startsWith("  ")).skip(1).toList();
     assertThat(rows).hasSize(6);
-    assertThat(rows.stream().map(Columns::of).distinct()).as("all rows are as wide").hasSize(1);
+    assertThat(rows.stream().map(Columns::width).distinct()).as("all rows are as wide").hasSize(1);
     assertThat(rows.getFirst()).startsWith("  检测到，毫秒          ");
   }
 
@@ -162,7 +162,7 @@ class RepeatedRunTest {
     for (String name : List.of("facts-7.jsonl", "facts-8.jsonl")) {
       assertThat(HistoryReader.read(directory.resolve(name)).isComplete()).isTrue();
     }
-    assertThat(RepeatedRun.numbered("a.b/facts", 3)).isEqualTo("a.b/facts-3");
+    assertThat(RepeatedRun.withSeedSuffix("a.b/facts", 3)).isEqualTo("a.b/facts-3");
   }
 
   @Test

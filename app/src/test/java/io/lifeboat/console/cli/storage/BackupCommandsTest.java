@@ -8,7 +8,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.keyvalue.LeafSums;
+import io.lifeboat.cluster.keyvalue.LeafDigests;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.recovery.BackupFolder;
@@ -130,7 +130,7 @@ class BackupCommandsTest {
     TreeMap<String, Versioned> kept =
         new TreeMap<>(
             Map.of("ship", new Versioned("Lifeboat", 4, 1), "sea", new Versioned("rough", 5, 1)));
-    LeafSums sums = new LeafSums();
+    LeafDigests sums = new LeafDigests();
     kept.forEach(sums::add);
     String root = MerkleTree.of(sums.leaves()).root();
     new BackupWriter(backups).write(5, root, kept, Instant.EPOCH, false);

@@ -14,7 +14,7 @@ import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.alarm.AlarmRow.Show;
+import io.lifeboat.console.ui.alarm.AlarmRow.Filter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -94,7 +94,7 @@ class AlarmBoardTest {
     "7260000000, 2 h 1 min"
   })
   void formatsDurationsInReadableUnits(long micros, String said) {
-    assertThat(text(AlarmWords.span(micros))).isEqualTo(said);
+    assertThat(text(AlarmFormatter.formatDuration(micros))).isEqualTo(said);
   }
 
   @Test
@@ -106,13 +106,13 @@ class AlarmBoardTest {
     }
     AlarmsView flood = view(many, true);
 
-    List<AlarmRow> closed = AlarmRow.of(flood, Show.ACTIVE, false);
+    List<AlarmRow> closed = AlarmRow.of(flood, Filter.ACTIVE, false);
     assertThat(closed).hasSize(11);
     assertThat(closed.getLast())
         .isInstanceOfSatisfying(
-            AlarmRow.More.class,
+            AlarmRow.FloodSummary.class,
             more -> assertThat(text(more.summary())).isEqualTo("4 more alarms, 4 unacknowledged"));
-    assertThat(AlarmRow.of(flood, Show.ACTIVE, true)).hasSize(14);
+    assertThat(AlarmRow.of(flood, Filter.ACTIVE, true)).hasSize(14);
   }
 
   @Test
@@ -128,9 +128,9 @@ class AlarmBoardTest {
     assertThat(
             AlarmRow.of(
                 new AlarmsView(List.of(), List.of(), false, 0, List.of(raised, over)),
-                Show.HISTORY,
+                Filter.HISTORY,
                 false))
-        .containsExactly(new AlarmRow.Past(over), new AlarmRow.Past(raised));
+        .containsExactly(new AlarmRow.HistoryEntry(over), new AlarmRow.HistoryEntry(raised));
   }
 
   @Test

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.console.application.scenario.comparison.ComparedCluster;
 import io.lifeboat.console.application.scenario.comparison.ComparedRuns;
-import io.lifeboat.console.application.scenario.comparison.ComparisonDesk;
+import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
-import io.lifeboat.console.application.scenario.comparison.ComparisonView.Moment;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.RequestSample;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ComparisonModelTest {
-  private final ComparisonDesk desk =
-      new ComparisonDesk(
+  private final ComparisonController desk =
+      new ComparisonController(
           (scenario, config, variant) -> ComparedRuns.run(scenario.name(), config.seed(), variant),
           task ->
               new Thread(task) {
@@ -38,7 +38,7 @@ class ComparisonModelTest {
 
   @Test
   void defaultsToFourLevelsAndArbitrarySeed() {
-    assertThat(model.whyNot()).isNull();
+    assertThat(model.refusalReason()).isNull();
     assertThat(model.order().orElseThrow().clusters())
         .containsExactly(
             ComparedCluster.NONE,
@@ -48,7 +48,7 @@ class ComparisonModelTest {
     assertThat(model.order().orElseThrow().seed()).isPositive();
     assertThat(model.status()).isNull();
     assertThat(model.canSave()).isFalse();
-    assertThat(model.share()).isNegative();
+    assertThat(model.progressFraction()).isNegative();
   }
 
   @Test
@@ -56,23 +56,23 @@ class ComparisonModelTest {
     for (ComparedCluster cluster : ComparedCluster.values()) {
       model.choose(cluster, false);
     }
-    assertThat(key(model.whyNot())).isEqualTo(ComparisonMsg.CANNOT_NO_CLUSTER);
+    assertThat(key(model.refusalReason())).isEqualTo(ComparisonMsg.CANNOT_NO_CLUSTER);
     assertThat(model.order()).isEmpty();
     model.choose(ComparedCluster.BACKUP, true);
-    assertThat(model.whyNot()).isNull();
+    assertThat(model.refusalReason()).isNull();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "seven", "1.5", "1234567890123456789", "--1", "７"})
   void requiresIntegerSeed(String typed) {
-    model.typeSeed(typed);
-    assertThat(key(model.whyNot())).isEqualTo(ComparisonMsg.CANNOT_SEED);
+    model.setSeedText(typed);
+    assertThat(key(model.refusalReason())).isEqualTo(ComparisonMsg.CANNOT_SEED);
     assertThat(model.order()).isEmpty();
   }
 
   @Test
   void enablesSaveAfterRun() {
-    model.typeSeed(" 7 ");
+    model.setSeedText(" 7 ");
     desk.run(model.order().orElseThrow());
     assertThat(key(model.status())).isEqualTo(ComparisonMsg.NOTE_DONE);
     assertThat(model.canSave()).isTrue();
@@ -82,29 +82,30 @@ class ComparisonModelTest {
 
   @Test
   void burstDoesNotFlattenChart() {
-    List<Moment> moments =
+    List<RequestSample> moments =
         List.of(
-            new Moment(0, 1, 200, 0, 0),
-            new Moment(1, 2, 210, 0, 0),
-            new Moment(2, 3, 0, 40, 0),
-            new Moment(3, 4, 2_600, 0, 0));
+            new RequestSample(0, 1, 200, 0, 0),
+            new RequestSample(1, 2, 210, 0, 0),
+            new RequestSample(2, 3, 0, 40, 0),
+            new RequestSample(3, 4, 2_600, 0, 0));
     Column column =
         new Column("low", Map.of(), ComparisonMsg.VERDICT_HOLDS, null, 4, moments, List.of());
     assertThat(
-            ServicePlot.of(new ComparisonView("steady", 7, null, List.of(column), List.of())).top())
+            ServiceChartScale.of(new ComparisonView("steady", 7, null, List.of(column), List.of()))
+                .top())
         .isEqualTo(500);
   }
 
   @Test
   void allChartsShareScales() {
     desk.run(model.order().orElseThrow());
-    ServicePlot plot = ServicePlot.of(Objects.requireNonNull(desk.shown()));
-    assertThat(plot).isEqualTo(new ServicePlot(15, 200));
-    assertThat(plot.tick()).isEqualTo(2);
+    ServiceChartScale plot = ServiceChartScale.of(Objects.requireNonNull(desk.view()));
+    assertThat(plot).isEqualTo(new ServiceChartScale(15, 200));
+    assertThat(plot.tickInterval()).isEqualTo(2);
     assertThat(plot.x(7.5)).isEqualTo(0.5);
     assertThat(plot.x(99)).isEqualTo(1);
     assertThat(plot.y(50)).isEqualTo(0.25);
-    assertThat(ServicePlot.roundUp(201)).isEqualTo(500);
-    assertThat(ServicePlot.roundUp(1)).isEqualTo(1);
+    assertThat(ServiceChartScale.roundUp(201)).isEqualTo(500);
+    assertThat(ServiceChartScale.roundUp(1)).isEqualTo(1);
   }
 }

@@ -31,7 +31,7 @@ class VoteTallyTest {
   }
 
   private static VoteRoundView last(Facts facts) {
-    return VoteTally.latest(facts.state().elections(), 9).getFirst();
+    return VoteTally.latestRounds(facts.state().elections(), 9).getFirst();
   }
 
   @Test
@@ -52,7 +52,8 @@ class VoteTallyTest {
             Text.of(LogMsg.TALLY_UNANSWERED, "n4"),
             Text.of(LogMsg.TALLY_AWAITED, "n5"));
     assertThat(VoteTally.outcome(round)).isEqualTo(Text.of(LogMsg.TALLY_RUNNING));
-    assertThat(VoteTally.brief(round)).isEqualTo(Text.of(LogMsg.TALLY_PRE_VOTES_BRIEF, 2, 3));
+    assertThat(VoteTally.shortSummary(round))
+        .isEqualTo(Text.of(LogMsg.TALLY_PRE_VOTES_BRIEF, 2, 3));
   }
 
   @Test
@@ -62,7 +63,8 @@ class VoteTallyTest {
       facts.answers(2, voter, MessageKind.VOTE, 1, true);
     }
 
-    assertThat(VoteTally.brief(last(facts))).isEqualTo(Text.of(LogMsg.TALLY_VOTES_SURPLUS, 4));
+    assertThat(VoteTally.shortSummary(last(facts)))
+        .isEqualTo(Text.of(LogMsg.TALLY_VOTES_SURPLUS, 4));
     assertThat(VoteTally.figures(last(facts))).isEqualTo(Text.of(LogMsg.TALLY_FIGURES_SURPLUS, 4));
   }
 
@@ -97,7 +99,7 @@ class VoteTallyTest {
     facts.answers(2, 1, MessageKind.VOTE, 4, true);
 
     ElectionsView elections = facts.state().elections();
-    assertThat(VoteTally.latest(elections, 9))
+    assertThat(VoteTally.latestRounds(elections, 9))
         .extracting(
             VoteRoundView::term, round -> round.granted().contains(N1), round -> round.late(true))
         .containsExactly(tuple(5L, false, Set.of()), tuple(4L, false, Set.of(N1)));
@@ -126,12 +128,12 @@ class VoteTallyTest {
     facts.answers(2, 1, MessageKind.VOTE, 1, true).answers(2, 5, MessageKind.VOTE, 1, true);
     facts.elected(2, 1);
 
-    List<VoteRoundView> latest = VoteTally.latest(facts.state().elections(), 9);
+    List<VoteRoundView> latest = VoteTally.latestRounds(facts.state().elections(), 9);
 
     assertThat(latest)
         .extracting(VoteTally::outcome)
         .containsExactly(Text.of(LogMsg.TALLY_ELECTED), Text.of(LogMsg.TALLY_STANDS));
-    assertThat(VoteTally.latest(facts.state().elections(), 1)).hasSize(1);
+    assertThat(VoteTally.latestRounds(facts.state().elections(), 1)).hasSize(1);
   }
 
   @Test
@@ -163,7 +165,7 @@ class VoteTallyTest {
       facts.asks(2, other, MessageKind.POLL, 5);
     }
 
-    assertThat(VoteTally.latest(facts.state().elections(), 9))
+    assertThat(VoteTally.latestRounds(facts.state().elections(), 9))
         .extracting(VoteTally::outcome)
         .containsExactly(Text.of(LogMsg.TALLY_RUNNING), Text.of(LogMsg.TALLY_NOT_ELECTED));
   }

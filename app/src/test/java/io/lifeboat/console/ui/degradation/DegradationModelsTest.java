@@ -132,7 +132,7 @@ class DegradationModelsTest {
     facts.add(Degradations.figures(25, 3));
     GatewayModel model = GatewayModel.of(facts.state().degradation().gateway());
     assertThat(Objects.requireNonNull(model.breaker()).state()).isEqualTo(BreakerState.CLOSED);
-    GatewayModel.Figures figures = Objects.requireNonNull(model.figures());
+    GatewayModel.Statistics figures = Objects.requireNonNull(model.figures());
     assertThat(figures.rows())
         .extracting(row -> row.of().priority())
         .containsExactly(RequestPriority.CRITICAL, RequestPriority.NORMAL, RequestPriority.BATCH);

@@ -16,7 +16,7 @@ import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SegmentSummary;
-import io.lifeboat.console.application.state.DetectionView.Soundness;
+import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -80,7 +80,7 @@ class DetectionModelsTest {
 
   @Test
   void reportsUnknownBeforeFirstScan() {
-    assertThat(cell(N1, FilePart.JOURNAL).soundness()).isEqualTo(Soundness.NOT_KNOWN);
+    assertThat(cell(N1, FilePart.JOURNAL).soundness()).isEqualTo(Integrity.NOT_KNOWN);
     assertThat(cell(N1, FilePart.JOURNAL).age()).isNull();
     assertThat(say(DetectionModel.of(facts.state()).summary())).contains("is not known");
   }
@@ -186,7 +186,7 @@ class DetectionModelsTest {
     assertThat(say(model.verdict())).contains("there is no majority");
     assertThat(model.groups())
         .extracting(ReplicasModel.Group::soundness)
-        .containsOnly(Soundness.NOT_KNOWN);
+        .containsOnly(Integrity.NOT_KNOWN);
   }
 
   @Test
@@ -200,7 +200,7 @@ class DetectionModelsTest {
     List<ReplicasModel.Group> groups = ReplicasModel.of(facts.state()).groups();
 
     assertThat(groups.getFirst().nodes()).containsExactly(N1, N3);
-    assertThat(groups.getLast().soundness()).isEqualTo(Soundness.DAMAGED);
+    assertThat(groups.getLast().soundness()).isEqualTo(Integrity.DAMAGED);
   }
 
   @Test

@@ -22,21 +22,21 @@ class HexLineTest {
   void flagsBytesThatDifferFromCopy() {
     List<HexLine> lines = HexLine.of("00112233", "00112a33");
 
-    assertThat(HexLine.wrong(lines)).isEqualTo(1);
+    assertThat(HexLine.countCorruptedBytes(lines)).isEqualTo(1);
     assertThat(lines.getFirst().cells().get(2).wrong()).isTrue();
   }
 
   @Test
   void flagsBytesMissingFromCopy() {
-    assertThat(HexLine.wrong(HexLine.of("001122", "00"))).isEqualTo(2);
+    assertThat(HexLine.countCorruptedBytes(HexLine.of("001122", "00"))).isEqualTo(2);
   }
 
   @Test
   void parsesIndexFromTypedText() {
-    assertThat(RecordInspector.from("1,912")).isEqualTo(1_912);
-    assertThat(RecordInspector.from("")).isEqualTo(1);
-    assertThat(LabPage.number("100,000", 1_000_000)).isEqualTo(100_000);
-    assertThat(LabPage.number("2000000", 1_000_000)).isZero();
-    assertThat(LabPage.number("many", 1_000_000)).isZero();
+    assertThat(RecordInspector.parseStartIndex("1,912")).isEqualTo(1_912);
+    assertThat(RecordInspector.parseStartIndex("")).isEqualTo(1);
+    assertThat(LabPage.parseNumber("100,000", 1_000_000)).isEqualTo(100_000);
+    assertThat(LabPage.parseNumber("2000000", 1_000_000)).isZero();
+    assertThat(LabPage.parseNumber("many", 1_000_000)).isZero();
   }
 }

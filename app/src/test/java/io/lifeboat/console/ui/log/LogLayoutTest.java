@@ -12,9 +12,10 @@ class LogLayoutTest {
   @ParameterizedTest
   @CsvSource({"3, 13", "5, 13", "9, 13", "5, 20"})
   void allRowsVisibleFromMinimumHeight(int rows, double px) {
-    double least = LogLayout.least(rows, px);
+    double least = LogLayout.minHeight(rows, px);
 
-    for (double height : new double[] {least, least * 1.3, LogLayout.comfortable(rows, px), 900}) {
+    for (double height :
+        new double[] {least, least * 1.3, LogLayout.preferredHeight(rows, px), 900}) {
       LogLayout layout = new LogLayout(600, height, rows, px);
       assertThat(layout.rowTop(layout.rows())).isLessThanOrEqualTo(height);
       for (int row = 0; row < rows; row++) {
@@ -28,7 +29,7 @@ class LogLayoutTest {
   @Test
   void markLettersEndAboveNextRow() {
     double px = 13;
-    LogLayout layout = new LogLayout(600, LogLayout.comfortable(5, px), 5, px);
+    LogLayout layout = new LogLayout(600, LogLayout.preferredHeight(5, px), 5, px);
 
     assertThat(layout.hasLetters()).isTrue();
     double letters = layout.marksTop(0) + 2 + px * 0.3 * 1.4 - 1 + px * 0.86 * 1.25;
@@ -37,7 +38,7 @@ class LogLayoutTest {
 
   @Test
   void shortRowHasNoLetters() {
-    LogLayout layout = new LogLayout(600, LogLayout.least(9, 13), 9, 13);
+    LogLayout layout = new LogLayout(600, LogLayout.minHeight(9, 13), 9, 13);
 
     assertThat(layout.hasLetters()).isFalse();
   }
@@ -46,8 +47,8 @@ class LogLayoutTest {
   void hitTestsWholeLogAxisAndRows() {
     LogLayout layout = new LogLayout(600, 300, 3, 13);
 
-    assertThat(layout.isOnWhole(layout.wholeTop() + 2)).isTrue();
-    assertThat(layout.isOnWhole(layout.axisTop() + 1)).isFalse();
+    assertThat(layout.isOnOverview(layout.overviewTop() + 2)).isTrue();
+    assertThat(layout.isOnOverview(layout.axisTop() + 1)).isFalse();
     assertThat(layout.rowAt(layout.axisTop() + 1)).isEqualTo(-1);
     assertThat(layout.rowAt(layout.rowTop(layout.rows()) + 1)).isEqualTo(-1);
     assertThat(layout.isOnCells(layout.left() - 1)).isFalse();

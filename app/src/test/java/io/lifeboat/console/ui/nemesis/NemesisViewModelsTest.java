@@ -46,12 +46,14 @@ class NemesisViewModelsTest {
   @Test
   void rejectsEmptyGroup() {
     ConsoleState state = Facts.healthy(3).state();
-    FaultForm one = FaultForm.of(FaultType.PARTITION).withInA(N1, true);
+    FaultForm one = FaultForm.of(FaultType.PARTITION).withEndpointInSideA(N1, true);
 
     assertThat(plan(one, state).problem()).isNotNull();
-    assertThat(plan(one.withInB(N2, true), state).commands())
+    assertThat(plan(one.withEndpointInSideB(N2, true), state).commands())
         .containsExactly(new PartitionNodes(Set.of(N1), Set.of(N2), 5_000));
-    assertThat(plan(one.withInB(N2, true).withInB(N1, true), state).commands()).isEmpty();
+    assertThat(
+            plan(one.withEndpointInSideB(N2, true).withEndpointInSideB(N1, true), state).commands())
+        .isEmpty();
   }
 
   @ParameterizedTest
@@ -92,7 +94,7 @@ class NemesisViewModelsTest {
     boolean lasts =
         plan.commands().getFirst() instanceof NemesisCommand.Inject inject
             && inject.durationMs() == 5_000;
-    assertThat(lasts).isEqualTo(type.lasts());
+    assertThat(lasts).isEqualTo(type.hasDuration());
   }
 
   @Test
@@ -123,7 +125,8 @@ class NemesisViewModelsTest {
   @Test
   void pickedLinksOverrideSides() {
     Set<Link> picked = Set.of(new Link(N2, N1));
-    FaultForm form = FaultForm.of(FaultType.CUT).withSides(Set.of(N1), Set.of()).withPicked(picked);
+    FaultForm form =
+        FaultForm.of(FaultType.CUT).withSides(Set.of(N1), Set.of()).withSelectedLinks(picked);
 
     assertThat(FaultPlan.links(form, Facts.healthy(3).state())).isEqualTo(picked);
   }
@@ -223,19 +226,19 @@ class NemesisViewModelsTest {
     FaultForm form =
         FaultForm.of(FaultType.FLIP_BITS)
             .withTargets(TargetChoice.named(Set.of(N1)))
-            .withTyped(Parameter.INDEX, "412")
-            .withTyped(Parameter.BITS, "3")
-            .withEvenIfLast(true);
+            .withParameterText(Parameter.INDEX, "412")
+            .withParameterText(Parameter.BITS, "3")
+            .withLastCopyOverride(true);
 
     assertThat(plan(form, state).commands())
         .containsExactly(new DamageFiles(N1, FileDamage.FLIP_BITS, 412, 3, true));
-    assertThat(plan(form.withTyped(Parameter.BITS, "65"), state).problem())
+    assertThat(plan(form.withParameterText(Parameter.BITS, "65"), state).problem())
         .isEqualTo(
             Text.of(
                 NemesisMsg.WRONG_WHOLE_NUMBER,
                 Text.of(Parameter.BITS.message()),
-                Parameter.BITS.least(),
-                Parameter.BITS.most()));
+                Parameter.BITS.min(),
+                Parameter.BITS.max()));
     assertThat(form.withType(FaultType.ZERO_PAGE).evenIfLast()).isFalse();
   }
 }

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which occurrences pass the filter. */
 class EventFilterTest {
-  private final List<ClusterEvent> all =
-      Facts.healthy(3).killed(1).ready(2, 2).state().occurrences();
+  private final List<ClusterEvent> all = Facts.healthy(3).killed(1).ready(2, 2).state().events();
   private final Set<Category> every = EnumSet.allOf(Category.class);
 
   private List<ClusterEvent> apply(EventFilter filter, Language language) {

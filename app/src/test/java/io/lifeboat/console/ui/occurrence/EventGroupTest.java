@@ -25,21 +25,21 @@ class EventGroupTest {
 
   @Test
   void summarizesFailoverByCauseAndResult() {
-    List<ClusterEvent> all = failover().state().occurrences();
+    List<ClusterEvent> all = failover().state().events();
     List<EventGroup> groups = EventGroup.of(all);
 
     assertThat(groups).hasSize(2).flatMap(EventGroup::events).isEqualTo(all);
     assertThat(groups.getLast().summary())
         .extracting(event -> event.title().key())
         .containsExactly(FactsMsg.NODE_KILLED_LEADER, FactsMsg.LEADER_ELECTED);
-    assertThat(groups.getLast().weight()).isEqualTo(ClusterEvent.Weight.ABNORMAL);
+    assertThat(groups.getLast().weight()).isEqualTo(ClusterEvent.Severity.ABNORMAL);
   }
 
   @Test
   void keepsNextCommandOutsideGroup() {
     Facts facts = failover().requested("c2", new OperatorCommand.StartNode(NodeId.of(1)));
 
-    assertThat(EventRow.folded(EventGroup.of(facts.state().occurrences()), Set.of()))
+    assertThat(EventRow.foldedRows(EventGroup.of(facts.state().events()), Set.of()))
         .last()
         .isInstanceOf(EventRow.Single.class);
   }

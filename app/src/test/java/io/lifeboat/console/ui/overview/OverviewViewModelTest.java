@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** What the ring shows of a picture. */
 class OverviewViewModelTest {
 
-  private static Card card(ConsoleState state, int node) {
+  private static NodeCardModel card(ConsoleState state, int node) {
     return OverviewViewModel.of(state).cards().get(node - 1);
   }
 
@@ -81,7 +81,7 @@ class OverviewViewModelTest {
     assertThat(card(state, 1).mark().shape()).isEqualTo(Mark.Shape.STALE_LEADER);
     assertThat(card(state, 1).mark().cutOff()).isTrue();
     assertThat(edge(state, NodeId.of(1), NodeId.of(2)).forth()).containsExactly(LinkMark.CUT);
-    assertThat(edge(state, NodeId.of(2), NodeId.of(3)).isWhole()).isTrue();
+    assertThat(edge(state, NodeId.of(2), NodeId.of(3)).isHealthy()).isTrue();
   }
 
   @Test
@@ -109,7 +109,7 @@ class OverviewViewModelTest {
 
   @Test
   void unknownDigestIsNotShownAsEqual() {
-    Card card = card(Facts.healthy(3).state(), 1);
+    NodeCardModel card = card(Facts.healthy(3).state(), 1);
 
     assertThat(card.details().getLast().key()).isEqualTo(UiMsg.DIGEST_NONE);
   }
@@ -164,13 +164,13 @@ class OverviewViewModelTest {
   @Test
   void bridgeShowsCutLinksWithoutPartition() {
     ConsoleState state = split(Facts.healthy(5), List.of(4, 5), List.of(1, 2)).state();
-    assertThat(OverviewViewModel.of(state).sides()).isEqualTo(Sides.NONE);
+    assertThat(OverviewViewModel.of(state).sides()).isEqualTo(PartitionSides.NONE);
     assertThat(edge(state, NodeId.of(2), NodeId.of(4)).isDrawn()).isTrue();
   }
 
   @Test
   void lostQuorumShowsOneRegion() {
-    Sides sides =
+    PartitionSides sides =
         OverviewViewModel.of(Facts.healthy(5).killed(2).killed(3).killed(4).state()).sides();
     assertThat(sides.groups())
         .singleElement()

@@ -32,26 +32,26 @@ class ParticleFieldTest {
 
   @Test
   void ignoresDuplicatePeriod() {
-    field.take(traffic(1, 1, 0));
-    field.take(traffic(1, 1, 0));
+    field.addTraffic(traffic(1, 1, 0));
+    field.addTraffic(traffic(1, 1, 0));
 
     assertThat(field.particles()).hasSize(72);
   }
 
   @Test
   void pausedReplayNeedsNoFrames() {
-    field.take(traffic(1, 1, 0));
+    field.addTraffic(traffic(1, 1, 0));
     field.advance(5, 0);
 
     assertThat(field.particles()).hasSize(72);
-    assertThat(field.moves(0)).isFalse();
-    assertThat(field.moves(0.25)).isTrue();
+    assertThat(field.isMoving(0)).isFalse();
+    assertThat(field.isMoving(0.25)).isTrue();
   }
 
   @Test
   void capsParticlesRegardlessOfMessageCount() {
     for (int period = 1; period <= 20; period++) {
-      field.take(traffic(period, 10_000, 0));
+      field.addTraffic(traffic(period, 10_000, 0));
     }
 
     assertThat(field.particles()).hasSizeLessThanOrEqualTo(ParticleField.CAPACITY);
@@ -59,7 +59,7 @@ class ParticleFieldTest {
 
   @Test
   void particlesArriveAndDisappear() {
-    field.take(traffic(1, 1, 0));
+    field.addTraffic(traffic(1, 1, 0));
     for (int frame = 0; frame < 120; frame++) {
       field.advance(1 / 60.0, 1);
     }
@@ -69,15 +69,16 @@ class ParticleFieldTest {
 
   @Test
   void lostMessageStopsAtGap() {
-    field.take(traffic(1, 1, 1));
+    field.addTraffic(traffic(1, 1, 1));
 
-    assertThat(field.particles()).allMatch(particle -> particle.lost && particle.end() < 0.5);
+    assertThat(field.particles())
+        .allMatch(particle -> particle.lost && particle.endProgress() < 0.5);
   }
 
   @Test
   void deadNodeNeitherSendsNorReceives() {
-    field.take(traffic(1, 1, 0));
-    field.follow(Facts.healthy(9).killed(1).state());
+    field.addTraffic(traffic(1, 1, 0));
+    field.update(Facts.healthy(9).killed(1).state());
     assertThat(field.particles())
         .hasSize(56)
         .noneMatch(mark -> mark.from.equals(NodeId.of(1)) || mark.to.equals(NodeId.of(1)));
@@ -86,9 +87,9 @@ class ParticleFieldTest {
   @Test
   void voteReachesCandidateOnceInSlowMotion() {
     Facts facts = Facts.healthy(5).killed(1).asks(2, 3, MessageKind.VOTE, 2);
-    field.follow(facts.state());
-    field.follow(facts.answers(2, 3, MessageKind.VOTE, 2, true).state());
-    field.follow(facts.state());
+    field.update(facts.state());
+    field.update(facts.answers(2, 3, MessageKind.VOTE, 2, true).state());
+    field.update(facts.state());
     assertThat(field.particles())
         .extracting(mark -> mark.from + ">" + mark.to)
         .containsExactly("n3>n2");

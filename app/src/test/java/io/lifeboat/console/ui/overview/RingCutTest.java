@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.ui.overview.RingCut.Stroke;
-import io.lifeboat.console.ui.overview.RingLayout.Place;
+import io.lifeboat.console.ui.overview.RingLayout.Position;
 import io.lifeboat.console.ui.overview.RingLayout.Side;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,11 +22,11 @@ class RingCutTest {
   private static final RingLayout FIVE =
       new RingLayout(
           List.of(
-              new Place(NodeId.of(1), 400, 100, Side.RIGHT),
-              new Place(NodeId.of(2), 590, 240, Side.RIGHT),
-              new Place(NodeId.of(3), 520, 460, Side.RIGHT),
-              new Place(NodeId.of(4), 280, 460, Side.LEFT),
-              new Place(NodeId.of(5), 210, 240, Side.LEFT)),
+              new Position(NodeId.of(1), 400, 100, Side.RIGHT),
+              new Position(NodeId.of(2), 590, 240, Side.RIGHT),
+              new Position(NodeId.of(3), 520, 460, Side.RIGHT),
+              new Position(NodeId.of(4), 280, 460, Side.LEFT),
+              new Position(NodeId.of(5), 210, 240, Side.LEFT)),
           400,
           300,
           60);
@@ -74,8 +74,8 @@ class RingCutTest {
 
   @Test
   void ignoresAccidentalStroke() {
-    assertThat(new Stroke(10, 10, 20, 20).isLine()).isFalse();
-    assertThat(new Stroke(10, 10, 40, 10).isLine()).isTrue();
+    assertThat(new Stroke(10, 10, 20, 20).isLongEnough()).isFalse();
+    assertThat(new Stroke(10, 10, 40, 10).isLongEnough()).isTrue();
   }
 
   @Test

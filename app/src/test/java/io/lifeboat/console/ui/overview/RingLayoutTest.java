@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.console.ui.overview.RingLayout.Place;
+import io.lifeboat.console.ui.overview.RingLayout.Position;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,10 +25,10 @@ class RingLayoutTest {
   void nodesStayInBoundsWithoutOverlap(int nodes, double width, double height) {
     RingLayout layout = RingLayout.of(nodes, width, height, 13);
 
-    for (Place place : layout.places()) {
+    for (Position place : layout.places()) {
       assertThat(place.x()).isBetween(layout.mark() / 2, width - layout.mark() / 2);
       assertThat(place.y()).isBetween(layout.mark() / 2, height - layout.mark() / 2);
-      for (Place other : layout.places()) {
+      for (Position other : layout.places()) {
         if (!place.equals(other)) {
           assertThat(Math.hypot(place.x() - other.x(), place.y() - other.y()))
               .as("%s and %s", place.node(), other.node())

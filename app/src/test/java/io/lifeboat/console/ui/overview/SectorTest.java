@@ -22,7 +22,7 @@ class SectorTest {
     RingLayout layout = RingLayout.of(nodes, AREA.getWidth(), AREA.getHeight(), 13);
     Point2D apex = layout.point(NodeId.CLIENT).add(20, 10);
     Map<NodeId, Point2D> directions = new HashMap<>();
-    for (RingLayout.Place place : layout.places()) {
+    for (RingLayout.Position place : layout.places()) {
       directions.put(place.node(), layout.point(place.node()).subtract(apex).normalize());
     }
     double covered = 0;

@@ -42,7 +42,7 @@ class MomentFinderTest {
   }
 
   private List<String> said(ConsoleState state, Row row, long micros) {
-    return new MomentFinder(state, i18n, EXACT).lines(row, micros);
+    return new MomentFinder(state, i18n, EXACT).describe(row, micros);
   }
 
   @Test
@@ -86,13 +86,13 @@ class MomentFinderTest {
     ConsoleState state = failover();
     MomentFinder finder = new MomentFinder(state, i18n, EXACT);
     ClusterEvent killed =
-        state.occurrences().stream()
+        state.events().stream()
             .filter(o -> i18n.text(o.title()).startsWith("n1, the leader, is killed"))
             .findFirst()
             .orElseThrow();
-    assertThat(finder.sequence(N1, killed.atMicros())).hasValue(killed.sequence());
-    long elsewhere = finder.sequence(N1, killed.atMicros() + 300_000).orElse(-1);
+    assertThat(finder.findEventSequence(N1, killed.atMicros())).hasValue(killed.sequence());
+    long elsewhere = finder.findEventSequence(N1, killed.atMicros() + 300_000).orElse(-1);
     assertThat(elsewhere).isEqualTo(killed.sequence());
-    assertThat(finder.sequence(CLIENTS, 1_000_000)).isEmpty();
+    assertThat(finder.findEventSequence(CLIENTS, 1_000_000)).isEmpty();
   }
 }

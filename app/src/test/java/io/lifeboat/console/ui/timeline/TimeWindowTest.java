@@ -11,14 +11,14 @@ class TimeWindowTest {
 
   @Test
   void followingKeepsNowAtRightEdge() {
-    TimeWindow window = TimeWindow.LAST_MINUTE.at(NOW);
-    assertThat(window.shows(NOW)).isTrue();
+    TimeWindow window = TimeWindow.LAST_MINUTE.advancedTo(NOW);
+    assertThat(window.contains(NOW)).isTrue();
     assertThat(window.toMicros() - NOW).isBetween(0.0, 2e6);
-    TimeWindow later = window.at(NOW + 5_000_000);
+    TimeWindow later = window.advancedTo(NOW + 5_000_000);
     assertThat(later.fromMicros() - window.fromMicros()).isCloseTo(5e6, within(1.0));
     TimeWindow closer = window.zoom(0.5, 0);
     assertThat(closer.following()).isTrue();
-    assertThat(closer.at(NOW).fromMicros()).isCloseTo(closer.fromMicros(), within(1.0));
+    assertThat(closer.advancedTo(NOW).fromMicros()).isCloseTo(closer.fromMicros(), within(1.0));
   }
 
   @Test
@@ -45,9 +45,9 @@ class TimeWindowTest {
 
   @Test
   void panningStopsFollowingAndKeepsRunVisible() {
-    TimeWindow window = TimeWindow.LAST_MINUTE.at(NOW).pan(-10e6, NOW);
+    TimeWindow window = TimeWindow.LAST_MINUTE.advancedTo(NOW).pan(-10e6, NOW);
     assertThat(window.following()).isFalse();
-    assertThat(window.at(NOW + 9_000_000)).isEqualTo(window);
+    assertThat(window.advancedTo(NOW + 9_000_000)).isEqualTo(window);
     TimeWindow far = window.pan(-1e12, NOW);
     assertThat(far.toMicros()).isPositive();
     TimeWindow late = window.pan(1e12, NOW);
@@ -56,10 +56,10 @@ class TimeWindowTest {
 
   @Test
   void showsSpanWithMargin() {
-    TimeWindow window = TimeWindow.around(10_000_000, 13_000_000);
+    TimeWindow window = TimeWindow.fittedTo(10_000_000, 13_000_000);
     assertThat(window.fromMicros()).isEqualTo(9e6);
     assertThat(window.toMicros()).isEqualTo(14e6);
-    assertThat(TimeWindow.around(5_000_000, 5_000_000).spanMicros())
+    assertThat(TimeWindow.fittedTo(5_000_000, 5_000_000).spanMicros())
         .isGreaterThanOrEqualTo(TimeWindow.SHORTEST_MICROS);
   }
 }

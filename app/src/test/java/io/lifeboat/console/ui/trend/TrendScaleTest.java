@@ -13,15 +13,15 @@ class TrendScaleTest {
 
   @Test
   void axisEndsAtRoundNumberCoveringAllValues() {
-    assertThat(TrendScale.top(10, of(3, 7))).isEqualTo(10);
-    assertThat(TrendScale.top(10, of(48), of(120))).isEqualTo(200);
-    assertThat(TrendScale.top(1, of(5_000))).isEqualTo(5_000);
+    assertThat(TrendScale.axisMaximum(10, of(3, 7))).isEqualTo(10);
+    assertThat(TrendScale.axisMaximum(10, of(48), of(120))).isEqualTo(200);
+    assertThat(TrendScale.axisMaximum(1, of(5_000))).isEqualTo(5_000);
   }
 
   @Test
   void ignoresUnknownValues() {
-    assertThat(TrendScale.top(5, of(Double.NaN, 2))).isEqualTo(5);
-    assertThat(TrendScale.last(of(2, Double.NaN))).isNaN();
-    assertThat(TrendScale.last(Series.EMPTY)).isNaN();
+    assertThat(TrendScale.axisMaximum(5, of(Double.NaN, 2))).isEqualTo(5);
+    assertThat(TrendScale.lastValue(of(2, Double.NaN))).isNaN();
+    assertThat(TrendScale.lastValue(Series.EMPTY)).isNaN();
   }
 }

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.checker.linearizability;
 
 import static io.lifeboat.cluster.checker.linearizability.KeyHistory.isPlainWrite;
-import static io.lifeboat.cluster.checker.linearizability.KeyHistory.written;
+import static io.lifeboat.cluster.checker.linearizability.KeyHistory.writtenValue;
 
-import io.lifeboat.cluster.checker.linearizability.ExpectedText.Ahead;
+import io.lifeboat.cluster.checker.linearizability.ExpectedText.PendingRead;
 import io.lifeboat.cluster.checker.linearizability.SearchBudget.ExceededException;
 import io.lifeboat.cluster.checker.linearizability.UnansweredEffects.Effect;
 import io.lifeboat.cluster.model.ClientAction;
@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 final class AnswerSearch {
   private final @Nullable ClientOperation[] open;
   private final int ending;
-  private final List<Ahead> ahead;
+  private final List<PendingRead> ahead;
   private final ExpectedText texts;
   private final UnansweredEffects unanswered;
   private final int unansweredSoFar;
-  private final FreestConfigurations seen = new FreestConfigurations();
+  private final PrunedConfigurationSet seen = new PrunedConfigurationSet();
   private final Deque<SearchState> next = new ArrayDeque<>();
   private @Nullable SearchState unexpanded;
 
@@ -44,7 +44,7 @@ final class AnswerSearch {
   AnswerSearch(
       @Nullable ClientOperation[] open,
       int ending,
-      List<Ahead> ahead,
+      List<PendingRead> ahead,
       ExpectedText texts,
       UnansweredEffects unanswered) {
     this.open = open.clone();
@@ -74,7 +74,7 @@ final class AnswerSearch {
   }
 
   /** The operation at which the history stops having a legal order, if this search finds none. */
-  ClientOperation unexplained() {
+  ClientOperation unexplainedOperation() {
     return ahead.isEmpty() ? Objects.requireNonNull(open[ending]) : ahead.getLast().read();
   }
 
@@ -83,15 +83,15 @@ final class AnswerSearch {
       return;
     }
     // The last item pushed is explored first: the operation that ends, or the write that it read.
-    useUnanswered(one);
+    applyUnansweredWrites(one);
     for (int slot = 0; slot < open.length; slot++) {
       if (!explainsDirectly(slot)) {
-        useOpen(one, slot);
+        applyOpenOperation(one, slot);
       }
     }
     for (int slot = 0; slot < open.length; slot++) {
       if (explainsDirectly(slot)) {
-        useOpen(one, slot);
+        applyOpenOperation(one, slot);
       }
     }
   }
@@ -99,22 +99,22 @@ final class AnswerSearch {
   private boolean explainsDirectly(int slot) {
     ClientOperation answered = Objects.requireNonNull(open[ending]);
     return slot == ending
-        || (answered.action() == ClientAction.READ && writes(slot, answered.result()));
+        || (answered.action() == ClientAction.READ && isWriteOf(slot, answered.result()));
   }
 
-  private boolean writes(int slot, @Nullable String value) {
+  private boolean isWriteOf(int slot, @Nullable String value) {
     ClientOperation operation = open[slot];
     return operation != null
         && isPlainWrite(operation)
-        && Objects.equals(written(operation), value);
+        && Objects.equals(writtenValue(operation), value);
   }
 
   /** Whether an unused write of this value is answered before this time. */
   private boolean isWrittenSooner(@Nullable String value, long end, SearchState now) {
     for (int slot = 0; slot < open.length; slot++) {
       if (!now.used().has(slot)
-          && writes(slot, value)
-          && KeyHistory.end(Objects.requireNonNull(open[slot])) < end) {
+          && isWriteOf(slot, value)
+          && KeyHistory.endMicros(Objects.requireNonNull(open[slot])) < end) {
         return true;
       }
     }
@@ -126,7 +126,7 @@ final class AnswerSearch {
    */
   private boolean mayStillChange(SearchState now, int slot) {
     ClientOperation operation = open[slot];
-    return !now.used().has(slot) && operation != null && !SeenWrites.sees(operation);
+    return !now.used().has(slot) && operation != null && !ObservedWrites.isObserver(operation);
   }
 
   /** Adds a configuration to search from. */
@@ -134,21 +134,21 @@ final class AnswerSearch {
     Slots free = one.free();
     for (int slot = 0; slot < open.length; slot++) {
       ClientOperation operation = open[slot];
-      if (operation != null && !one.isDone(slot) && changesNothing(operation, one)) {
+      if (operation != null && !one.isDone(slot) && isNoOp(operation, one)) {
         free = free.with(slot);
       }
     }
-    SearchState freed = free.equals(one.free()) ? one : one.freeing(free);
+    SearchState freed = free.equals(one.free()) ? one : one.withFree(free);
     if (mayBeRead(freed) && seen.add(freed)) {
       next.push(freed);
     }
   }
 
   private boolean mayBeRead(SearchState now) {
-    for (Ahead read : ahead) {
+    for (PendingRead read : ahead) {
       int slot = read.slot();
       boolean done = slot >= 0 && now.isDone(slot);
-      if (!done && now.known() && !ExpectedText.mayBecome(now.value(), read)) {
+      if (!done && now.known() && !ExpectedText.isPrefixOf(now.value(), read)) {
         return false;
       }
     }
@@ -156,20 +156,20 @@ final class AnswerSearch {
   }
 
   /** Whether the operation is possible here and leaves the key unchanged. */
-  private static boolean changesNothing(ClientOperation operation, SearchState now) {
+  private static boolean isNoOp(ClientOperation operation, SearchState now) {
     return switch (operation.action()) {
-      case READ -> now.holds(operation.result());
+      case READ -> now.hasValue(operation.result());
       case COMPARE_AND_SET ->
           operation.ending() == OperationEnding.FAILED
-              ? !now.holds(operation.expected())
-              : now.holds(operation.expected())
+              ? !now.hasValue(operation.expected())
+              : now.hasValue(operation.expected())
                   && Objects.equals(operation.expected(), operation.argument());
-      case WRITE, DELETE -> now.holds(written(operation));
+      case WRITE, DELETE -> now.hasValue(writtenValue(operation));
       case APPEND -> false;
     };
   }
 
-  private void useOpen(SearchState now, int slot) {
+  private void applyOpenOperation(SearchState now, int slot) {
     ClientOperation operation = open[slot];
     if (operation == null || now.used().has(slot)) {
       return;
@@ -177,70 +177,72 @@ final class AnswerSearch {
     switch (operation.action()) {
       case READ -> {
         if (!now.known() && !now.isDone(slot)) {
-          visit(now.now(operation.result()));
+          visit(now.withValue(operation.result()));
         }
       }
       case COMPARE_AND_SET -> {
         if (operation.ending() == OperationEnding.OK
             && !now.isDone(slot)
-            && (!now.known() || now.holds(operation.expected()))) {
-          visit(now.now(operation.argument()).using(slot));
+            && (!now.known() || now.hasValue(operation.expected()))) {
+          visit(now.withValue(operation.argument()).withUsed(slot));
         }
       }
       case APPEND -> {
-        SearchState longer = appended(now, operation.argument());
+        SearchState longer = afterAppend(now, operation.argument());
         if (slot == ending || mayBeSeenLater(longer.value(), now)) {
-          visit(longer.using(slot));
+          visit(longer.withUsed(slot));
         }
       }
       case WRITE, DELETE -> {
-        String value = written(operation);
+        String value = writtenValue(operation);
         if (slot == ending
-            || (isSeen(value, now) && !isWrittenSooner(value, KeyHistory.end(operation), now))) {
-          visit(overwritten(now.now(texts.canonical(value)).using(slot)));
+            || (isObservable(value, now)
+                && !isWrittenSooner(value, KeyHistory.endMicros(operation), now))) {
+          visit(afterOverwrite(now.withValue(texts.canonical(value)).withUsed(slot)));
         }
       }
     }
   }
 
-  private void useUnanswered(SearchState now) {
-    for (int number = 0; number < unanswered.kinds(); number++) {
+  private void applyUnansweredWrites(SearchState now) {
+    for (int number = 0; number < unanswered.distinctCount(); number++) {
       Effect effect = unanswered.effect(number);
       boolean possible =
           switch (effect.action()) {
             case COMPARE_AND_SET ->
-                (!now.known() || now.holds(effect.expected())) && !now.holds(effect.argument());
+                (!now.known() || now.hasValue(effect.expected()))
+                    && !now.hasValue(effect.argument());
             case WRITE ->
-                isSeen(effect.argument(), now)
+                isObservable(effect.argument(), now)
                     && !isWrittenSooner(effect.argument(), Long.MAX_VALUE, now);
-            case APPEND -> mayBeSeenLater(appended(now, effect.argument()).value(), now);
+            case APPEND -> mayBeSeenLater(afterAppend(now, effect.argument()).value(), now);
             case READ, DELETE -> false;
           };
-      if (possible && unanswered.left(number, now, unansweredSoFar)) {
+      if (possible && unanswered.isAvailable(number, now, unansweredSoFar)) {
         SearchState used =
             effect.action() == ClientAction.APPEND
-                ? appended(now, effect.argument())
-                : now.now(effect.argument());
+                ? afterAppend(now, effect.argument())
+                : now.withValue(effect.argument());
         used = unanswered.spend(number, used);
-        visit(effect.action() == ClientAction.WRITE ? overwritten(used) : used);
+        visit(effect.action() == ClientAction.WRITE ? afterOverwrite(used) : used);
       }
     }
   }
 
   /** Whether an open operation could see this value if it were written now. */
-  private boolean isSeen(@Nullable String value, SearchState now) {
-    if (texts.areAllKnown()) {
+  private boolean isObservable(@Nullable String value, SearchState now) {
+    if (texts.areAllTextsKnown()) {
       return mayBeSeenLater(value, now);
     }
     // Writing the same value again matters only because it covers other writes.
-    if (now.holds(value) && !hasUncoveredWrite(now)) {
+    if (now.hasValue(value) && !hasUncoveredWrite(now)) {
       return false;
     }
     for (int slot = 0; slot < open.length; slot++) {
       ClientOperation operation = open[slot];
       // A covered append may still take effect.
       if (operation == null
-          || (SeenWrites.sees(operation) ? now.isDone(slot) : now.used().has(slot))) {
+          || (ObservedWrites.isObserver(operation) ? now.isDone(slot) : now.used().has(slot))) {
         continue;
       }
       boolean sees =
@@ -256,13 +258,13 @@ final class AnswerSearch {
         return true;
       }
     }
-    return unanswered.changes(value);
+    return unanswered.canChange(value);
   }
 
   private boolean hasUncoveredWrite(SearchState now) {
     for (int slot = 0; slot < open.length; slot++) {
       ClientOperation operation = open[slot];
-      if (operation != null && !SeenWrites.sees(operation) && !now.isDone(slot)) {
+      if (operation != null && !ObservedWrites.isObserver(operation) && !now.isDone(slot)) {
         return true;
       }
     }
@@ -271,7 +273,7 @@ final class AnswerSearch {
 
   /** Whether appends may extend this text to one that an open read, or the ending append, needs. */
   private boolean mayBeSeenLater(@Nullable String text, SearchState now) {
-    if (text == null || !texts.areAllKnown()) {
+    if (text == null || !texts.areAllTextsKnown()) {
       return true;
     }
     for (int slot = 0; slot < open.length; slot++) {
@@ -285,27 +287,27 @@ final class AnswerSearch {
     }
     ClientOperation answered = Objects.requireNonNull(open[ending]);
     return answered.action() == ClientAction.APPEND
-        && texts.isReadWith(text, Objects.toString(answered.argument(), ""));
+        && texts.hasReadContaining(text, Objects.toString(answered.argument(), ""));
   }
 
   /**
    * After a plain write, every open write or append may have taken effect unnoticed just before it.
    */
-  private SearchState overwritten(SearchState now) {
+  private SearchState afterOverwrite(SearchState now) {
     Slots free = now.free();
     for (int slot = 0; slot < open.length; slot++) {
       ClientOperation operation = open[slot];
-      if (operation != null && !SeenWrites.sees(operation) && !now.used().has(slot)) {
+      if (operation != null && !ObservedWrites.isObserver(operation) && !now.used().has(slot)) {
         free = free.with(slot);
       }
     }
-    return now.freeing(free);
+    return now.withFree(free);
   }
 
-  private SearchState appended(SearchState now, @Nullable String text) {
+  private SearchState afterAppend(SearchState now, @Nullable String text) {
     String more = text == null ? "" : text;
     return now.known()
-        ? now.now(texts.canonical(now.value() == null ? more : now.value() + more))
+        ? now.withValue(texts.canonical(now.value() == null ? more : now.value() + more))
         : now;
   }
 }

@@ -39,8 +39,8 @@ final class ConfigurationSearch {
     this.history = history;
     this.unanswered = unanswered;
     this.budget = budget;
-    endings = KeyHistory.byEnd(history);
-    texts = new ExpectedText(history, endings, unanswered.onlyAppend(), whole);
+    endings = KeyHistory.indicesByEndTime(history);
+    texts = new ExpectedText(history, endings, unanswered.areAllAppends(), whole);
     slots = new int[history.size()];
     Arrays.fill(slots, -1);
   }
@@ -56,7 +56,7 @@ final class ConfigurationSearch {
     return new ConfigurationSearch(segment, unanswered, budget, false);
   }
 
-  private static ConfigurationSearch ofWhole(List<ClientOperation> history, SearchBudget budget) {
+  private static ConfigurationSearch ofHistory(List<ClientOperation> history, SearchBudget budget) {
     return new ConfigurationSearch(history, new UnansweredEffects(), budget, true);
   }
 
@@ -67,22 +67,22 @@ final class ConfigurationSearch {
   static @Nullable ClientOperation firstUnexplained(
       List<ClientOperation> history, StartingValue start, SearchBudget budget)
       throws ExceededException {
-    SearchState first = SearchState.at(start);
-    ConfigurationSearch quick = ofWhole(history, budget);
-    if (quick.findsOneOrder(first)) {
+    SearchState first = SearchState.initial(start);
+    ConfigurationSearch quick = ofHistory(history, budget);
+    if (quick.hasLegalOrder(first)) {
       return null;
     }
     if (quick.unanswered.total() > 0
         && history.stream().noneMatch(one -> one.action() == ClientAction.APPEND)) {
       // An answer that even repeated writes cannot explain is found with far fewer configurations.
       ClientOperation unexplained =
-          new ConfigurationSearch(history, UnansweredEffects.repeatable(), budget, true)
+          new ConfigurationSearch(history, UnansweredEffects.asRepeatable(), budget, true)
               .firstUnexplained(List.of(first));
       if (unexplained != null) {
         return unexplained;
       }
     }
-    return ofWhole(history, budget).firstUnexplained(List.of(first));
+    return ofHistory(history, budget).firstUnexplained(List.of(first));
   }
 
   /**
@@ -94,16 +94,16 @@ final class ConfigurationSearch {
     while (answered < endings.length) {
       AnswerSearch answer = nextAnswer();
       configurations.forEach(answer::visit);
-      FreestConfigurations explained = new FreestConfigurations();
+      PrunedConfigurationSet explained = new PrunedConfigurationSet();
       for (SearchState one = answer.next(budget); one != null; one = answer.next(budget)) {
         explained.add(one);
       }
       configurations = explained.all();
       if (configurations.isEmpty()) {
-        return answer.unexplained();
+        return answer.unexplainedOperation();
       }
     }
-    callUntil(Long.MAX_VALUE);
+    registerCallsUntil(Long.MAX_VALUE);
     return null;
   }
 
@@ -112,7 +112,7 @@ final class ConfigurationSearch {
   }
 
   /** Searches depth first. False proves nothing, because the search may have given up. */
-  private boolean findsOneOrder(SearchState first) throws ExceededException {
+  private boolean hasLegalOrder(SearchState first) throws ExceededException {
     AnswerSearch[] recent = new AnswerSearch[BACKTRACK_ANSWERS];
     SearchState state = first;
     int stepsBack = 0;
@@ -134,22 +134,23 @@ final class ConfigurationSearch {
   private AnswerSearch nextAnswer() {
     int place = endings[answered];
     // If a call and an answer have the same time, the call may have been earlier.
-    callUntil(KeyHistory.end(history.get(place)));
+    registerCallsUntil(KeyHistory.endMicros(history.get(place)));
     AnswerSearch answer =
-        new AnswerSearch(open, slots[place], texts.at(answered, slots), texts, unanswered);
+        new AnswerSearch(
+            open, slots[place], texts.pendingReadsAt(answered, slots), texts, unanswered);
     open[slots[place]] = null;
     answered++;
     return answer;
   }
 
-  private void callUntil(long micros) {
+  private void registerCallsUntil(long micros) {
     for (; called < slots.length && history.get(called).calledMicros() <= micros; called++) {
-      slots[called] = call(history.get(called));
+      slots[called] = registerCall(history.get(called));
     }
   }
 
   /** Registers a call. Returns the operation's slot, or -1 if the operation was never answered. */
-  private int call(ClientOperation operation) {
+  private int registerCall(ClientOperation operation) {
     if (!KeyHistory.isAnswered(operation)) {
       unanswered.add(operation);
       return -1;

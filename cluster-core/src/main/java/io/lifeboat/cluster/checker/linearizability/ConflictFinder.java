@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reduces a history without a legal order to a minimal subset that has none either. It leaves out
  * ever smaller groups of operations as long as the rest stays broken. The writes that an operation
- * saw stay with it; see {@link SeenWrites}.
+ * saw stay with it; see {@link ObservedWrites}.
  */
 final class ConflictFinder {
   private static final long MOST_NANOS = Duration.ofSeconds(3).toNanos();
@@ -31,15 +31,15 @@ final class ConflictFinder {
   }
 
   /** Whether these operations alone have no legal order; false when that is not known. */
-  boolean isBroken(List<ClientOperation> part) {
-    return unexplained(part) != null;
+  boolean isNonLinearizable(List<ClientOperation> part) {
+    return findUnexplained(part) != null;
   }
 
   /** Explains why a part of the history of a key has no legal order. */
   HistoryConflict explain(List<ClientOperation> broken) {
-    List<ClientOperation> smallest = shrink(brokenEnd(broken));
-    List<ClientOperation> order = LegalOrder.longest(smallest, start);
-    return ConflictReasons.conflict(key, smallest, order, culprit(smallest, order));
+    List<ClientOperation> smallest = shrink(findViolatingSuffix(broken));
+    List<ClientOperation> order = LegalOrderSearch.findLongest(smallest, start);
+    return ConflictClassifier.classify(key, smallest, order, culprit(smallest, order));
   }
 
   /** The operation that contradicts the others: the first one to end that returned something. */
@@ -48,8 +48,8 @@ final class ConflictFinder {
     return operations.stream()
         .filter(one -> !order.contains(one))
         .min(
-            Comparator.comparing((ClientOperation one) -> !SeenWrites.sees(one))
-                .thenComparingLong(KeyHistory::end))
+            Comparator.comparing((ClientOperation one) -> !ObservedWrites.isObserver(one))
+                .thenComparingLong(KeyHistory::endMicros))
         .orElseGet(operations::getLast);
   }
 
@@ -57,36 +57,38 @@ final class ConflictFinder {
    * Finds a suffix of the history that has no legal order. The search stops at the contradiction,
    * so the end of a long history usually contains it.
    */
-  private List<ClientOperation> brokenEnd(List<ClientOperation> history) {
+  private List<ClientOperation> findViolatingSuffix(List<ClientOperation> history) {
     int size = history.size();
     if (size <= LONG_HISTORY) {
       return history;
     }
     for (ClientOperation one : history.subList(size - LONG_HISTORY, size)) {
-      if (readsUnwritten(one, history) && isBroken(List.of(one))) {
+      if (isReadOfUnwrittenValue(one, history) && isNonLinearizable(List.of(one))) {
         return List.of(one);
       }
     }
     for (int last = 1; last < LONG_HISTORY; last *= 2) {
-      List<ClientOperation> end = SeenWrites.added(history.subList(size - last, size), history);
+      List<ClientOperation> end =
+          ObservedWrites.withRequiredWrites(history.subList(size - last, size), history);
       if (end.size() > size / 2) {
         break;
       }
-      if (isBroken(end)) {
+      if (isNonLinearizable(end)) {
         return end;
       }
     }
     return history;
   }
 
-  private static boolean readsUnwritten(ClientOperation read, List<ClientOperation> history) {
+  private static boolean isReadOfUnwrittenValue(
+      ClientOperation read, List<ClientOperation> history) {
     return read.action() == ClientAction.READ
         && history.stream()
-            .filter(SeenWrites::writes)
+            .filter(ObservedWrites::isWrite)
             .noneMatch(
                 write ->
                     write.action() == ClientAction.APPEND
-                        || Objects.equals(KeyHistory.written(write), read.result()));
+                        || Objects.equals(KeyHistory.writtenValue(write), read.result()));
   }
 
   private List<ClientOperation> shrink(List<ClientOperation> history) {
@@ -98,8 +100,8 @@ final class ConflictFinder {
         int to = Math.min(smallest.size(), from + group);
         List<ClientOperation> rest = new ArrayList<>(smallest.subList(0, from));
         rest.addAll(smallest.subList(to, smallest.size()));
-        List<ClientOperation> candidate = SeenWrites.added(rest, smallest);
-        if (candidate.size() < smallest.size() && unexplained(candidate) != null) {
+        List<ClientOperation> candidate = ObservedWrites.withRequiredWrites(rest, smallest);
+        if (candidate.size() < smallest.size() && findUnexplained(candidate) != null) {
           smallest = candidate;
         } else {
           from = to;
@@ -113,7 +115,7 @@ final class ConflictFinder {
     return smallest;
   }
 
-  private @Nullable ClientOperation unexplained(List<ClientOperation> history) {
+  private @Nullable ClientOperation findUnexplained(List<ClientOperation> history) {
     try {
       return ConfigurationSearch.firstUnexplained(
           history, start, new SearchBudget(MOST_CONFIGURATIONS, deadline, System::nanoTime));

@@ -22,7 +22,7 @@ final class ExpectedText {
    *
    * @param slot its slot; -1 if it has not been called yet
    */
-  record Ahead(ClientOperation read, int slot, String text) {}
+  record PendingRead(ClientOperation read, int slot, String text) {}
 
   private final List<ClientOperation> history;
   private final int[] endings;
@@ -49,21 +49,21 @@ final class ExpectedText {
             && history.stream().noneMatch(one -> one.action() == ClientAction.COMPARE_AND_SET);
     if (allKnown) {
       history.stream().map(ClientOperation::result).filter(Objects::nonNull).forEach(read::add);
-      while (isReadWith(neverRead, "")) {
+      while (hasReadContaining(neverRead, "")) {
         neverRead += neverRead;
       }
     }
   }
 
   /** Whether there are appends, and only the reads of this history can see their texts. */
-  boolean areAllKnown() {
+  boolean areAllTextsKnown() {
     return allKnown;
   }
 
   /**
    * Whether a read returned a text that has this prefix and contains this part somewhere after it.
    */
-  boolean isReadWith(String start, String part) {
+  boolean hasReadContaining(String start, String part) {
     for (String text : read.tailSet(start)) {
       if (!text.startsWith(start)) {
         return false;
@@ -80,7 +80,7 @@ final class ExpectedText {
    * distinguished.
    */
   @Nullable String canonical(@Nullable String text) {
-    return !allKnown || text == null || isReadWith(text, "") ? text : neverRead;
+    return !allKnown || text == null || hasReadContaining(text, "") ? text : neverRead;
   }
 
   /**
@@ -89,39 +89,39 @@ final class ExpectedText {
    *
    * @param slots the slot of each operation of the history
    */
-  List<Ahead> at(int ending, int[] slots) {
+  List<PendingRead> pendingReadsAt(int ending, int[] slots) {
     if (!appends || !onlyGrows) {
       return List.of();
     }
-    long until = nextWriteCalled(KeyHistory.end(history.get(endings[ending])));
-    List<Ahead> ahead = new ArrayList<>(READS_AHEAD);
+    long until = nextWriteCallTime(KeyHistory.endMicros(history.get(endings[ending])));
+    List<PendingRead> ahead = new ArrayList<>(READS_AHEAD);
     for (int at = ending; at < endings.length && ahead.size() < READS_AHEAD; at++) {
       ClientOperation next = history.get(endings[at]);
-      if (KeyHistory.end(next) >= until) {
+      if (KeyHistory.endMicros(next) >= until) {
         break;
       }
       if (next.action() == ClientAction.READ) {
-        ahead.add(new Ahead(next, slots[endings[at]], Objects.toString(next.result(), "")));
+        ahead.add(new PendingRead(next, slots[endings[at]], Objects.toString(next.result(), "")));
       }
     }
     return ahead;
   }
 
-  private long nextWriteCalled(long now) {
+  private long nextWriteCallTime(long now) {
     for (; nextWrite < history.size(); nextWrite++) {
       ClientOperation one = history.get(nextWrite);
-      if (KeyHistory.end(one) >= now && replaces(one)) {
+      if (KeyHistory.endMicros(one) >= now && isOverwrite(one)) {
         return one.calledMicros();
       }
     }
     return Long.MAX_VALUE;
   }
 
-  private static boolean replaces(ClientOperation operation) {
-    return SeenWrites.writes(operation) && operation.action() != ClientAction.APPEND;
+  private static boolean isOverwrite(ClientOperation operation) {
+    return ObservedWrites.isWrite(operation) && operation.action() != ClientAction.APPEND;
   }
 
-  static boolean mayBecome(@Nullable String value, Ahead read) {
+  static boolean isPrefixOf(@Nullable String value, PendingRead read) {
     return value == null || read.text().startsWith(value);
   }
 }

@@ -33,59 +33,65 @@ public record HistoryConflict(
   }
 
   /** The contradiction in one English sentence, as evidence. Windows use translated texts. */
-  public String sentence() {
-    String read = subject() + "'s read at " + seconds(culprit.calledMicros()) + " returned ";
+  public String describe() {
+    String read = subject() + "'s read at " + formatSeconds(culprit.calledMicros()) + " returned ";
     return "Key "
         + key
         + ": "
         + switch (reason) {
           case READ_MISSED_WRITE ->
               read
-                  + value(culprit.result())
+                  + formatValue(culprit.result())
                   + ", but "
-                  + written()
+                  + writtenValue()
                   + " had been acknowledged at "
-                  + seconds(end(against))
+                  + formatSeconds(endMicros(against))
                   + ".";
           case READ_WENT_BACK ->
               read
-                  + value(culprit.result())
+                  + formatValue(culprit.result())
                   + ", but an earlier read had returned "
-                  + value(against == null ? null : against.result())
+                  + formatValue(against == null ? null : against.result())
                   + " at "
-                  + seconds(end(against))
+                  + formatSeconds(endMicros(against))
                   + ".";
           case READ_OF_UNWRITTEN ->
-              read + value(culprit.result()) + ", which no operation had written.";
+              read + formatValue(culprit.result()) + ", which no operation had written.";
           case SWAPPED_OTHER_VALUE ->
-              swap() + " succeeded, but the key did not hold " + value(culprit.expected()) + ".";
+              describeCompareAndSet()
+                  + " succeeded, but the key did not hold "
+                  + formatValue(culprit.expected())
+                  + ".";
           case REFUSED_EXPECTED_VALUE ->
-              swap() + " was refused, but the key held " + value(culprit.expected()) + ".";
+              describeCompareAndSet()
+                  + " was refused, but the key held "
+                  + formatValue(culprit.expected())
+                  + ".";
           case NO_ORDER -> operations.size() + " operations have no legal order.";
         };
   }
 
-  private String swap() {
-    return subject() + "'s compare-and-set at " + seconds(culprit.calledMicros());
+  private String describeCompareAndSet() {
+    return subject() + "'s compare-and-set at " + formatSeconds(culprit.calledMicros());
   }
 
   private String subject() {
     return culprit.answeredBy() == null ? culprit.client() : culprit.answeredBy().toString();
   }
 
-  private String written() {
-    return value(against == null ? null : against.argument());
+  private String writtenValue() {
+    return formatValue(against == null ? null : against.argument());
   }
 
-  private static long end(@Nullable ClientOperation operation) {
+  private static long endMicros(@Nullable ClientOperation operation) {
     return operation == null || operation.endedMicros() == null ? 0 : operation.endedMicros();
   }
 
-  private static String value(@Nullable String value) {
+  private static String formatValue(@Nullable String value) {
     return value == null ? "nothing" : value;
   }
 
-  private static String seconds(long micros) {
+  private static String formatSeconds(long micros) {
     return String.format(Locale.ROOT, "%.3f s", micros / MICROS_PER_SECOND);
   }
 }

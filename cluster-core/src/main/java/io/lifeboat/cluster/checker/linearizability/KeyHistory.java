@@ -20,7 +20,7 @@ final class KeyHistory {
   static List<ClientOperation> of(List<ClientOperation> operations) {
     List<ClientOperation> telling = new ArrayList<>(operations.size());
     for (ClientOperation operation : operations) {
-      if (saysSomething(operation)) {
+      if (isRelevant(operation)) {
         telling.add(operation);
       }
     }
@@ -28,7 +28,7 @@ final class KeyHistory {
     return telling;
   }
 
-  private static boolean saysSomething(ClientOperation operation) {
+  private static boolean isRelevant(ClientOperation operation) {
     return switch (operation.ending()) {
       case OK -> true;
       case FAILED -> operation.action() == ClientAction.COMPARE_AND_SET;
@@ -41,7 +41,7 @@ final class KeyHistory {
   }
 
   /** When the answer arrived; later than any other time if there was no answer. */
-  static long end(ClientOperation operation) {
+  static long endMicros(ClientOperation operation) {
     Long ended = operation.endedMicros();
     return !isAnswered(operation) || ended == null
         ? Long.MAX_VALUE
@@ -49,7 +49,7 @@ final class KeyHistory {
   }
 
   /** The positions of the answered operations, ordered by the time of the answer. */
-  static int[] byEnd(List<ClientOperation> history) {
+  static int[] indicesByEndTime(List<ClientOperation> history) {
     Integer[] places = new Integer[history.size()];
     int count = 0;
     for (int place = 0; place < places.length; place++) {
@@ -61,7 +61,7 @@ final class KeyHistory {
         places,
         0,
         count,
-        (one, other) -> Long.compare(end(history.get(one)), end(history.get(other))));
+        (one, other) -> Long.compare(endMicros(history.get(one)), endMicros(history.get(other))));
     int[] sorted = new int[count];
     for (int at = 0; at < count; at++) {
       sorted[at] = places[at];
@@ -73,7 +73,7 @@ final class KeyHistory {
     return operation.action() == ClientAction.WRITE || operation.action() == ClientAction.DELETE;
   }
 
-  static @Nullable String written(ClientOperation operation) {
+  static @Nullable String writtenValue(ClientOperation operation) {
     return operation.action() == ClientAction.DELETE ? null : operation.argument();
   }
 }

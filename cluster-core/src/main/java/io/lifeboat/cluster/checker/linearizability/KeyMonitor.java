@@ -17,22 +17,22 @@ final class KeyMonitor {
   private static final int MOST_REMEMBERED = 10_000;
 
   private final String key;
-  private final JudgingLimits limits;
+  private final CheckLimits limits;
 
   /** The possible values before the first operation in {@link #recent}. */
   private StartingValue recentStart;
 
-  private KeyJudge judge;
+  private KeyChecker judge;
   private final List<ClientOperation> waiting = new ArrayList<>();
   private final List<ClientOperation> recent = new ArrayList<>();
   private @Nullable HistoryConflict conflict;
   private @Nullable ReachedLimit limit;
 
-  KeyMonitor(String key, JudgingLimits limits, StartingValue start) {
+  KeyMonitor(String key, CheckLimits limits, StartingValue start) {
     this.key = key;
     this.limits = limits;
     this.recentStart = start;
-    this.judge = new KeyJudge(start);
+    this.judge = new KeyChecker(start);
   }
 
   void add(ClientOperation operation) {
@@ -46,16 +46,16 @@ final class KeyMonitor {
    *
    * @param mostRecent how many judged operations to keep at least; at most twice as many are kept
    */
-  void judge(long completeUntilMicros, int mostRecent) {
+  void check(long completeUntilMicros, int mostRecent) {
     List<ClientOperation> history = KeyHistory.of(waiting);
-    int closed = closed(history, completeUntilMicros);
+    int closed = closedPrefixLength(history, completeUntilMicros);
     if (closed > 0) {
       List<ClientOperation> segment = List.copyOf(history.subList(0, closed));
       waiting.clear();
       waiting.addAll(history.subList(closed, history.size()));
-      judge(segment, mostRecent);
+      check(segment, mostRecent);
     }
-    if (waiting.size() > MOST_WAITING || judge.remembered() > MOST_REMEMBERED) {
+    if (waiting.size() > MOST_WAITING || judge.retainedSize() > MOST_REMEMBERED) {
       giveUp(Bound.OPERATIONS);
     }
   }
@@ -64,7 +64,7 @@ final class KeyMonitor {
    * The length of the longest prefix, in call order, whose operations all ended before the next one
    * was called.
    */
-  private static int closed(List<ClientOperation> history, long completeUntilMicros) {
+  private static int closedPrefixLength(List<ClientOperation> history, long completeUntilMicros) {
     int closed = 0;
     long latestEnd = Long.MIN_VALUE;
     for (int at = 0; at < history.size(); at++) {
@@ -76,18 +76,18 @@ final class KeyMonitor {
         closed = at;
       }
       if (KeyHistory.isAnswered(operation)) {
-        latestEnd = Math.max(latestEnd, KeyHistory.end(operation));
+        latestEnd = Math.max(latestEnd, KeyHistory.endMicros(operation));
       }
     }
     return latestEnd < completeUntilMicros ? history.size() : closed;
   }
 
-  private void judge(List<ClientOperation> segment, int mostRecent) {
+  private void check(List<ClientOperation> segment, int mostRecent) {
     SearchBudget budget =
         new SearchBudget(
             limits.configurations(), System.nanoTime() + limits.time().toNanos(), System::nanoTime);
     try {
-      List<ClientOperation> broken = judge.judge(segment, budget);
+      List<ClientOperation> broken = judge.checkSegment(segment, budget);
       recent.addAll(segment);
       if (broken != null) {
         conflict = explain(broken);
@@ -108,7 +108,7 @@ final class KeyMonitor {
    */
   private HistoryConflict explain(List<ClientOperation> broken) {
     ConflictFinder finder = new ConflictFinder(key, recentStart);
-    return finder.explain(finder.isBroken(recent) ? recent : broken);
+    return finder.explain(finder.isNonLinearizable(recent) ? recent : broken);
   }
 
   /**
@@ -119,16 +119,16 @@ final class KeyMonitor {
     limit = new ReachedLimit(key, bound);
     waiting.clear();
     recent.clear();
-    judge = new KeyJudge(StartingValue.NOT_KNOWN);
+    judge = new KeyChecker(StartingValue.NOT_KNOWN);
   }
 
   /** How many operations are kept in memory. */
-  int retained() {
+  int retainedCount() {
     return waiting.size() + recent.size();
   }
 
   /** Whether any operations are waiting to be judged. */
-  boolean waits() {
+  boolean hasPendingOperations() {
     return !waiting.isEmpty();
   }
 

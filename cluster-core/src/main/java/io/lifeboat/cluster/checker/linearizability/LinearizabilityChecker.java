@@ -14,16 +14,16 @@ public final class LinearizabilityChecker {
   private LinearizabilityChecker() {}
 
   /** Judges a history that starts with an empty store. */
-  public static LinearizabilityResult judge(List<ClientOperation> history, JudgingLimits limits) {
-    return judge(history, limits, StartingValue.ABSENT);
+  public static LinearizabilityResult check(List<ClientOperation> history, CheckLimits limits) {
+    return check(history, limits, StartingValue.ABSENT);
   }
 
   /**
    * Judges a history, key by key. Only the times matter, not the order of the list: an operation
    * that ended before another was called comes before it.
    */
-  public static LinearizabilityResult judge(
-      List<ClientOperation> history, JudgingLimits limits, StartingValue start) {
+  public static LinearizabilityResult check(
+      List<ClientOperation> history, CheckLimits limits, StartingValue start) {
     Map<String, List<ClientOperation>> keys = new LinkedHashMap<>();
     for (ClientOperation operation : history) {
       keys.computeIfAbsent(operation.key(), key -> new ArrayList<>()).add(operation);
@@ -34,7 +34,7 @@ public final class LinearizabilityChecker {
       List<ClientOperation> operations = KeyHistory.of(key.getValue());
       SearchBudget budget = new SearchBudget(limits.configurations(), deadline, System::nanoTime);
       try {
-        List<ClientOperation> broken = KeyJudge.judgeWhole(operations, start, budget);
+        List<ClientOperation> broken = KeyChecker.checkHistory(operations, start, budget);
         if (broken != null) {
           HistoryConflict conflict = new ConflictFinder(key.getKey(), start).explain(broken);
           return result(Verdict.BROKEN, history, keys.size(), conflict, null);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LinearizabilityMonitor {
   /** Limits for the live console, where a pause of a second would be noticeable. */
-  public static final JudgingLimits LIVE = new JudgingLimits(50_000, Duration.ofMillis(200));
+  public static final CheckLimits LIVE = new CheckLimits(50_000, Duration.ofMillis(200));
 
   private static final int MOST_KEYS = 20_000;
 
@@ -27,7 +27,7 @@ public final class LinearizabilityMonitor {
   private static final int FEWEST_RECENT = 4;
   private static final int MOST_RECENT = 100;
 
-  private final JudgingLimits limits;
+  private final CheckLimits limits;
   private final StartingValue start;
   private final Map<String, KeyMonitor> keys = new HashMap<>();
   private final Set<KeyMonitor> changed = new HashSet<>();
@@ -35,7 +35,7 @@ public final class LinearizabilityMonitor {
   private @Nullable HistoryConflict conflict;
   private @Nullable ReachedLimit limit;
 
-  public LinearizabilityMonitor(JudgingLimits limits, StartingValue start) {
+  public LinearizabilityMonitor(CheckLimits limits, StartingValue start) {
     this.limits = limits;
     this.start = start;
   }
@@ -68,18 +68,18 @@ public final class LinearizabilityMonitor {
     int recent =
         Math.clamp(RECENT_OF_ALL_KEYS / Math.max(1, keys.size()), FEWEST_RECENT, MOST_RECENT);
     for (KeyMonitor key : Set.copyOf(changed)) {
-      key.judge(completeUntilMicros, recent);
+      key.check(completeUntilMicros, recent);
       conflict = conflict == null ? key.conflict() : conflict;
       limit = limit == null ? key.limit() : limit;
-      if (!key.waits()) {
+      if (!key.hasPendingOperations()) {
         changed.remove(key);
       }
     }
   }
 
   /** How many operations are kept in memory. */
-  int retained() {
-    return keys.values().stream().mapToInt(KeyMonitor::retained).sum();
+  int retainedCount() {
+    return keys.values().stream().mapToInt(KeyMonitor::retainedCount).sum();
   }
 
   /** The result so far. A broken history stays broken. */

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 record SearchState(
     boolean known, @Nullable String value, Slots used, Slots free, SpentEffects spent) {
 
-  static SearchState at(StartingValue start) {
+  static SearchState initial(StartingValue start) {
     boolean known = start == StartingValue.ABSENT;
     return new SearchState(known, null, Slots.NONE, Slots.NONE, SpentEffects.NONE);
   }
 
-  boolean holds(@Nullable String other) {
+  boolean hasValue(@Nullable String other) {
     return known && Objects.equals(value, other);
   }
 
@@ -30,23 +30,23 @@ record SearchState(
     return used.has(slot) || free.has(slot);
   }
 
-  SearchState now(@Nullable String next) {
+  SearchState withValue(@Nullable String next) {
     return new SearchState(true, next, used, free, spent);
   }
 
-  SearchState using(int slot) {
+  SearchState withUsed(int slot) {
     return new SearchState(known, value, used.with(slot), free.without(slot), spent);
   }
 
-  SearchState freeing(Slots all) {
+  SearchState withFree(Slots all) {
     return new SearchState(known, value, used, all, spent);
   }
 
-  SearchState spending(int effect) {
-    return having(spent.with(effect));
+  SearchState withSpentEffect(int effect) {
+    return withSpent(spent.with(effect));
   }
 
-  SearchState having(SpentEffects other) {
+  SearchState withSpent(SpentEffects other) {
     return new SearchState(known, value, used, free, other);
   }
 
@@ -56,7 +56,8 @@ record SearchState(
   }
 
   /**
-   * The part of the state that two configurations must share to be comparable with {@link #allows}.
+   * The part of the state that two configurations must share to be comparable with {@link
+   * #subsumes}.
    */
   SearchState core() {
     return new SearchState(known, value, used, Slots.NONE, SpentEffects.NONE);
@@ -65,7 +66,7 @@ record SearchState(
   /**
    * Whether this configuration allows everything that the other one, with the same core, allows.
    */
-  boolean allows(SearchState other) {
-    return other.free.isPartOf(free) && spent.isPartOf(other.spent);
+  boolean subsumes(SearchState other) {
+    return other.free.isSubsetOf(free) && spent.isSubsetOf(other.spent);
   }
 }

@@ -39,7 +39,7 @@ final class Slots {
     return length == 0 ? NONE : new Slots(Arrays.copyOf(fewer, length));
   }
 
-  boolean isPartOf(Slots other) {
+  boolean isSubsetOf(Slots other) {
     for (int word = 0; word < words.length; word++) {
       long more = word < other.words.length ? ~other.words[word] : -1;
       if ((words[word] & more) != 0) {

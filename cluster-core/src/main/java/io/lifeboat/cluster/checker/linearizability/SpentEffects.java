@@ -22,7 +22,7 @@ final class SpentEffects {
     return new SpentEffects(more);
   }
 
-  int times(int effect) {
+  int countOf(int effect) {
     int times = 0;
     for (int one : sorted) {
       times += one == effect ? 1 : 0;
@@ -31,7 +31,7 @@ final class SpentEffects {
   }
 
   /** Whether the other set has used each effect at least as often. */
-  boolean isPartOf(SpentEffects other) {
+  boolean isSubsetOf(SpentEffects other) {
     int found = 0;
     for (int at = 0; at < other.sorted.length && found < sorted.length; at++) {
       found += other.sorted[at] == sorted[found] ? 1 : 0;

@@ -34,14 +34,14 @@ final class UnansweredEffects {
   /**
    * Lets each effect take place any number of times. This allows more orders and needs no counting.
    */
-  static UnansweredEffects repeatable() {
+  static UnansweredEffects asRepeatable() {
     UnansweredEffects effects = new UnansweredEffects();
     effects.repeatable = true;
     return effects;
   }
 
   SearchState spend(int number, SearchState configuration) {
-    return repeatable ? configuration : configuration.spending(number);
+    return repeatable ? configuration : configuration.withSpentEffect(number);
   }
 
   void add(ClientOperation operation) {
@@ -69,12 +69,12 @@ final class UnansweredEffects {
   }
 
   /** Whether one of them would take effect on a key that holds this value. */
-  boolean changes(@Nullable String value) {
+  boolean canChange(@Nullable String value) {
     return appends || expected.contains(Optional.ofNullable(value));
   }
 
   /** How many different effects there are; they are numbered from 0. */
-  int kinds() {
+  int distinctCount() {
     return effects.size();
   }
 
@@ -88,12 +88,12 @@ final class UnansweredEffects {
   }
 
   /** Whether all effects only append, so that none can replace a text. */
-  boolean onlyAppend() {
+  boolean areAllAppends() {
     return effects.stream().allMatch(effect -> effect.action() == ClientAction.APPEND);
   }
 
   /** The number of the plain write of this value, or -1. */
-  int write(@Nullable String value) {
+  int indexOfWrite(@Nullable String value) {
     return numbers.getOrDefault(new Effect(ClientAction.WRITE, value, null), -1);
   }
 
@@ -106,7 +106,7 @@ final class UnansweredEffects {
   UnansweredEffects without(SpentEffects spent) {
     UnansweredEffects rest = new UnansweredEffects();
     for (int number = 0; number < effects.size(); number++) {
-      int left = available.get(number).size() - spent.times(number);
+      int left = available.get(number).size() - spent.countOf(number);
       for (int times = 0; times < left; times++) {
         rest.add(effects.get(number));
       }
@@ -115,8 +115,8 @@ final class UnansweredEffects {
   }
 
   /** Whether one of the first {@code added} operations has this effect and is still unused. */
-  boolean left(int number, SearchState configuration, int added) {
-    int spent = configuration.spent().times(number);
+  boolean isAvailable(int number, SearchState configuration, int added) {
+    int spent = configuration.spent().countOf(number);
     List<Integer> places = available.get(number);
     return spent < places.size() && places.get(spent) < added;
   }

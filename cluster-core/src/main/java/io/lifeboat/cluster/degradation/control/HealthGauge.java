@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.degradation.control;
 
 import io.lifeboat.cluster.degradation.QueuePeak;
-import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.Link;
@@ -10,7 +10,7 @@ import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.node.ClusterContext;
-import io.lifeboat.cluster.node.NodeSlot;
+import io.lifeboat.cluster.node.NodeHandle;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ public final class HealthGauge {
   private final QueuePeak queue = new QueuePeak();
   private double diskFree = 1;
   private long diskLookedMicros = -DISK_EVERY_MICROS;
-  private Gateway.Recent recent = new Gateway.Recent(0, 0, 0);
+  private Gateway.RecentResults recent = new Gateway.RecentResults(0, 0, 0);
   private long recentLookedMicros = -RECENT_EVERY_MICROS;
   private long confirmedMicros;
 
@@ -49,14 +49,16 @@ public final class HealthGauge {
   Health measure(ServiceLevel level, long levelAgeMillis) {
     long now = context.facts.nowMicros();
     sample(now);
-    List<NodeSlot> running = context.running();
+    List<NodeHandle> running = context.runningNodes();
     Set<Link> cut = context.network.matrix().cutLinks();
-    int together = running.stream().mapToInt(slot -> together(slot, running, cut)).max().orElse(0);
+    int together =
+        running.stream().mapToInt(slot -> countReachable(slot, running, cut)).max().orElse(0);
     int margin = Quorum.margin(context.members().size(), together);
-    NodeSlot leader =
+    NodeHandle leader =
         context
             .leader()
-            .filter(slot -> together(slot, running, cut) >= Quorum.of(context.members().size()))
+            .filter(
+                slot -> countReachable(slot, running, cut) >= Quorum.of(context.members().size()))
             .orElse(null);
     boolean leaderKnown = leader != null;
     if (leaderKnown) {
@@ -69,7 +71,7 @@ public final class HealthGauge {
         leader == null ? 0 : commitLag(leader),
         applyLag(running),
         queue.next(gateway.queueDepth(), leaderKnown, now),
-        running.stream().noneMatch(this::isUnsound),
+        running.stream().noneMatch(this::isCorrupted),
         recent.p99Millis(),
         recent.errorRate(),
         recent.samples(),
@@ -82,7 +84,7 @@ public final class HealthGauge {
   private void sample(long now) {
     if (now - recentLookedMicros >= RECENT_EVERY_MICROS) {
       recentLookedMicros = now;
-      recent = gateway.recent();
+      recent = gateway.recentResults();
     }
     if (now - diskLookedMicros >= DISK_EVERY_MICROS) {
       diskLookedMicros = now;
@@ -97,9 +99,9 @@ public final class HealthGauge {
   }
 
   /** How many running nodes this one can reach in both directions, itself included. */
-  private static int together(NodeSlot slot, List<NodeSlot> running, Set<Link> cut) {
+  private static int countReachable(NodeHandle slot, List<NodeHandle> running, Set<Link> cut) {
     int together = 0;
-    for (NodeSlot other : running) {
+    for (NodeHandle other : running) {
       boolean whole =
           !cut.contains(new Link(slot.node, other.node))
               && !cut.contains(new Link(other.node, slot.node));
@@ -108,19 +110,19 @@ public final class HealthGauge {
     return together;
   }
 
-  private boolean isUnsound(NodeSlot slot) {
-    NodeLife life = slot.life;
-    return isDamaged.test(slot.node) || (life != null && life.probe().wasChanged());
+  private boolean isCorrupted(NodeHandle slot) {
+    NodeProcess life = slot.life;
+    return isDamaged.test(slot.node) || (life != null && life.probe().isCorrupted());
   }
 
-  private static long commitLag(NodeSlot leader) {
+  private static long commitLag(NodeHandle leader) {
     NodeReport report = leader.report();
     return Math.max(0, report.lastLogIndex() - report.commitIndex());
   }
 
-  private static long applyLag(List<NodeSlot> running) {
+  private static long applyLag(List<NodeHandle> running) {
     long most = 0;
-    for (NodeSlot slot : running) {
+    for (NodeHandle slot : running) {
       NodeReport report = slot.report();
       most = Math.max(most, report.commitIndex() - report.appliedIndex());
     }

@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.degradation.control;
 
-import io.lifeboat.cluster.degradation.PolicyAnswer;
+import io.lifeboat.cluster.degradation.PolicyResult;
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
@@ -45,40 +45,40 @@ public final class PolicyHost implements AutoCloseable {
 
   private final Supplier<PolicyEngine> engines;
   private final LongSupplier millis;
-  private final ThreadPoolExecutor thread = singleThread("policy");
-  private final ThreadPoolExecutor loader = singleThread("policy-load");
+  private final ThreadPoolExecutor thread = newSingleThreadExecutor("policy");
+  private final ThreadPoolExecutor loader = newSingleThreadExecutor("policy-load");
 
   private volatile boolean closed;
   private volatile @Nullable Policy policy;
-  private @Nullable CompletableFuture<Given> asking;
+  private @Nullable CompletableFuture<Evaluation> asking;
   private long lastTickMillis;
 
   /** The clock of the times below. It leaves out stalls. */
   private long runningMillis;
 
   private long askedMillis;
-  private @Nullable PolicyAnswer lastGood;
+  private @Nullable PolicyResult lastGood;
   private long goodMillis;
   private @Nullable PolicyFault fault;
   private long faultMillis;
   private @Nullable PolicyConsequence told;
 
   /** A table, or the reason why there is none. */
-  private record Given(Policy by, @Nullable PolicyAnswer table, @Nullable PolicyFault fault) {}
+  private record Evaluation(Policy by, @Nullable PolicyResult table, @Nullable PolicyFault fault) {}
 
   /**
    * The result of a tick.
    *
    * @param news a change of the policy's state since the previous tick; null when there is none
    */
-  record Tick(PolicyAnswer answer, @Nullable News news) {}
+  record Tick(PolicyResult answer, @Nullable StateChange news) {}
 
   /**
    * A change of the policy's state.
    *
    * @param fault null when it returns valid tables again
    */
-  record News(
+  record StateChange(
       String policy, @Nullable PolicyFault fault, @Nullable PolicyConsequence consequence) {}
 
   /**
@@ -91,7 +91,7 @@ public final class PolicyHost implements AutoCloseable {
     this.lastTickMillis = millis.getAsLong();
   }
 
-  private static ThreadPoolExecutor singleThread(String name) {
+  private static ThreadPoolExecutor newSingleThreadExecutor(String name) {
     return new ThreadPoolExecutor(
         1,
         1,
@@ -102,19 +102,19 @@ public final class PolicyHost implements AutoCloseable {
   }
 
   /**
-   * Checks and loads a policy, which decides after {@link #takeUp}. Fails with a {@link
+   * Checks and loads a policy, which decides after {@link #activate}. Fails with a {@link
    * PolicyFaultException}, or with a {@link RejectedExecutionException} when too many tasks are
    * waiting.
    */
   CompletableFuture<Policy> load(PolicySource source) {
     try {
-      return CompletableFuture.supplyAsync(() -> loaded(source), loader);
+      return CompletableFuture.supplyAsync(() -> checkAndLoad(source), loader);
     } catch (RejectedExecutionException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private Policy loaded(PolicySource source) {
+  private Policy checkAndLoad(PolicySource source) {
     requireOpen();
     PolicyEngine engine = engines.get();
     List<PolicyFault> faults = engine.check(source);
@@ -141,7 +141,7 @@ public final class PolicyHost implements AutoCloseable {
   }
 
   /** Activates a loaded policy. */
-  void takeUp(Policy next) {
+  void activate(Policy next) {
     Policy before = policy;
     policy = next;
     lastGood = null;
@@ -178,13 +178,13 @@ public final class PolicyHost implements AutoCloseable {
   /** The current table. Also requests the next one. Never waits. */
   Tick tick(Health health) {
     long now = advanceClock();
-    collect(now);
-    ask(health, now);
-    PolicyAnswer good = lastGood;
+    collectResult(now);
+    startEvaluation(health, now);
+    PolicyResult good = lastGood;
     boolean fresh = good != null && now - goodMillis <= GOOD_FOR_MS;
-    PolicyAnswer table = fresh ? Objects.requireNonNull(good) : PolicyAnswer.builtIn(health);
+    PolicyResult table = fresh ? Objects.requireNonNull(good) : PolicyResult.builtIn(health);
     faultMillis = fault == null ? faultMillis : now;
-    return new Tick(table, news(fresh, now));
+    return new Tick(table, stateChange(fresh, now));
   }
 
   private long advanceClock() {
@@ -196,12 +196,12 @@ public final class PolicyHost implements AutoCloseable {
 
   /** Whether the policy is still computing the table that a tick has requested. */
   boolean isDeciding() {
-    CompletableFuture<Given> answer = asking;
+    CompletableFuture<Evaluation> answer = asking;
     return answer != null && !answer.isDone();
   }
 
-  private void collect(long now) {
-    CompletableFuture<Given> answer = asking;
+  private void collectResult(long now) {
+    CompletableFuture<Evaluation> answer = asking;
     if (answer == null) {
       return;
     }
@@ -215,7 +215,7 @@ public final class PolicyHost implements AutoCloseable {
       return;
     }
     asking = null;
-    Given given = answer.join();
+    Evaluation given = answer.join();
     if (given.by.equals(policy)) {
       fault = given.fault;
       if (given.table != null) {
@@ -226,34 +226,34 @@ public final class PolicyHost implements AutoCloseable {
     }
   }
 
-  private void ask(Health health, long now) {
+  private void startEvaluation(Health health, long now) {
     Policy by = policy;
     if (by != null && asking == null && !closed) {
       askedMillis = now;
       try {
         asking =
-            CompletableFuture.supplyAsync(() -> given(by, health), thread)
-                .exceptionally(error -> broken(by, error));
+            CompletableFuture.supplyAsync(() -> evaluate(by, health), thread)
+                .exceptionally(error -> engineFailure(by, error));
       } catch (RejectedExecutionException e) {
         LOG.debug("{} is not asked: too much waits, or the end has come", by.source().name(), e);
       }
     }
   }
 
-  private static Given given(Policy by, Health health) {
+  private static Evaluation evaluate(Policy by, Health health) {
     try {
-      return new Given(by, PolicyAnswer.of(by, health), null);
+      return new Evaluation(by, PolicyResult.of(by, health), null);
     } catch (PolicyFaultException e) {
-      return new Given(by, null, e.fault());
+      return new Evaluation(by, null, e.fault());
     }
   }
 
   /** The engine itself failed, for example because of a full stack or heap. */
-  private static Given broken(Policy by, Throwable error) {
+  private static Evaluation engineFailure(Policy by, Throwable error) {
     Throwable cause =
         error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
     LOG.warn("The policy {} failed", by.source().name(), cause);
-    return new Given(
+    return new Evaluation(
         by, null, PolicyFault.of(by.source(), 0, PolicyFault.Kind.ENGINE, cause.toString()));
   }
 
@@ -261,7 +261,7 @@ public final class PolicyHost implements AutoCloseable {
    * The change to report, or null. A policy that fails intermittently is reported once, until it
    * has worked for a while.
    */
-  private @Nullable News news(boolean fresh, long now) {
+  private @Nullable StateChange stateChange(boolean fresh, long now) {
     Policy by = policy;
     if (by == null) {
       return null;
@@ -273,7 +273,7 @@ public final class PolicyHost implements AutoCloseable {
       return null;
     }
     told = consequence;
-    return new News(by.source().name(), fault, consequence);
+    return new StateChange(by.source().name(), fault, consequence);
   }
 
   @Override

@@ -4,8 +4,8 @@ import io.lifeboat.cluster.degradation.ActivePolicy;
 import io.lifeboat.cluster.degradation.ChosenLevel;
 import io.lifeboat.cluster.degradation.OperatorOverride;
 import io.lifeboat.cluster.degradation.Setting;
-import io.lifeboat.cluster.degradation.SwitchBoard;
-import io.lifeboat.cluster.degradation.SwitchForce;
+import io.lifeboat.cluster.degradation.SwitchOverride;
+import io.lifeboat.cluster.degradation.SwitchSettings;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.gateway.Gateway;
@@ -41,7 +41,7 @@ public final class ReplicatedSettings {
   private static final long WRITE_LIMIT_MS = 3_000;
   private static final long AGAIN_MS = 500;
 
-  final SwitchBoard switches = new SwitchBoard();
+  final SwitchSettings switches = new SwitchSettings();
   final Setting<ChosenLevel> level = new Setting<>();
   final Setting<ActivePolicy> policy = new Setting<>();
 
@@ -67,7 +67,7 @@ public final class ReplicatedSettings {
     this.micros = micros;
     this.thread = thread;
     for (DegradeSwitch name : DegradeSwitch.values()) {
-      entries.add(new Entry<>(key(name), SwitchForce.class, switches.setting(name)));
+      entries.add(new Entry<>(key(name), SwitchOverride.class, switches.setting(name)));
     }
     entries.add(new Entry<>(PREFIX + "level", ChosenLevel.class, level));
     entries.add(new Entry<>(PREFIX + "policy", ActivePolicy.class, policy));
@@ -90,7 +90,7 @@ public final class ReplicatedSettings {
       this.setting = setting;
     }
 
-    synchronized void forget() {
+    synchronized void resetRevision() {
       revision = -1;
     }
 
@@ -98,18 +98,18 @@ public final class ReplicatedSettings {
      * Reads a setting from a replica. Each revision is read once, and older ones are ignored. The
      * versions do not give the order, because a backup brings those of another cluster's log.
      */
-    synchronized void learn(@Nullable Versioned held) {
+    synchronized void update(@Nullable Versioned held) {
       long now = held == null ? 0 : held.revision();
       if (now <= revision) {
         return;
       }
       revision = now;
       if (held == null) {
-        setting.learn(null);
+        setting.updateReplicated(null);
         return;
       }
       try {
-        setting.learn(
+        setting.updateReplicated(
             Objects.requireNonNull(
                 JsonMappers.ONE_LINE.readValue(held.value(), type), "no setting"));
       } catch (JacksonException | NullPointerException e) {
@@ -122,8 +122,8 @@ public final class ReplicatedSettings {
    * Called when the store was replaced by an older one. Its content then applies regardless of the
    * revision.
    */
-  public void replaced() {
-    entries.forEach(Entry::forget);
+  public void onStoreReplaced() {
+    entries.forEach(Entry::resetRevision);
   }
 
   /** Writes a setting through Raft. It applies once it is acknowledged. */
@@ -139,7 +139,7 @@ public final class ReplicatedSettings {
                 result -> {
                   // Another gateway may have written after it. The later setting wins.
                   if (result instanceof OperationResult.Ok ok && ok.entry() != null) {
-                    entry.learn(ok.entry());
+                    entry.update(ok.entry());
                   }
                   return result;
                 });
@@ -149,11 +149,11 @@ public final class ReplicatedSettings {
   }
 
   /** Reads the settings from the replicas. */
-  void learn() {
+  void refresh() {
     ReplicaView freshest = null;
     for (Replica replica : replicas.get()) {
       ReplicaView probe = replica.probe();
-      if (!probe.wasChanged() && (freshest == null || probe.lastIndex() > freshest.lastIndex())) {
+      if (!probe.isCorrupted() && (freshest == null || probe.lastIndex() > freshest.lastIndex())) {
         freshest = probe;
       }
     }
@@ -162,7 +162,7 @@ public final class ReplicatedSettings {
     }
     for (Entry<?> entry : entries) {
       try {
-        entry.learn(freshest.get(entry.key));
+        entry.update(freshest.get(entry.key));
       } catch (ChangedInMemoryException e) {
         LOG.debug("This replica says nothing of {}", entry.key, e);
         return;
@@ -187,7 +187,7 @@ public final class ReplicatedSettings {
   }
 
   private <T extends OperatorOverride> CompletableFuture<?> replicate(Entry<T> entry) {
-    T here = entry.setting.toReplicate();
+    T here = entry.setting.unreplicatedValue();
     return here == null ? CompletableFuture.completedFuture(null) : write(entry.setting, here);
   }
 }

@@ -27,20 +27,21 @@ public final class StaleReader implements Gateway.StaleReads {
   private static final long ATTEMPT_MS = 500;
 
   private final Supplier<List<Replica>> running;
-  private final Asking asking;
+  private final LocalReader asking;
   private final Predicate<NodeId> isDamaged;
   private final AtomicInteger turn = new AtomicInteger();
 
   /** See {@code EngineClient.localRead}. */
   @FunctionalInterface
-  public interface Asking {
+  public interface LocalReader {
     CompletableFuture<OperationResult> ask(NodeId node, Operation read, long timeoutMs);
   }
 
   /**
    * @param running called for each read
    */
-  public StaleReader(Supplier<List<Replica>> running, Asking asking, Predicate<NodeId> isDamaged) {
+  public StaleReader(
+      Supplier<List<Replica>> running, LocalReader asking, Predicate<NodeId> isDamaged) {
     this.running = running;
     this.asking = asking;
     this.isDamaged = isDamaged;
@@ -50,34 +51,34 @@ public final class StaleReader implements Gateway.StaleReads {
 
   @Override
   public CompletableFuture<OperationResult> read(Operation read) {
-    return next(read, candidates(), 0);
+    return tryNextCandidate(read, candidates(), 0);
   }
 
-  private CompletableFuture<OperationResult> next(
+  private CompletableFuture<OperationResult> tryNextCandidate(
       Operation read, List<Candidate> candidates, int from) {
     if (from >= candidates.size()) {
       return CompletableFuture.completedFuture(new OperationResult.Fail(Reason.NO_SOUND_REPLICA));
     }
-    return ask(candidates.get(from).node, read)
+    return readFrom(candidates.get(from).node, read)
         .thenCompose(
             answer ->
                 answer instanceof OperationResult.Stale
                     ? CompletableFuture.completedFuture(answer)
-                    : next(read, candidates, from + 1));
+                    : tryNextCandidate(read, candidates, from + 1));
   }
 
   /** If one replica fails, the next one may still answer. */
-  private CompletableFuture<OperationResult> ask(NodeId node, Operation read) {
+  private CompletableFuture<OperationResult> readFrom(NodeId node, Operation read) {
     CompletableFuture<OperationResult> answer;
     try {
       answer = asking.ask(node, read, ATTEMPT_MS);
     } catch (RuntimeException e) {
-      return CompletableFuture.completedFuture(failed(node, e));
+      return CompletableFuture.completedFuture(toUnknownResult(node, e));
     }
-    return answer.exceptionally(error -> failed(node, error));
+    return answer.exceptionally(error -> toUnknownResult(node, error));
   }
 
-  private static OperationResult failed(NodeId node, Throwable error) {
+  private static OperationResult toUnknownResult(NodeId node, Throwable error) {
     LOG.warn("Asking {} for a stale read failed", node, error);
     return new OperationResult.NotKnown(Phrase.verbatim(error.toString()));
   }
@@ -86,7 +87,7 @@ public final class StaleReader implements Gateway.StaleReads {
   private List<Candidate> candidates() {
     List<Candidate> candidates = new ArrayList<>();
     for (Replica replica : running.get()) {
-      if (!replica.probe().wasChanged() && !isDamaged.test(replica.node())) {
+      if (!replica.probe().isCorrupted() && !isDamaged.test(replica.node())) {
         candidates.add(new Candidate(replica.node(), replica.probe().lastIndex()));
       }
     }

@@ -27,14 +27,14 @@ final class DryRun {
    * The distinct faults, ordered by line. The search stops at the first fault that exceeded a
    * limit.
    */
-  static List<PolicyFault> faults(Policy policy) {
-    return faults(policy, SpentTime.of(Thread.currentThread(), MAX_TIME));
+  static List<PolicyFault> findFaults(Policy policy) {
+    return findFaults(policy, TimeMeter.of(Thread.currentThread(), MAX_TIME));
   }
 
   /**
    * @param spent a measurement that has just started
    */
-  static List<PolicyFault> faults(Policy policy, SpentTime spent) {
+  static List<PolicyFault> findFaults(Policy policy, TimeMeter spent) {
     Set<PolicyFault> faults = new LinkedHashSet<>();
     for (SampleHealth sample : SampleHealth.values()) {
       for (RequestClass request : RequestClass.values()) {
@@ -42,11 +42,11 @@ final class DryRun {
           policy.decide(request, sample.health());
         } catch (PolicyFaultException e) {
           faults.add(e.fault());
-          if (isLast(e.fault().kind()) || faults.size() >= MAX_FAULTS) {
-            return sorted(faults);
+          if (isFatal(e.fault().kind()) || faults.size() >= MAX_FAULTS) {
+            return sortByLine(faults);
           }
         }
-        Optional<String> excess = spent.excess();
+        Optional<String> excess = spent.exceededLimit();
         if (excess.isPresent()) {
           faults.add(
               PolicyFault.of(
@@ -54,18 +54,18 @@ final class DryRun {
                   0,
                   PolicyFault.Kind.TIME,
                   "a dry run of all samples took " + excess.get()));
-          return sorted(faults);
+          return sortByLine(faults);
         }
       }
     }
-    return sorted(faults);
+    return sortByLine(faults);
   }
 
-  private static boolean isLast(PolicyFault.Kind kind) {
+  private static boolean isFatal(PolicyFault.Kind kind) {
     return kind.isBudget() || kind == PolicyFault.Kind.ENGINE;
   }
 
-  private static List<PolicyFault> sorted(Set<PolicyFault> faults) {
+  private static List<PolicyFault> sortByLine(Set<PolicyFault> faults) {
     return faults.stream().sorted(Comparator.comparingInt(PolicyFault::line)).toList();
   }
 }

@@ -13,7 +13,7 @@ final class LuaEngine implements PolicyEngine {
   @Override
   public List<PolicyFault> check(PolicySource source) {
     try (Policy policy = load(source)) {
-      return DryRun.faults(policy);
+      return DryRun.findFaults(policy);
     } catch (PolicyFaultException e) {
       return List.of(e.fault());
     }

@@ -40,22 +40,22 @@ final class LuaGuard extends DebugLib {
 
   private final LuaClosure[] functions = new LuaClosure[MAX_DEPTH];
   private final LuaValue[][] registers = new LuaValue[MAX_DEPTH][];
-  private final SpentTime time;
+  private final TimeMeter time;
   private final long allocationEnd;
   private long instructions;
   private int depth;
-  private @Nullable StoppedError stopped;
+  private @Nullable LimitExceededError stopped;
   private @Nullable LuaClosure lastFunction;
   private int lastInstruction;
 
   LuaGuard() {
-    this(SpentTime.of(Thread.currentThread(), MAX_TIME));
+    this(TimeMeter.of(Thread.currentThread(), MAX_TIME));
   }
 
   /**
    * @param time a measurement that has just started
    */
-  LuaGuard(SpentTime time) {
+  LuaGuard(TimeMeter time) {
     this.time = time;
     allocationEnd = AllocatedBytes.ofThisThread() + MAX_BYTES;
   }
@@ -101,7 +101,7 @@ final class LuaGuard extends DebugLib {
     int instruction = function.p.code[pc];
     int operation = Lua.GET_OPCODE(instruction);
     if (operation == Lua.OP_CONCAT) {
-      checkText(instruction);
+      checkStringLength(instruction);
     }
     if (stopped != null
         || (instructions & GLANCE) == 0
@@ -115,7 +115,7 @@ final class LuaGuard extends DebugLib {
     if (stopped != null) {
       throw stopped;
     }
-    Optional<String> excess = time.excess();
+    Optional<String> excess = time.exceededLimit();
     if (excess.isPresent()) {
       throw stop(TIME, excess.get());
     }
@@ -128,7 +128,7 @@ final class LuaGuard extends DebugLib {
    * Checks the length of a concatenation before it runs, because one instruction can join 250
    * strings.
    */
-  private void checkText(int instruction) {
+  private void checkStringLength(int instruction) {
     LuaValue[] stack = registers[depth - 1];
     long length = 0;
     for (int i = Lua.GETARG_B(instruction); i <= Lua.GETARG_C(instruction); i++) {
@@ -140,8 +140,8 @@ final class LuaGuard extends DebugLib {
   }
 
   /** A stopped script stays stopped, even if it catches the error. */
-  private StoppedError stop(PolicyFault.Kind kind, String what) {
-    StoppedError error = new StoppedError(kind, what);
+  private LimitExceededError stop(PolicyFault.Kind kind, String what) {
+    LimitExceededError error = new LimitExceededError(kind, what);
     stopped = error;
     return error;
   }

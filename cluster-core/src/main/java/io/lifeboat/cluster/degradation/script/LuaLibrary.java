@@ -54,17 +54,17 @@ final class LuaLibrary {
     all.load(new StringLib());
     all.load(new TableLib());
     all.load(new JseMathLib());
-    pick(all, BASE, BASE_FUNCTIONS);
+    copyEntries(all, BASE, BASE_FUNCTIONS);
     LuaValue string = all.get("string");
-    STRING_FUNCTIONS.put("byte", new FewBytes(string.get("byte")));
-    pick(string, STRING, STRING_FUNCTIONS);
-    pick(all.get("math"), MATH, MATH_FUNCTIONS);
+    STRING_FUNCTIONS.put("byte", new BoundedByte(string.get("byte")));
+    copyEntries(string, STRING, STRING_FUNCTIONS);
+    copyEntries(all.get("math"), MATH, MATH_FUNCTIONS);
     LuaValue table = all.get("table");
-    TABLE_FUNCTIONS.put("concat", new ShortConcat(table.get("concat")));
+    TABLE_FUNCTIONS.put("concat", new BoundedConcat(table.get("concat")));
     TABLE_FUNCTIONS.put("insert", table.get("insert"));
     TABLE_FUNCTIONS.put("remove", table.get("remove"));
-    TABLE_FUNCTIONS.put("sort", new ShortSort(table.get("sort")));
-    TABLE_FUNCTIONS.put("unpack", new ShortUnpack(table.get("unpack")));
+    TABLE_FUNCTIONS.put("sort", new BoundedSort(table.get("sort")));
+    TABLE_FUNCTIONS.put("unpack", new BoundedUnpack(table.get("unpack")));
     for (SealedTable each :
         List.of(BASE_FUNCTIONS, STRING_FUNCTIONS, TABLE_FUNCTIONS, MATH_FUNCTIONS)) {
       each.seal();
@@ -108,7 +108,7 @@ final class LuaLibrary {
     }
   }
 
-  private static void pick(LuaValue from, List<String> names, SealedTable to) {
+  private static void copyEntries(LuaValue from, List<String> names, SealedTable to) {
     for (String name : names) {
       if (to.rawget(name).isnil()) {
         to.put(name, from.get(name));
@@ -133,10 +133,10 @@ final class LuaLibrary {
   }
 
   /** A Lua library function that refuses arguments which would make it run too long. */
-  private abstract static class Bounded extends VarArgFunction {
+  private abstract static class BoundedFunction extends VarArgFunction {
     private final LuaValue original;
 
-    Bounded(LuaValue original) {
+    BoundedFunction(LuaValue original) {
       this.original = original;
     }
 
@@ -151,8 +151,8 @@ final class LuaLibrary {
   }
 
   /** {@code string.byte}, limited to a few bytes. */
-  private static final class FewBytes extends Bounded {
-    FewBytes(LuaValue original) {
+  private static final class BoundedByte extends BoundedFunction {
+    BoundedByte(LuaValue original) {
       super(original);
     }
 
@@ -170,8 +170,8 @@ final class LuaLibrary {
   }
 
   /** {@code table.concat}, limited to short texts. */
-  private static final class ShortConcat extends Bounded {
-    ShortConcat(LuaValue original) {
+  private static final class BoundedConcat extends BoundedFunction {
+    BoundedConcat(LuaValue original) {
       super(original);
     }
 
@@ -189,8 +189,8 @@ final class LuaLibrary {
   }
 
   /** {@code table.sort}, limited to short lists. */
-  private static final class ShortSort extends Bounded {
-    ShortSort(LuaValue original) {
+  private static final class BoundedSort extends BoundedFunction {
+    BoundedSort(LuaValue original) {
       super(original);
     }
 
@@ -201,8 +201,8 @@ final class LuaLibrary {
   }
 
   /** {@code table.unpack}, limited to a few values. */
-  private static final class ShortUnpack extends Bounded {
-    ShortUnpack(LuaValue original) {
+  private static final class BoundedUnpack extends BoundedFunction {
+    BoundedUnpack(LuaValue original) {
       super(original);
     }
 

@@ -77,8 +77,8 @@ final class LuaPolicy implements Policy {
       throw badVerdict(guard, "decide returned " + describe(verdict));
     }
     String word = verdict.tojstring();
-    return Verdicts.of(word, request)
-        .orElseThrow(() -> badVerdict(guard, "decide returned " + Verdicts.quote(word)));
+    return VerdictParser.parse(word, request)
+        .orElseThrow(() -> badVerdict(guard, "decide returned " + VerdictParser.quote(word)));
   }
 
   private LuaValue run(LuaGuard guard, RequestClass request, Health health)
@@ -99,10 +99,10 @@ final class LuaPolicy implements Policy {
             null);
       }
       return function.call(FactsTable.of(request), FactsTable.of(health));
-    } catch (StoppedError e) {
+    } catch (LimitExceededError e) {
       throw fault(source, guard.line(), e.kind(), String.valueOf(e.getMessage()), e);
     } catch (LuaError e) {
-      throw fault(source, guard.line(), PolicyFault.Kind.RUNTIME, words(e), e);
+      throw fault(source, guard.line(), PolicyFault.Kind.RUNTIME, errorMessage(e), e);
     } catch (StackOverflowError e) {
       throw fault(
           source, guard.line(), PolicyFault.Kind.MEMORY, "too many calls within each other", e);
@@ -117,7 +117,7 @@ final class LuaPolicy implements Policy {
    * The error message without its location. LuaJ usually prefixes one, but the guard knows the line
    * more precisely.
    */
-  private static String words(LuaError e) {
+  private static String errorMessage(LuaError e) {
     LuaValue thrown = e.getMessageObject();
     if (thrown != null && !thrown.isstring()) {
       return "error with " + describe(thrown);
@@ -131,7 +131,12 @@ final class LuaPolicy implements Policy {
   }
 
   private PolicyFaultException badVerdict(LuaGuard guard, String what) {
-    return fault(source, guard.line(), PolicyFault.Kind.BAD_VERDICT, Verdicts.none(what), null);
+    return fault(
+        source,
+        guard.line(),
+        PolicyFault.Kind.BAD_VERDICT,
+        VerdictParser.invalidVerdictMessage(what),
+        null);
   }
 
   private static PolicyFaultException fault(

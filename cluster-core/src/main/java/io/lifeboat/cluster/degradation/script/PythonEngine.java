@@ -28,15 +28,15 @@ final class PythonEngine implements PolicyEngine {
       return List.of(fault.get());
     }
     try {
-      runtime.admit(source);
-      PythonHost host = runtime.checker(source);
-      PythonHost.Opened opened = open(source, host);
+      runtime.requireNotQuarantined(source);
+      PythonHost host = runtime.checkerHost(source);
+      PythonHost.OpenResult opened = open(source, host);
       Value decide = opened.decide();
       if (decide == null) {
         return opened.faults();
       }
       try (PythonPolicy policy = new PythonPolicy(source, runtime, host, decide, false)) {
-        return DryRun.faults(policy);
+        return DryRun.findFaults(policy);
       }
     } catch (PolicyFaultException e) {
       return List.of(e.fault());
@@ -49,16 +49,16 @@ final class PythonEngine implements PolicyEngine {
     if (fault.isPresent()) {
       throw new PolicyFaultException(fault.get());
     }
-    runtime.admit(source);
+    runtime.requireNotQuarantined(source);
     PythonHost host = runtime.newHost(source, source.name());
     try {
-      PythonHost.Opened opened = open(source, host);
+      PythonHost.OpenResult opened = open(source, host);
       Value decide = opened.decide();
       if (decide == null) {
         throw new PolicyFaultException(opened.faults().getFirst());
       }
       PythonPolicy policy = new PythonPolicy(source, runtime, host, decide, true);
-      warm(policy);
+      warmUp(policy);
       return policy;
     } catch (PolicyFaultException e) {
       host.close();
@@ -66,7 +66,8 @@ final class PythonEngine implements PolicyEngine {
     }
   }
 
-  private PythonHost.Opened open(PolicySource source, PythonHost host) throws PolicyFaultException {
+  private PythonHost.OpenResult open(PolicySource source, PythonHost host)
+      throws PolicyFaultException {
     try {
       return host.open(source);
     } finally {
@@ -77,10 +78,10 @@ final class PythonEngine implements PolicyEngine {
   }
 
   /** The first calls are slow, so they are made here, before the limit of a decision applies. */
-  private static void warm(PythonPolicy policy) throws PolicyFaultException {
+  private static void warmUp(PythonPolicy policy) throws PolicyFaultException {
     for (SampleHealth sample : SampleHealth.values()) {
       PolicyTable.of(policy, sample.health());
     }
-    policy.isWarm();
+    policy.markWarmedUp();
   }
 }

@@ -68,10 +68,10 @@ final class PythonHost implements AutoCloseable {
   PythonHost(Engine engine, String name, Runnable onAbandoned) {
     this.engine = engine;
     this.onAbandoned = onAbandoned;
-    this.executor = Executors.newSingleThreadExecutor(work -> thread(work, name));
+    this.executor = Executors.newSingleThreadExecutor(work -> newThread(work, name));
   }
 
-  private Thread thread(Runnable work, String name) {
+  private Thread newThread(Runnable work, String name) {
     Thread created = new Thread(null, work, "policy-" + name, STACK_BYTES);
     created.setDaemon(true);
     worker = created;
@@ -87,12 +87,12 @@ final class PythonHost implements AutoCloseable {
     if (open != null) {
       return;
     }
-    Value gate = run(source, Budget.STARTING, this::gate);
+    Value gate = run(source, Budget.STARTING, this::createGate);
     open = gate.getArrayElement(0);
     ask = gate.getArrayElement(1);
   }
 
-  private Value gate() throws IOException {
+  private Value createGate() throws IOException {
     Context created =
         Context.newBuilder(LANGUAGE)
             .engine(engine)
@@ -112,14 +112,14 @@ final class PythonHost implements AutoCloseable {
   }
 
   /** The faults that the gate found, or the function to call. */
-  record Opened(List<PolicyFault> faults, @Nullable Value decide) {
-    Opened {
+  record OpenResult(List<PolicyFault> faults, @Nullable Value decide) {
+    OpenResult {
       faults = List.copyOf(faults);
     }
   }
 
   /** Reads, checks and defines a policy. */
-  synchronized Opened open(PolicySource source) throws PolicyFaultException {
+  synchronized OpenResult open(PolicySource source) throws PolicyFaultException {
     start(source);
     Value opener = Objects.requireNonNull(open);
     return run(
@@ -132,18 +132,21 @@ final class PythonHost implements AutoCloseable {
           for (long i = 0; i < found.getArraySize(); i++) {
             faults.add(fault(source, found.getArrayElement(i)));
           }
-          return new Opened(faults, faults.isEmpty() ? answer.getArrayElement(1) : null);
+          return new OpenResult(faults, faults.isEmpty() ? answer.getArrayElement(1) : null);
         });
   }
 
   /** The text that a policy returns. */
-  String ask(PolicySource source, Value decide, RequestClass request, Health health, Budget budget)
+  String evaluatePolicy(
+      PolicySource source, Value decide, RequestClass request, Health health, Budget budget)
       throws PolicyFaultException {
     Value asker = Objects.requireNonNull(ask);
-    return run(source, budget, () -> word(source, answer(asker, decide, request, health)));
+    return run(
+        source, budget, () -> verdictText(source, invokePolicy(asker, decide, request, health)));
   }
 
-  private static Value answer(Value asker, Value decide, RequestClass request, Health health) {
+  private static Value invokePolicy(
+      Value asker, Value decide, RequestClass request, Health health) {
     return asker.execute(
         decide,
         request.kind().name(),
@@ -164,7 +167,7 @@ final class PythonHost implements AutoCloseable {
         health.levelAgeMillis());
   }
 
-  private static String word(PolicySource source, Value answer) throws PolicyFaultException {
+  private static String verdictText(PolicySource source, Value answer) throws PolicyFaultException {
     if (answer.isString()) {
       return answer.asString();
     }
@@ -178,7 +181,7 @@ final class PythonHost implements AutoCloseable {
         source,
         told.getArrayElement(0).asInt(),
         kind,
-        kind == PolicyFault.Kind.BAD_VERDICT ? Verdicts.none(words) : words);
+        kind == PolicyFault.Kind.BAD_VERDICT ? VerdictParser.invalidVerdictMessage(words) : words);
   }
 
   /**
@@ -190,21 +193,21 @@ final class PythonHost implements AutoCloseable {
     if (abandoned || executor.isShutdown()) {
       throw fault(source, PolicyFault.Kind.ENGINE, "its Python was stopped for good", null);
     }
-    Watch watch = new Watch(budget);
-    Future<T> result = executor.submit(() -> watch.begin(work));
+    BudgetMonitor watch = new BudgetMonitor(budget);
+    Future<T> result = executor.submit(() -> watch.measure(work));
     try {
       while (true) {
         try {
           return result.get(GLANCE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-          Optional<Watch.Excess> excess = watch.excess();
+          Optional<BudgetMonitor.ExceededLimit> excess = watch.exceededLimit();
           if (excess.isPresent()) {
-            throw stopped(source, excess.get(), result);
+            throw stopForExcess(source, excess.get(), result);
           }
         }
       }
     } catch (ExecutionException e) {
-      throw failed(source, e.getCause());
+      throw toFaultException(source, e.getCause());
     } catch (InterruptedException e) {
       interrupt(result);
       Thread.currentThread().interrupt();
@@ -212,7 +215,8 @@ final class PythonHost implements AutoCloseable {
     }
   }
 
-  private PolicyFaultException stopped(PolicySource source, Watch.Excess excess, Future<?> result) {
+  private PolicyFaultException stopForExcess(
+      PolicySource source, BudgetMonitor.ExceededLimit excess, Future<?> result) {
     String rest = interrupt(result) ? "" : ", and could not be stopped: in quarantine";
     return fault(source, excess.kind(), excess.words() + rest, null);
   }
@@ -222,9 +226,9 @@ final class PythonHost implements AutoCloseable {
    * started.
    */
   private boolean interrupt(Future<?> result) {
-    SpentTime since = SpentTime.of(Objects.requireNonNull(worker), STOPPING);
+    TimeMeter since = TimeMeter.of(Objects.requireNonNull(worker), STOPPING);
     Exception last = null;
-    while (since.excess().isEmpty()) {
+    while (since.exceededLimit().isEmpty()) {
       try {
         Context running = context;
         if (running != null) {
@@ -273,7 +277,7 @@ final class PythonHost implements AutoCloseable {
    * An error in Python itself counts as a fault of the policy, because denied access is reported as
    * one.
    */
-  private PolicyFaultException failed(PolicySource source, @Nullable Throwable cause) {
+  private PolicyFaultException toFaultException(PolicySource source, @Nullable Throwable cause) {
     return switch (cause) {
       case PolicyFaultException fault -> fault;
       case PolyglotException e when e.isInterrupted() || e.isCancelled() ->

@@ -32,7 +32,7 @@ final class PythonPolicy implements Policy {
   }
 
   /** Switches to the budget for warmed-up code. */
-  void isWarm() {
+  void markWarmedUp() {
     budget = Budget.DECISION;
   }
 
@@ -43,8 +43,8 @@ final class PythonPolicy implements Policy {
 
   @Override
   public Treatment decide(RequestClass request, Health health) throws PolicyFaultException {
-    String word = ask(request, health);
-    return Verdicts.of(word, request)
+    String word = evaluate(request, health);
+    return VerdictParser.parse(word, request)
         .orElseThrow(
             () ->
                 new PolicyFaultException(
@@ -52,7 +52,8 @@ final class PythonPolicy implements Policy {
                         source,
                         line(source),
                         PolicyFault.Kind.BAD_VERDICT,
-                        Verdicts.none("decide returned " + Verdicts.quote(word)))));
+                        VerdictParser.invalidVerdictMessage(
+                            "decide returned " + VerdictParser.quote(word)))));
   }
 
   /**
@@ -69,9 +70,9 @@ final class PythonPolicy implements Policy {
     return 0;
   }
 
-  private String ask(RequestClass request, Health health) throws PolicyFaultException {
+  private String evaluate(RequestClass request, Health health) throws PolicyFaultException {
     try {
-      return host.ask(source, decide, request, health, budget);
+      return host.evaluatePolicy(source, decide, request, health, budget);
     } finally {
       if (host.isAbandoned()) {
         runtime.quarantine(source);

@@ -86,18 +86,18 @@ public final class PythonRuntime {
     if (warm == null) {
       warm =
           CompletableFuture.supplyAsync(
-              this::tryOnce,
+              this::runWarmUp,
               work -> Thread.ofPlatform().daemon().name("policy-warm-up").start(work));
     }
     return warm.copy();
   }
 
-  private boolean tryOnce() {
+  private boolean runWarmUp() {
     try {
-      PythonHost host = checker(WARM_UP);
-      PythonHost.Opened opened = host.open(WARM_UP);
+      PythonHost host = checkerHost(WARM_UP);
+      PythonHost.OpenResult opened = host.open(WARM_UP);
       if (opened.decide() != null) {
-        host.ask(
+        host.evaluatePolicy(
             WARM_UP,
             opened.decide(),
             RequestClass.values().getFirst(),
@@ -112,7 +112,7 @@ public final class PythonRuntime {
   }
 
   /** The host that checks sources. It stays open. */
-  synchronized PythonHost checker(PolicySource source) throws PolicyFaultException {
+  synchronized PythonHost checkerHost(PolicySource source) throws PolicyFaultException {
     PythonHost current = checker;
     if (current == null || current.isAbandoned()) {
       current = newHost(source, "check");
@@ -124,7 +124,7 @@ public final class PythonRuntime {
   /** A host for one policy. */
   PythonHost newHost(PolicySource source, String name) throws PolicyFaultException {
     refuseIfAbandoned(source);
-    if (!runsOn(System.getProperty("os.name"), System.getProperty("os.arch"))) {
+    if (!isSupportedPlatform(System.getProperty("os.name"), System.getProperty("os.arch"))) {
       throw engineFault(
           source, "Python runs neither on Intel Macs nor on Windows for ARM; use Lua");
     }
@@ -137,7 +137,7 @@ public final class PythonRuntime {
   }
 
   /** GraalPy has no native libraries for the others (oracle/graalpython #806). */
-  static boolean runsOn(String operatingSystem, String architecture) {
+  static boolean isSupportedPlatform(String operatingSystem, String architecture) {
     boolean arm = architecture.equals("aarch64");
     return operatingSystem.startsWith("Mac")
         ? arm
@@ -152,7 +152,7 @@ public final class PythonRuntime {
   }
 
   /** Refuses a source that could not be stopped on an earlier attempt. */
-  void admit(PolicySource source) throws PolicyFaultException {
+  void requireNotQuarantined(PolicySource source) throws PolicyFaultException {
     refuseIfAbandoned(source);
     if (quarantined.contains(source.sha256())) {
       throw engineFault(source, "could not be stopped before: in quarantine");

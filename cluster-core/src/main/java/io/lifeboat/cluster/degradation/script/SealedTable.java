@@ -34,7 +34,7 @@ class SealedTable extends LuaTable {
     return value;
   }
 
-  private void check() {
+  private void requireUnsealed() {
     if (sealed) {
       throw new LuaError("attempt to change a read-only table");
     }
@@ -42,61 +42,61 @@ class SealedTable extends LuaTable {
 
   @Override
   public void rawset(LuaValue key, LuaValue value) {
-    check();
+    requireUnsealed();
     super.rawset(key, value);
   }
 
   @Override
   public void rawset(int key, LuaValue value) {
-    check();
+    requireUnsealed();
     super.rawset(key, value);
   }
 
   @Override
   public void set(LuaValue key, LuaValue value) {
-    check();
+    requireUnsealed();
     super.set(key, value);
   }
 
   @Override
   public void set(int key, LuaValue value) {
-    check();
+    requireUnsealed();
     super.set(key, value);
   }
 
   @Override
   public void hashset(LuaValue key, LuaValue value) {
-    check();
+    requireUnsealed();
     super.hashset(key, value);
   }
 
   @Override
   public LuaValue remove(int position) {
-    check();
+    requireUnsealed();
     return super.remove(position);
   }
 
   @Override
   public void insert(int position, LuaValue value) {
-    check();
+    requireUnsealed();
     super.insert(position, value);
   }
 
   @Override
   public void sort(LuaValue comparator) {
-    check();
+    requireUnsealed();
     super.sort(comparator);
   }
 
   @Override
   public void presize(int size) {
-    check();
+    requireUnsealed();
     super.presize(size);
   }
 
   @Override
   public LuaValue setmetatable(LuaValue metatable) {
-    check();
+    requireUnsealed();
     return super.setmetatable(metatable);
   }
 }

@@ -19,8 +19,8 @@ final class SourceRules {
   /** The first rule that the source breaks. */
   static Optional<PolicyFault> firstFault(PolicySource source) {
     String text = source.text();
-    if (text.length() > PolicySource.MAX_BYTES || bytes(text) > PolicySource.MAX_BYTES) {
-      return rejected(source, 0, "longer than " + PolicySource.MAX_BYTES + " bytes");
+    if (text.length() > PolicySource.MAX_BYTES || utf8Length(text) > PolicySource.MAX_BYTES) {
+      return rejection(source, 0, "longer than " + PolicySource.MAX_BYTES + " bytes");
     }
     int line = 1;
     int word = 0;
@@ -30,22 +30,22 @@ final class SourceRules {
       if (c == '\n') {
         line++;
       } else if (c == BYTE_ORDER_MARK || (Character.isISOControl(c) && c != '\t' && c != '\r')) {
-        return rejected(source, line, String.format("character U+%04X is not allowed", (int) c));
+        return rejection(source, line, String.format("character U+%04X is not allowed", (int) c));
       } else if (c < 0x80 && word > MAX_WORD) {
-        return rejected(source, line, "a word or number of more than " + MAX_WORD + " characters");
+        return rejection(source, line, "a word or number of more than " + MAX_WORD + " characters");
       }
     }
     if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-      return rejected(source, 0, "half a character: the text is no UTF-8");
+      return rejection(source, 0, "half a character: the text is no UTF-8");
     }
     return Optional.empty();
   }
 
-  private static int bytes(String text) {
+  private static int utf8Length(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  private static Optional<PolicyFault> rejected(PolicySource source, int line, String why) {
+  private static Optional<PolicyFault> rejection(PolicySource source, int line, String why) {
     return Optional.of(PolicyFault.of(source, line, PolicyFault.Kind.REJECTED, why));
   }
 }

@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.degradation.script;
 
 /**
- * The last resort against work that no count limits. See {@link SpentTime} for how time is counted.
+ * The last resort against work that no count limits. See {@link TimeMeter} for how time is counted.
  *
  * @param cpuMillis processor time of the thread that runs the script
  * @param wallMillis elapsed time, for a script that waits without using the processor

@@ -30,14 +30,14 @@ final class AppendGuard {
 
   private final GuardedContext context;
   private final IndexedLog log;
-  private final LogWatch terms;
+  private final LogMonitor terms;
   private final CleanTruncation truncation;
   private final AcknowledgedState mark;
   private final Runnable beforeRemoval;
 
   AppendGuard(
       GuardedContext context,
-      LogWatch terms,
+      LogMonitor terms,
       CleanTruncation truncation,
       AcknowledgedState mark,
       Runnable beforeRemoval) {
@@ -59,7 +59,7 @@ final class AppendGuard {
 
   CompletableFuture<AppendResponse> append(AppendRequest request) {
     CompletableFuture<AppendResponse> answer = handle(request);
-    context.configurations().followWithRole();
+    context.configurations().syncEngineAndRole();
     return answer;
   }
 
@@ -69,30 +69,32 @@ final class AppendGuard {
     }
     long first = log.firstIndex();
     if (request.prevLogTerm() != 0 && request.prevLogIndex() >= first) {
-      return toEngine(request);
+      return forwardToEngine(request);
     }
     // The snapshot covers the entries before this node's log.
     long previous = Math.max(request.prevLogIndex(), first - 1);
     if (previous >= request.prevLogIndex() + request.entries().size()) {
-      return toEngine(heartbeat(request.term(), request.leader(), request.commitIndex()));
+      return forwardToEngine(heartbeat(request.term(), request.leader(), request.commitIndex()));
     }
-    long nextTerm = after(request, previous, 0).entries().getFirst().term();
+    long nextTerm = suffixAfter(request, previous, 0).entries().getFirst().term();
     if (log.termAt(previous + 1) == nextTerm) {
-      return toEngine(after(request, previous + 1, nextTerm)); // Log Matching, Raft §5.3
+      return forwardToEngine(
+          suffixAfter(request, previous + 1, nextTerm)); // Log Matching, Raft §5.3
     }
     long previousTerm = log.termAt(previous);
     if (previous <= context.getCommitIndex() && previousTerm != 0) {
-      return toEngine(after(request, previous, previousTerm)); // every leader has this entry
+      return forwardToEngine(
+          suffixAfter(request, previous, previousTerm)); // every leader has this entry
     }
     if (previous > context.getSnapshotStore().index() || previous < context.getCommitIndex()) {
       return refuse(request);
     }
     restartAfter(previous);
-    return context.getRaftRole().onAppend(after(request, previous, 0));
+    return context.getRaftRole().onAppend(suffixAfter(request, previous, 0));
   }
 
   /** The part of a request that follows the entry with this index and term. */
-  private static AppendRequest after(AppendRequest request, long index, long term) {
+  private static AppendRequest suffixAfter(AppendRequest request, long index, long term) {
     List<RaftLogEntry> entries = request.entries();
     return new AppendRequest(
         request.term(),
@@ -105,7 +107,7 @@ final class AppendGuard {
 
   /** Refuses entries that do not fit the log, but accepts the leader. */
   private CompletableFuture<AppendResponse> refuse(AppendRequest request) {
-    return toEngine(heartbeat(request.term(), request.leader(), request.commitIndex()))
+    return forwardToEngine(heartbeat(request.term(), request.leader(), request.commitIndex()))
         .thenApply(
             heard ->
                 AppendResponse.builder()
@@ -124,10 +126,10 @@ final class AppendGuard {
     }
   }
 
-  private CompletableFuture<AppendResponse> toEngine(AppendRequest request) {
+  private CompletableFuture<AppendResponse> forwardToEngine(AppendRequest request) {
     long last = log.writer().getLastIndex();
     if (request.prevLogIndex() < last && !request.entries().isEmpty()) {
-      long kept = lastKept(request, last);
+      long kept = lastRetainedIndex(request, last);
       if (kept < last && kept < context.getCommitIndex()) {
         return refuse(request); // two majorities have committed different entries
       }
@@ -139,7 +141,7 @@ final class AppendGuard {
   private void truncateAfter(long kept) {
     long last = log.writer().getLastIndex();
     if (kept < last && kept >= context.getCommitIndex()) {
-      mark.gives(kept);
+      mark.recordTruncation(kept);
       try {
         truncation.truncate(kept);
       } catch (IOException e) {
@@ -154,7 +156,7 @@ final class AppendGuard {
    * The last entry that the engine will keep according to its own rules; {@code last} where that is
    * not known.
    */
-  private long lastKept(AppendRequest request, long last) {
+  private long lastRetainedIndex(AppendRequest request, long last) {
     if (terms.termAt(request.prevLogIndex()) != request.prevLogTerm()) {
       return last; // the engine will refuse the request
     }

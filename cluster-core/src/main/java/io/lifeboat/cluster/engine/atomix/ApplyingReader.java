@@ -25,7 +25,7 @@ final class ApplyingReader extends SeekingReader implements LogListener {
     if (stopped || verified != null) {
       return !stopped;
     }
-    if (!log.verifier().isOn()) {
+    if (!log.verifier().isEnabled()) {
       return super.hasNext();
     }
     if (super.getNextIndex() < expected) {
@@ -36,9 +36,9 @@ final class ApplyingReader extends SeekingReader implements LogListener {
     Indexed<RaftLogEntry> entry = super.hasNext() ? super.next() : null;
     if (entry != null && entry.index() == index && !log.isMisplaced(entry)) {
       verified = entry;
-    } else if (entry != null || index <= log.promisedIndex()) {
+    } else if (entry != null || index <= log.expectedLastIndex()) {
       stopped = true;
-      log.verifier().cannotApply(index);
+      log.verifier().onApplyBlocked(index);
     }
     return verified != null;
   }
@@ -57,10 +57,10 @@ final class ApplyingReader extends SeekingReader implements LogListener {
   }
 
   @Override
-  public void appended(Indexed<RaftLogEntry> entry) {}
+  public void onAppended(Indexed<RaftLogEntry> entry) {}
 
   @Override
-  public void keeps(long firstIndex, long lastIndex) {
+  public void onTrimmedTo(long firstIndex, long lastIndex) {
     Indexed<RaftLogEntry> early = verified;
     if (early != null) {
       verified = null;

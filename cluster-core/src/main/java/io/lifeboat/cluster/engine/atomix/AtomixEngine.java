@@ -6,15 +6,15 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.EngineFiles;
-import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.session.SessionPool;
-import io.lifeboat.cluster.journal.Sealing;
+import io.lifeboat.cluster.journal.ChecksumWriter;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.EndpointServices;
-import io.lifeboat.cluster.network.MessageSorter;
+import io.lifeboat.cluster.network.MessageClassifier;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,8 +43,8 @@ public final class AtomixEngine implements Engine {
   }
 
   @Override
-  public MessageSorter messageSorter() {
-    return new RaftMessages();
+  public MessageClassifier messageClassifier() {
+    return new RaftMessageClassifier();
   }
 
   @Override
@@ -66,7 +66,7 @@ public final class AtomixEngine implements Engine {
   }
 
   @Override
-  public NodeLife open(NodeSetup setup) throws IOException {
+  public NodeProcess open(NodeSetup setup) throws IOException {
     return new AtomixNode(
         setup.node(),
         setup.config(),
@@ -80,18 +80,18 @@ public final class AtomixEngine implements Engine {
 
   /** Stores the checksums of the files after Atomix has closed them. */
   @Override
-  public CompletableFuture<Void> stop(NodeLife life, Path directory) {
+  public CompletableFuture<Void> stop(NodeProcess life, Path directory) {
     return life.discard()
         .handleAsync(
             (ended, error) -> {
-              seal(directory, ((AtomixNode) life).lastKnown());
+              storeChecksums(directory, ((AtomixNode) life).lastKnownState());
               return null;
             });
   }
 
-  private static void seal(Path directory, Sealing.Known known) {
+  private static void storeChecksums(Path directory, ChecksumWriter.EngineState known) {
     try {
-      Sealing.Outcome outcome = Sealing.stopped(directory, known);
+      ChecksumWriter.Outcome outcome = ChecksumWriter.storeForStoppedNode(directory, known);
       if (!outcome.sealed()) {
         // The next scan reports the damage as a fact.
         LOG.info("{} was not sealed: {}", directory.getFileName(), outcome.scan().findings());

@@ -3,15 +3,15 @@ package io.lifeboat.cluster.engine.atomix;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.engine.EngineFiles;
-import io.lifeboat.cluster.engine.JournalLife;
+import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.journal.AcknowledgedState;
+import io.lifeboat.cluster.journal.ChecksumFileDamagedException;
+import io.lifeboat.cluster.journal.ChecksumWriter;
 import io.lifeboat.cluster.journal.Damage;
 import io.lifeboat.cluster.journal.JournalScanner;
 import io.lifeboat.cluster.journal.LastSegment;
-import io.lifeboat.cluster.journal.NodeScan;
+import io.lifeboat.cluster.journal.NodeScanner;
 import io.lifeboat.cluster.journal.ScanOptions;
-import io.lifeboat.cluster.journal.Sealing;
-import io.lifeboat.cluster.journal.SealsDamagedException;
 import io.lifeboat.cluster.journal.SegmentFile;
 import io.lifeboat.cluster.journal.StableScan;
 import io.lifeboat.cluster.model.Finding;
@@ -40,7 +40,7 @@ final class AtomixFiles implements EngineFiles {
   @Override
   public ScanResult scanStopped(NodeId node, Path directory, ScanOptions options, boolean tookPart)
       throws IOException {
-    return NodeScan.beforeStart(node, directory, options, tookPart);
+    return NodeScanner.scanBeforeStart(node, directory, options, tookPart);
   }
 
   /** Scans only committed records, because the engine is still writing after them. */
@@ -52,16 +52,17 @@ final class AtomixFiles implements EngineFiles {
   private static ScanResult scanOnce(RunningNode running) throws IOException {
     Path directory = running.directory();
     long committed = running.life().lastReport().commitIndex();
-    Sealing.Known known = new Sealing.Known(committed, null, null);
+    ChecksumWriter.EngineState known = new ChecksumWriter.EngineState(committed, null, null);
     ScanOptions options = ScanOptions.running(committed).withProgress(running.progress().get());
-    ScanResult scan = Sealing.running(directory, known, options, running.permit()).scan();
+    ScanResult scan =
+        ChecksumWriter.storeForRunningNode(directory, known, options, running.permit()).scan();
     for (int attempt = 1; attempt < ATTEMPTS && scan.verdict() == ScanVerdict.DAMAGED; attempt++) {
       running.pause().accept(RETRY_MS); // the engine may have written at the same moment
-      scan = Sealing.running(directory, known, options, running.permit()).scan();
+      scan = ChecksumWriter.storeForRunningNode(directory, known, options, running.permit()).scan();
     }
-    scan = NodeScan.compared(running.node(), directory, scan, committed);
+    scan = NodeScanner.verifyRecordChecksums(running.node(), directory, scan, committed);
     Optional<Finding> term = termFinding(running);
-    return term.isPresent() ? NodeScan.with(scan, term.get()) : scan;
+    return term.isPresent() ? NodeScanner.withFinding(scan, term.get()) : scan;
   }
 
   /**
@@ -69,15 +70,16 @@ final class AtomixFiles implements EngineFiles {
    * repeatedly differs from what the engine reported before and after it was read.
    */
   private static Optional<Finding> termFinding(RunningNode running) throws IOException {
-    JournalLife life = (JournalLife) running.life();
+    JournaledNodeProcess life = (JournaledNodeProcess) running.life();
     Optional<Finding> found = Optional.empty();
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Optional<AcknowledgedState.Said> before = said(life);
+      Optional<AcknowledgedState.State> before = acknowledgedVote(life);
       if (before.isEmpty()) {
         return Optional.empty();
       }
-      found = NodeScan.termFinding(running.directory(), before.get());
-      if (found.isEmpty() || !before.get().sameTerm(said(life).orElse(before.get()))) {
+      found = NodeScanner.termFinding(running.directory(), before.get());
+      if (found.isEmpty()
+          || !before.get().hasSameTermAndVote(acknowledgedVote(life).orElse(before.get()))) {
         return Optional.empty();
       }
       running.pause().accept(RETRY_MS);
@@ -86,9 +88,9 @@ final class AtomixFiles implements EngineFiles {
   }
 
   /** Empty when the engine does not respond. */
-  private static Optional<AcknowledgedState.Said> said(JournalLife life) {
+  private static Optional<AcknowledgedState.State> acknowledgedVote(JournaledNodeProcess life) {
     try {
-      return Optional.of(life.says().join());
+      return Optional.of(life.acknowledgedVote().join());
     } catch (CompletionException e) {
       LOG.debug("A node did not report its term", e);
       return Optional.empty();
@@ -101,7 +103,7 @@ final class AtomixFiles implements EngineFiles {
     String name = String.valueOf(folder.getFileName());
     boolean toldOthers = name.matches("n[1-9]") && Files.exists(folder.resolve(name + ".mark"));
     return toldOthers && !inUse
-        ? NodeScan.beforeStart(new NodeId(name), folder, options, false)
+        ? NodeScanner.scanBeforeStart(new NodeId(name), folder, options, false)
         : JournalScanner.scan(folder, options);
   }
 
@@ -110,9 +112,9 @@ final class AtomixFiles implements EngineFiles {
       throws IOException {
     LastSegment.deleteIfUnwritten(directory);
     try {
-      Sealing.opened(directory);
+      ChecksumWriter.prepareForOpen(directory);
       LastSegment.shrink(directory, config.segmentKb());
-    } catch (SealsDamagedException e) {
+    } catch (ChecksumFileDamagedException e) {
       // This only happens without the scan. The next scan will report it.
       LOG.info("The stored checksums of {} are damaged: {}", node, e.getMessage());
     }
@@ -122,6 +124,6 @@ final class AtomixFiles implements EngineFiles {
   public Damage damage(
       Path directory, NemesisCommand.DamageFiles command, long committed, long seed)
       throws IOException {
-    return JournalDamage.inflict(directory, command, committed, seed);
+    return JournalCorruptor.corrupt(directory, command, committed, seed);
   }
 }

@@ -25,20 +25,20 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Compaction;
-import io.lifeboat.cluster.engine.FactsWhile;
 import io.lifeboat.cluster.engine.HeartbeatMonitor;
-import io.lifeboat.cluster.engine.JournalLife;
+import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.engine.LeaderListener;
-import io.lifeboat.cluster.engine.LocalLife;
+import io.lifeboat.cluster.engine.LocalNodeProcess;
 import io.lifeboat.cluster.engine.LocalReads;
-import io.lifeboat.cluster.engine.MembershipLife;
+import io.lifeboat.cluster.engine.ProcessScopedFactSink;
+import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
 import io.lifeboat.cluster.engine.RecordSource;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.journal.AcknowledgedState;
+import io.lifeboat.cluster.journal.ChecksumWriter;
 import io.lifeboat.cluster.journal.RecordChecksums;
-import io.lifeboat.cluster.journal.Sealing;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.LogEntry;
@@ -70,7 +70,8 @@ import org.slf4j.LoggerFactory;
  * restarted node is a new object on the same directory. It reports the server's events as facts, on
  * the server's own threads, which must never wait.
  */
-public final class AtomixNode implements JournalLife, MembershipLife, LocalLife, RecordSource {
+public final class AtomixNode
+    implements JournaledNodeProcess, ReconfigurableNodeProcess, LocalNodeProcess, RecordSource {
   private static final Logger LOG = LoggerFactory.getLogger(AtomixNode.class);
   private static final Duration ACT_LIMIT = Duration.ofSeconds(3);
   private static final Duration READ_LIMIT = Duration.ofSeconds(5);
@@ -89,21 +90,21 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
   private final FactSink facts;
   private final EndpointServices endpoint;
   private final VoteGuard guard;
-  private final PreVoteOrder preVotes;
+  private final PreVoteTieBreaker preVotes;
   private final AcknowledgedState mark;
   private final GuardedContext context;
   private final RaftThread thread;
   private final RaftServer server;
   private final ReplicaProbe probe = new ReplicaProbe();
   private final HeartbeatMonitor hearing;
-  private final LeaderWatch leader;
-  private final RoleWatch roles;
+  private final LeaderContactTracker leader;
+  private final RoleMonitor roles;
   private final ReadGate reads;
   private final LeadershipTransfer transfer;
-  private final PauseWatch pauses;
-  private final NodeWatch watch;
-  private final Leadership leadership;
-  private final Membership membership;
+  private final ProcessPauseGuard pauses;
+  private final RaftNodeMonitor watch;
+  private final LeadershipController leadership;
+  private final MembershipController membership;
   private final JournalFiles journal;
   private final AppendGuard appends;
   private final CandidateGuard candidates;
@@ -152,11 +153,12 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
       UnaryOperator<RaftServerProtocol> seam)
       throws IOException {
     this.self = self;
-    this.facts = new FactsWhile(() -> !ended, facts);
+    this.facts = new ProcessScopedFactSink(() -> !ended, facts);
     this.guard =
         VoteGuard.open(self, directory, () -> isOn.test(SwitchName.VOTE_GUARD), this.facts);
     this.preVotes =
-        new PreVoteOrder(self, System::nanoTime, Duration.ofMillis(config.electionTimeoutMs() / 2));
+        new PreVoteTieBreaker(
+            self, System::nanoTime, Duration.ofMillis(config.electionTimeoutMs() / 2));
     this.mark = AcknowledgedState.open(self, directory);
     RecordChecksums.prepare(self, directory);
     this.endpoint = EndpointServices.of(self, network, tcp);
@@ -168,64 +170,66 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
               RaftProtocolNamespace.SERIALIZER,
               endpoint.communication());
       this.hearing = new HeartbeatMonitor(self, config.heartbeatMs(), facts::nowMicros);
-      ChangeGate gate = new ChangeGate();
+      ConfigurationChangeGate gate = new ConfigurationChangeGate();
       ObservedRaftProtocol protocol =
           new ObservedRaftProtocol(
               self,
               seam.apply(communicator),
               network.counters(),
               this.facts,
-              new ProtocolWatch(2L * config.electionTimeoutMs()),
+              new ProtocolHandler(2L * config.electionTimeoutMs()),
               guard,
               preVotes,
               gate,
-              new RepeatedHeartbeats(config.heartbeatMs(), System::currentTimeMillis));
-      LogWatch log = new LogWatch(self, this.facts);
+              new HeartbeatDeduplicator(config.heartbeatMs(), System::currentTimeMillis));
+      LogMonitor log = new LogMonitor(self, this.facts);
       opened =
           new GuardedContext(
               self, config, directory, endpoint.membership(), protocol, probe, log, isOn);
       this.context = opened;
-      keepUpWithPromises();
-      markTerm();
-      mark.mayHaveChanged(context.getLogWriter().getLastIndex() + 1);
+      raiseTermToLastVote();
+      storeTermAndVote();
+      mark.invalidateFrom(context.getLogWriter().getLastIndex() + 1);
       this.thread = new RaftThread(context.getThreadContext(), () -> ended);
-      this.leader = new LeaderWatch(self, this.facts);
-      this.roles = new RoleWatch(self, context, thread, this.facts, leaders);
+      this.leader = new LeaderContactTracker(self, this.facts);
+      this.roles = new RoleMonitor(self, context, thread, this.facts, leaders);
       LeaderReplica replica = new LeaderReplica(context, thread, protocol);
       this.reads = readGate(config, replica);
       this.transfer = new LeadershipTransfer(self, replica, catchUpLimit(config));
       this.pauses =
-          new PauseWatch(
+          new ProcessPauseGuard(
               new EngineFollower(context, thread, leader),
               Duration.ofMillis(config.heartbeatMs()),
               Duration.ofMillis(config.electionTimeoutMs() / 2));
       this.journal = new JournalFiles(directory);
-      this.watch = new NodeWatch(self, context, log, leader, this.facts);
+      this.watch = new RaftNodeMonitor(self, context, log, leader, this.facts);
       CleanTruncation truncation =
-          new CleanTruncation(context.getLog(), directory, GuardedContext.longestEntry(config));
+          new CleanTruncation(context.getLog(), directory, GuardedContext.maxEntryBytes(config));
       this.appends = new AppendGuard(context, log, truncation, mark, watch::beforeRemoval);
       this.candidates = new CandidateGuard(context, () -> isOn.test(SwitchName.CANDIDATE_GUARD));
       this.records =
           new RecordGuard(
               self, context, thread, this.facts, leaders, () -> isOn.test(SwitchName.RECORD_GUARD));
-      context.getLog().verifyWith(records);
+      context.getLog().setVerifier(records);
       // A leader adopts a configuration one task after it appends it.
       context
           .configurations()
-          .onChange(() -> thread.run(() -> thread.run(watch::lookAtConfiguration)));
+          .onChange(() -> thread.run(() -> thread.run(watch::sampleConfiguration)));
       this.receiver = new SnapshotReceiver(context);
       this.compactor = new Compactor(context, thread, watch::beforeRemoval);
-      this.leadership = new Leadership(self, context);
-      this.membership = new Membership(self, context, gate);
-      context.addRoleChangeListener(this::roleChanged);
-      context.addLeaderElectionListener(elected -> roles.noteTerm());
+      this.leadership = new LeadershipController(self, context);
+      this.membership = new MembershipController(self, context, gate);
+      context.addRoleChangeListener(this::onRoleChanged);
+      context.addLeaderElectionListener(elected -> roles.reportNewTerm());
       this.server = new DefaultRaftServer(context);
-      LocalReads.of(probe)
+      LocalReads.handlers(probe)
           .forEach(
               (type, answer) ->
-                  endpoint.messaging().registerHandler(type, (sender, key) -> local(key, answer)));
+                  endpoint
+                      .messaging()
+                      .registerHandler(type, (sender, key) -> serveLocalRead(key, answer)));
     } catch (Throwable e) {
-      endpoint.messaging().end();
+      endpoint.messaging().shutDown();
       guard.close();
       mark.close();
       if (opened != null) {
@@ -253,9 +257,9 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
    * Raises the engine's term to the last term in which this node voted. Call this before the node
    * is on the network.
    */
-  private void keepUpWithPromises() {
+  private void raiseTermToLastVote() {
     long kept = context.getTerm();
-    long promised = guard.meet(kept);
+    long promised = guard.reconcileTerm(kept);
     if (promised > kept) {
       LOG.warn("{} voted in term {}, but its engine has kept term {} only", self, promised, kept);
       context.setTerm(promised);
@@ -263,34 +267,34 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
   }
 
   /** Stores the engine's term and vote. Runs on the Raft thread, or before that thread exists. */
-  private void markTerm() {
+  private void storeTermAndVote() {
     MemberId vote = context.getLastVotedFor();
-    mark.isIn(context.getTerm(), vote == null ? null : new NodeId(vote.id()));
+    mark.recordTermAndVote(context.getTerm(), vote == null ? null : new NodeId(vote.id()));
   }
 
   /**
    * Answers from this replica's own state, on the Raft thread, so that a frozen node does not
    * answer.
    */
-  private CompletableFuture<byte[]> local(byte[] key, Function<byte[], byte[]> replica) {
+  private CompletableFuture<byte[]> serveLocalRead(byte[] key, Function<byte[], byte[]> replica) {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     context.getThreadContext().execute(() -> answer.complete(replica.apply(key)));
     return answer;
   }
 
-  private void roleChanged(RaftServer.Role role) {
+  private void onRoleChanged(RaftServer.Role role) {
     if (ended) {
       return;
     }
-    markTerm();
+    storeTermAndVote();
     if (role == RaftServer.Role.LEADER) {
-      reads.leads(context.getTerm(), context.getLogWriter().getLastIndex());
+      reads.onElected(context.getTerm(), context.getLogWriter().getLastIndex());
     } else {
-      reads.leadsNoLonger();
+      reads.onLeadershipLost();
     }
-    roles.changed(role);
+    roles.onRoleChanged(role);
     if (role == RaftServer.Role.LEADER) {
-      hearing.leads();
+      hearing.onElected();
       watch.sample();
     }
   }
@@ -303,7 +307,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
    */
   @Override
   public void join(Collection<NodeId> voters, @Nullable CommandId cause) {
-    takePart(server::bootstrap, voters, cause);
+    joinCluster(server::bootstrap, voters, cause);
   }
 
   /**
@@ -318,15 +322,15 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
   @Override
   public CompletableFuture<Void> joinAsLearner(
       Collection<NodeId> contacts, @Nullable CommandId cause) {
-    takePart(server::join, contacts, cause);
-    return watch.voter().copy();
+    joinCluster(server::join, contacts, cause);
+    return watch.whenVoter().copy();
   }
 
   /**
    * The engine sets its first configuration on the calling thread. If that of a leader arrived on
    * the Raft thread at the same time, it could list a member twice, and miscount every quorum.
    */
-  private void takePart(
+  private void joinCluster(
       Function<Collection<MemberId>, CompletableFuture<?>> entry,
       Collection<NodeId> voters,
       @Nullable CommandId cause) {
@@ -342,11 +346,11 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
                       LOG.debug("{} ended before it had joined", self, error);
                     }
                   });
-          thread.run(() -> started(cause)); // after the engine has taken its role
+          thread.run(() -> onStarted(cause)); // after the engine has taken its role
         });
   }
 
-  private void started(@Nullable CommandId cause) {
+  private void onStarted(@Nullable CommandId cause) {
     facts.offer(
         self.value(),
         cause,
@@ -370,9 +374,9 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
             () -> {
               looking.set(false);
               if (!ended) {
-                markTerm();
-                mark.has(context.getCommitIndex());
-                roles.noteTerm();
+                storeTermAndVote();
+                mark.recordAppended(context.getCommitIndex());
+                roles.reportNewTerm();
                 watch.sample();
               }
             });
@@ -381,7 +385,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
   /** Reports without waking the node's thread. */
   @Override
   public void sampleContact() {
-    leader.tell();
+    leader.publish();
   }
 
   /** The last levels that it reported. */
@@ -410,7 +414,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
    * after 3 s when that thread is busy; the task may still run later.
    */
   @Override
-  public <T> CompletableFuture<T> onState(Function<ReplicaProbe, T> task) {
+  public <T> CompletableFuture<T> runWithState(Function<ReplicaProbe, T> task) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     context
         .getServiceManager()
@@ -433,7 +437,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
 
   /** Whether this node knows a leader. Callable from any thread. */
   @Override
-  public boolean knowsLeader() {
+  public boolean hasKnownLeader() {
     return context.getLeader() != null;
   }
 
@@ -443,8 +447,8 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
    * in time.
    */
   @Override
-  public CompletableFuture<?> takeOver() {
-    return server.promote().exceptionallyCompose(TransferAnswers::failure);
+  public CompletableFuture<?> acquireLeadership() {
+    return server.promote().exceptionallyCompose(TransferRefusalCodec::decode);
   }
 
   /**
@@ -452,7 +456,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
    * before it contacts the member again.
    */
   @Override
-  public void memberIsBack(NodeId member) {
+  public void reconnectMember(NodeId member) {
     thread.run(
         () -> {
           RaftMemberContext state =
@@ -470,7 +474,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
    */
   @Override
   public CompletableFuture<Void> stepDown() {
-    return thread.act(ACT_LIMIT, leadership::stepDown);
+    return thread.runWithTimeout(ACT_LIMIT, leadership::stepDown);
   }
 
   /**
@@ -480,27 +484,28 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
    */
   @Override
   public CompletableFuture<Void> startElection() {
-    return thread.act(ACT_LIMIT, leadership::startElection);
+    return thread.runWithTimeout(ACT_LIMIT, leadership::startElection);
   }
 
   /**
    * Makes this leader remove a member from the configuration, possibly itself, whether the member
    * runs or not. When the future completes, the new configuration is committed; then stop the
    * member at once and delete its files. {@link RefusedByNodeException} means that nothing was
-   * changed, and {@code NoMemberException} that nothing needs to be. After any other failure,
+   * changed, and {@code NoSuchMemberException} that nothing needs to be. After any other failure,
    * including the timeout of 10 s, the result is not known.
    */
   @Override
   public CompletableFuture<Void> removeMember(NodeId member) {
-    return thread.ask(
+    return thread.callWithTimeout(
         CHANGE_LIMIT,
-        () -> membership.remove(member).whenComplete((done, error) -> watch.lookAtConfiguration()));
+        () -> membership.remove(member).whenComplete((done, error) -> watch.sampleConfiguration()));
   }
 
   /** Whether a node is in the configuration. Fails unless this node leads and no change is open. */
   @Override
   public CompletableFuture<Boolean> hasMember(NodeId node) {
-    return thread.ask(ACT_LIMIT, () -> CompletableFuture.completedFuture(membership.has(node)));
+    return thread.callWithTimeout(
+        ACT_LIMIT, () -> CompletableFuture.completedFuture(membership.has(node)));
   }
 
   /**
@@ -514,7 +519,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
     long begin = Math.max(1, from);
     int limit = Math.max(0, Math.min(count, ENTRIES_LIMIT));
     return thread
-        .ask(
+        .callWithTimeout(
             READ_LIMIT,
             () -> CompletableFuture.completedFuture(context.getLogWriter().getLastIndex()))
         .thenApplyAsync(last -> journal.entries(begin, limit, last));
@@ -522,7 +527,8 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
 
   @Override
   public CompletableFuture<Compaction.Need> compactionNeed() {
-    return thread.ask(READ_LIMIT, () -> CompletableFuture.completedFuture(compactor.need()));
+    return thread.callWithTimeout(
+        READ_LIMIT, () -> CompletableFuture.completedFuture(compactor.compactionNeed()));
   }
 
   /**
@@ -531,7 +537,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
    */
   @Override
   public CompletableFuture<Compaction> compact(Compaction.Extent extent) {
-    return thread.ask(COMPACTION_LIMIT, () -> compactor.compact(extent));
+    return thread.callWithTimeout(COMPACTION_LIMIT, () -> compactor.compact(extent));
   }
 
   /** Blocks the Raft thread: the node keeps its memory but does not respond. */
@@ -561,9 +567,9 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
 
   /** Takes the node off the network immediately and permanently. */
   @Override
-  public void cutOff() {
+  public void disconnect() {
     ended = true;
-    endpoint.messaging().end();
+    endpoint.messaging().shutDown();
   }
 
   /**
@@ -572,9 +578,11 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
    */
   @Override
   public CompletableFuture<Void> discard() {
-    cutOff();
+    disconnect();
     unfreeze();
-    watch.voter().completeExceptionally(new RefusedByNodeException(Explanation.PROCESS_ENDED.of()));
+    watch
+        .whenVoter()
+        .completeExceptionally(new RefusedByNodeException(Explanation.PROCESS_ENDED.of()));
     // The log is closed on the Raft thread, by its last task, so that no task finds it closed.
     CompletableFuture<Void> closed =
         CompletableFuture.runAsync(this::closeEngine, context.getThreadContext());
@@ -595,7 +603,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
       context.transition(RaftServer.Role.INACTIVE);
     } finally {
       try {
-        markTerm();
+        storeTermAndVote();
         committed = context.getCommitIndex();
       } finally {
         context.close();
@@ -605,40 +613,40 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
 
   /** The node's own report, read on its own thread. */
   @Override
-  public CompletableFuture<AcknowledgedState.Said> says() {
-    return thread.ask(
+  public CompletableFuture<AcknowledgedState.State> acknowledgedVote() {
+    return thread.callWithTimeout(
         READ_LIMIT,
         () -> {
-          markTerm();
-          return CompletableFuture.completedFuture(mark.said());
+          storeTermAndVote();
+          return CompletableFuture.completedFuture(mark.state());
         });
   }
 
   @Override
-  public AcknowledgedState.News newRecords() {
-    return mark.news();
+  public AcknowledgedState.PendingRange newRecords() {
+    return mark.takePendingRange();
   }
 
   @Override
   public void onNewRecords(Runnable listener) {
-    mark.onNews(listener);
+    mark.onChecksumsPending(listener);
   }
 
   /**
    * The engine's last reported state, for a comparison with its files. It is exact once {@link
    * #discard} has completed, and slightly old before.
    */
-  public Sealing.Known lastKnown() {
-    AcknowledgedState.Said said = mark.said();
-    return new Sealing.Known(
+  public ChecksumWriter.EngineState lastKnownState() {
+    AcknowledgedState.State said = mark.state();
+    return new ChecksumWriter.EngineState(
         Math.max(committed, watch.lastReport().commitIndex()), said.term(), said.vote());
   }
 
   /** Observes events that messages show earlier than the engine's listeners. */
-  private final class ProtocolWatch implements ProtocolListener {
+  private final class ProtocolHandler implements ProtocolListener {
     private final long caughtUpWithinMs;
 
-    ProtocolWatch(long caughtUpWithinMs) {
+    ProtocolHandler(long caughtUpWithinMs) {
       this.caughtUpWithinMs = caughtUpWithinMs;
     }
 
@@ -648,25 +656,25 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
     }
 
     @Override
-    public void asksForVotes() {
+    public void beforeVoteRequest() {
       // The engine reports the candidate only after it has sent its requests.
-      roleChanged(RaftServer.Role.CANDIDATE);
+      onRoleChanged(RaftServer.Role.CANDIDATE);
     }
 
     @Override
-    public void appendAnswered(NodeId by) {
-      hearing.heardFollower(by);
-      roles.appendAnswered();
+    public void onAppendResponse(NodeId by) {
+      hearing.onFollowerResponse(by);
+      roles.onAppendResponse();
     }
 
     @Override
-    public CompletableFuture<AppendResponse> append(AppendRequest request) {
-      return thread.answer(() -> appends.append(request)).whenComplete(this::logFailure);
+    public CompletableFuture<AppendResponse> onAppend(AppendRequest request) {
+      return thread.call(() -> appends.append(request)).whenComplete(this::logFailure);
     }
 
     @Override
-    public CompletableFuture<InstallResponse> install(InstallRequest part) {
-      return thread.answer(() -> receiver.receive(part)).whenComplete(this::logFailure);
+    public CompletableFuture<InstallResponse> onInstall(InstallRequest part) {
+      return thread.call(() -> receiver.receive(part)).whenComplete(this::logFailure);
     }
 
     private void logFailure(@Nullable Object response, @Nullable Throwable error) {
@@ -682,23 +690,23 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
     }
 
     @Override
-    public @Nullable InstallRequest toSend(InstallRequest part) {
-      return context.getSnapshotStore().toSend(part);
+    public @Nullable InstallRequest prepareInstallRequest(InstallRequest part) {
+      return context.getSnapshotStore().prepareInstallRequest(part);
     }
 
     @Override
-    public CompletableFuture<PollResponse> poll(PollRequest request) {
-      return thread.answer(() -> candidates.poll(request));
+    public CompletableFuture<PollResponse> onPoll(PollRequest request) {
+      return thread.call(() -> candidates.onPoll(request));
     }
 
     @Override
-    public CompletableFuture<VoteResponse> vote(VoteRequest request) {
-      return thread.answer(() -> candidates.vote(request));
+    public CompletableFuture<VoteResponse> onVote(VoteRequest request) {
+      return thread.call(() -> candidates.onVote(request));
     }
 
     @Override
-    public CompletableFuture<ConfigureResponse> configure(ConfigureRequest request) {
-      return thread.answer(() -> context.configurations().handle(request));
+    public CompletableFuture<ConfigureResponse> onConfigure(ConfigureRequest request) {
+      return thread.call(() -> context.configurations().handle(request));
     }
 
     @Override
@@ -707,8 +715,9 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
     }
 
     @Override
-    public CompletableFuture<Void> received(Configuration committed) {
-      return thread.act(CHANGE_LIMIT, () -> context.configurations().received(committed));
+    public CompletableFuture<Void> onConfigurationReceived(Configuration committed) {
+      return thread.runWithTimeout(
+          CHANGE_LIMIT, () -> context.configurations().onConfigurationReceived(committed));
     }
 
     @Override
@@ -718,7 +727,7 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
     }
 
     @Override
-    public void sawTerm(long term) {
+    public void onTermObserved(long term) {
       thread.run(() -> leadership.yieldTo(term));
     }
 
@@ -728,66 +737,67 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
     }
 
     @Override
-    public boolean refusesCandidate(long lastIndex, long lastTerm) {
+    public boolean shouldRejectCandidate(long lastIndex, long lastTerm) {
       return !records.mayVote() || context.getSnapshotStore().isAheadOf(lastIndex, lastTerm);
     }
 
     @Override
-    public void sendsAppend(AppendRequest request) {
-      mark.has(request.prevLogIndex() + request.entries().size());
+    public void beforeAppendRequest(AppendRequest request) {
+      mark.recordAppended(request.prevLogIndex() + request.entries().size());
     }
 
     @Override
-    public void answersAppend(AppendRequest request, AppendResponse response) {
-      markTerm();
+    public void beforeAppendResponse(AppendRequest request, AppendResponse response) {
+      storeTermAndVote();
       if (!request.entries().isEmpty()) {
-        mark.mayHaveChanged(request.prevLogIndex() + 1);
+        mark.invalidateFrom(request.prevLogIndex() + 1);
       }
       if (response.succeeded()) {
-        mark.acknowledges(response.lastLogIndex(), context.getLog().promisedIndex());
+        mark.recordAcknowledged(response.lastLogIndex(), context.getLog().expectedLastIndex());
       }
     }
 
     @Override
-    public void answers() {
-      markTerm();
+    public void beforeResponse() {
+      storeTermAndVote();
     }
 
     @Override
-    public void answersCommand() {
+    public void beforeCommandResponse() {
       // A leader that is the only voter sends its entries to no other node before it acknowledges
       // them.
-      mark.has(probe.lastIndex());
+      mark.recordAppended(probe.lastIndex());
     }
 
     @Override
-    public CompletableFuture<QueryResponse> answerRead(
+    public CompletableFuture<QueryResponse> onRead(
         Supplier<CompletableFuture<QueryResponse>> answer) {
-      return reads.pass(answer);
+      return reads.submit(answer);
     }
 
     @Override
-    public boolean writesWait() {
-      return transfer.writesWait();
+    public boolean areWritesPaused() {
+      return transfer.areWritesPaused();
     }
 
     @Override
-    public CompletableFuture<TransferResponse> handOver(TransferRequest request) {
+    public CompletableFuture<TransferResponse> onTransfer(TransferRequest request) {
       return transfer
-          .to(new NodeId(request.member().id()), () -> context.getRaftRole().onTransfer(request))
-          .exceptionally(TransferAnswers::refusal);
+          .transferTo(
+              new NodeId(request.member().id()), () -> context.getRaftRole().onTransfer(request))
+          .exceptionally(TransferRefusalCodec::encode);
     }
 
     @Override
-    public void heardFrom(NodeId from, long term) {
-      hearing.heardLeader(from);
-      preVotes.leaderHeard();
+    public void onLeaderMessage(NodeId from, long term) {
+      hearing.onLeaderMessage(from);
+      preVotes.onLeaderMessage();
       leader.onLeaderMessage(from, term);
     }
 
     @Override
-    public void caughtUp() {
-      leader.caughtUp();
+    public void onCaughtUp() {
+      leader.markCaughtUp();
     }
 
     @Override
@@ -796,8 +806,8 @@ public final class AtomixNode implements JournalLife, MembershipLife, LocalLife,
     }
 
     @Override
-    public void configurationMayHaveChanged() {
-      thread.run(watch::lookAtConfiguration);
+    public void onPossibleConfigurationChange() {
+      thread.run(watch::sampleConfiguration);
     }
   }
 }

@@ -25,7 +25,7 @@ final class CandidateGuard {
     this.on = on;
   }
 
-  CompletableFuture<PollResponse> poll(PollRequest request) {
+  CompletableFuture<PollResponse> onPoll(PollRequest request) {
     if (!on.getAsBoolean() || !isAddedLearner()) {
       return context.getRaftRole().onPoll(request);
     }
@@ -41,14 +41,15 @@ final class CandidateGuard {
             .build());
   }
 
-  CompletableFuture<VoteResponse> vote(VoteRequest request) {
+  CompletableFuture<VoteResponse> onVote(VoteRequest request) {
     return context
         .getRaftRole()
         .onVote(request)
-        .thenApply(answer -> !answer.voted() && deserves(request) ? granted() : answer);
+        .thenApply(
+            answer -> !answer.voted() && shouldGrantVote(request) ? grantedResponse() : answer);
   }
 
-  private boolean deserves(VoteRequest request) {
+  private boolean shouldGrantVote(VoteRequest request) {
     boolean unknown =
         context.getRole() == RaftServer.Role.FOLLOWER
             && context.getCluster().getMember(request.candidate()) == null;
@@ -75,7 +76,7 @@ final class CandidateGuard {
             || (lastTerm == own.entry().term() && lastIndex >= own.index()));
   }
 
-  private VoteResponse granted() {
+  private VoteResponse grantedResponse() {
     return VoteResponse.builder()
         .withStatus(RaftResponse.Status.OK)
         .withTerm(context.getTerm())

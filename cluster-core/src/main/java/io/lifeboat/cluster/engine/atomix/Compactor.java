@@ -24,7 +24,7 @@ final class Compactor {
 
   private final GuardedContext context;
   private final IndexedLog log;
-  private final Snapshots snapshots;
+  private final LatestSnapshotStore snapshots;
   private final RaftThread thread;
   private final long segmentBytes;
   private final Runnable beforeRemoval;
@@ -42,8 +42,8 @@ final class Compactor {
    * A compaction is due when it frees a few segments, and at least as many bytes as the last
    * snapshot has, so that a large state is not written all the time (dissertation §5.1.2).
    */
-  Compaction.Need need() {
-    long kept = firstKept(Compaction.Extent.ALL_BUT_NEWEST);
+  Compaction.Need compactionNeed() {
+    long kept = firstRetainedIndex(Compaction.Extent.ALL_BUT_NEWEST);
     long freed = log.segmentsUpTo(kept - 1).stream().mapToLong(IndexedLog.Segment::bytes).sum();
     long due = Math.max(Math.min(DUE_SEGMENTS * segmentBytes, DUE_BYTES), snapshots.bytes());
     if (freed >= due + Math.min(OVERDUE_SEGMENTS * segmentBytes, OVERDUE_BYTES)) {
@@ -52,7 +52,7 @@ final class Compactor {
     return freed >= due ? Compaction.Need.DUE : Compaction.Need.NONE;
   }
 
-  private long firstKept(Compaction.Extent extent) {
+  private long firstRetainedIndex(Compaction.Extent extent) {
     List<IndexedLog.Segment> applied = log.segmentsUpTo(context.getLastApplied());
     if (applied.size() < 2) {
       return log.firstIndex();
@@ -65,7 +65,7 @@ final class Compactor {
   }
 
   CompletableFuture<Compaction> compact(Compaction.Extent extent) {
-    long kept = firstKept(extent);
+    long kept = firstRetainedIndex(extent);
     if (kept == log.firstIndex()) {
       return CompletableFuture.completedFuture(Compaction.NOTHING_TO_DO);
     }
@@ -78,8 +78,8 @@ final class Compactor {
   }
 
   private CompletableFuture<Void> takeSnapshot() {
-    return CompletableFuture.supplyAsync(this::state, context.getServiceManager().executor())
-        .thenCompose(state -> thread.ask(STEP_LIMIT, () -> save(state)));
+    return CompletableFuture.supplyAsync(this::captureState, context.getServiceManager().executor())
+        .thenCompose(state -> thread.callWithTimeout(STEP_LIMIT, () -> save(state)));
   }
 
   private CompletableFuture<Void> save(SnapshotImage state) {
@@ -91,12 +91,13 @@ final class Compactor {
             state.index(), log.termAt(state.index()), System.currentTimeMillis(), state.content());
     return snapshots
         .save(image)
-        .thenCompose(saved -> thread.act(STEP_LIMIT, () -> snapshots.taken(image)));
+        .thenCompose(
+            saved -> thread.runWithTimeout(STEP_LIMIT, () -> snapshots.onSnapshotTaken(image)));
   }
 
   /** Deletes one segment in each task, because closing one blocks the Raft thread. */
   private CompletableFuture<Compaction> deleteBefore(long kept) {
-    return thread.ask(
+    return thread.callWithTimeout(
         STEP_LIMIT,
         () -> {
           List<IndexedLog.Segment> segments = log.segmentsUpTo(kept);
@@ -115,7 +116,7 @@ final class Compactor {
    * state thread, between two entries. If memory is damaged, it fails and the log stays. The term
    * and the time are added later.
    */
-  private SnapshotImage state() {
+  private SnapshotImage captureState() {
     long index = context.getLastApplied();
     SnapshotImage unfinished = SnapshotImage.of(index, 0, 0, new byte[0]);
     HeapBuffer buffer = HeapBuffer.allocate();

@@ -46,7 +46,7 @@ final class ConfigurationGuard implements LogListener {
   }
 
   @Override
-  public void appended(Indexed<RaftLogEntry> entry) {
+  public void onAppended(Indexed<RaftLogEntry> entry) {
     if (entry.entry() instanceof ConfigurationEntry change && entry.index() > committedIndex()) {
       uncommitted.add(
           copy(
@@ -57,7 +57,7 @@ final class ConfigurationGuard implements LogListener {
   }
 
   @Override
-  public void keeps(long firstIndex, long lastIndex) {
+  public void onTrimmedTo(long firstIndex, long lastIndex) {
     if (uncommitted.removeIf(each -> each.index() < firstIndex || each.index() > lastIndex)) {
       changeListener.run();
     }
@@ -85,22 +85,22 @@ final class ConfigurationGuard implements LogListener {
       // It ended before it was added. As a passive member the engine would empty its log.
       self.update(RaftMember.Type.PROMOTABLE, Instant.now());
     }
-    follow();
+    syncEngine();
   }
 
   /** The commit index is about to rise to this entry of the log. */
-  void commitsUpTo(long index) {
+  void beforeCommit(long index) {
     while (!uncommitted.isEmpty() && uncommitted.getFirst().index() <= index) {
       commit(uncommitted.removeFirst());
     }
-    follow();
+    syncEngine();
   }
 
   /** A leader has sent a configuration outside the log. */
-  void received(Configuration sent) {
+  void onConfigurationReceived(Configuration sent) {
     if (on.getAsBoolean()) {
       commit(copy(sent));
-      follow();
+      syncEngine();
     }
   }
 
@@ -111,20 +111,20 @@ final class ConfigurationGuard implements LogListener {
       // The engine would adopt the new term and go on leading, next to that term's leader.
       context.transition(RaftServer.Role.FOLLOWER);
     }
-    received(
+    onConfigurationReceived(
         new Configuration(request.index(), request.term(), request.timestamp(), request.members()));
     return context.getRaftRole().onConfigure(request);
   }
 
   /** The engine wants to store its configuration, which may be uncommitted. */
-  void engineStores(Configuration stored) {
+  void onEngineStore(Configuration stored) {
     if (committed == null || !on.getAsBoolean()) {
       commit(copy(stored));
     }
   }
 
   /** Outside the log, a leader sends only what is committed. */
-  ConfigureRequest toSend(ConfigureRequest request) {
+  ConfigureRequest prepareRequest(ConfigureRequest request) {
     ConfigureRequest safe = committedRequest(request.term());
     return safe == null ? request : safe;
   }
@@ -146,7 +146,7 @@ final class ConfigurationGuard implements LogListener {
   }
 
   /** Gives the engine the configuration that the log demands, if it has another one. */
-  void follow() {
+  void syncEngine() {
     Configuration wanted = uncommitted.isEmpty() ? committed : uncommitted.getLast();
     RaftClusterContext cluster = context.getCluster();
     Configuration used = cluster.getConfiguration();
@@ -160,8 +160,8 @@ final class ConfigurationGuard implements LogListener {
   }
 
   /** Turns a voter whose promotion was rolled back into a learner, which asks again. */
-  void followWithRole() {
-    follow();
+  void syncEngineAndRole() {
+    syncEngine();
     RaftMember self = context.getCluster().getMember();
     if (self.getType() == RaftMember.Type.PROMOTABLE
         && context.getRole() == RaftServer.Role.FOLLOWER) {

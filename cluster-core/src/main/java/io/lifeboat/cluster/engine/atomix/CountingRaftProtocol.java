@@ -42,7 +42,7 @@ abstract class CountingRaftProtocol implements RaftServerProtocol {
   }
 
   final void count(MemberId to, MessageKind kind) {
-    counters.sent(self, new NodeId(to.id()), kind);
+    counters.countSent(self, new NodeId(to.id()), kind);
   }
 
   @Override

@@ -6,12 +6,12 @@ import io.atomix.protocols.raft.impl.RaftContext;
 import java.time.Duration;
 
 /** The engine's follower role and its election timer. */
-final class EngineFollower implements PauseWatch.Follower {
+final class EngineFollower implements ProcessPauseGuard.Follower {
   private final RaftContext context;
   private final RaftThread thread;
-  private final LeaderWatch leader;
+  private final LeaderContactTracker leader;
 
-  EngineFollower(RaftContext context, RaftThread thread, LeaderWatch leader) {
+  EngineFollower(RaftContext context, RaftThread thread, LeaderContactTracker leader) {
     this.context = context;
     this.thread = thread;
     this.leader = leader;
@@ -23,20 +23,20 @@ final class EngineFollower implements PauseWatch.Follower {
   }
 
   @Override
-  public void later(Duration delay, Runnable task) {
-    thread.later(delay, task);
+  public void schedule(Duration delay, Runnable task) {
+    thread.schedule(delay, task);
   }
 
   @Override
-  public long heardAtMicros() {
-    return leader.heardAtMicros();
+  public long lastContactMicros() {
+    return leader.lastContactMicros();
   }
 
   /**
    * Restarts the election timer. The engine does this only when a message from the leader arrives.
    */
   @Override
-  public void windUpElectionTimer() {
+  public void resetElectionTimer() {
     DefaultRaftMember followed = context.getLeader();
     if (followed != null && context.getRole() == RaftServer.Role.FOLLOWER) {
       var _ =

@@ -27,7 +27,7 @@ final class EntryDigest {
 
   static long of(long index, RaftLogEntry entry) {
     Hasher hash = HASH.newHasher().putLong(index).putLong(entry.term());
-    text(hash, EntryWords.type(entry));
+    putString(hash, LogEntryFormatter.type(entry));
     if (entry instanceof TimestampedEntry timestamped) {
       hash.putLong(timestamped.timestamp());
     }
@@ -37,22 +37,22 @@ final class EntryDigest {
     switch (entry) {
       case OperationEntry operation -> {
         hash.putLong(operation.sequenceNumber());
-        text(hash, operation.operation().id().id());
-        bytes(hash, operation.operation().value());
+        putString(hash, operation.operation().id().id());
+        putBytes(hash, operation.operation().value());
       }
       case CloseSessionEntry close -> hash.putBoolean(close.expired()).putBoolean(close.delete());
       case OpenSessionEntry open -> {
-        text(hash, open.memberId());
-        text(hash, open.serviceName());
-        text(hash, open.serviceType());
-        bytes(hash, open.serviceConfig());
+        putString(hash, open.memberId());
+        putString(hash, open.serviceName());
+        putString(hash, open.serviceType());
+        putBytes(hash, open.serviceConfig());
         hash.putInt(open.readConsistency().ordinal());
         hash.putLong(open.minTimeout()).putLong(open.maxTimeout());
       }
       case KeepAliveEntry alive -> {
-        longs(hash, alive.sessionIds());
-        longs(hash, alive.commandSequenceNumbers());
-        longs(hash, alive.eventIndexes());
+        putLongs(hash, alive.sessionIds());
+        putLongs(hash, alive.commandSequenceNumbers());
+        putLongs(hash, alive.eventIndexes());
       }
       case ConfigurationEntry configuration -> {
         // The order of a set may change on its way to another node.
@@ -60,7 +60,7 @@ final class EntryDigest {
             .sorted(Comparator.comparing(member -> member.memberId().id()))
             .forEach(
                 member -> {
-                  text(hash, member.memberId().id());
+                  putString(hash, member.memberId().id());
                   hash.putInt(member.getType().ordinal());
                 });
       }
@@ -80,17 +80,17 @@ final class EntryDigest {
     return hash.hash().asLong();
   }
 
-  private static void text(Hasher hash, String text) {
-    bytes(hash, text.getBytes(StandardCharsets.UTF_8));
+  private static void putString(Hasher hash, String text) {
+    putBytes(hash, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void bytes(Hasher hash, byte @Nullable [] bytes) {
+  private static void putBytes(Hasher hash, byte @Nullable [] bytes) {
     if (bytes != null) {
       hash.putInt(bytes.length).putBytes(bytes);
     }
   }
 
-  private static void longs(Hasher hash, long[] values) {
+  private static void putLongs(Hasher hash, long[] values) {
     hash.putInt(values.length);
     for (long value : values) {
       hash.putLong(value);

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 final class GuardedContext extends RaftContext {
   private static final Logger LOG = LoggerFactory.getLogger(GuardedContext.class);
 
-  private final Snapshots snapshots;
+  private final LatestSnapshotStore snapshots;
   private final RaftLogReader reader;
   private final ConfigurationGuard configurations;
   private final Predicate<SwitchName> isOn;
@@ -56,7 +56,8 @@ final class GuardedContext extends RaftContext {
       Predicate<SwitchName> isOn)
       throws IOException {
     RaftStorage storage = storage(self, config, directory);
-    Snapshots stored = new Snapshots(storage, new SnapshotFiles(self, directory));
+    LatestSnapshotStore stored =
+        new LatestSnapshotStore(storage, new SnapshotFiles(self, directory));
     super(
         self.value(),
         ClusterNetwork.memberId(self),
@@ -67,7 +68,7 @@ final class GuardedContext extends RaftContext {
         ThreadModel.SHARED_THREAD_POOL.factory("raft-" + self + "-%d", 2, LOG),
         true);
     this.snapshots = stored;
-    snapshots.areAppliedOn(getServiceManager().executor());
+    snapshots.setStateThread(getServiceManager().executor());
     super.getLogReader().close();
     this.reader = getLog().openReader(1);
     this.isOn = isOn;
@@ -75,7 +76,7 @@ final class GuardedContext extends RaftContext {
     this.configurations =
         new ConfigurationGuard(this, disk, () -> isOn.test(SwitchName.CONFIGURATION_GUARD));
     this.metaStore = new GuardedMetaStore(storage, disk, configurations);
-    getLog().readAndFollow(configurations, watch);
+    getLog().replayAndSubscribe(configurations, watch);
     setElectionTimeout(Duration.ofMillis(config.electionTimeoutMs()));
     setHeartbeatInterval(Duration.ofMillis(config.heartbeatMs()));
   }
@@ -87,7 +88,7 @@ final class GuardedContext extends RaftContext {
         .withStorageLevel(StorageLevel.MAPPED)
         .withNamespace(RaftNamespaces.RAFT_STORAGE)
         .withMaxSegmentSize(config.segmentKb() * 1024)
-        .withMaxEntrySize(longestEntry(config))
+        .withMaxEntrySize(maxEntryBytes(config))
         .withFlushOnCommit(config.flushOnCommit())
         .withRetainStaleSnapshots()
         .build();
@@ -97,7 +98,7 @@ final class GuardedContext extends RaftContext {
    * The maximum entry size in bytes. The engine's cost of opening or leaving a segment grows with
    * it: leaving one blocks the Raft thread for 0.4 s at 1,024 KiB, and for 0.03 s at 64 KiB.
    */
-  static int longestEntry(ClusterConfig config) {
+  static int maxEntryBytes(ClusterConfig config) {
     return Math.min(64, config.segmentKb() / 2) * 1024;
   }
 
@@ -120,7 +121,7 @@ final class GuardedContext extends RaftContext {
   }
 
   @Override
-  public Snapshots getSnapshotStore() {
+  public LatestSnapshotStore getSnapshotStore() {
     return snapshots;
   }
 
@@ -135,7 +136,7 @@ final class GuardedContext extends RaftContext {
 
   @Override
   public long setCommitIndex(long index) {
-    configurations.commitsUpTo(index);
+    configurations.beforeCommit(index);
     return super.setCommitIndex(index);
   }
 

@@ -23,7 +23,7 @@ final class GuardedMetaStore extends MetaStore {
 
   @Override
   public synchronized void storeConfiguration(Configuration configuration) {
-    guard.engineStores(configuration);
+    guard.onEngineStore(configuration);
   }
 
   @Override

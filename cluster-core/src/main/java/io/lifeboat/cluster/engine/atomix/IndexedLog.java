@@ -23,7 +23,7 @@ final class IndexedLog extends RaftLog {
   private final Path directory;
   private final RaftLogWriter writer;
   private final List<SeekingReader> readers = new ArrayList<>();
-  private final RecordMarks marks = new RecordMarks();
+  private final RecordFingerprints marks = new RecordFingerprints();
   private final List<LogListener> listeners = new ArrayList<>(List.of(marks));
   private Verifier verifier = new Verifier() {};
 
@@ -34,15 +34,15 @@ final class IndexedLog extends RaftLog {
 
   /** Decides what follows from a damaged record. */
   interface Verifier {
-    default boolean isOn() {
+    default boolean isEnabled() {
       return false;
     }
 
     /** Any reader has met the record. */
-    default void foundDamaged(long index) {}
+    default void onDamagedRecord(long index) {}
 
     /** The record is committed, and the state machine stops before it. */
-    default void cannotApply(long index) {}
+    default void onApplyBlocked(long index) {}
   }
 
   /**
@@ -61,19 +61,19 @@ final class IndexedLog extends RaftLog {
   }
 
   /** Reads the whole log once, and tells these listeners of its entries and of later changes. */
-  void readAndFollow(LogListener... added) {
+  void replayAndSubscribe(LogListener... added) {
     listeners.addAll(List.of(added));
     try (RaftLogReader reader = openReader(1)) {
       while (reader.hasNext()) {
-        tellAppended(reader.next());
+        notifyAppended(reader.next());
       }
     }
     if (writer.getLastIndex() < firstIndex()) {
-      tellRemoved(); // an empty log may start anywhere
+      notifyRemoved(); // an empty log may start anywhere
     }
   }
 
-  void verifyWith(Verifier next) {
+  void setVerifier(Verifier next) {
     verifier = next;
   }
 
@@ -82,12 +82,12 @@ final class IndexedLog extends RaftLog {
   }
 
   boolean isMisplaced(Indexed<RaftLogEntry> read) {
-    return marks.contradicts(read);
+    return marks.isMismatch(read);
   }
 
   void verify(Indexed<RaftLogEntry> read) {
     if (isMisplaced(read)) {
-      verifier.foundDamaged(read.index());
+      verifier.onDamagedRecord(read.index());
     }
   }
 
@@ -95,28 +95,28 @@ final class IndexedLog extends RaftLog {
    * The last index that the log should have. When the engine truncates a segment with a damaged
    * record, it drops that record and all later ones.
    */
-  long promisedIndex() {
+  long expectedLastIndex() {
     return Math.max(keptIndex, writer.getLastIndex());
   }
 
-  /** Whether the log ends before the {@link #promisedIndex}. Callable from any thread. */
-  boolean lacksKeptEntries() {
+  /** Whether the log ends before the {@link #expectedLastIndex}. Callable from any thread. */
+  boolean hasLostEntries() {
     return lacksKeptEntries;
   }
 
   /** A reader finds no record at this index. */
   void verifyEnd(long index) {
     if (index <= writer.getLastIndex()) {
-      verifier.foundDamaged(index);
+      verifier.onDamagedRecord(index);
     }
   }
 
-  private void tellAppended(Indexed<RaftLogEntry> entry) {
-    listeners.forEach(listener -> listener.appended(entry));
+  private void notifyAppended(Indexed<RaftLogEntry> entry) {
+    listeners.forEach(listener -> listener.onAppended(entry));
   }
 
-  private void tellRemoved() {
-    listeners.forEach(listener -> listener.keeps(firstIndex(), writer.getLastIndex()));
+  private void notifyRemoved() {
+    listeners.forEach(listener -> listener.onTrimmedTo(firstIndex(), writer.getLastIndex()));
   }
 
   @Override
@@ -138,7 +138,7 @@ final class IndexedLog extends RaftLog {
     return reader;
   }
 
-  void forget(SeekingReader closed) {
+  void removeReader(SeekingReader closed) {
     readers.remove(closed);
   }
 
@@ -183,16 +183,16 @@ final class IndexedLog extends RaftLog {
   @Override
   public void compact(long index) {
     long first = journal.getCompactableIndex(index);
-    readers.forEach(reader -> reader.leaveSegmentsBefore(first));
-    try (var _ = FileLease.toRemoveFrom(directory)) {
+    readers.forEach(reader -> reader.releaseSegmentsBefore(first));
+    try (var _ = FileLease.acquireForRemoval(directory)) {
       journal.compact(index);
     }
-    tellRemoved();
+    notifyRemoved();
   }
 
   /** Deletes all segments. The log must end before this index, and then starts at it. */
   void restartAt(long index) {
-    readers.forEach(reader -> reader.leaveSegmentsBefore(index));
+    readers.forEach(reader -> reader.releaseSegmentsBefore(index));
     writer.reset(index);
   }
 
@@ -205,28 +205,28 @@ final class IndexedLog extends RaftLog {
     public <T extends RaftLogEntry> Indexed<T> append(T entry) {
       Indexed<T> appended = super.append(entry);
       lacksKeptEntries = appended.index() < keptIndex;
-      tellAppended(new Indexed<>(appended.index(), entry, appended.size()));
+      notifyAppended(new Indexed<>(appended.index(), entry, appended.size()));
       return appended;
     }
 
     @Override
     public void truncate(long index) {
-      keptIndex = Math.min(index, promisedIndex());
-      try (var _ = FileLease.toRemoveFrom(directory)) {
+      keptIndex = Math.min(index, expectedLastIndex());
+      try (var _ = FileLease.acquireForRemoval(directory)) {
         super.truncate(index);
       }
       lacksKeptEntries = getLastIndex() < keptIndex;
-      tellRemoved();
+      notifyRemoved();
     }
 
     @Override
     public void reset(long index) {
-      try (var _ = FileLease.toRemoveFrom(directory)) {
+      try (var _ = FileLease.acquireForRemoval(directory)) {
         super.reset(index);
       }
       keptIndex = Math.min(keptIndex, getLastIndex());
       lacksKeptEntries = false;
-      tellRemoved();
+      notifyRemoved();
     }
 
     /**

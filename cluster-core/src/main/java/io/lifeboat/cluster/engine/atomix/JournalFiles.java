@@ -70,9 +70,9 @@ final class JournalFiles {
             new LogEntry(
                 index,
                 entry.term(),
-                EntryWords.type(entry),
+                LogEntryFormatter.type(entry),
                 size,
-                EntryWords.summary(index, entry)));
+                LogEntryFormatter.summary(index, entry)));
       }
     } catch (NoSuchFileException compactedMeanwhile) {
       LOG.debug("Entries were compacted while they were read", compactedMeanwhile);

@@ -36,7 +36,7 @@ final class LeaderReplica
   }
 
   @Override
-  public boolean leads() {
+  public boolean isLeader() {
     return context.getRole() == RaftServer.Role.LEADER;
   }
 
@@ -46,7 +46,7 @@ final class LeaderReplica
   }
 
   @Override
-  public boolean votes(NodeId member) {
+  public boolean isVoter(NodeId member) {
     return all().contains(member);
   }
 
@@ -83,7 +83,7 @@ final class LeaderReplica
    * log is behind. Acceptance proves that the voter has not voted in a later term.
    */
   @Override
-  public CompletableFuture<Boolean> accepts(NodeId voter, long term) {
+  public CompletableFuture<Boolean> sendHeartbeat(NodeId voter, long term) {
     AppendRequest heartbeat =
         heartbeat(term, context.getCluster().getMember().memberId(), context.getCommitIndex());
     try {
@@ -96,13 +96,13 @@ final class LeaderReplica
   }
 
   @Override
-  public void onRaftThread(Runnable task) {
+  public void runOnRaftThread(Runnable task) {
     thread.run(task);
   }
 
   @Override
-  public void later(Duration delay, Runnable task) {
-    thread.later(delay, task);
+  public void schedule(Duration delay, Runnable task) {
+    thread.schedule(delay, task);
   }
 
   /** Builds a heartbeat without a log position. */

@@ -38,11 +38,11 @@ final class LeadershipConfirmation {
      * @return whether the voter accepted it, which proves that it is not in a later term; completes
      *     on any thread
      */
-    CompletableFuture<Boolean> accepts(NodeId voter, long term);
+    CompletableFuture<Boolean> sendHeartbeat(NodeId voter, long term);
 
-    void onRaftThread(Runnable task);
+    void runOnRaftThread(Runnable task);
 
-    void later(Duration delay, Runnable task);
+    void schedule(Duration delay, Runnable task);
   }
 
   /**
@@ -57,13 +57,13 @@ final class LeadershipConfirmation {
   }
 
   /** This node was elected in a new term. */
-  void leads(long newTerm) {
-    leadsNoLonger();
+  void onElected(long newTerm) {
+    onLeadershipLost();
     term = newTerm;
   }
 
   /** Fails all waiting requests. */
-  void leadsNoLonger() {
+  void onLeadershipLost() {
     term = 0;
     Round interrupted = round;
     round = null;
@@ -92,7 +92,7 @@ final class LeadershipConfirmation {
     CompletableFuture<Void> question = new CompletableFuture<>();
     waiting.add(question);
     if (term == 0) {
-      leadsNoLonger();
+      onLeadershipLost();
     } else if (round == null) {
       startRound();
     }
@@ -132,21 +132,21 @@ final class LeadershipConfirmation {
 
     void start() {
       confirmed.add(self);
-      int missing = missing();
+      int missing = missingConfirmations();
       if (missing <= 0) {
         finish(this, true);
         return;
       }
-      askAgainAfter(patience);
-      List<NodeId> others = unconfirmed();
-      others.subList(0, Math.min(missing, others.size())).forEach(this::ask);
+      scheduleRetry(patience);
+      List<NodeId> others = unconfirmedVoters();
+      others.subList(0, Math.min(missing, others.size())).forEach(this::requestConfirmation);
     }
 
-    private void askAgainAfter(Duration wait) {
-      voters.later(
+    private void scheduleRetry(Duration wait) {
+      voters.schedule(
           wait,
           () -> {
-            if (isOver()) {
+            if (isFinished()) {
               return;
             }
             elapsed = elapsed.plus(wait);
@@ -154,19 +154,19 @@ final class LeadershipConfirmation {
               finish(this, false);
               return;
             }
-            askAgainAfter(wait.multipliedBy(2));
-            unconfirmed().forEach(this::ask);
+            scheduleRetry(wait.multipliedBy(2));
+            unconfirmedVoters().forEach(this::requestConfirmation);
           });
     }
 
     /** How many more voters are needed for a majority. */
-    private int missing() {
+    private int missingConfirmations() {
       Set<NodeId> all = voters.all();
       long have = all.stream().filter(confirmed::contains).count();
       return (int) (all.size() / 2 + 1 - have);
     }
 
-    private List<NodeId> unconfirmed() {
+    private List<NodeId> unconfirmedVoters() {
       List<NodeId> others = new ArrayList<>(answeredLast);
       Set<NodeId> all = voters.all();
       others.retainAll(all);
@@ -175,33 +175,35 @@ final class LeadershipConfirmation {
       return others;
     }
 
-    private void ask(NodeId voter) {
+    private void requestConfirmation(NodeId voter) {
       asked.add(voter);
       var _ =
           voters
-              .accepts(voter, ofTerm)
+              .sendHeartbeat(voter, ofTerm)
               .whenComplete(
                   (accepted, error) ->
-                      voters.onRaftThread(() -> answered(voter, error == null && accepted)));
+                      voters.runOnRaftThread(() -> onResponse(voter, error == null && accepted)));
     }
 
-    private void answered(NodeId voter, boolean accepted) {
-      if (isOver()) {
+    private void onResponse(NodeId voter, boolean accepted) {
+      if (isFinished()) {
         return;
       }
       answeredLast.remove(voter);
       if (accepted) {
         answeredLast.addFirst(voter);
         confirmed.add(voter);
-        if (missing() <= 0) {
+        if (missingConfirmations() <= 0) {
           finish(this, true);
         }
       } else {
-        unconfirmed().stream().filter(other -> !asked.contains(other)).forEach(this::ask);
+        unconfirmedVoters().stream()
+            .filter(other -> !asked.contains(other))
+            .forEach(this::requestConfirmation);
       }
     }
 
-    private boolean isOver() {
+    private boolean isFinished() {
       return round != this;
     }
   }

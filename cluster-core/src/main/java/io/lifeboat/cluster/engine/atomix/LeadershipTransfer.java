@@ -29,22 +29,22 @@ final class LeadershipTransfer {
 
   /** The leader's log and its information about the other members; on the Raft thread. */
   interface Log {
-    boolean leads();
+    boolean isLeader();
 
     long lastIndex();
 
     long commitIndex();
 
-    boolean votes(NodeId member);
+    boolean isVoter(NodeId member);
 
     /** The last entry that this member is known to have, 0 if there is none. */
     long matchIndex(NodeId member);
 
     long nanoTime();
 
-    void onRaftThread(Runnable task);
+    void runOnRaftThread(Runnable task);
 
-    void later(Duration delay, Runnable task);
+    void schedule(Duration delay, Runnable task);
   }
 
   /**
@@ -58,7 +58,7 @@ final class LeadershipTransfer {
   }
 
   /** Whether the client must repeat a new write a little later. */
-  boolean writesWait() {
+  boolean areWritesPaused() {
     return writesWait;
   }
 
@@ -69,22 +69,22 @@ final class LeadershipTransfer {
    *     entries
    * @return fails with {@link RefusedByNodeException} when this node stays leader
    */
-  <T> CompletableFuture<T> to(NodeId heir, Supplier<CompletableFuture<T>> stepDown) {
+  <T> CompletableFuture<T> transferTo(NodeId heir, Supplier<CompletableFuture<T>> stepDown) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    log.onRaftThread(
+    log.runOnRaftThread(
         () -> {
           if (underWay) {
             refuse(result, Explanation.TRANSFER_IN_PROGRESS.of(self));
-          } else if (!log.leads()) {
+          } else if (!log.isLeader()) {
             refuse(result, Explanation.NOT_LEADER.of(self));
-          } else if (!log.votes(heir)) {
+          } else if (!log.isVoter(heir)) {
             refuse(result, Explanation.CANNOT_VOTE.of(heir));
           } else {
             underWay = true;
             var _ =
                 result.whenComplete(
                     (done, error) ->
-                        log.onRaftThread(
+                        log.runOnRaftThread(
                             () -> {
                               underWay = false;
                               writesWait = false;
@@ -120,7 +120,7 @@ final class LeadershipTransfer {
     void check() {
       long last = log.lastIndex();
       long has = log.matchIndex(heir);
-      if (!log.leads()) {
+      if (!log.isLeader()) {
         refuse(result, Explanation.NO_LONGER_LEADER.of(self));
       } else if (has >= last && log.commitIndex() >= last) {
         handOver();
@@ -132,7 +132,7 @@ final class LeadershipTransfer {
           // The last writes still need a round trip to the node, and another one to be committed.
           deadline = log.nanoTime() + limit.toNanos();
         }
-        log.later(CHECK, this::check);
+        log.schedule(CHECK, this::check);
       }
     }
 

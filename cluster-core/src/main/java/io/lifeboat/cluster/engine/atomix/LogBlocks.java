@@ -35,12 +35,12 @@ final class LogBlocks {
 
   /** Sets the index of the next entry. */
   void restart(long index) {
-    from = blockFrom(index + BLOCK - 1);
+    from = blockStart(index + BLOCK - 1);
     last = index - 1;
   }
 
   /** The first index of the block that contains this entry. */
-  static long blockFrom(long index) {
+  static long blockStart(long index) {
     return index - Math.floorMod(index - 1, (long) BLOCK);
   }
 
@@ -61,7 +61,7 @@ final class LogBlocks {
   }
 
   /** Removes the entries after this one. */
-  void cutBack(long lastKept) {
+  void truncateAfter(long lastKept) {
     last = Math.min(last, lastKept);
     if (last + 1 < from) {
       // Reported blocks lost entries, which never happens with a correct engine.
@@ -74,7 +74,7 @@ final class LogBlocks {
    *
    * @param limit the highest number of blocks
    */
-  List<Fact.LogBlock> completed(long commitIndex, int limit) {
+  List<Fact.LogBlock> completedBlocks(long commitIndex, int limit) {
     List<Fact.LogBlock> blocks = new ArrayList<>();
     long ready = Math.min(commitIndex, last);
     while (blocks.size() < limit && from + BLOCK - 1 <= ready) {

@@ -6,8 +6,8 @@ import io.atomix.storage.journal.Indexed;
 /** Hears of each change of a node's log at once, on the Raft thread. */
 interface LogListener {
   /** An entry was appended, or was found in the log at the start. */
-  void appended(Indexed<RaftLogEntry> entry);
+  void onAppended(Indexed<RaftLogEntry> entry);
 
   /** Entries were removed. Those that remain are in this range, which may be empty. */
-  void keeps(long firstIndex, long lastIndex);
+  void onTrimmedTo(long firstIndex, long lastIndex);
 }

@@ -50,7 +50,7 @@ final class LogRuns {
   }
 
   /** Removes the entries after this one. */
-  void cutBack(long lastKept) {
+  void truncateAfter(long lastKept) {
     last = Math.max(first - 1, Math.min(last, lastKept));
     while (!runs.isEmpty() && runs.getLast().fromIndex() > last) {
       runs.removeLast();
@@ -58,7 +58,7 @@ final class LogRuns {
   }
 
   /** Removes the entries before this one. */
-  void beginAt(long firstIndex) {
+  void truncateBefore(long firstIndex) {
     if (firstIndex > last) {
       restart(firstIndex);
       return;

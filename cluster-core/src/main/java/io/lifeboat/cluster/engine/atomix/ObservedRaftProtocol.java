@@ -50,9 +50,9 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   private final FactSink facts;
   private final ProtocolListener watch;
   private final VoteGuard guard;
-  private final PreVoteOrder preVotes;
-  private final ChangeGate gate;
-  private final RepeatedHeartbeats repeated;
+  private final PreVoteTieBreaker preVotes;
+  private final ConfigurationChangeGate gate;
+  private final HeartbeatDeduplicator repeated;
 
   ObservedRaftProtocol(
       NodeId self,
@@ -61,9 +61,9 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       FactSink facts,
       ProtocolListener watch,
       VoteGuard guard,
-      PreVoteOrder preVotes,
-      ChangeGate gate,
-      RepeatedHeartbeats repeated) {
+      PreVoteTieBreaker preVotes,
+      ConfigurationChangeGate gate,
+      HeartbeatDeduplicator repeated) {
     super(self, delegate, counters);
     this.facts = facts;
     this.watch = watch;
@@ -73,7 +73,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     this.repeated = repeated;
   }
 
-  private <T extends RaftResponse> CompletableFuture<T> observed(
+  private <T extends RaftResponse> CompletableFuture<T> observeRequest(
       MemberId member,
       MessageKind kind,
       long requestTerm,
@@ -96,13 +96,13 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     return answer.whenComplete(
         (response, error) -> {
           if (error == null && leader != null && accepted.test(response)) {
-            watch.heardFrom(new NodeId(leader.id()), term);
+            watch.onLeaderMessage(new NodeId(leader.id()), term);
           }
         });
   }
 
-  private <T> CompletableFuture<T> changing(CompletableFuture<T> answer) {
-    return answer.whenComplete((response, error) -> watch.configurationMayHaveChanged());
+  private <T> CompletableFuture<T> observeConfigurationChange(CompletableFuture<T> answer) {
+    return answer.whenComplete((response, error) -> watch.onPossibleConfigurationChange());
   }
 
   private static boolean isOk(RaftResponse response) {
@@ -112,7 +112,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public CompletableFuture<JoinResponse> join(MemberId to, JoinRequest request) {
     count(to, MessageKind.MEMBERSHIP);
-    return delegate.join(to, request).thenCompose(this::adopted);
+    return delegate.join(to, request).thenCompose(this::adoptConfiguration);
   }
 
   @Override
@@ -120,7 +120,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       MemberId to, ReconfigureRequest request) {
     if (isOwnPromotion(request) && !watch.isCaughtUp()) {
       // The engine would ask to become a voter before it has the log. It retries a little later.
-      return tryAgain();
+      return retryResponse();
     }
     count(to, MessageKind.MEMBERSHIP);
     return delegate
@@ -130,11 +130,11 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
                 // After this error the engine would never ask again.
                 answer.error() != null
                         && answer.error().type() == RaftError.Type.CONFIGURATION_ERROR
-                    ? tryAgain()
-                    : adopted(answer));
+                    ? retryResponse()
+                    : adoptConfiguration(answer));
   }
 
-  private static CompletableFuture<ReconfigureResponse> tryAgain() {
+  private static CompletableFuture<ReconfigureResponse> retryResponse() {
     return CompletableFuture.completedFuture(
         ReconfigureResponse.builder()
             .withStatus(RaftResponse.Status.ERROR)
@@ -143,12 +143,12 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   }
 
   /** A leader agrees to a change only after it is committed. */
-  private <T extends ConfigurationResponse> CompletableFuture<T> adopted(T answer) {
+  private <T extends ConfigurationResponse> CompletableFuture<T> adoptConfiguration(T answer) {
     if (!isOk(answer)) {
       return CompletableFuture.completedFuture(answer);
     }
     return watch
-        .received(
+        .onConfigurationReceived(
             new Configuration(answer.index(), answer.term(), answer.timestamp(), answer.members()))
         .thenApply(stored -> answer);
   }
@@ -157,7 +157,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
    * The engine promotes a learner only if both name the same term for their configuration. After a
    * change of leader they may differ for ever.
    */
-  private ReconfigureRequest ofOwnConfiguration(ReconfigureRequest request) {
+  private ReconfigureRequest withOwnConfiguration(ReconfigureRequest request) {
     return new ReconfigureRequest(request.member(), 0, watch.configurationTerm());
   }
 
@@ -168,10 +168,10 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
 
   @Override
   public CompletableFuture<PollResponse> poll(MemberId to, PollRequest request) {
-    if (!watch.mayLead() || preVotes.givesWay(request)) {
-      return CompletableFuture.completedFuture(notCounted(request));
+    if (!watch.mayLead() || preVotes.shouldYield(request)) {
+      return CompletableFuture.completedFuture(rejectedPollResponse(request));
     }
-    return observed(
+    return observeRequest(
             to,
             MessageKind.POLL,
             request.term(),
@@ -179,10 +179,12 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
             PollResponse::accepted)
         .thenApply(
             answer ->
-                answer.accepted() && preVotes.givesWay(request) ? notCounted(request) : answer);
+                answer.accepted() && preVotes.shouldYield(request)
+                    ? rejectedPollResponse(request)
+                    : answer);
   }
 
-  private static PollResponse notCounted(PollRequest request) {
+  private static PollResponse rejectedPollResponse(PollRequest request) {
     return PollResponse.builder()
         .withStatus(RaftResponse.Status.OK)
         .withTerm(request.term())
@@ -192,14 +194,14 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
 
   @Override
   public CompletableFuture<VoteResponse> vote(MemberId to, VoteRequest request) {
-    watch.asksForVotes();
+    watch.beforeVoteRequest();
     if (!watch.mayLead()) {
-      return noVote();
+      return rejectedVoteResponse();
     }
-    return guard.standing(
+    return guard.requestVote(
         request,
         () ->
-            observed(
+            observeRequest(
                 to,
                 MessageKind.VOTE,
                 request.term(),
@@ -207,7 +209,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
                 VoteResponse::voted));
   }
 
-  private CompletableFuture<VoteResponse> noVote() {
+  private CompletableFuture<VoteResponse> rejectedVoteResponse() {
     return CompletableFuture.completedFuture(
         VoteResponse.builder()
             .withStatus(RaftResponse.Status.OK)
@@ -218,17 +220,17 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
 
   @Override
   public CompletableFuture<ConfigureResponse> configure(MemberId to, ConfigureRequest request) {
-    return observed(
+    return observeRequest(
         to,
         MessageKind.CONFIGURE,
         request.term(),
-        delegate.configure(to, watch.configurations().toSend(request)),
+        delegate.configure(to, watch.configurations().prepareRequest(request)),
         ObservedRaftProtocol::isOk);
   }
 
   @Override
   public CompletableFuture<InstallResponse> install(MemberId to, InstallRequest part) {
-    InstallRequest request = watch.toSend(part);
+    InstallRequest request = watch.prepareInstallRequest(part);
     if (request == null) {
       return CompletableFuture.failedFuture(new IOException("the snapshot is damaged"));
     }
@@ -239,13 +241,13 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
         first == null ? CompletableFuture.completedFuture(null) : configure(to, first);
     return configured.thenCompose(
         answered ->
-            observed(
+            observeRequest(
                 to,
                 MessageKind.INSTALL,
                 request.term(),
                 delegate
                     .install(to, request)
-                    .thenApply(answer -> askWhyRefused(to, request, answer)),
+                    .thenApply(answer -> probeTermIfRefused(to, request, answer)),
                 ObservedRaftProtocol::isOk));
   }
 
@@ -253,19 +255,19 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
    * The answer to a snapshot has no term. A leader would never learn that the follower refuses it
    * because of a later one, and its requests would keep that follower from starting an election.
    */
-  private InstallResponse askWhyRefused(
+  private InstallResponse probeTermIfRefused(
       MemberId to, InstallRequest request, InstallResponse answer) {
     if (!isOk(answer)) {
       var _ =
           append(to, AppendGuard.heartbeat(request.term(), request.leader(), 0))
-              .thenAccept(heard -> watch.sawTerm(heard.term()));
+              .thenAccept(heard -> watch.onTermObserved(heard.term()));
     }
     return answer;
   }
 
   @Override
   public CompletableFuture<TransferResponse> transfer(MemberId to, TransferRequest request) {
-    return observed(
+    return observeRequest(
         to,
         MessageKind.TRANSFER,
         watch.term(),
@@ -278,23 +280,24 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     if (!watch.mayLead()) {
       return CompletableFuture.failedFuture(new IOException("the log is damaged"));
     }
-    AppendResponse known = repeated.answer(to, request);
+    AppendResponse known = repeated.cachedResponse(to, request);
     if (known != null) {
       return CompletableFuture.completedFuture(known);
     }
     long sentMs = repeated.nowMs();
     count(to, request.entries().isEmpty() ? MessageKind.HEARTBEAT : MessageKind.APPEND);
     if (!request.entries().isEmpty()) {
-      watch.sendsAppend(request);
+      watch.beforeAppendRequest(request);
     }
-    CompletableFuture<AppendResponse> answer = withinTerm(request, delegate.append(to, request));
+    CompletableFuture<AppendResponse> answer =
+        dropIfStaleTerm(request, delegate.append(to, request));
     return answer.whenComplete(
         (response, error) -> {
           if (error == null) {
-            repeated.answered(to, request, sentMs, response);
-            watch.appendAnswered(new NodeId(to.id()));
+            repeated.onResponse(to, request, sentMs, response);
+            watch.onAppendResponse(new NodeId(to.id()));
           } else {
-            repeated.unanswered(to);
+            repeated.onNoResponse(to);
           }
         });
   }
@@ -303,7 +306,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
    * Drops the outcome of a request of an earlier term. If the node leads again, the engine would
    * count its open requests to that follower down below zero, and never send it another heartbeat.
    */
-  private CompletableFuture<AppendResponse> withinTerm(
+  private CompletableFuture<AppendResponse> dropIfStaleTerm(
       AppendRequest request, CompletableFuture<AppendResponse> answer) {
     return answer
         .handle((response, error) -> request.term() == watch.term())
@@ -313,7 +316,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public void registerQueryHandler(
       Function<QueryRequest, CompletableFuture<QueryResponse>> handler) {
-    delegate.registerQueryHandler(request -> watch.answerRead(() -> handler.apply(request)));
+    delegate.registerQueryHandler(request -> watch.onRead(() -> handler.apply(request)));
   }
 
   @Override
@@ -321,15 +324,15 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       Function<CommandRequest, CompletableFuture<CommandResponse>> handler) {
     delegate.registerCommandHandler(
         request ->
-            (watch.writesWait() ? notNow() : handler.apply(request))
+            (watch.areWritesPaused() ? writesPausedResponse() : handler.apply(request))
                 .thenApply(
                     response -> {
-                      watch.answersCommand();
+                      watch.beforeCommandResponse();
                       return response;
                     }));
   }
 
-  private static CompletableFuture<CommandResponse> notNow() {
+  private static CompletableFuture<CommandResponse> writesPausedResponse() {
     return CompletableFuture.completedFuture(
         CommandResponse.builder()
             .withStatus(RaftResponse.Status.ERROR)
@@ -341,8 +344,8 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   public void registerJoinHandler(Function<JoinRequest, CompletableFuture<JoinResponse>> handler) {
     delegate.registerJoinHandler(
         request ->
-            changing(
-                gate.pass(
+            observeConfigurationChange(
+                gate.runExclusively(
                     () -> handler.apply(request),
                     () -> JoinResponse.builder().withStatus(RaftResponse.Status.ERROR).build())));
   }
@@ -352,8 +355,8 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       Function<LeaveRequest, CompletableFuture<LeaveResponse>> handler) {
     delegate.registerLeaveHandler(
         request ->
-            changing(
-                gate.pass(
+            observeConfigurationChange(
+                gate.runExclusively(
                     () -> handler.apply(request),
                     () -> LeaveResponse.builder().withStatus(RaftResponse.Status.ERROR).build())));
   }
@@ -361,7 +364,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public void registerTransferHandler(
       Function<TransferRequest, CompletableFuture<TransferResponse>> handler) {
-    delegate.registerTransferHandler(watch::handOver);
+    delegate.registerTransferHandler(watch::onTransfer);
   }
 
   @Override
@@ -369,11 +372,11 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       Function<ConfigureRequest, CompletableFuture<ConfigureResponse>> handler) {
     delegate.registerConfigureHandler(
         request ->
-            changing(
+            observeConfigurationChange(
                 observeLeaderMessage(
                     request.leader(),
                     request.term(),
-                    watch.configure(request),
+                    watch.onConfigure(request),
                     ObservedRaftProtocol::isOk)));
   }
 
@@ -382,9 +385,9 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       Function<ReconfigureRequest, CompletableFuture<ReconfigureResponse>> handler) {
     delegate.registerReconfigureHandler(
         request ->
-            changing(
-                gate.pass(
-                    () -> handler.apply(ofOwnConfiguration(request)),
+            observeConfigurationChange(
+                gate.runExclusively(
+                    () -> handler.apply(withOwnConfiguration(request)),
                     () ->
                         ReconfigureResponse.builder()
                             .withStatus(RaftResponse.Status.ERROR)
@@ -399,7 +402,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
             observeLeaderMessage(
                 request.leader(),
                 request.term(),
-                noted(watch.install(request)),
+                notifyBeforeResponse(watch.onInstall(request)),
                 ObservedRaftProtocol::isOk));
   }
 
@@ -407,10 +410,10 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
    * Notifies the watch before a response is sent, so that the state it acknowledges is recorded
    * first.
    */
-  private <T> CompletableFuture<T> noted(CompletableFuture<T> answer) {
+  private <T> CompletableFuture<T> notifyBeforeResponse(CompletableFuture<T> answer) {
     return answer.thenApply(
         response -> {
-          watch.answers();
+          watch.beforeResponse();
           return response;
         });
   }
@@ -419,7 +422,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   public void registerPollHandler(Function<PollRequest, CompletableFuture<PollResponse>> handler) {
     delegate.registerPollHandler(
         request -> {
-          if (watch.refusesCandidate(request.lastLogIndex(), request.lastLogTerm())) {
+          if (watch.shouldRejectCandidate(request.lastLogIndex(), request.lastLogTerm())) {
             return CompletableFuture.completedFuture(
                 PollResponse.builder()
                     .withStatus(RaftResponse.Status.OK)
@@ -427,21 +430,21 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
                     .withAccepted(false)
                     .build());
           }
-          preVotes.otherAsks(request);
-          return noted(watch.poll(request));
+          preVotes.onPreVoteRequest(request);
+          return notifyBeforeResponse(watch.onPoll(request));
         });
   }
 
   @Override
   public void registerVoteHandler(Function<VoteRequest, CompletableFuture<VoteResponse>> handler) {
     delegate.registerVoteHandler(
-        guard.guarding(
+        guard.wrapHandler(
             request -> {
-              if (watch.refusesCandidate(request.lastLogIndex(), request.lastLogTerm())) {
-                return noVote();
+              if (watch.shouldRejectCandidate(request.lastLogIndex(), request.lastLogTerm())) {
+                return rejectedVoteResponse();
               }
-              preVotes.otherStands(new NodeId(request.candidate().id()));
-              return noted(watch.vote(request));
+              preVotes.onVoteRequest(new NodeId(request.candidate().id()));
+              return notifyBeforeResponse(watch.onVote(request));
             }));
   }
 
@@ -455,10 +458,10 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
                   request.leader(),
                   request.term(),
                   watch
-                      .append(request)
+                      .onAppend(request)
                       .thenApply(
                           response -> {
-                            watch.answersAppend(request, response);
+                            watch.beforeAppendResponse(request, response);
                             return response;
                           }),
                   response -> isOk(response) && response.term() == request.term());
@@ -467,7 +470,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
                 if (error == null
                     && response.succeeded()
                     && response.lastLogIndex() >= request.commitIndex()) {
-                  watch.caughtUp();
+                  watch.onCaughtUp();
                 }
               });
         });

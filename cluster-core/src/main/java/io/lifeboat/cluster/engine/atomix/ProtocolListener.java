@@ -24,40 +24,40 @@ interface ProtocolListener {
   long term();
 
   /** Called on the Raft thread before each request for a vote. */
-  void asksForVotes();
+  void beforeVoteRequest();
 
   /** Called on a network thread after each response to an append request. */
-  void appendAnswered(NodeId by);
+  void onAppendResponse(NodeId by);
 
   /** Called on a network thread to handle an append request, in place of the engine's handler. */
-  CompletableFuture<AppendResponse> append(AppendRequest request);
+  CompletableFuture<AppendResponse> onAppend(AppendRequest request);
 
   /** Called on a network thread to handle a part of a snapshot, in place of the engine. */
-  CompletableFuture<InstallResponse> install(InstallRequest part);
+  CompletableFuture<InstallResponse> onInstall(InstallRequest part);
 
   /** Called on the Raft thread before a part of a snapshot is sent; null when it is damaged. */
-  @Nullable InstallRequest toSend(InstallRequest part);
+  @Nullable InstallRequest prepareInstallRequest(InstallRequest part);
 
   /** Called on a network thread to handle a request for a pre-vote, in place of the engine. */
-  CompletableFuture<PollResponse> poll(PollRequest request);
+  CompletableFuture<PollResponse> onPoll(PollRequest request);
 
   /** Called on a network thread to handle a request for a vote, in place of the engine. */
-  CompletableFuture<VoteResponse> vote(VoteRequest request);
+  CompletableFuture<VoteResponse> onVote(VoteRequest request);
 
   /** Called on a network thread to handle a configuration, in place of the engine. */
-  CompletableFuture<ConfigureResponse> configure(ConfigureRequest request);
+  CompletableFuture<ConfigureResponse> onConfigure(ConfigureRequest request);
 
   /** The guard of the node's configuration. Use it on the Raft thread. */
   ConfigurationGuard configurations();
 
   /** Called on a network thread with a committed configuration; completes when it is stored. */
-  CompletableFuture<Void> received(Configuration committed);
+  CompletableFuture<Void> onConfigurationReceived(Configuration committed);
 
   /** The term of the configuration that the node uses. */
   long configurationTerm();
 
   /** Called on a network thread with the term of another node. */
-  void sawTerm(long term);
+  void onTermObserved(long term);
 
   /** Whether the node may send entries and ask for votes. */
   boolean mayLead();
@@ -65,44 +65,44 @@ interface ProtocolListener {
   /**
    * Whether a candidate with this last entry may lack entries that the node's log does not show.
    */
-  boolean refusesCandidate(long lastIndex, long lastTerm);
+  boolean shouldRejectCandidate(long lastIndex, long lastTerm);
 
   /** Called on the Raft thread before entries are sent. */
-  void sendsAppend(AppendRequest request);
+  void beforeAppendRequest(AppendRequest request);
 
   /** Called on the Raft thread before any response to an append request is sent. */
-  void answersAppend(AppendRequest request, AppendResponse response);
+  void beforeAppendResponse(AppendRequest request, AppendResponse response);
 
   /** Called on the Raft thread before the response to any other message is sent. */
-  void answers();
+  void beforeResponse();
 
   /** Called before a client's command is answered, on the apply thread or another one. */
-  void answersCommand();
+  void beforeCommandResponse();
 
   /**
    * Called on a network thread when a client's read arrives. The read is answered as soon as this
    * node may do so.
    */
-  CompletableFuture<QueryResponse> answerRead(Supplier<CompletableFuture<QueryResponse>> answer);
+  CompletableFuture<QueryResponse> onRead(Supplier<CompletableFuture<QueryResponse>> answer);
 
   /** Whether this leader is briefly refusing writes because it is transferring leadership. */
-  boolean writesWait();
+  boolean areWritesPaused();
 
   /** Called on a network thread when another node asks for a leadership transfer. */
-  CompletableFuture<TransferResponse> handOver(TransferRequest request);
+  CompletableFuture<TransferResponse> onTransfer(TransferRequest request);
 
   /** Called after the node accepted an append, install or configure request from a leader. */
-  void heardFrom(NodeId leader, long term);
+  void onLeaderMessage(NodeId leader, long term);
 
   /**
    * Called after an append request that left the node with all entries that the leader reported as
    * committed.
    */
-  void caughtUp();
+  void onCaughtUp();
 
   /** Whether the node recently had all entries that the leader reported as committed. */
   boolean isCaughtUp();
 
   /** Called after a message that may have changed the node's configuration. */
-  void configurationMayHaveChanged();
+  void onPossibleConfigurationChange();
 }

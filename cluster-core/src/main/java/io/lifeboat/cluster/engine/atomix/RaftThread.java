@@ -36,7 +36,7 @@ final class RaftThread {
         });
   }
 
-  void later(Duration delay, Runnable task) {
+  void schedule(Duration delay, Runnable task) {
     context.schedule(
         delay,
         () -> {
@@ -51,8 +51,8 @@ final class RaftThread {
    *
    * @return fails if the task fails, or with a timeout, in which case the result is not known
    */
-  <T> CompletableFuture<T> ask(Duration limit, Supplier<CompletableFuture<T>> task) {
-    CompletableFuture<T> answer = answer(task);
+  <T> CompletableFuture<T> callWithTimeout(Duration limit, Supplier<CompletableFuture<T>> task) {
+    CompletableFuture<T> answer = call(task);
     Object request = new Object();
     asked.put(request, answer);
     answer.whenComplete((result, error) -> asked.remove(request));
@@ -71,7 +71,7 @@ final class RaftThread {
   }
 
   /** Runs a task without a time limit, for a sender that has its own. */
-  <T> CompletableFuture<T> answer(Supplier<CompletableFuture<T>> task) {
+  <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> task) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     context.execute(
         () -> {
@@ -98,8 +98,8 @@ final class RaftThread {
   }
 
   /** Runs a short task. */
-  CompletableFuture<Void> act(Duration limit, Runnable task) {
-    return ask(
+  CompletableFuture<Void> runWithTimeout(Duration limit, Runnable task) {
+    return callWithTimeout(
         limit,
         () -> {
           task.run();

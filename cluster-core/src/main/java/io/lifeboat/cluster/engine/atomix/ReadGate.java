@@ -34,9 +34,9 @@ final class ReadGate {
 
     long appliedIndex();
 
-    void onRaftThread(Runnable task);
+    void runOnRaftThread(Runnable task);
 
-    void later(Duration delay, Runnable task);
+    void schedule(Duration delay, Runnable task);
   }
 
   /**
@@ -53,16 +53,16 @@ final class ReadGate {
    *
    * @param first the index of its first entry in the term
    */
-  void leads(long newTerm, long first) {
+  void onElected(long newTerm, long first) {
     term = newTerm;
     firstIndex = first;
-    confirmation.leads(newTerm);
+    confirmation.onElected(newTerm);
   }
 
   /** This node no longer leads. Runs on the Raft thread. */
-  void leadsNoLonger() {
+  void onLeadershipLost() {
     term = 0;
-    confirmation.leadsNoLonger();
+    confirmation.onLeadershipLost();
   }
 
   /**
@@ -70,13 +70,13 @@ final class ReadGate {
    *
    * @param answer reads the current state
    */
-  CompletableFuture<QueryResponse> pass(Supplier<CompletableFuture<QueryResponse>> answer) {
+  CompletableFuture<QueryResponse> submit(Supplier<CompletableFuture<QueryResponse>> answer) {
     CompletableFuture<QueryResponse> result = new CompletableFuture<>();
-    replica.onRaftThread(() -> arrived(answer, result));
+    replica.runOnRaftThread(() -> onRead(answer, result));
     return result;
   }
 
-  private void arrived(
+  private void onRead(
       Supplier<CompletableFuture<QueryResponse>> answer, CompletableFuture<QueryResponse> result) {
     if (term == 0 || waiting >= WAITING_LIMIT) {
       result.complete(refusal());
@@ -105,7 +105,7 @@ final class ReadGate {
       waiting--;
       read.answer();
     } else {
-      replica.later(APPLY_CHECK, () -> answerOnceApplied(read.checkedOnce()));
+      replica.schedule(APPLY_CHECK, () -> answerOnceApplied(read.withOneCheckUsed()));
     }
   }
 
@@ -134,7 +134,7 @@ final class ReadGate {
       CompletableFuture<QueryResponse> result,
       int checksLeft) {
 
-    Read checkedOnce() {
+    Read withOneCheckUsed() {
       return new Read(term, index, state, result, checksLeft - 1);
     }
 

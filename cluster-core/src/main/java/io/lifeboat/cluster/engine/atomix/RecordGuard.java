@@ -37,20 +37,20 @@ final class RecordGuard implements IndexedLog.Verifier {
   }
 
   @Override
-  public boolean isOn() {
+  public boolean isEnabled() {
     return on.getAsBoolean();
   }
 
   /** A follower sends nothing, so its damage can wait for a scan. */
   @Override
-  public void foundDamaged(long index) {
-    if (isOn() && context.getRole() == RaftServer.Role.LEADER) {
+  public void onDamagedRecord(long index) {
+    if (isEnabled() && context.getRole() == RaftServer.Role.LEADER) {
       withhold(index);
     }
   }
 
   @Override
-  public void cannotApply(long index) {
+  public void onApplyBlocked(long index) {
     withhold(index);
   }
 
@@ -61,22 +61,22 @@ final class RecordGuard implements IndexedLog.Verifier {
     }
     damaged = true;
     facts.offer(self.value(), new Fact.RecordWithheld(self, index));
-    leaders.withheldRecord(self);
+    leaders.onRecordWithheld(self);
     thread.run(
         () -> {
           if (context.getRole() == RaftServer.Role.LEADER) {
-            new Leadership(self, context).stepDown();
+            new LeadershipController(self, context).stepDown();
           }
         });
   }
 
   /** Whether the node may send entries and ask for votes. Callable from any thread. */
   boolean mayLead() {
-    return mayVote() && (!damaged || !isOn());
+    return mayVote() && (!damaged || !isEnabled());
   }
 
   /** A node that has lost acknowledged entries must not vote. Callable from any thread. */
   boolean mayVote() {
-    return !context.getLog().lacksKeptEntries() || !isOn();
+    return !context.getLog().hasLostEntries() || !isEnabled();
   }
 }

@@ -42,7 +42,7 @@ sealed class SeekingReader extends RaftLogReader permits ApplyingReader {
     return reader;
   }
 
-  private void closeLeftSegment(SegmentedJournalReader<RaftLogEntry> open) {
+  private void closePreviousSegment(SegmentedJournalReader<RaftLogEntry> open) {
     JournalReader<?> now = EngineFields.segmentReader(open);
     if (inSegment != null && !inSegment.equals(now)) {
       inSegment.close();
@@ -51,7 +51,7 @@ sealed class SeekingReader extends RaftLogReader permits ApplyingReader {
   }
 
   /** Releases the files if this reader may be in a segment that ends before this index. */
-  void leaveSegmentsBefore(long index) {
+  void releaseSegmentsBefore(long index) {
     if (getNextIndex() <= index) {
       reopenAt(getNextIndex());
     }
@@ -59,7 +59,7 @@ sealed class SeekingReader extends RaftLogReader permits ApplyingReader {
 
   private void reopenAt(long index) {
     if (reader != null) {
-      closeLeftSegment(reader);
+      closePreviousSegment(reader);
       reader.close();
     }
     reader = null;
@@ -108,7 +108,7 @@ sealed class SeekingReader extends RaftLogReader permits ApplyingReader {
     } catch (IllegalArgumentException lengthPastTheFile) {
       hasNext = false;
     }
-    closeLeftSegment(open);
+    closePreviousSegment(open);
     if (!hasNext) {
       log.verifyEnd(open.getNextIndex());
     }
@@ -146,6 +146,6 @@ sealed class SeekingReader extends RaftLogReader permits ApplyingReader {
   public void close() {
     reopenAt(getNextIndex());
     closed = true;
-    log.forget(this);
+    log.removeReader(this);
   }
 }

@@ -20,7 +20,7 @@ final class SnapshotReceiver {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
   private final GuardedContext context;
-  private final Snapshots snapshots;
+  private final LatestSnapshotStore snapshots;
   private @Nullable Transfer transfer;
 
   /** The parts so far. A term has one leader, which has one snapshot with an index. */
@@ -46,12 +46,12 @@ final class SnapshotReceiver {
     return context
         .getRaftRole()
         .onAppend(AppendGuard.heartbeat(part.term(), part.leader(), 0))
-        .thenCompose(heard -> heard.succeeded() ? collect(part) : refused());
+        .thenCompose(heard -> heard.succeeded() ? collect(part) : errorResponse());
   }
 
   private CompletableFuture<InstallResponse> collect(InstallRequest part) {
     if (part.snapshotIndex() <= snapshots.index()) {
-      return CompletableFuture.completedFuture(accepted());
+      return CompletableFuture.completedFuture(okResponse());
     }
     if (transfer == null
         || transfer.term != part.term()
@@ -59,39 +59,39 @@ final class SnapshotReceiver {
       transfer = new Transfer(part);
     }
     if (part.chunkOffset() > transfer.parts) {
-      return refused();
+      return errorResponse();
     }
     if (part.chunkOffset() == transfer.parts) {
       transfer.bytes.writeBytes(part.data());
       transfer.parts++;
     }
     if (!part.complete()) {
-      return CompletableFuture.completedFuture(accepted());
+      return CompletableFuture.completedFuture(okResponse());
     }
     SnapshotImage image =
-        SnapshotImage.received(
+        SnapshotImage.fromReceived(
             part.snapshotIndex(), part.snapshotTimestamp(), transfer.bytes.toByteArray());
     transfer = null;
     if (!image.isIntact()) {
       LOG.warn("{} rejected a damaged snapshot from {}", context.getName(), part.leader());
-      return refused();
+      return errorResponse();
     }
     return snapshots
         .save(image)
         .thenApplyAsync(
             saved -> {
-              snapshots.received(image);
-              return accepted();
+              snapshots.onSnapshotReceived(image);
+              return okResponse();
             },
             context.getThreadContext());
   }
 
-  private static InstallResponse accepted() {
+  private static InstallResponse okResponse() {
     return InstallResponse.builder().withStatus(RaftResponse.Status.OK).build();
   }
 
   /** The leader starts again with the first part. */
-  private static CompletableFuture<InstallResponse> refused() {
+  private static CompletableFuture<InstallResponse> errorResponse() {
     return CompletableFuture.completedFuture(
         InstallResponse.builder()
             .withStatus(RaftResponse.Status.ERROR)

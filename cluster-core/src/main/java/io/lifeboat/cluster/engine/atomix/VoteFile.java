@@ -48,7 +48,7 @@ final class VoteFile {
     if (lines.matches()) {
       VotePromise promise =
           new VotePromise(Long.parseLong(lines.group(1)), new NodeId(lines.group(2)));
-      if (text.equals(text(promise))) {
+      if (text.equals(format(promise))) {
         return Optional.of(promise);
       }
     }
@@ -57,10 +57,10 @@ final class VoteFile {
 
   /** Returns once the promise would survive a power failure. */
   void write(VotePromise promise) throws IOException {
-    DurableFile.replace(file, text(promise).getBytes(StandardCharsets.ISO_8859_1));
+    DurableFile.replace(file, format(promise).getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  private static String text(VotePromise promise) {
+  private static String format(VotePromise promise) {
     NodeId candidate = Objects.requireNonNull(promise.candidate(), "a vote is for somebody");
     String lines = "lifeboat-vote 1\nterm " + promise.term() + "\ncandidate " + candidate + "\n";
     CRC32C checksum = new CRC32C();

@@ -73,7 +73,7 @@ final class VoteGuard {
    *
    * @return the lowest term that the engine must have, because the node has voted in it
    */
-  synchronized long meet(long engineTerm) {
+  synchronized long reconcileTerm(long engineTerm) {
     if (engineTerm > promise.term()) {
       promise = new VotePromise(engineTerm, null);
       onDisk = false;
@@ -82,7 +82,7 @@ final class VoteGuard {
   }
 
   /** The engine's handler for vote requests, with every vote stored or rejected. */
-  Function<VoteRequest, CompletableFuture<VoteResponse>> guarding(
+  Function<VoteRequest, CompletableFuture<VoteResponse>> wrapHandler(
       Function<VoteRequest, CompletableFuture<VoteResponse>> engine) {
     return request ->
         engine
@@ -96,7 +96,7 @@ final class VoteGuard {
   }
 
   /** Asks for a vote. A candidate's vote for itself is stored first. */
-  CompletableFuture<VoteResponse> standing(
+  CompletableFuture<VoteResponse> requestVote(
       VoteRequest request, Supplier<CompletableFuture<VoteResponse>> ask) {
     return CompletableFuture.supplyAsync(() -> mayVote(request), WRITING)
         .thenCompose(
@@ -123,10 +123,10 @@ final class VoteGuard {
     NodeId candidate = new NodeId(request.candidate().id());
     long term = request.term();
     if (promise.permits(term, candidate)) {
-      return keep(new VotePromise(term, candidate)) || !guarding;
+      return persist(new VotePromise(term, candidate)) || !guarding;
     }
     if (guarding) {
-      tellRefusal(candidate, term);
+      reportRefusal(candidate, term);
     }
     return !guarding;
   }
@@ -135,7 +135,7 @@ final class VoteGuard {
    * Reports a refused vote. It becomes a fact only if it is known that the node has voted in this
    * term, and for which candidate.
    */
-  private void tellRefusal(NodeId candidate, long term) {
+  private void reportRefusal(NodeId candidate, long term) {
     NodeId first = promise.candidateOf(term);
     if (first == null) {
       LOG.info("{} does not vote in term {}: it may have done so before", self, term);
@@ -148,7 +148,7 @@ final class VoteGuard {
    * Stores a promise, and returns whether it is on disk. A promise that could not be written still
    * binds this process.
    */
-  private boolean keep(VotePromise next) {
+  private boolean persist(VotePromise next) {
     if (onDisk && next.equals(promise)) {
       return true;
     }

@@ -4,16 +4,16 @@ import java.util.TreeMap;
 
 /** The acceptor (PMS §2.2). It persists promises and votes before it answers. */
 class Acceptor {
-  private final PaxosMemory memory;
+  private final PaxosDurableState memory;
   private final Outbox outbox;
 
-  Acceptor(PaxosMemory memory, Outbox outbox) {
+  Acceptor(PaxosDurableState memory, Outbox outbox) {
     this.memory = memory;
     this.outbox = outbox;
   }
 
-  Ballot promised() {
-    return memory.promised();
+  Ballot promisedBallot() {
+    return memory.promisedBallot();
   }
 
   /**
@@ -21,10 +21,10 @@ class Acceptor {
    * promised.
    */
   boolean promise(Ballot ballot) {
-    if (ballot.isBelow(memory.promised())) {
+    if (ballot.isBelow(memory.promisedBallot())) {
       return false;
     }
-    if (memory.promised().isBelow(ballot)) {
+    if (memory.promisedBallot().isBelow(ballot)) {
       outbox.write(new DiskRecord.Promised(ballot));
     }
     return true;
@@ -35,10 +35,10 @@ class Acceptor {
    * the ballot too: an acceptor that missed phase 1 must not fall back to a lower one.
    */
   boolean accept(Ballot ballot, long slot, Decree decree) {
-    if (ballot.isBelow(memory.promised())) {
+    if (ballot.isBelow(memory.promisedBallot())) {
       return false;
     }
-    if (slot > memory.decided()) {
+    if (slot > memory.decidedSlot()) {
       outbox.write(new DiskRecord.Voted(slot, ballot, decree));
     } else {
       // The slot is decided. A higher ballot can only propose the same decree (P2b), and a lower
@@ -53,22 +53,22 @@ class Acceptor {
   }
 
   /** The answer to phase 1a. The proposer needs no votes for the slots that it knows. */
-  PaxosMessage.Promise votes(PaxosMessage.Prepare request) {
+  PaxosMessage.Promise createPromise(PaxosMessage.Prepare request) {
     return new PaxosMessage.Promise(
         request.ballot(),
-        memory.decided(),
+        memory.decidedSlot(),
         new TreeMap<>(memory.votes().tailMap(request.decided(), false)),
         request.incarnation());
   }
 
   /** The answer to a node that rejoins. It promises nothing, so the leader is not disturbed. */
-  PaxosMessage.RejoinResponse report(PaxosMessage.RejoinRequest request) {
+  PaxosMessage.RejoinResponse createRejoinResponse(PaxosMessage.RejoinRequest request) {
     return new PaxosMessage.RejoinResponse(
         request.incarnation(),
         request.round(),
-        memory.wiped() == null,
-        memory.promised(),
-        memory.decided(),
+        memory.pendingWipe() == null,
+        memory.promisedBallot(),
+        memory.decidedSlot(),
         new TreeMap<>(memory.votes()));
   }
 }

@@ -13,7 +13,7 @@ record Decree(long client, long number, String operation, Bytes argument) {
   /** Fills a hole in the log: it is decided and applied like any other, and changes nothing. */
   static final Decree NOTHING = new Decree(0, 0, "", Bytes.NONE);
 
-  boolean isNothing() {
+  boolean isNoOp() {
     return client == 0;
   }
 

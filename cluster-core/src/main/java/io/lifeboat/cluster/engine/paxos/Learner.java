@@ -12,29 +12,29 @@ final class Learner {
   private static final int BATCH = 256;
   private static final int BATCH_BYTES = 256 * 1024;
 
-  private final PaxosMemory memory;
+  private final PaxosDurableState memory;
   private final Outbox outbox;
   private long target;
   private @Nullable NodeId source;
   private boolean asked;
 
-  Learner(PaxosMemory memory, Outbox outbox) {
+  Learner(PaxosDurableState memory, Outbox outbox) {
     this.memory = memory;
     this.outbox = outbox;
   }
 
   /** The last slot up to which all decrees are known. */
-  long decided() {
-    return memory.decided();
+  long decidedSlot() {
+    return memory.decidedSlot();
   }
 
   /** Records the decided decree of a slot. Earlier slots may still be missing. */
   void learn(long slot, Decree decree) {
-    if (slot <= memory.decided()) {
+    if (slot <= memory.decidedSlot()) {
       return;
     }
     Vote vote = memory.votes().get(slot);
-    boolean isNext = slot == memory.decided() + 1;
+    boolean isNext = slot == memory.decidedSlot() + 1;
     if (!isNext || vote == null || !vote.decree().equals(decree)) {
       outbox.write(new DiskRecord.Learned(slot, decree));
     }
@@ -57,9 +57,9 @@ final class Learner {
    * a ballot has one proposal per slot, and a leader announces only those that a majority has
    * accepted. Other decrees are fetched.
    */
-  void follow(NodeId leader, Ballot ballot, long leaderDecided) {
-    while (memory.decided() < leaderDecided) {
-      long next = memory.decided() + 1;
+  void onLeaderProgress(NodeId leader, Ballot ballot, long leaderDecided) {
+    while (memory.decidedSlot() < leaderDecided) {
+      long next = memory.decidedSlot() + 1;
       Vote vote = memory.votes().get(next);
       if (vote == null || !vote.ballot().equals(ballot)) {
         catchUp(leader, leaderDecided);
@@ -71,51 +71,51 @@ final class Learner {
 
   /** Fetches decrees from a node that knows more of them. */
   void catchUp(NodeId from, long upTo) {
-    if (upTo > memory.decided()) {
+    if (upTo > memory.decidedSlot()) {
       target = Math.max(target, upTo);
       source = from;
-      ask();
+      fetch();
     }
   }
 
-  private void ask() {
+  private void fetch() {
     NodeId from = source;
-    if (from != null && !asked && memory.decided() < target) {
+    if (from != null && !asked && memory.decidedSlot() < target) {
       asked = true;
-      outbox.send(from, new PaxosMessage.Fetch(memory.decided()));
+      outbox.send(from, new PaxosMessage.Fetch(memory.decidedSlot()));
     }
   }
 
   /** Retries, because the request or its response may be lost. */
-  void askAgain() {
+  void retryFetch() {
     asked = false;
-    ask();
+    fetch();
   }
 
-  void fetched(PaxosMessage.Decided answer) {
+  void onFetchResponse(PaxosMessage.Decided answer) {
     long slot = answer.first();
     for (Decree decree : answer.decrees()) {
       learn(slot++, decree);
     }
-    askAgain();
+    retryFetch();
   }
 
-  void fetched(PaxosMessage.State answer) {
-    if (answer.slot() > memory.decided()) {
+  void onFetchResponse(PaxosMessage.State answer) {
+    if (answer.slot() > memory.decidedSlot()) {
       outbox.write(new DiskRecord.Checkpoint(answer.slot(), answer.content()));
       decideFrom(answer.slot());
     }
-    askAgain();
+    retryFetch();
   }
 
   /** Answers another learner. */
-  void tell(NodeId node, long after) {
-    if (after >= memory.decided()) {
+  void onFetchRequest(NodeId node, long after) {
+    if (after >= memory.decidedSlot()) {
       return;
     }
     List<Decree> decrees = new ArrayList<>();
     int bytes = 0;
-    for (long slot = after + 1; slot <= memory.decided(); slot++) {
+    for (long slot = after + 1; slot <= memory.decidedSlot(); slot++) {
       Decree decree = memory.decree(slot);
       if (decree == null) {
         outbox.sendState(node);

@@ -8,7 +8,7 @@ import java.util.List;
 final class Outbox {
   private final NodeId self;
   private final List<NodeId> members;
-  private final PaxosMemory memory;
+  private final PaxosDurableState memory;
   private List<DiskRecord> records = new ArrayList<>();
   private List<Effects.Envelope> messages = new ArrayList<>();
   private List<NodeId> needState = new ArrayList<>();
@@ -16,7 +16,7 @@ final class Outbox {
   private List<Long> refusedReads = new ArrayList<>();
   private long handedOut;
 
-  Outbox(NodeId self, List<NodeId> members, PaxosMemory memory) {
+  Outbox(NodeId self, List<NodeId> members, PaxosDurableState memory) {
     this.self = self;
     this.members = members;
     this.memory = memory;
@@ -36,7 +36,7 @@ final class Outbox {
     messages.add(new Effects.Envelope(to, message));
   }
 
-  void sendAll(PaxosMessage message) {
+  void broadcast(PaxosMessage message) {
     for (NodeId member : members) {
       if (!member.equals(self)) {
         send(member, message);
@@ -50,22 +50,22 @@ final class Outbox {
     }
   }
 
-  void confirmed(long read) {
+  void confirmRead(long read) {
     confirmedReads.add(read);
   }
 
-  void refused(long read) {
+  void refuseRead(long read) {
     refusedReads.add(read);
   }
 
   /** Returns the effects collected since the last call. */
-  Effects take() {
+  Effects drain() {
     DiskRecord.Checkpoint state = memory.takeCheckpoint();
     if (state != null) {
       handedOut = state.slot();
     }
     List<Effects.Slot> decrees = new ArrayList<>();
-    while (handedOut < memory.decided()) {
+    while (handedOut < memory.decidedSlot()) {
       handedOut++;
       Decree decree = memory.decree(handedOut);
       if (decree == null) {

@@ -17,23 +17,25 @@ public final class PaxosClientPort implements CommandPort {
   @Override
   public CompletableFuture<byte[]> command(
       NodeId to, long session, long number, String operation, byte[] argument) {
-    return ask(
-        to, PaxosMessageSorter.COMMAND, new Decree(session, number, operation, Bytes.of(argument)));
+    return send(
+        to,
+        PaxosMessageClassifier.COMMAND,
+        new Decree(session, number, operation, Bytes.of(argument)));
   }
 
   @Override
   public CompletableFuture<byte[]> read(NodeId to, String operation, byte[] argument) {
-    return ask(to, PaxosMessageSorter.READ, new Decree(1, 0, operation, Bytes.of(argument)));
+    return send(to, PaxosMessageClassifier.READ, new Decree(1, 0, operation, Bytes.of(argument)));
   }
 
-  private CompletableFuture<byte[]> ask(NodeId to, String type, Decree request) {
+  private CompletableFuture<byte[]> send(NodeId to, String type, Decree request) {
     return peers
-        .ask(to, type, PaxosCodec.write(request))
+        .request(to, type, PaxosCodec.write(request))
         .thenCompose(
             answer ->
-                ClientAnswer.isAnswered(answer)
-                        && !KeyValueCodec.isRefused(ClientAnswer.content(answer))
-                    ? CompletableFuture.completedFuture(ClientAnswer.content(answer))
-                    : CompletableFuture.failedFuture(new AskAgainException()));
+                ClientResponse.hasResult(answer)
+                        && !KeyValueCodec.isRefusal(ClientResponse.content(answer))
+                    ? CompletableFuture.completedFuture(ClientResponse.content(answer))
+                    : CompletableFuture.failedFuture(new RetryLaterException()));
   }
 }

@@ -20,7 +20,7 @@ final class PaxosCodec {
   // Messages
 
   static byte[] write(PaxosMessage message) {
-    return bytes(out -> write(out, message));
+    return toBytes(out -> write(out, message));
   }
 
   private static void write(DataOutputStream out, PaxosMessage message) throws IOException {
@@ -126,38 +126,46 @@ final class PaxosCodec {
     return switch (kind) {
       case 1 -> new PaxosMessage.Inquiry(in.readLong());
       case 2 -> new PaxosMessage.Consent(in.readLong());
-      case 3 -> new PaxosMessage.Prepare(ballot(in), in.readLong(), in.readLong());
-      case 4 -> new PaxosMessage.Promise(ballot(in), in.readLong(), votes(in), in.readLong());
-      case 5 -> new PaxosMessage.Accept(ballot(in), in.readLong(), decree(in), in.readLong());
-      case 6 -> new PaxosMessage.Accepted(ballot(in), in.readLong());
-      case 7 -> new PaxosMessage.Rejected(ballot(in), ballot(in));
-      case 8 -> new PaxosMessage.Heartbeat(ballot(in), in.readLong(), in.readLong());
-      case 9 -> new PaxosMessage.Following(ballot(in), in.readLong());
+      case 3 -> new PaxosMessage.Prepare(readBallot(in), in.readLong(), in.readLong());
+      case 4 ->
+          new PaxosMessage.Promise(readBallot(in), in.readLong(), readVotes(in), in.readLong());
+      case 5 ->
+          new PaxosMessage.Accept(
+              readBallot(in), in.readLong(), readDecreeFields(in), in.readLong());
+      case 6 -> new PaxosMessage.Accepted(readBallot(in), in.readLong());
+      case 7 -> new PaxosMessage.Rejected(readBallot(in), readBallot(in));
+      case 8 -> new PaxosMessage.Heartbeat(readBallot(in), in.readLong(), in.readLong());
+      case 9 -> new PaxosMessage.Following(readBallot(in), in.readLong());
       case 10 -> new PaxosMessage.Fetch(in.readLong());
-      case 11 -> new PaxosMessage.Decided(in.readLong(), decrees(in));
+      case 11 -> new PaxosMessage.Decided(in.readLong(), readDecrees(in));
       case 12 -> new PaxosMessage.State(in.readLong(), readBytes(in));
       case 13 -> new PaxosMessage.RejoinRequest(in.readLong(), in.readInt());
       case 14 ->
           new PaxosMessage.RejoinResponse(
-              in.readLong(), in.readInt(), in.readBoolean(), ballot(in), in.readLong(), votes(in));
+              in.readLong(),
+              in.readInt(),
+              in.readBoolean(),
+              readBallot(in),
+              in.readLong(),
+              readVotes(in));
       default -> throw new IOException("no message " + kind);
     };
   }
 
-  private static NavigableMap<Long, Vote> votes(DataInputStream in) throws IOException {
+  private static NavigableMap<Long, Vote> readVotes(DataInputStream in) throws IOException {
     NavigableMap<Long, Vote> votes = new TreeMap<>();
     int count = in.readInt();
     for (int i = 0; i < count; i++) {
-      votes.put(in.readLong(), new Vote(ballot(in), decree(in)));
+      votes.put(in.readLong(), new Vote(readBallot(in), readDecreeFields(in)));
     }
     return votes;
   }
 
-  private static List<Decree> decrees(DataInputStream in) throws IOException {
+  private static List<Decree> readDecrees(DataInputStream in) throws IOException {
     List<Decree> decrees = new ArrayList<>();
     int count = in.readInt();
     for (int i = 0; i < count; i++) {
-      decrees.add(decree(in));
+      decrees.add(readDecreeFields(in));
     }
     return decrees;
   }
@@ -165,7 +173,7 @@ final class PaxosCodec {
   // Records
 
   static byte[] write(DiskRecord written) {
-    return bytes(out -> write(out, written));
+    return toBytes(out -> write(out, written));
   }
 
   private static void write(DataOutputStream out, DiskRecord written) throws IOException {
@@ -216,18 +224,18 @@ final class PaxosCodec {
   private static DiskRecord readRecord(DataInputStream in) throws IOException {
     int kind = in.readByte();
     return switch (kind) {
-      case 1 -> new DiskRecord.Promised(ballot(in));
-      case 2 -> new DiskRecord.Voted(in.readLong(), ballot(in), decree(in));
-      case 3 -> new DiskRecord.Learned(in.readLong(), decree(in));
+      case 1 -> new DiskRecord.Promised(readBallot(in));
+      case 2 -> new DiskRecord.Voted(in.readLong(), readBallot(in), readDecreeFields(in));
+      case 3 -> new DiskRecord.Learned(in.readLong(), readDecreeFields(in));
       case 4 -> new DiskRecord.DecidedUpTo(in.readLong());
       case 5 -> new DiskRecord.Checkpoint(in.readLong(), readBytes(in));
-      case 6 -> new DiskRecord.Wiped(in.readLong(), nodes(in));
+      case 6 -> new DiskRecord.Wiped(in.readLong(), readNodes(in));
       case 7 -> new DiskRecord.Rejoined(in.readLong());
       default -> throw new IOException("no record " + kind);
     };
   }
 
-  private static List<NodeId> nodes(DataInputStream in) throws IOException {
+  private static List<NodeId> readNodes(DataInputStream in) throws IOException {
     List<NodeId> nodes = new ArrayList<>();
     int count = in.readInt();
     for (int i = 0; i < count; i++) {
@@ -239,29 +247,29 @@ final class PaxosCodec {
   // Client requests
 
   static byte[] write(Decree request) {
-    return bytes(out -> write(out, request));
+    return toBytes(out -> write(out, request));
   }
 
   static Decree readDecree(byte[] bytes) {
-    return read(bytes, PaxosCodec::decree);
+    return read(bytes, PaxosCodec::readDecreeFields);
   }
 
   // Values
 
-  private static Ballot ballot(DataInputStream in) throws IOException {
+  private static Ballot readBallot(DataInputStream in) throws IOException {
     return new Ballot(in.readLong());
   }
 
   private static void write(DataOutputStream out, Decree decree) throws IOException {
     out.writeLong(decree.client());
-    if (!decree.isNothing()) {
+    if (!decree.isNoOp()) {
       out.writeLong(decree.number());
       out.writeUTF(decree.operation());
       write(out, decree.argument());
     }
   }
 
-  private static Decree decree(DataInputStream in) throws IOException {
+  private static Decree readDecreeFields(DataInputStream in) throws IOException {
     long client = in.readLong();
     return client == 0
         ? Decree.NOTHING
@@ -284,7 +292,7 @@ final class PaxosCodec {
 
   // Streams
 
-  private static byte[] bytes(Body body) {
+  private static byte[] toBytes(Body body) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       body.write(out);

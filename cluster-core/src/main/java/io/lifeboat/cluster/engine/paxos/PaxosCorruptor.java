@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.journal.Damage;
 import io.lifeboat.cluster.journal.FileCorruptor;
-import io.lifeboat.cluster.journal.ScanProgress;
+import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,13 +23,13 @@ public final class PaxosCorruptor {
   private final Path path;
   private final PaxosFile file;
   private final Random random;
-  private final NavigableMap<Long, PaxosFile.Place> decrees = new TreeMap<>();
+  private final NavigableMap<Long, PaxosFile.RecordLocation> decrees = new TreeMap<>();
 
   private PaxosCorruptor(Path path, long seed) throws IOException {
     this.path = path;
-    this.file = PaxosFile.read(path, ScanProgress.NONE);
+    this.file = PaxosFile.read(path, ScanProgressListener.NONE);
     this.random = new Random(seed);
-    for (PaxosFile.Place place : file.records()) {
+    for (PaxosFile.RecordLocation place : file.records()) {
       if (place.content() instanceof DiskRecord.Voted voted) {
         decrees.put(voted.slot(), place);
       } else if (place.content() instanceof DiskRecord.Learned learned) {
@@ -44,29 +44,29 @@ public final class PaxosCorruptor {
    * @param decided the last slot that is known to be decided; 0 if none is known
    * @throws IOException when the file has no such part; the message can be shown to the user
    */
-  public static Damage inflict(
+  public static Damage corrupt(
       Path directory, NemesisCommand.DamageFiles command, long decided, long seed)
       throws IOException {
     Path path = directory.resolve(PaxosDisk.FILE);
     if (!Files.exists(path) || Files.size(path) == 0) {
       throw new ExplainedIOException(Explanation.NO_FILES_TO_DAMAGE.of(command.node()));
     }
-    return new PaxosCorruptor(path, seed).inflict(command, decided);
+    return new PaxosCorruptor(path, seed).corrupt(command, decided);
   }
 
-  private Damage inflict(NemesisCommand.DamageFiles command, long decided) throws IOException {
+  private Damage corrupt(NemesisCommand.DamageFiles command, long decided) throws IOException {
     return switch (command.damage()) {
       case FLIP_BITS -> {
-        long slot = choose(command.index(), decided);
+        long slot = chooseSlot(command.index(), decided);
         yield flip(Damage.Kind.FLIPPED_BITS, slot, recordOf(slot), Math.max(1, command.bits()));
       }
       case TRUNCATE_TAIL -> {
-        PaxosFile.Place last = lastOf(DiskRecord.class, Explanation.NO_COMMITTED_RECORD);
+        PaxosFile.RecordLocation last = lastOf(DiskRecord.class, Explanation.NO_COMMITTED_RECORD);
         int content = last.offset() + last.bytes() - last.contentBytes();
         yield FileCorruptor.tear(path, null, content, last.contentBytes(), random);
       }
-      case ZERO_PAGE -> zeroPage(recordOf(choose(command.index(), decided)));
-      case MISDIRECT_RECORD -> misdirect(choose(command.index(), decided));
+      case ZERO_PAGE -> zeroPage(recordOf(chooseSlot(command.index(), decided)));
+      case MISDIRECT_RECORD -> misdirect(chooseSlot(command.index(), decided));
       case CORRUPT_SNAPSHOT ->
           flip(
               Damage.Kind.SNAPSHOT,
@@ -74,7 +74,7 @@ public final class PaxosCorruptor {
               lastOf(DiskRecord.Checkpoint.class, Explanation.PAXOS_NO_SNAPSHOT),
               1);
       case CORRUPT_HEADER ->
-          FileCorruptor.flip(
+          FileCorruptor.flipBits(
               Damage.Kind.SEGMENT_HEADER, path, null, 0, file.headerBytes(), 1, random);
       case CORRUPT_VOTE ->
           flip(
@@ -85,7 +85,7 @@ public final class PaxosCorruptor {
     };
   }
 
-  private long choose(long asked, long decided) throws IOException {
+  private long chooseSlot(long asked, long decided) throws IOException {
     if (asked > 0) {
       return asked;
     }
@@ -97,15 +97,15 @@ public final class PaxosCorruptor {
     return slots.get(random.nextInt(slots.size()));
   }
 
-  private PaxosFile.Place recordOf(long slot) throws IOException {
-    PaxosFile.Place place = decrees.get(slot);
+  private PaxosFile.RecordLocation recordOf(long slot) throws IOException {
+    PaxosFile.RecordLocation place = decrees.get(slot);
     if (place == null) {
       throw new ExplainedIOException(Explanation.PAXOS_NO_RECORD.of(slot));
     }
     return place;
   }
 
-  private PaxosFile.Place lastOf(Class<? extends DiskRecord> kind, Explanation missing)
+  private PaxosFile.RecordLocation lastOf(Class<? extends DiskRecord> kind, Explanation missing)
       throws IOException {
     return file.records().reversed().stream()
         .filter(place -> kind.isInstance(place.content()))
@@ -113,12 +113,13 @@ public final class PaxosCorruptor {
         .orElseThrow(() -> new ExplainedIOException(missing.of()));
   }
 
-  private Damage flip(Damage.Kind kind, @Nullable Long slot, PaxosFile.Place place, int bits)
+  private Damage flip(
+      Damage.Kind kind, @Nullable Long slot, PaxosFile.RecordLocation place, int bits)
       throws IOException {
-    return FileCorruptor.flip(kind, path, slot, place.offset(), place.bytes(), bits, random);
+    return FileCorruptor.flipBits(kind, path, slot, place.offset(), place.bytes(), bits, random);
   }
 
-  private Damage zeroPage(PaxosFile.Place place) throws IOException {
+  private Damage zeroPage(PaxosFile.RecordLocation place) throws IOException {
     int page = place.offset() / FileCorruptor.PAGE * FileCorruptor.PAGE;
     int from = Math.max(file.headerBytes(), page);
     int to = Math.min(page + FileCorruptor.PAGE, file.size());
@@ -127,16 +128,16 @@ public final class PaxosCorruptor {
 
   /** Takes another record, of the same length if possible, so that the result looks valid. */
   private Damage misdirect(long slot) throws IOException {
-    PaxosFile.Place target = recordOf(slot);
-    List<PaxosFile.Place> others =
+    PaxosFile.RecordLocation target = recordOf(slot);
+    List<PaxosFile.RecordLocation> others =
         file.records().stream().filter(place -> place.offset() != target.offset()).toList();
-    List<PaxosFile.Place> alike =
+    List<PaxosFile.RecordLocation> alike =
         others.stream().filter(place -> place.bytes() == target.bytes()).toList();
-    List<PaxosFile.Place> sources = alike.isEmpty() ? others : alike;
+    List<PaxosFile.RecordLocation> sources = alike.isEmpty() ? others : alike;
     if (sources.isEmpty()) {
       throw new ExplainedIOException(Explanation.ONLY_ONE_RECORD.of());
     }
-    PaxosFile.Place source = sources.get(random.nextInt(sources.size()));
+    PaxosFile.RecordLocation source = sources.get(random.nextInt(sources.size()));
     int length = Math.min(source.bytes(), file.size() - target.offset());
     return FileCorruptor.overwrite(
         Damage.Kind.MISDIRECTED_WRITE,

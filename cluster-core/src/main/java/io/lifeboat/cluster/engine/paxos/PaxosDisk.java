@@ -31,7 +31,7 @@ public final class PaxosDisk implements AutoCloseable {
   private final Path file;
   private final NodeId node;
   private final boolean flush;
-  private final PaxosMemory memory;
+  private final PaxosDurableState memory;
   private final AcknowledgedState mark;
   private FileChannel channel;
   private long last;
@@ -42,12 +42,12 @@ public final class PaxosDisk implements AutoCloseable {
     this.node = node;
     this.flush = flush;
     this.memory = read.memory();
-    this.last = read.last();
+    this.last = read.lastRecordNumber();
     this.size = read.gaps().isEmpty() ? read.size() : read.gaps().getFirst().offset();
     this.mark = AcknowledgedState.open(node, directory);
     this.channel = FileChannel.open(file, StandardOpenOption.WRITE);
     channel.truncate(size).position(size);
-    mark.has(last);
+    mark.recordAppended(last);
   }
 
   /**
@@ -59,14 +59,14 @@ public final class PaxosDisk implements AutoCloseable {
    */
   static PaxosDisk open(Path directory, NodeId node, boolean flush, boolean tookPart)
       throws IOException {
-    PaxosScan scan = PaxosScan.run(node, directory, ScanOptions.stopped(), tookPart);
+    PaxosScan scan = PaxosScan.run(node, directory, ScanOptions.forStoppedNode(), tookPart);
     PaxosFile read = scan.file();
     Optional<Finding> damage = scan.damage();
     if (damage.isPresent()) {
       throw new ExplainedIOException(refusalReason(directory, node, damage.get(), read != null));
     }
     if (read == null || read.isFirstFormat()) {
-      rewrite(directory, node, read == null ? List.of() : read.readable());
+      rewrite(directory, node, read == null ? List.of() : read.readableRecords());
       return open(directory, node, flush, true);
     }
     return new PaxosDisk(directory, node, flush, read);
@@ -95,13 +95,13 @@ public final class PaxosDisk implements AutoCloseable {
    * Takes the first damage for the end of the file, as Raft's engine does. This is unsafe, because
    * the node then votes without the records after it. A file with a damaged header is left alone.
    */
-  public static void dropDamage(Path directory, NodeId node) throws IOException {
-    PaxosScan scan = PaxosScan.run(node, directory, ScanOptions.stopped(), true);
+  public static void truncateAtDamage(Path directory, NodeId node) throws IOException {
+    PaxosScan scan = PaxosScan.run(node, directory, ScanOptions.forStoppedNode(), true);
     PaxosFile read = scan.file();
     if (read == null) {
       rewrite(directory, node, List.of());
     } else if (scan.damage().isPresent() && read.owner().equals(Optional.of(node))) {
-      rewrite(directory, node, read.readable());
+      rewrite(directory, node, read.readableRecords());
     }
   }
 
@@ -109,14 +109,14 @@ public final class PaxosDisk implements AutoCloseable {
   private static void rewrite(Path directory, NodeId node, List<DiskRecord> records)
       throws IOException {
     try (AcknowledgedState mark = AcknowledgedState.open(node, directory)) {
-      long before = mark.said().acknowledged();
+      long before = mark.state().acknowledged();
       DurableFile.replace(directory.resolve(FILE), PaxosFile.encode(node, before + 1, records));
-      mark.has(before + records.size());
+      mark.recordAppended(before + records.size());
     }
   }
 
   /** The state recovered when the file was opened. */
-  PaxosMemory memory() {
+  PaxosDurableState memory() {
     return memory;
   }
 
@@ -129,7 +129,7 @@ public final class PaxosDisk implements AutoCloseable {
     if (records.isEmpty()) {
       return;
     }
-    ByteBuffer bytes = PaxosFile.frame(last + 1, records);
+    ByteBuffer bytes = PaxosFile.encodeRecords(last + 1, records);
     size += bytes.remaining();
     while (bytes.hasRemaining()) {
       channel.write(bytes);
@@ -138,7 +138,7 @@ public final class PaxosDisk implements AutoCloseable {
       channel.force(false);
     }
     last += records.size();
-    mark.has(last);
+    mark.recordAppended(last);
   }
 
   /** Atomically replaces all records with an equivalent set. */
@@ -153,7 +153,7 @@ public final class PaxosDisk implements AutoCloseable {
       channel.position(size);
     }
     last += records.size();
-    mark.has(last);
+    mark.recordAppended(last);
   }
 
   @Override

@@ -8,13 +8,13 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.EngineFiles;
-import io.lifeboat.cluster.engine.NodeLife;
+import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.session.SessionPool;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
-import io.lifeboat.cluster.network.MessageSorter;
+import io.lifeboat.cluster.network.MessageClassifier;
 import io.lifeboat.cluster.network.PeerMessaging;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
@@ -57,8 +57,8 @@ public final class PaxosEngine implements Engine {
   }
 
   @Override
-  public MessageSorter messageSorter() {
-    return new PaxosMessageSorter();
+  public MessageClassifier messageClassifier() {
+    return new PaxosMessageClassifier();
   }
 
   @Override
@@ -68,7 +68,7 @@ public final class PaxosEngine implements Engine {
 
   @Override
   public EngineClient connect(ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs) {
-    return SessionPool.over(
+    return SessionPool.forCommandPort(
         network,
         tcp,
         wire -> new PaxosClientPort(new PeerMessaging(NodeId.CLIENT, network, wire)),
@@ -76,7 +76,7 @@ public final class PaxosEngine implements Engine {
   }
 
   @Override
-  public NodeLife open(NodeSetup setup) throws IOException {
+  public NodeProcess open(NodeSetup setup) throws IOException {
     return new PaxosHost(
         setup.node(),
         setup.config().nodes(),

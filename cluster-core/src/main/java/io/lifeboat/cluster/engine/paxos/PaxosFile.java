@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.engine.paxos;
 
 import io.lifeboat.cluster.datadir.FileLease;
-import io.lifeboat.cluster.journal.ScanProgress;
+import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,15 +37,15 @@ final class PaxosFile {
 
   private final ByteBuffer bytes;
   private final boolean isFirstFormat;
-  private final List<Place> records = new ArrayList<>();
+  private final List<RecordLocation> records = new ArrayList<>();
   private final List<Gap> gaps = new ArrayList<>();
-  private final PaxosMemory memory = new PaxosMemory();
+  private final PaxosDurableState memory = new PaxosDurableState();
   private @Nullable NodeId owner;
   private long last;
   private long writtenWithHeader;
 
   /** An intact record. Its content is the last part of its bytes. */
-  record Place(int offset, int bytes, int contentBytes, DiskRecord content) {}
+  record RecordLocation(int offset, int bytes, int contentBytes, DiskRecord content) {}
 
   /**
    * Bytes that are not the next record.
@@ -77,14 +77,14 @@ final class PaxosFile {
 
   /** A whole file whose records are numbered from {@code first}. */
   static byte[] encode(NodeId node, long first, List<DiskRecord> records) {
-    ByteBuffer framed = frame(first, records);
+    ByteBuffer framed = encodeRecords(first, records);
     ByteBuffer file = ByteBuffer.allocate(HEADER + framed.remaining());
     file.putLong(MAGIC).putLong(node.number()).putLong(first).putLong(first + records.size() - 1);
     return file.putInt(checksum(file.array(), 0, file.position())).put(framed).array();
   }
 
   /** Records to append, numbered from {@code first}. */
-  static ByteBuffer frame(long first, List<DiskRecord> records) {
+  static ByteBuffer encodeRecords(long first, List<DiskRecord> records) {
     List<byte[]> contents = records.stream().map(PaxosCodec::write).toList();
     ByteBuffer framed =
         ByteBuffer.allocate(contents.stream().mapToInt(each -> RECORD_HEADER + each.length).sum());
@@ -106,7 +106,7 @@ final class PaxosFile {
   // Reading
 
   /** Reads all records that can be found, also those after damage. */
-  static PaxosFile read(Path file, ScanProgress progress) throws IOException {
+  static PaxosFile read(Path file, ScanProgressListener progress) throws IOException {
     PaxosFile read = new PaxosFile(FileLease.readAllBytes(file));
     read.readHeader();
     if (read.owner != null) {
@@ -132,7 +132,7 @@ final class PaxosFile {
     return bytes.getInt(offset + covered) == checksum(bytes.array(), offset, covered);
   }
 
-  private void readRecords(ScanProgress progress) {
+  private void readRecords(ScanProgressListener progress) {
     int at = headerBytes();
     int reported = 0;
     while (at < size()) {
@@ -141,14 +141,14 @@ final class PaxosFile {
       if (frame != null && (followsGap || frame.number() == last + 1) && add(at, frame)) {
         at = (int) frame.end();
       } else {
-        at = skip(at, frame);
+        at = skipGap(at, frame);
       }
       if (at - reported >= PROGRESS_EVERY_BYTES) {
         reported = at;
-        progress.scanned(at, size(), records.size());
+        progress.onProgress(at, size(), records.size());
       }
     }
-    progress.scanned(size(), size(), records.size());
+    progress.onProgress(size(), size(), records.size());
   }
 
   private @Nullable Frame frameAt(int at) {
@@ -179,13 +179,13 @@ final class PaxosFile {
     } catch (UncheckedIOException | IllegalStateException impossible) {
       return false;
     }
-    records.add(new Place(at, end - at, frame.length(), content));
+    records.add(new RecordLocation(at, end - at, frame.length(), content));
     last = frame.number();
     return true;
   }
 
   /** Notes the gap that starts here, and returns where the next record header is. */
-  private int skip(int at, @Nullable Frame frame) {
+  private int skipGap(int at, @Nullable Frame frame) {
     boolean isNext = frame != null && frame.number() == last + 1;
     int next = frame != null && isNext ? (int) Math.min(frame.end(), size()) : at + 1;
     while (next < size() && frameAt(next) == null) {
@@ -232,7 +232,7 @@ final class PaxosFile {
     return Math.min(size(), isFirstFormat ? FIRST_HEADER : HEADER);
   }
 
-  List<Place> records() {
+  List<RecordLocation> records() {
     return records;
   }
 
@@ -241,27 +241,27 @@ final class PaxosFile {
   }
 
   /** The records before the first gap. */
-  List<DiskRecord> readable() {
+  List<DiskRecord> readableRecords() {
     int count = gaps.isEmpty() ? records.size() : gaps.getFirst().recordsBefore();
-    return records.subList(0, count).stream().map(Place::content).toList();
+    return records.subList(0, count).stream().map(RecordLocation::content).toList();
   }
 
   /** The state that the readable records describe. */
-  PaxosMemory memory() {
+  PaxosDurableState memory() {
     return memory;
   }
 
   /** The number of the last intact record. */
-  long last() {
+  long lastRecordNumber() {
     return last;
   }
 
   /** Records up to this number were flushed with the header, so a crash cannot have torn them. */
-  long writtenWithHeader() {
+  long lastFlushedWithHeader() {
     return writtenWithHeader;
   }
 
-  boolean isZeros(Gap gap) {
+  boolean isAllZeros(Gap gap) {
     for (int at = gap.offset(); at < gap.offset() + gap.bytes(); at++) {
       if (bytes.get(at) != 0) {
         return false;

@@ -49,12 +49,12 @@ final class PaxosFiles implements EngineFiles {
   public void prepare(NodeId node, Path directory, ClusterConfig config, boolean scanned)
       throws IOException {
     if (!scanned) {
-      PaxosDisk.dropDamage(directory, node);
+      PaxosDisk.truncateAtDamage(directory, node);
     }
   }
 
   @Override
-  public boolean dropsDamage() {
+  public boolean isDamageDiscarded() {
     return true;
   }
 
@@ -67,6 +67,6 @@ final class PaxosFiles implements EngineFiles {
   public Damage damage(
       Path directory, NemesisCommand.DamageFiles command, long committed, long seed)
       throws IOException {
-    return PaxosCorruptor.inflict(directory, command, committed, seed);
+    return PaxosCorruptor.corrupt(directory, command, committed, seed);
   }
 }

@@ -3,13 +3,13 @@ package io.lifeboat.cluster.engine.paxos;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.engine.FactsWhile;
 import io.lifeboat.cluster.engine.HeartbeatMonitor;
 import io.lifeboat.cluster.engine.LeaderListener;
-import io.lifeboat.cluster.engine.LocalLife;
+import io.lifeboat.cluster.engine.LocalNodeProcess;
 import io.lifeboat.cluster.engine.LocalReads;
+import io.lifeboat.cluster.engine.ProcessScopedFactSink;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
-import io.lifeboat.cluster.engine.StateCopyLife;
+import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * Hosts one Paxos node from start to stop: feeds it messages and ticks, and executes its steps in
  * order. It uses one thread and batches waiting input, so that one disk write covers the batch.
  */
-public final class PaxosHost implements StateCopyLife, LocalLife {
+public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProcess {
   private static final Logger LOG = LoggerFactory.getLogger(PaxosHost.class);
   private static final long ANSWER_MS = 3_000;
   private static final int INBOX = 4_096;
@@ -62,7 +62,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
   private final PeerMessaging peers;
   private final PaxosDisk disk;
   private final PaxosNode node;
-  private final PaxosWatch watch;
+  private final PaxosNodeMonitor watch;
   private final HeartbeatMonitor hearing;
   private final ReplicaProbe probe = new ReplicaProbe();
   private final SessionStore store = new SessionStore(probe);
@@ -100,7 +100,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
       Consumer<IOException> whenBroken)
       throws IOException {
     this.self = self;
-    this.facts = new FactsWhile(() -> !ended, facts);
+    this.facts = new ProcessScopedFactSink(() -> !ended, facts);
     this.peers = peers;
     this.whenBroken = whenBroken;
     this.disk = PaxosDisk.open(directory, self, config.flushOnCommit(), tookPart);
@@ -113,7 +113,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
                 TICKS_PER_HEARTBEAT, (int) (1_000L * config.electionTimeoutMs() / tickMicros)),
             disk.memory(),
             new Random(config.seed() * 31 + self.number()));
-    this.watch = new PaxosWatch(self, node, this.facts, leaders);
+    this.watch = new PaxosNodeMonitor(self, node, this.facts, leaders);
     this.hearing = new HeartbeatMonitor(self, config.heartbeatMs(), facts::nowMicros);
     this.thread =
         new ScheduledThreadPoolExecutor(
@@ -131,23 +131,26 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
 
   @Override
   public void join(Collection<NodeId> members, @Nullable CommandId cause) {
-    peers.listen(
-        PaxosMessageSorter.MESSAGE,
+    peers.registerHandler(
+        PaxosMessageClassifier.MESSAGE,
         (from, bytes) -> {
           PaxosMessage message = PaxosCodec.readMessage(bytes);
-          take(() -> receive(from, message));
+          enqueue(() -> receive(from, message));
         });
-    peers.answer(PaxosMessageSorter.HEARTBEAT, this::heartbeat);
-    peers.answer(PaxosMessageSorter.COMMAND, (from, bytes) -> ask(bytes, this::command));
-    peers.answer(PaxosMessageSorter.READ, (from, bytes) -> ask(bytes, this::read));
-    LocalReads.of(probe)
+    peers.registerRequestHandler(PaxosMessageClassifier.HEARTBEAT, this::onHeartbeat);
+    peers.registerRequestHandler(
+        PaxosMessageClassifier.COMMAND,
+        (from, bytes) -> onClientRequest(bytes, this::handleCommand));
+    peers.registerRequestHandler(
+        PaxosMessageClassifier.READ, (from, bytes) -> onClientRequest(bytes, this::handleRead));
+    LocalReads.handlers(probe)
         .forEach(
             (type, answer) ->
-                peers.answer(
+                peers.registerRequestHandler(
                     type,
                     (from, key) -> {
                       CompletableFuture<byte[]> result = new CompletableFuture<>();
-                      take(() -> result.complete(answer.apply(key)));
+                      enqueue(() -> result.complete(answer.apply(key)));
                       return result;
                     }));
     run(
@@ -156,16 +159,16 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
               self.value(),
               cause,
               new Fact.NodeStarted(self, node.ballot().number(), node.lastSlot()));
-          work();
+          executeStep();
           watch.sample();
         });
     // A fixed delay, so that a pause of the machine does not count as silence of the leader.
     thread.scheduleWithFixedDelay(
         () ->
-            alive(
+            runIfAlive(
                 () -> {
                   node.tick();
-                  work();
+                  executeStep();
                 }),
         tickMicros,
         tickMicros,
@@ -175,14 +178,14 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
   /** Runs a task on the node's thread. Does nothing after the node has stopped. */
   private void run(Runnable task) {
     try {
-      thread.execute(() -> alive(task));
+      thread.execute(() -> runIfAlive(task));
     } catch (RejectedExecutionException e) {
       LOG.debug("{} has ended", self, e);
     }
   }
 
   /** A node that failed in mid-step may be inconsistent and must stop. */
-  private void alive(Runnable task) {
+  private void runIfAlive(Runnable task) {
     if (ended) {
       return;
     }
@@ -190,7 +193,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
       task.run();
     } catch (RuntimeException e) {
       LOG.error("{} has failed", self, e);
-      broken(new IOException("the node has failed: " + e, e));
+      onDiskFailure(new IOException("the node has failed: " + e, e));
     }
   }
 
@@ -198,19 +201,19 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
    * Queues an incoming message. If the inbox is full, the message is dropped, as on a congested
    * network.
    */
-  private void take(Runnable message) {
+  private void enqueue(Runnable message) {
     if (!inbox.offer(message)) {
       LOG.debug("{} has too much to do and drops a message", self);
     } else if (isWorkPlanned.compareAndSet(false, true)) {
       run(
           () -> {
             isWorkPlanned.set(false);
-            takeAll();
+            drainInbox();
           });
     }
   }
 
-  private void takeAll() {
+  private void drainInbox() {
     for (int i = 0; i < BATCH; i++) {
       Runnable message = inbox.poll();
       if (message == null) {
@@ -218,12 +221,12 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
       }
       message.run();
     }
-    work();
+    executeStep();
     if (!inbox.isEmpty() && isWorkPlanned.compareAndSet(false, true)) {
       run(
           () -> {
             isWorkPlanned.set(false);
-            takeAll();
+            drainInbox();
           });
     }
   }
@@ -234,15 +237,15 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
    * Executes the algorithm's step: writes records, sends messages, then applies decrees and answers
    * clients.
    */
-  private void work() {
+  private void executeStep() {
     Effects step = node.step();
     try {
       disk.append(step.records());
     } catch (IOException e) {
-      broken(e);
+      onDiskFailure(e);
       return;
     }
-    watch.stepped(step);
+    watch.afterStep(step);
     step.messages().forEach(each -> send(each.to(), each.message()));
     heartbeats.clear();
     if (step.state() != null) {
@@ -250,37 +253,37 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
     }
     for (Effects.Slot slot : step.decrees()) {
       Bytes answer = store.apply(slot);
-      clients.applied(slot.decree(), answer);
+      clients.onApplied(slot.decree(), answer);
     }
     step.needState().forEach(this::sendState);
     step.confirmedReads().forEach(this::answerRead);
     step.refusedReads().forEach(this::refuseRead);
     if (node.role() != Role.LEADER) {
-      clients.sendAway();
+      clients.redirectAll();
     }
-    endTakeOver();
-    node.memory().keep(KEPT_DECREES);
-    compactIfLong();
+    completeTakeover();
+    node.memory().trimDecrees(KEPT_DECREES);
+    compactIfNeeded();
   }
 
   /** Stops the node, which can no longer persist promises. */
-  private void broken(IOException e) {
-    cutOff();
+  private void onDiskFailure(IOException e) {
+    disconnect();
     whenBroken.accept(e);
   }
 
-  private void compactIfLong() {
+  private void compactIfNeeded() {
     if (disk.size() < compactAt) {
       return;
     }
     try {
-      disk.replace(node.memory().compacted(store.state()));
+      disk.replace(node.memory().toCompactedRecords(store.state()));
       compactAt = COMPACT_AT + 4 * disk.size();
     } catch (ChangedInMemoryException e) {
       LOG.warn("{} keeps its log, because its memory was changed: {}", self, e.getMessage());
       compactAt = 2 * disk.size();
     } catch (IOException e) {
-      broken(e);
+      onDiskFailure(e);
     }
   }
 
@@ -292,14 +295,14 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
       case PaxosMessage.Heartbeat _ -> {
         peers.count(to, MessageKind.HEARTBEAT);
         peers
-            .ask(to, PaxosMessageSorter.HEARTBEAT, bytes)
+            .request(to, PaxosMessageClassifier.HEARTBEAT, bytes)
             .thenApply(PaxosCodec::readMessage)
-            .thenAccept(answer -> take(() -> receive(to, answer)));
+            .thenAccept(answer -> enqueue(() -> receive(to, answer)));
       }
       case PaxosMessage.Following _, PaxosMessage.Rejected _ -> {
         Deque<CompletableFuture<byte[]>> waiting = heartbeats.get(to);
         if (waiting == null || waiting.isEmpty()) {
-          peers.send(to, PaxosMessageSorter.MESSAGE, bytes);
+          peers.send(to, PaxosMessageClassifier.MESSAGE, bytes);
         } else {
           waiting.removeFirst().complete(bytes);
         }
@@ -308,18 +311,18 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
           PaxosMessage.Accepted _,
           PaxosMessage.Consent _,
           PaxosMessage.RejoinResponse _ ->
-          peers.send(to, PaxosMessageSorter.MESSAGE, bytes);
+          peers.send(to, PaxosMessageClassifier.MESSAGE, bytes);
       default -> {
-        peers.count(to, PaxosMessageSorter.kindOf(message));
-        peers.send(to, PaxosMessageSorter.MESSAGE, bytes);
-        watch.sent(to, message);
+        peers.count(to, PaxosMessageClassifier.kindOf(message));
+        peers.send(to, PaxosMessageClassifier.MESSAGE, bytes);
+        watch.onSent(to, message);
       }
     }
   }
 
   private void sendState(NodeId to) {
     try {
-      send(to, new PaxosMessage.State(node.decided(), store.state()));
+      send(to, new PaxosMessage.State(node.decidedSlot(), store.state()));
     } catch (ChangedInMemoryException e) {
       LOG.warn(
           "{} does not give its state away, because its memory was changed: {}",
@@ -329,10 +332,10 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
   }
 
   private void receive(NodeId from, PaxosMessage message) {
-    watch.received(from, message);
+    watch.beforeReceive(from, message);
     switch (message) {
-      case PaxosMessage.Heartbeat _, PaxosMessage.Accept _ -> hearing.heardLeader(from);
-      case PaxosMessage.Following _, PaxosMessage.Accepted _ -> hearing.heardFollower(from);
+      case PaxosMessage.Heartbeat _, PaxosMessage.Accept _ -> hearing.onLeaderMessage(from);
+      case PaxosMessage.Following _, PaxosMessage.Accepted _ -> hearing.onFollowerResponse(from);
       default -> {
         // Not sent regularly.
       }
@@ -343,26 +346,26 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
         && wanted.donor().equals(from)
         && message instanceof PaxosMessage.State state) {
       copy = null;
-      adopt(state, wanted.done());
+      installState(state, wanted.done());
     }
   }
 
-  private void adopt(PaxosMessage.State state, CompletableFuture<Void> done) {
-    work();
+  private void installState(PaxosMessage.State state, CompletableFuture<Void> done) {
+    executeStep();
     try {
       if (!ended && StateCopy.load(state, node.memory(), store)) {
-        disk.replace(node.memory().compacted(store.state()));
+        disk.replace(node.memory().toCompactedRecords(store.state()));
         done.complete(null);
       }
     } catch (IOException e) {
-      broken(e);
+      onDiskFailure(e);
     }
   }
 
-  private CompletableFuture<byte[]> heartbeat(NodeId from, byte[] bytes) {
+  private CompletableFuture<byte[]> onHeartbeat(NodeId from, byte[] bytes) {
     PaxosMessage message = PaxosCodec.readMessage(bytes);
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    take(
+    enqueue(
         () -> {
           heartbeats.computeIfAbsent(from, each -> new ArrayDeque<>()).addLast(answer);
           receive(from, message);
@@ -372,31 +375,31 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
 
   // Clients
 
-  private CompletableFuture<byte[]> ask(byte[] bytes, ClientRequest request) {
+  private CompletableFuture<byte[]> onClientRequest(byte[] bytes, ClientRequestHandler request) {
     Decree operation = PaxosCodec.readDecree(bytes);
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    take(() -> request.take(operation, answer));
+    enqueue(() -> request.handle(operation, answer));
     return answer;
   }
 
   @FunctionalInterface
-  private interface ClientRequest {
-    void take(Decree operation, CompletableFuture<byte[]> answer);
+  private interface ClientRequestHandler {
+    void handle(Decree operation, CompletableFuture<byte[]> answer);
   }
 
-  private void command(Decree command, CompletableFuture<byte[]> answer) {
-    Bytes before = store.answerTo(command);
+  private void handleCommand(Decree command, CompletableFuture<byte[]> answer) {
+    Bytes before = store.cachedResponse(command);
     if (before != null) {
-      answer.complete(ClientAnswer.of(before));
+      answer.complete(ClientResponse.of(before));
     } else if (node.role() != Role.LEADER) {
-      answer.complete(ClientAnswer.ask());
+      answer.complete(ClientResponse.retry());
     } else if (!clients.add(command, answer) && !node.propose(command)) {
       clients.remove(command);
-      answer.complete(ClientAnswer.ask());
+      answer.complete(ClientResponse.retry());
     }
   }
 
-  private void read(Decree operation, CompletableFuture<byte[]> answer) {
+  private void handleRead(Decree operation, CompletableFuture<byte[]> answer) {
     node.read(clients.add(new WaitingClients.Read(operation, answer)));
   }
 
@@ -405,14 +408,14 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
     if (read != null) {
       Decree operation = read.operation();
       read.answer()
-          .complete(ClientAnswer.of(store.read(operation.operation(), operation.argument())));
+          .complete(ClientResponse.of(store.read(operation.operation(), operation.argument())));
     }
   }
 
   private void refuseRead(long number) {
     WaitingClients.Read read = clients.take(number);
     if (read != null) {
-      read.answer().complete(ClientAnswer.ask());
+      read.answer().complete(ClientResponse.retry());
     }
   }
 
@@ -439,7 +442,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
   }
 
   @Override
-  public void memberIsBack(NodeId member) {
+  public void reconnectMember(NodeId member) {
     // Paxos never stops contacting a member, so there is nothing to reset.
   }
 
@@ -455,29 +458,29 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
           } catch (RuntimeException e) {
             answer.completeExceptionally(e);
           }
-          work();
+          executeStep();
         });
     return answer.orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS);
   }
 
   @Override
-  public <T> CompletableFuture<T> onState(Function<ReplicaProbe, T> task) {
+  public <T> CompletableFuture<T> runWithState(Function<ReplicaProbe, T> task) {
     return request(answer -> answer.complete(task.apply(probe)));
   }
 
   @Override
-  public boolean knowsLeader() {
+  public boolean hasKnownLeader() {
     return lastReport().leader() != null;
   }
 
   /** Paxos needs no handover: any node can lead with a higher ballot. */
   @Override
-  public CompletableFuture<?> takeOver() {
+  public CompletableFuture<?> acquireLeadership() {
     return this.<Void>request(
         answer -> {
           requireVoter();
           takingOver = answer;
-          node.standOnRequest();
+          node.forceCampaign();
         });
   }
 
@@ -487,7 +490,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
     }
   }
 
-  private void endTakeOver() {
+  private void completeTakeover() {
     CompletableFuture<Void> asked = takingOver;
     if (asked != null && node.role() != Role.CANDIDATE) {
       takingOver = null;
@@ -506,7 +509,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
           if (node.role() != Role.LEADER) {
             throw new RefusedByNodeException(Explanation.NOT_LEADER.of(self));
           }
-          node.resign();
+          node.stepDown();
           answer.complete(null);
         });
   }
@@ -519,7 +522,7 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
             throw new RefusedByNodeException(Explanation.IS_LEADER.of(self));
           }
           requireVoter();
-          node.standOnRequest();
+          node.forceCampaign();
           answer.complete(null);
         });
   }
@@ -559,14 +562,14 @@ public final class PaxosHost implements StateCopyLife, LocalLife {
   }
 
   @Override
-  public void cutOff() {
+  public void disconnect() {
     ended = true;
-    peers.end();
+    peers.shutDown();
   }
 
   @Override
   public CompletableFuture<Void> discard() {
-    cutOff();
+    disconnect();
     unfreeze();
     CompletableFuture<Void> closed = new CompletableFuture<>();
     thread.execute(

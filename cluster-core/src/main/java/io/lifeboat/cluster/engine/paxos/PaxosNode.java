@@ -20,7 +20,7 @@ final class PaxosNode {
   private final List<NodeId> members;
   private final Timing timing;
   private final Random random;
-  private final PaxosMemory memory;
+  private final PaxosDurableState memory;
   private final Outbox outbox;
   private final Acceptor acceptor;
   private final Learner learner;
@@ -40,7 +40,8 @@ final class PaxosNode {
    * @param memory the state recovered from disk, or an empty one
    * @param random randomises the election timeout
    */
-  PaxosNode(NodeId self, List<NodeId> members, Timing timing, PaxosMemory memory, Random random) {
+  PaxosNode(
+      NodeId self, List<NodeId> members, Timing timing, PaxosDurableState memory, Random random) {
     this(self, members, timing, memory, random, Acceptor::new, Takeover::new);
   }
 
@@ -49,9 +50,9 @@ final class PaxosNode {
       NodeId self,
       List<NodeId> members,
       Timing timing,
-      PaxosMemory memory,
+      PaxosDurableState memory,
       Random random,
-      AcceptorMaker acceptors,
+      AcceptorFactory acceptors,
       Supplier<Takeover> takeovers) {
     this.self = self;
     this.members = List.copyOf(members);
@@ -59,22 +60,22 @@ final class PaxosNode {
     this.random = random;
     this.memory = memory;
     this.outbox = new Outbox(self, this.members, memory);
-    this.acceptor = acceptors.make(memory, outbox);
+    this.acceptor = acceptors.create(memory, outbox);
     this.learner = new Learner(memory, outbox);
     this.proposer = new Proposer(self, this.members, timing, acceptor, learner, outbox, takeovers);
-    this.patience = randomPatience();
-    DiskRecord.Wiped wiped = memory.wiped();
+    this.patience = randomElectionTimeout();
+    DiskRecord.Wiped wiped = memory.pendingWipe();
     if (wiped != null) {
       rejoin = new Rejoin(self, this.members, wiped, memory, learner, outbox);
     }
   }
 
   /** Makes a node's acceptor. */
-  interface AcceptorMaker {
-    Acceptor make(PaxosMemory memory, Outbox outbox);
+  interface AcceptorFactory {
+    Acceptor create(PaxosDurableState memory, Outbox outbox);
   }
 
-  private int randomPatience() {
+  private int randomElectionTimeout() {
     return timing.election() + random.nextInt(timing.election());
   }
 
@@ -85,7 +86,7 @@ final class PaxosNode {
     if (rejoin != null) {
       return Role.PROMOTABLE;
     }
-    if (proposer.leads()) {
+    if (proposer.isLeader()) {
       return Role.LEADER;
     }
     return proposer.isPreparing() ? Role.CANDIDATE : Role.FOLLOWER;
@@ -96,11 +97,11 @@ final class PaxosNode {
    * promised.
    */
   Ballot ballot() {
-    return isProposing() ? proposer.ballot() : acceptor.promised();
+    return isProposing() ? proposer.ballot() : acceptor.promisedBallot();
   }
 
   private boolean isProposing() {
-    return proposer.leads() || proposer.isPreparing();
+    return proposer.isLeader() || proposer.isPreparing();
   }
 
   /** The current leader, possibly this node; null if it knows of none. */
@@ -113,26 +114,26 @@ final class PaxosNode {
     return proposer.isReady();
   }
 
-  long decided() {
-    return learner.decided();
+  long decidedSlot() {
+    return learner.decidedSlot();
   }
 
   /** The last slot for which it knows a decree or has voted. */
   long lastSlot() {
     return memory.votes().isEmpty()
-        ? memory.decided()
-        : Math.max(memory.decided(), memory.votes().lastKey());
+        ? memory.decidedSlot()
+        : Math.max(memory.decidedSlot(), memory.votes().lastKey());
   }
 
-  @Nullable Victory victory() {
-    return proposer.victory();
+  @Nullable PhaseOneResult phaseOneResult() {
+    return proposer.phaseOneResult();
   }
 
-  Ballot highestSeen() {
+  Ballot highestSeenBallot() {
     return highestSeen;
   }
 
-  PaxosMemory memory() {
+  PaxosDurableState memory() {
     return memory;
   }
 
@@ -140,12 +141,12 @@ final class PaxosNode {
 
   /** Returns the effects of the inputs since the last call. */
   Effects step() {
-    return outbox.take();
+    return outbox.drain();
   }
 
   /** Proposes a decree. Returns false if this node is not the leader or has no capacity. */
   boolean propose(Decree decree) {
-    if (!proposer.hasRoom()) {
+    if (!proposer.hasCapacity()) {
       return false;
     }
     proposer.propose(decree);
@@ -164,23 +165,23 @@ final class PaxosNode {
     silentTicks++;
     // Uses ticks, not silentTicks, which every message from a busy leader resets.
     if (++ticks % timing.heartbeat() == 0) {
-      learner.askAgain();
+      learner.retryFetch();
       if (rejoin != null) {
-        rejoin.ask();
+        rejoin.sendRequests();
       }
     }
     if (rejoin != null) {
       return;
     }
-    if (proposer.leads()) {
+    if (proposer.isLeader()) {
       if (!proposer.tick()) {
         follow(null);
       }
     } else if (silentTicks >= patience) {
       leader = null;
-      standOrAsk();
+      startElection();
     } else if (proposer.isPreparing() && silentTicks % timing.heartbeat() == 0) {
-      proposer.askAgain();
+      proposer.resendPrepare();
     }
   }
 
@@ -188,52 +189,52 @@ final class PaxosNode {
    * Starts an election. A proposer that was preempted, and has not heard from its rival as leader,
    * retries without an inquiry.
    */
-  private void standOrAsk() {
+  private void startElection() {
     silentTicks = 0;
-    patience = randomPatience();
+    patience = randomElectionTimeout();
     if (overtaken) {
       overtaken = false;
-      stand();
+      campaign();
       return;
     }
     proposer.stop();
     consents.clear();
     consents.add(self);
     inquiry++;
-    outbox.sendAll(new PaxosMessage.Inquiry(inquiry));
-    standIfConsented();
+    outbox.broadcast(new PaxosMessage.Inquiry(inquiry));
+    campaignIfMajorityConsents();
   }
 
-  private void standIfConsented() {
+  private void campaignIfMajorityConsents() {
     if (consents.size() > members.size() / 2) {
       consents.clear();
-      stand();
+      campaign();
     }
   }
 
   /** Tries to become leader. This is always safe, but useful only when there is no leader. */
-  void stand() {
+  void campaign() {
     if (rejoin != null) {
       return;
     }
     leader = null;
     proposer.prepare(highestSeen);
-    noteVictory();
+    updateLeaderIfElected();
   }
 
   /** Starts phase 1 on request, with a full timeout to complete it. */
-  void standOnRequest() {
+  void forceCampaign() {
     follow(null);
-    stand();
+    campaign();
   }
 
   /** Stops leading. */
-  void resign() {
+  void stepDown() {
     follow(null);
   }
 
-  private void noteVictory() {
-    if (proposer.leads()) {
+  private void updateLeaderIfElected() {
+    if (proposer.isLeader()) {
       leader = self;
     }
   }
@@ -244,7 +245,7 @@ final class PaxosNode {
     consents.clear();
     leader = node;
     silentTicks = 0;
-    patience = randomPatience();
+    patience = randomElectionTimeout();
   }
 
   // Messages
@@ -256,7 +257,7 @@ final class PaxosNode {
       return;
     }
     switch (message) {
-      case PaxosMessage.RejoinResponse answer -> rejoining.answered(from, answer);
+      case PaxosMessage.RejoinResponse answer -> rejoining.onResponse(from, answer);
       case PaxosMessage.RejoinRequest _,
           PaxosMessage.Fetch _,
           PaxosMessage.Decided _,
@@ -266,7 +267,7 @@ final class PaxosNode {
         // It must not promise, accept or confirm a leader yet.
       }
     }
-    if (rejoining.finish()) {
+    if (rejoining.tryFinish()) {
       rejoin = null;
       follow(null);
     }
@@ -275,51 +276,52 @@ final class PaxosNode {
   private void handle(NodeId from, PaxosMessage message) {
     switch (message) {
       case PaxosMessage.Inquiry(long number) -> {
-        if (!proposer.leads() && silentTicks >= timing.election() / 2) {
+        if (!proposer.isLeader() && silentTicks >= timing.election() / 2) {
           outbox.send(from, new PaxosMessage.Consent(number));
         }
       }
       case PaxosMessage.Consent(long number) -> {
         if (number == inquiry && !consents.isEmpty()) {
           consents.add(from);
-          standIfConsented();
+          campaignIfMajorityConsents();
         }
       }
-      case PaxosMessage.Prepare prepare -> prepared(from, prepare);
+      case PaxosMessage.Prepare prepare -> onPrepare(from, prepare);
       case PaxosMessage.Promise promise -> {
-        proposer.promised(from, promise);
-        noteVictory();
+        proposer.onPromise(from, promise);
+        updateLeaderIfElected();
       }
       case PaxosMessage.Accept accept -> {
         if (acceptor.accept(accept.ballot(), accept.slot(), accept.decree())) {
           outbox.send(from, new PaxosMessage.Accepted(accept.ballot(), accept.slot()));
-          hears(from, accept.ballot(), accept.decided());
+          onLeaderMessage(from, accept.ballot(), accept.decided());
         } else {
           reject(from, accept.ballot());
         }
       }
-      case PaxosMessage.Accepted accepted -> proposer.accepted(from, accepted);
-      case PaxosMessage.Rejected rejected -> rejected(rejected);
+      case PaxosMessage.Accepted accepted -> proposer.onAccepted(from, accepted);
+      case PaxosMessage.Rejected rejected -> onRejected(rejected);
       case PaxosMessage.Heartbeat heartbeat -> {
         if (acceptor.promise(heartbeat.ballot())) {
           outbox.send(from, new PaxosMessage.Following(heartbeat.ballot(), heartbeat.number()));
-          hears(from, heartbeat.ballot(), heartbeat.decided());
+          onLeaderMessage(from, heartbeat.ballot(), heartbeat.decided());
         } else {
           reject(from, heartbeat.ballot());
         }
       }
-      case PaxosMessage.Following following -> proposer.followed(from, following);
-      case PaxosMessage.Fetch(long after) -> learner.tell(from, after);
-      case PaxosMessage.Decided decided -> learner.fetched(decided);
-      case PaxosMessage.State state -> learner.fetched(state);
-      case PaxosMessage.RejoinRequest request -> outbox.send(from, acceptor.report(request));
+      case PaxosMessage.Following following -> proposer.onHeartbeatResponse(from, following);
+      case PaxosMessage.Fetch(long after) -> learner.onFetchRequest(from, after);
+      case PaxosMessage.Decided decided -> learner.onFetchResponse(decided);
+      case PaxosMessage.State state -> learner.onFetchResponse(state);
+      case PaxosMessage.RejoinRequest request ->
+          outbox.send(from, acceptor.createRejoinResponse(request));
       case PaxosMessage.RejoinResponse _ -> {
         // It has rejoined already.
       }
     }
   }
 
-  private void prepared(NodeId from, PaxosMessage.Prepare prepare) {
+  private void onPrepare(NodeId from, PaxosMessage.Prepare prepare) {
     Ballot ballot = prepare.ballot();
     highestSeen = Ballot.max(highestSeen, ballot);
     if (!acceptor.promise(ballot)) {
@@ -327,15 +329,15 @@ final class PaxosNode {
       return;
     }
     follow(null);
-    outbox.send(from, acceptor.votes(prepare));
+    outbox.send(from, acceptor.createPromise(prepare));
   }
 
   private void reject(NodeId proposer, Ballot ballot) {
-    outbox.send(proposer, new PaxosMessage.Rejected(ballot, acceptor.promised()));
+    outbox.send(proposer, new PaxosMessage.Rejected(ballot, acceptor.promisedBallot()));
   }
 
   /** Handles a message from a leader whose ballot is the highest that this node knows. */
-  private void hears(NodeId from, Ballot ballot, long decided) {
+  private void onLeaderMessage(NodeId from, Ballot ballot, long decided) {
     highestSeen = Ballot.max(highestSeen, ballot);
     if (from.equals(leader)) {
       silentTicks = 0;
@@ -343,7 +345,7 @@ final class PaxosNode {
       follow(from);
     }
     overtaken = false;
-    learner.follow(from, ballot, decided);
+    learner.onLeaderProgress(from, ballot, decided);
   }
 
   /**
@@ -351,7 +353,7 @@ final class PaxosNode {
    * messages arrive shortly. Otherwise this node retries after a short random pause, which ends a
    * duel between two proposers (PMS §2.4).
    */
-  private void rejected(PaxosMessage.Rejected rejected) {
+  private void onRejected(PaxosMessage.Rejected rejected) {
     highestSeen = Ballot.max(highestSeen, rejected.promised());
     if (isProposing() && rejected.ballot().equals(proposer.ballot())) {
       follow(null);

@@ -2,7 +2,7 @@ package io.lifeboat.cluster.engine.paxos;
 
 import io.lifeboat.cluster.journal.AcknowledgedState;
 import io.lifeboat.cluster.journal.ScanOptions;
-import io.lifeboat.cluster.journal.ScanProgress;
+import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
@@ -48,7 +48,7 @@ public final class PaxosScan {
 
   /** The node that wrote the file in this folder; empty if its header is damaged. */
   public static Optional<NodeId> ownerOf(Path directory) throws IOException {
-    return PaxosFile.read(directory.resolve(PaxosDisk.FILE), ScanProgress.NONE).owner();
+    return PaxosFile.read(directory.resolve(PaxosDisk.FILE), ScanProgressListener.NONE).owner();
   }
 
   static PaxosScan run(NodeId node, Path directory, ScanOptions options, boolean mustHaveLog)
@@ -58,7 +58,7 @@ public final class PaxosScan {
     scan.readMark(directory, options.running() ? 3 : 1);
     Path path = directory.resolve(PaxosDisk.FILE);
     if (Files.exists(path)) {
-      scan.judge(PaxosFile.read(path, options.progress()));
+      scan.checkFile(PaxosFile.read(path, options.progress()));
     } else if (mustHaveLog || scan.acknowledged != null) {
       scan.add(FindingKind.MISSING_TAIL, 0, 0, null, null, 0);
     }
@@ -70,7 +70,7 @@ public final class PaxosScan {
     try {
       acknowledged =
           AcknowledgedState.read(node, directory)
-              .map(AcknowledgedState.Said::acknowledged)
+              .map(AcknowledgedState.State::acknowledged)
               .orElse(null);
     } catch (AcknowledgedState.MarkDamagedException e) {
       if (attempts > 1) {
@@ -83,7 +83,7 @@ public final class PaxosScan {
     }
   }
 
-  private void judge(PaxosFile read) {
+  private void checkFile(PaxosFile read) {
     file = read;
     if (!read.owner().equals(Optional.of(node))) {
       String owner = read.owner().map(NodeId::value).orElse(null);
@@ -99,20 +99,20 @@ public final class PaxosScan {
         tail = gap;
       }
     }
-    judgeEnd(read, tail);
+    checkTail(read, tail);
   }
 
   /**
    * Judges what follows the last intact record. Without a mark, only zeros are harmless: a crash
    * leaves them when the file has grown but its data was not written.
    */
-  private void judgeEnd(PaxosFile read, PaxosFile.@Nullable Gap tail) {
-    long required = Math.max(acknowledged == null ? 0 : acknowledged, read.writtenWithHeader());
-    boolean isShort = read.last() < required;
+  private void checkTail(PaxosFile read, PaxosFile.@Nullable Gap tail) {
+    long required = Math.max(acknowledged == null ? 0 : acknowledged, read.lastFlushedWithHeader());
+    boolean isShort = read.lastRecordNumber() < required;
     if (tail != null && !isShort && options.running()) {
       return; // the node is writing it
     }
-    if (tail != null && !isShort && (acknowledged != null || read.isZeros(tail))) {
+    if (tail != null && !isShort && (acknowledged != null || read.isAllZeros(tail))) {
       add(FindingKind.TORN_TAIL, tail, 0);
     } else if (tail != null && tail.stored() != null) {
       add(FindingKind.CORRUPT_RECORD, tail, 0);
@@ -121,7 +121,7 @@ public final class PaxosScan {
           FindingKind.MISSING_TAIL,
           tail == null ? read.size() : tail.offset(),
           0,
-          "last record " + read.last(),
+          "last record " + read.lastRecordNumber(),
           // The mark of a running node grows, but the damage stays the same.
           isShort && !options.running() ? "last record " + required : null,
           0);
@@ -177,7 +177,9 @@ public final class PaxosScan {
   private ScanResult result() {
     PaxosFile read = file;
     List<DiskRecord> records =
-        read == null ? List.of() : read.records().stream().map(PaxosFile.Place::content).toList();
+        read == null
+            ? List.of()
+            : read.records().stream().map(PaxosFile.RecordLocation::content).toList();
     long snapshot =
         lastSlot(records.stream().filter(DiskRecord.Checkpoint.class::isInstance).toList());
     long last = lastSlot(records);
@@ -188,7 +190,7 @@ public final class PaxosScan {
         read == null ? 0 : read.size(),
         first,
         last,
-        read == null ? 0 : lastSlot(read.readable()),
+        read == null ? 0 : lastSlot(read.readableRecords()),
         snapshot,
         (System.nanoTime() - began) / 1e6,
         acknowledged != null,

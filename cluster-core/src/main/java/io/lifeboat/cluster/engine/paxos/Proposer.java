@@ -32,7 +32,7 @@ final class Proposer {
   private Ballot ballot = Ballot.NONE;
   private @Nullable Takeover takeover;
   private @Nullable Term term;
-  private @Nullable Victory victory;
+  private @Nullable PhaseOneResult victory;
 
   Proposer(
       NodeId self,
@@ -84,13 +84,13 @@ final class Proposer {
     return takeover != null;
   }
 
-  boolean leads() {
+  boolean isLeader() {
     return term != null;
   }
 
   /** Whether it leads and has learned every slot that earlier leaders may have decided. */
   boolean isReady() {
-    return term != null && learner.decided() >= term.readyAt;
+    return term != null && learner.decidedSlot() >= term.readyAt;
   }
 
   Ballot ballot() {
@@ -98,7 +98,7 @@ final class Proposer {
   }
 
   /** Its last successful phase 1, or null. */
-  @Nullable Victory victory() {
+  @Nullable PhaseOneResult phaseOneResult() {
     return victory;
   }
 
@@ -111,30 +111,30 @@ final class Proposer {
   /** Starts phase 1 with a ballot that is higher than any it has seen. */
   void prepare(Ballot highestSeen) {
     stop();
-    ballot = Ballot.max(highestSeen, acceptor.promised()).next(self);
+    ballot = Ballot.max(highestSeen, acceptor.promisedBallot()).next(self);
     // Persist the ballot before sending, so that it is not reused after a restart.
     acceptor.promise(ballot);
     Takeover started = takeovers.get();
     takeover = started;
-    outbox.sendAll(request());
-    promised(self, acceptor.votes(request()));
+    outbox.broadcast(createPrepare());
+    onPromise(self, acceptor.createPromise(createPrepare()));
   }
 
-  private PaxosMessage.Prepare request() {
-    return new PaxosMessage.Prepare(ballot, learner.decided(), acceptor.incarnation());
+  private PaxosMessage.Prepare createPrepare() {
+    return new PaxosMessage.Prepare(ballot, learner.decidedSlot(), acceptor.incarnation());
   }
 
   /** Repeats the request to the acceptors that have not answered. */
-  void askAgain() {
+  void resendPrepare() {
     Takeover asking = takeover;
     if (asking != null) {
       members.stream()
           .filter(member -> !asking.hasPromised(member))
-          .forEach(member -> outbox.send(member, request()));
+          .forEach(member -> outbox.send(member, createPrepare()));
     }
   }
 
-  void promised(NodeId from, PaxosMessage.Promise promise) {
+  void onPromise(NodeId from, PaxosMessage.Promise promise) {
     Takeover asking = takeover;
     if (asking == null
         || !promise.ballot().equals(ballot)
@@ -144,17 +144,17 @@ final class Proposer {
     asking.add(from, promise);
     if (isMajority(asking.count())) {
       takeover = null;
-      lead(asking);
+      becomeLeader(asking);
     }
   }
 
-  private void lead(Takeover won) {
-    long decided = won.decided(learner.decided());
+  private void becomeLeader(Takeover won) {
+    long decided = won.decidedSlot(learner.decidedSlot());
     NavigableMap<Long, Decree> proposals = won.proposals(decided);
     Term started = new Term(proposals.isEmpty() ? decided : proposals.lastKey());
     term = started;
-    victory = new Victory(ballot, learner.decided(), decided, won.promises(), proposals);
-    NodeId informed = won.bestInformed();
+    victory = new PhaseOneResult(ballot, learner.decidedSlot(), decided, won.promises(), proposals);
+    NodeId informed = won.mostUpToDateAcceptor();
     if (informed != null && !informed.equals(self)) {
       learner.catchUp(informed, decided);
     }
@@ -173,8 +173,8 @@ final class Proposer {
 
   // Phase 2
 
-  boolean hasRoom() {
-    return term != null && term.nextSlot - learner.decided() <= WINDOW;
+  boolean hasCapacity() {
+    return term != null && term.nextSlot - learner.decidedSlot() <= WINDOW;
   }
 
   /** Proposes a decree for the next free slot. Call this only when the window has room. */
@@ -191,19 +191,19 @@ final class Proposer {
     }
     Proposal proposal = new Proposal(decree);
     leading.open.put(slot, proposal);
-    outbox.sendAll(new PaxosMessage.Accept(ballot, slot, decree, announced(leading)));
-    accepted(leading, self, slot);
+    outbox.broadcast(new PaxosMessage.Accept(ballot, slot, decree, announcedSlot(leading)));
+    onAccepted(leading, self, slot);
   }
 
-  void accepted(NodeId from, PaxosMessage.Accepted answer) {
+  void onAccepted(NodeId from, PaxosMessage.Accepted answer) {
     Term leading = term;
     if (leading != null && answer.ballot().equals(ballot)) {
       leading.heard.add(from);
-      accepted(leading, from, answer.slot());
+      onAccepted(leading, from, answer.slot());
     }
   }
 
-  private void accepted(Term leading, NodeId from, long slot) {
+  private void onAccepted(Term leading, NodeId from, long slot) {
     Proposal proposal = leading.open.get(slot);
     if (proposal == null) {
       return;
@@ -221,18 +221,18 @@ final class Proposer {
   void read(long id) {
     Term leading = term;
     if (leading == null) {
-      outbox.refused(id);
+      outbox.refuseRead(id);
       return;
     }
     leading.reads.add(id);
     answerReads(leading);
   }
 
-  void followed(NodeId from, PaxosMessage.Following answer) {
+  void onHeartbeatResponse(NodeId from, PaxosMessage.Following answer) {
     Term leading = term;
     if (leading != null && answer.ballot().equals(ballot)) {
       leading.heard.add(from);
-      leading.reads.followed(from, answer.number());
+      leading.reads.onHeartbeatResponse(from, answer.number());
       answerReads(leading);
     }
   }
@@ -247,7 +247,9 @@ final class Proposer {
   }
 
   private void sendHeartbeat(Term leading) {
-    outbox.sendAll(new PaxosMessage.Heartbeat(ballot, leading.reads.next(), announced(leading)));
+    outbox.broadcast(
+        new PaxosMessage.Heartbeat(
+            ballot, leading.reads.nextHeartbeatNumber(), announcedSlot(leading)));
   }
 
   /**
@@ -255,9 +257,9 @@ final class Proposer {
    * the decrees up to it, so it ends before the first proposal that has no majority in this ballot.
    * The learner can be further: a fetched decree or state may come from a higher ballot.
    */
-  private long announced(Term leading) {
+  private long announcedSlot(Term leading) {
     long firstOpen = leading.open.isEmpty() ? leading.nextSlot : leading.open.firstKey();
-    return Math.min(learner.decided(), firstOpen - 1);
+    return Math.min(learner.decidedSlot(), firstOpen - 1);
   }
 
   /**
@@ -275,20 +277,20 @@ final class Proposer {
       answerReads(leading);
     }
     for (Map.Entry<Long, Proposal> each : leading.open.entrySet()) {
-      repeat(leading, each.getKey(), each.getValue());
+      resendProposal(leading, each.getKey(), each.getValue());
     }
-    return hasMajority(leading) && makesReady(leading);
+    return hasMajority(leading) && checkCatchUpProgress(leading);
   }
 
   /** Resends a proposal, because the message or its answer may have been lost. */
-  private void repeat(Term leading, long slot, Proposal proposal) {
+  private void resendProposal(Term leading, long slot, Proposal proposal) {
     if (++proposal.ticks % timing.heartbeat() != 0) {
       return;
     }
     for (NodeId member : members) {
       if (!proposal.accepted.contains(member)) {
         outbox.send(
-            member, new PaxosMessage.Accept(ballot, slot, proposal.decree, announced(leading)));
+            member, new PaxosMessage.Accept(ballot, slot, proposal.decree, announcedSlot(leading)));
       }
     }
   }
@@ -305,9 +307,9 @@ final class Proposer {
    * Whether the leader is ready or still catching up. If the node with the missing decrees is down,
    * a new phase 1 finds them elsewhere.
    */
-  private boolean makesReady(Term leading) {
-    if (isReady() || learner.decided() > leading.waitedForDecided) {
-      leading.waitedForDecided = learner.decided();
+  private boolean checkCatchUpProgress(Term leading) {
+    if (isReady() || learner.decidedSlot() > leading.waitedForDecided) {
+      leading.waitedForDecided = learner.decidedSlot();
       leading.unreadyTicks = 0;
     }
     return ++leading.unreadyTicks <= 2 * timing.election();

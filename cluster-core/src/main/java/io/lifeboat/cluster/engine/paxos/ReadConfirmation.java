@@ -15,35 +15,35 @@ import java.util.Map;
  */
 final class ReadConfirmation {
   private final int members;
-  private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private final Deque<PendingRead> waiting = new ArrayDeque<>();
   private final Map<NodeId, Long> followed = new HashMap<>();
   private long sent;
   private long confirmed;
 
   /** A read, and the first heartbeat that was sent after it arrived. */
-  private record Waiting(long read, long heartbeat) {}
+  private record PendingRead(long read, long heartbeat) {}
 
   ReadConfirmation(int members) {
     this.members = members;
   }
 
   /** The number of the next heartbeat. */
-  long next() {
+  long nextHeartbeatNumber() {
     sent++;
-    count();
+    updateConfirmedHeartbeat();
     return sent;
   }
 
   void add(long read) {
-    waiting.add(new Waiting(read, sent + 1));
+    waiting.add(new PendingRead(read, sent + 1));
   }
 
-  void followed(NodeId by, long heartbeat) {
+  void onHeartbeatResponse(NodeId by, long heartbeat) {
     followed.merge(by, heartbeat, Math::max);
-    count();
+    updateConfirmedHeartbeat();
   }
 
-  private void count() {
+  private void updateConfirmedHeartbeat() {
     long[] numbers = new long[members];
     numbers[members - 1] = sent; // the leader itself
     int next = 0;
@@ -62,13 +62,13 @@ final class ReadConfirmation {
   /** Passes on the reads that may be answered. */
   void release(Outbox outbox) {
     while (!waiting.isEmpty() && waiting.getFirst().heartbeat() <= confirmed) {
-      outbox.confirmed(waiting.removeFirst().read());
+      outbox.confirmRead(waiting.removeFirst().read());
     }
   }
 
   /** Refuses the waiting reads, because this node no longer leads. */
   void refuse(Outbox outbox) {
-    waiting.forEach(each -> outbox.refused(each.read()));
+    waiting.forEach(each -> outbox.refuseRead(each.read()));
     waiting.clear();
   }
 }

@@ -29,7 +29,7 @@ final class Rejoin {
   private static final int EVERY_MEMBER = 1;
   private static final int ENOUGH_VOTERS = 2;
 
-  private final PaxosMemory memory;
+  private final PaxosDurableState memory;
   private final Learner learner;
   private final Outbox outbox;
   private final int votersNeeded;
@@ -43,13 +43,13 @@ final class Rejoin {
       NodeId self,
       List<NodeId> members,
       DiskRecord.Wiped wiped,
-      PaxosMemory memory,
+      PaxosDurableState memory,
       Learner learner,
       Outbox outbox) {
     this.memory = memory;
     this.learner = learner;
     this.outbox = outbox;
-    this.votersNeeded = Quorum.meeting(members.size());
+    this.votersNeeded = Quorum.blockingSize(members.size());
     this.awaited = new HashSet<>(members);
     awaited.remove(self);
     wiped.stopped().forEach(awaited::remove);
@@ -58,13 +58,13 @@ final class Rejoin {
   }
 
   /** Asks all members. After the second round, their answers show where to fetch decrees. */
-  void ask() {
-    outbox.sendAll(
+  void sendRequests() {
+    outbox.broadcast(
         new PaxosMessage.RejoinRequest(
             memory.incarnation(), awaited.isEmpty() ? ENOUGH_VOTERS : EVERY_MEMBER));
   }
 
-  void answered(NodeId from, PaxosMessage.RejoinResponse answer) {
+  void onResponse(NodeId from, PaxosMessage.RejoinResponse answer) {
     if (answer.incarnation() != memory.incarnation()) {
       return;
     }
@@ -76,7 +76,7 @@ final class Rejoin {
       }
     }
     if (awaited.remove(from) && awaited.isEmpty()) {
-      ask();
+      sendRequests();
     }
   }
 
@@ -87,12 +87,12 @@ final class Rejoin {
   }
 
   /** Stores the promise and the votes if all is known. Returns whether the node may vote now. */
-  boolean finish() {
-    if (voters.size() < votersNeeded || memory.decided() < decided) {
+  boolean tryFinish() {
+    if (voters.size() < votersNeeded || memory.decidedSlot() < decided) {
       return false;
     }
     votes
-        .tailMap(memory.decided(), false)
+        .tailMap(memory.decidedSlot(), false)
         .forEach(
             (slot, vote) -> outbox.write(new DiskRecord.Voted(slot, vote.ballot(), vote.decree())));
     outbox.write(new DiskRecord.Promised(promised));

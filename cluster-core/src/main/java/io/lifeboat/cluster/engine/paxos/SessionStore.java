@@ -2,7 +2,7 @@ package io.lifeboat.cluster.engine.paxos;
 
 import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
 import io.lifeboat.cluster.keyvalue.KeyValueCodec;
-import io.lifeboat.cluster.keyvalue.KeyValueMachine;
+import io.lifeboat.cluster.keyvalue.KeyValueStateMachine;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -26,28 +26,28 @@ final class SessionStore {
    */
   static final int SESSIONS = 1_024;
 
-  private final KeyValueMachine machine;
-  private final Map<Long, Answered> sessions = new LinkedHashMap<>();
+  private final KeyValueStateMachine machine;
+  private final Map<Long, LastCommand> sessions = new LinkedHashMap<>();
 
   /** A session's last command. */
-  private record Answered(long number, Bytes answer) {}
+  private record LastCommand(long number, Bytes answer) {}
 
   SessionStore(ReplicaProbe probe) {
-    this.machine = new KeyValueMachine(probe);
+    this.machine = new KeyValueStateMachine(probe);
   }
 
   /** Applies a slot's decree and returns the client's response. */
   Bytes apply(Effects.Slot slot) {
     Decree decree = slot.decree();
-    if (decree.isNothing()) {
+    if (decree.isNoOp()) {
       return Bytes.NONE;
     }
-    Answered last = sessions.remove(decree.client());
-    Answered now =
+    LastCommand last = sessions.remove(decree.client());
+    LastCommand now =
         last != null && last.number() >= decree.number()
             ? last
-            : new Answered(
-                decree.number(), answer(slot.number(), decree.operation(), decree.argument()));
+            : new LastCommand(
+                decree.number(), execute(slot.number(), decree.operation(), decree.argument()));
     sessions.put(decree.client(), now);
     if (sessions.size() > SESSIONS) {
       sessions.remove(sessions.keySet().iterator().next());
@@ -56,21 +56,21 @@ final class SessionStore {
   }
 
   /** The cached response, if this is the client's last applied command. */
-  @Nullable Bytes answerTo(Decree command) {
-    Answered last = sessions.get(command.client());
+  @Nullable Bytes cachedResponse(Decree command) {
+    LastCommand last = sessions.get(command.client());
     return last != null && last.number() == command.number() ? last.answer() : null;
   }
 
   /** Answers an operation that only reads. */
   Bytes read(String operation, Bytes argument) {
-    return answer(0, operation, argument);
+    return execute(0, operation, argument);
   }
 
-  private Bytes answer(long slot, String operation, Bytes argument) {
+  private Bytes execute(long slot, String operation, Bytes argument) {
     try {
       return Bytes.of(machine.apply(slot, operation, argument.array()));
     } catch (ChangedInMemoryException e) {
-      return Bytes.of(KeyValueCodec.refused());
+      return Bytes.of(KeyValueCodec.encodeRefusal());
     }
   }
 
@@ -83,7 +83,7 @@ final class SessionStore {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeInt(sessions.size());
-      for (Map.Entry<Long, Answered> each : sessions.entrySet()) {
+      for (Map.Entry<Long, LastCommand> each : sessions.entrySet()) {
         out.writeLong(each.getKey());
         out.writeLong(each.getValue().number());
         write(out, each.getValue().answer());
@@ -100,7 +100,7 @@ final class SessionStore {
       sessions.clear();
       int count = in.readInt();
       for (int i = 0; i < count; i++) {
-        sessions.put(in.readLong(), new Answered(in.readLong(), read(in)));
+        sessions.put(in.readLong(), new LastCommand(in.readLong(), read(in)));
       }
       machine.restore(read(in).array());
     } catch (IOException e) {

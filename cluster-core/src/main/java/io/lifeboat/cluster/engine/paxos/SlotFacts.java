@@ -32,7 +32,7 @@ final class SlotFacts {
   }
 
   /** Adds the next decided slot, and returns the block that it completes, or null. */
-  Fact.@Nullable LogBlock decided(Effects.Slot slot) {
+  Fact.@Nullable LogBlock addDecided(Effects.Slot slot) {
     long number = slot.number();
     if (number % BLOCK == 1) {
       digest.reset();
@@ -49,18 +49,18 @@ final class SlotFacts {
   }
 
   /** The last decided slots and the open ones. */
-  Fact.Slots end(PaxosNode node) {
-    long first = Math.max(1, node.decided() - DECIDED_SHOWN + 1);
+  Fact.Slots describeLogTail(PaxosNode node) {
+    long first = Math.max(1, node.decidedSlot() - DECIDED_SHOWN + 1);
     return new Fact.Slots(
         SlotRow.of(self, first, node.lastSlot(), slot -> state(node.memory(), slot)));
   }
 
-  private static SlotState state(PaxosMemory memory, long slot) {
+  private static SlotState state(PaxosDurableState memory, long slot) {
     Decree decree = memory.decree(slot);
     if (decree != null) {
-      return decree.isNothing() ? SlotState.NO_OP : SlotState.DECIDED;
+      return decree.isNoOp() ? SlotState.NO_OP : SlotState.DECIDED;
     }
-    return state(memory.decided(), memory.votes(), slot);
+    return state(memory.decidedSlot(), memory.votes(), slot);
   }
 
   private static SlotState state(long decided, Map<Long, Vote> votes, long slot) {
@@ -70,7 +70,7 @@ final class SlotFacts {
     return votes.containsKey(slot) ? SlotState.ACCEPTED : SlotState.HOLE;
   }
 
-  Fact.SlotsTakenOver takenOver(Victory won) {
+  Fact.SlotsTakenOver describeTakeover(PhaseOneResult won) {
     long first = Math.max(1, won.decided() - SHOWN_BEFORE_TAKEOVER + 1);
     long last = won.decided() + won.proposals().size();
     List<SlotRow> promises = new ArrayList<>();
@@ -86,7 +86,7 @@ final class SlotFacts {
                         slot ->
                             state(
                                 Math.max(won.known(), promise.decided()), promise.votes(), slot))));
-    long filled = won.proposals().values().stream().filter(Decree::isNothing).count();
+    long filled = won.proposals().values().stream().filter(Decree::isNoOp).count();
     return new Fact.SlotsTakenOver(
         self,
         won.ballot().number(),
@@ -94,13 +94,13 @@ final class SlotFacts {
         won.proposals().size() - filled,
         filled,
         promises,
-        SlotRow.of(self, first, last, slot -> proposed(won.proposals().get(slot))));
+        SlotRow.of(self, first, last, slot -> proposalState(won.proposals().get(slot))));
   }
 
-  private static SlotState proposed(@Nullable Decree decree) {
+  private static SlotState proposalState(@Nullable Decree decree) {
     if (decree == null) {
       return SlotState.DECIDED;
     }
-    return decree.isNothing() ? SlotState.NO_OP : SlotState.ACCEPTED;
+    return decree.isNoOp() ? SlotState.NO_OP : SlotState.ACCEPTED;
   }
 }

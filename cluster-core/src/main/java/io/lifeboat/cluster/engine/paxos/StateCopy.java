@@ -18,9 +18,9 @@ record StateCopy(NodeId donor, CompletableFuture<Void> done) {
   /**
    * Loads the state and applies the decrees after it. Returns false if those are no longer kept.
    */
-  static boolean load(PaxosMessage.State state, PaxosMemory memory, SessionStore store) {
+  static boolean load(PaxosMessage.State state, PaxosDurableState memory, SessionStore store) {
     List<Effects.Slot> later = new ArrayList<>();
-    for (long slot = state.slot() + 1; slot <= memory.decided(); slot++) {
+    for (long slot = state.slot() + 1; slot <= memory.decidedSlot(); slot++) {
       Decree decree = memory.decree(slot);
       if (decree == null) {
         return false;

@@ -32,17 +32,17 @@ class Takeover {
    * @param own the proposer's current decided slot. It may have advanced since the first request,
    *     and acceptors that were asked again omit votes for the slots that the proposer knew by then
    */
-  long decided(long own) {
-    return Math.max(own, reported());
+  long decidedSlot(long own) {
+    return Math.max(own, highestReportedSlot());
   }
 
-  private long reported() {
+  private long highestReportedSlot() {
     return promises.values().stream().mapToLong(PaxosMessage.Promise::decided).max().orElse(0);
   }
 
   /** The acceptor that knows the most decrees. */
-  @Nullable NodeId bestInformed() {
-    long most = reported();
+  @Nullable NodeId mostUpToDateAcceptor() {
+    long most = highestReportedSlot();
     return promises.entrySet().stream()
         .filter(each -> each.getValue().decided() == most)
         .map(Map.Entry::getKey)
@@ -61,7 +61,7 @@ class Takeover {
       promise
           .votes()
           .tailMap(first, true)
-          .forEach((slot, vote) -> highest.merge(slot, vote, this::stronger));
+          .forEach((slot, vote) -> highest.merge(slot, vote, this::selectVote));
     }
     NavigableMap<Long, Decree> proposals = new TreeMap<>();
     if (!highest.isEmpty()) {
@@ -70,7 +70,7 @@ class Takeover {
         if (vote != null) {
           proposals.put(slot, vote.decree());
         } else {
-          fill(slot, proposals);
+          fillWithNoOp(slot, proposals);
         }
       }
     }
@@ -82,11 +82,11 @@ class Takeover {
     return new TreeMap<>(promises);
   }
 
-  Vote stronger(Vote one, Vote other) {
+  Vote selectVote(Vote one, Vote other) {
     return Vote.higher(one, other);
   }
 
-  void fill(long hole, NavigableMap<Long, Decree> proposals) {
+  void fillWithNoOp(long hole, NavigableMap<Long, Decree> proposals) {
     proposals.put(hole, Decree.NOTHING);
   }
 }

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The clients that are waiting for an answer from one node. Confined to the node's thread. */
 final class WaitingClients {
-  private final Map<Long, Waiting> commands = new HashMap<>();
+  private final Map<Long, PendingCommand> commands = new HashMap<>();
   private final Map<Long, Read> reads = new HashMap<>();
   private long lastRead;
 
-  private record Waiting(long number, CompletableFuture<byte[]> answer) {}
+  private record PendingCommand(long number, CompletableFuture<byte[]> answer) {}
 
   /** A read and the future for its answer. */
   record Read(Decree operation, CompletableFuture<byte[]> answer) {}
@@ -22,7 +22,8 @@ final class WaitingClients {
    * @return whether it was already waiting for this command, which then need not be proposed again
    */
   boolean add(Decree command, CompletableFuture<byte[]> answer) {
-    Waiting before = commands.put(command.client(), new Waiting(command.number(), answer));
+    PendingCommand before =
+        commands.put(command.client(), new PendingCommand(command.number(), answer));
     return before != null && before.number() == command.number();
   }
 
@@ -31,11 +32,11 @@ final class WaitingClients {
   }
 
   /** Answers the client that waits for this applied command. */
-  void applied(Decree command, Bytes answer) {
-    Waiting waiting = commands.get(command.client());
+  void onApplied(Decree command, Bytes answer) {
+    PendingCommand waiting = commands.get(command.client());
     if (waiting != null && waiting.number() == command.number()) {
       commands.remove(command.client());
-      waiting.answer().complete(ClientAnswer.of(answer));
+      waiting.answer().complete(ClientResponse.of(answer));
     }
   }
 
@@ -50,8 +51,8 @@ final class WaitingClients {
   }
 
   /** Redirects clients after a loss of leadership. Their proposals may still be decided. */
-  void sendAway() {
-    commands.values().forEach(each -> each.answer().complete(ClientAnswer.ask()));
+  void redirectAll() {
+    commands.values().forEach(each -> each.answer().complete(ClientResponse.retry()));
     commands.clear();
   }
 }

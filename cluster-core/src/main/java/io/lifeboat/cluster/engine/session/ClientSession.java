@@ -63,7 +63,7 @@ final class ClientSession {
   long answeredIndex;
   private long answeredTerm;
   private SessionPool.@Nullable Request request;
-  private @Nullable Opening opening;
+  private @Nullable PendingOpen opening;
   private @Nullable Future<?> resend;
   private long attempt;
   private long sentNanos;
@@ -74,7 +74,7 @@ final class ClientSession {
     this.pool = pool;
   }
 
-  void begin(SessionPool.Request next) {
+  void start(SessionPool.Request next) {
     request = next;
     next.carrier = this;
     if (next.operation.isWrite()) {
@@ -85,7 +85,7 @@ final class ClientSession {
     send();
   }
 
-  void leaderChanged() {
+  void onLeaderChanged() {
     if (request != null) {
       unanswered = 0;
       send();
@@ -96,13 +96,13 @@ final class ClientSession {
    * Resends a request that may be stuck at the leader because it arrived before the leader was
    * ready.
    */
-  void nudge() {
+  void resendIfStuck() {
     SessionPool.Request current = request;
     Long ready = pool.readyNanos;
     if (current == null || session == 0 || pool.leader == null || ready == null) {
       return;
     }
-    boolean isDue = current.operation.isWrite() ? mayWaitForItsTurn() : sentNanos - ready < 0;
+    boolean isDue = current.operation.isWrite() ? isPossiblyStuck() : sentNanos - ready < 0;
     if (isDue) {
       unanswered = 0;
       send();
@@ -114,7 +114,7 @@ final class ClientSession {
    * session's previous command, which an earlier leader acknowledged. This is possible until the
    * leader acknowledges something.
    */
-  private boolean mayWaitForItsTurn() {
+  private boolean isPossiblyStuck() {
     return sequence > 1
         && answeredTerm < pool.leaderTerm
         && (pool.acknowledgedNanos == null || sentNanos - pool.acknowledgedNanos < 0);
@@ -141,34 +141,35 @@ final class ClientSession {
     long term = pool.leaderTerm;
     sentNanos = System.nanoTime();
     cancelResend();
-    resend = pool.thread.schedule(() -> resend(mine), patienceMs(current), TimeUnit.MILLISECONDS);
+    resend =
+        pool.thread.schedule(() -> resend(mine), resendTimeoutMs(current), TimeUnit.MILLISECONDS);
     unanswered++;
     if (session != 0) {
       if (current.operation.isWrite() || pool.readyNanos != null) {
-        pool.count(to);
+        pool.countMessage(to);
         execute(current, to, term, mine);
       } // a read waits until the leader is ready, and nudge sends it
     } else if (!isOpeningAt(to, term)) {
-      pool.count(to);
-      openSession(new Opening(mine, to, term, sentNanos));
+      pool.countMessage(to);
+      openSession(new PendingOpen(mine, to, term, sentNanos));
     }
   }
 
-  private long patienceMs(SessionPool.Request current) {
+  private long resendTimeoutMs(SessionPool.Request current) {
     int patience = PATIENCE[Math.min(unanswered, PATIENCE.length - 1)];
-    boolean onlyRepeated = session != 0 && current.operation.isWrite() && !mayWaitForItsTurn();
+    boolean onlyRepeated = session != 0 && current.operation.isWrite() && !isPossiblyStuck();
     return pool.attemptTimeoutMs * (onlyRepeated ? Math.max(2, patience) : patience);
   }
 
   private boolean isOpeningAt(NodeId to, long term) {
-    Opening last = opening;
+    PendingOpen last = opening;
     return last != null
         && last.to.equals(to)
         && last.term == term
         && System.nanoTime() - last.sinceNanos < OPENING_LIMIT_NANOS;
   }
 
-  private void openSession(Opening asked) {
+  private void openSession(PendingOpen asked) {
     opening = asked;
     OpenSessionRequest open =
         OpenSessionRequest.builder()
@@ -191,7 +192,7 @@ final class ClientSession {
                         opening = null;
                       }
                       if (error == null && response.status() == RaftResponse.Status.OK) {
-                        sessionOpened(response.session());
+                        onSessionOpened(response.session());
                       } else if (isLast && session == 0) {
                         retrySoon(attempt);
                       }
@@ -202,7 +203,7 @@ final class ClientSession {
    * A late answer is accepted, because the session is new and unused and serves the next operation.
    * If late answers were refused, a slow leader would be asked for new sessions forever.
    */
-  private void sessionOpened(long opened) {
+  private void onSessionOpened(long opened) {
     if (session != 0) {
       closeUnused(opened);
       return;
@@ -226,7 +227,7 @@ final class ClientSession {
     if (to == null || unused == session) {
       return; // the session expires on its own
     }
-    pool.count(to);
+    pool.countMessage(to);
     pool.protocol
         .closeSession(
             ClusterNetwork.memberId(to), CloseSessionRequest.builder().withSession(unused).build())
@@ -269,12 +270,12 @@ final class ClientSession {
             pool.run(
                 () -> {
                   if (request == current && session == inSession) {
-                    answered(current, response, error, to, term, mine);
+                    onResponse(current, response, error, to, term, mine);
                   }
                 }));
   }
 
-  private void answered(
+  private void onResponse(
       SessionPool.Request current,
       @Nullable OperationResponse response,
       @Nullable Throwable error,
@@ -297,12 +298,12 @@ final class ClientSession {
         answeredTerm = term;
       }
       answeredIndex = Math.max(answeredIndex, response.index());
-      current.end(
+      current.complete(
           new OperationResult.Ok(
               KeyValueCodec.decodeResult(response.result()), to, isItsOwn ? term : 0));
       finish();
       if (isWrite && isItsOwn) {
-        pool.leaderAcknowledged(term);
+        pool.onLeaderAcknowledged(term);
       }
       return;
     }
@@ -314,7 +315,7 @@ final class ClientSession {
       // A new leader that has not yet applied the opening of the session reports the same as one
       // whose session has expired. So this answer counts only after several attempts.
       if (++unknownSession >= UNKNOWN_SESSION_LIMIT) {
-        sessionIsGone(current);
+        onSessionLost(current);
       } else {
         retrySoon(mine);
       }
@@ -323,19 +324,20 @@ final class ClientSession {
             || problem == RaftError.Type.APPLICATION_ERROR)) {
       // The command was applied earlier and the leader no longer has its result, or the engine
       // refused it.
-      current.end(new OperationResult.NotKnown(Phrase.verbatim("the leader answered " + problem)));
+      current.complete(
+          new OperationResult.NotKnown(Phrase.verbatim("the leader answered " + problem)));
       giveUp();
     } else {
       retrySoon(mine);
     }
   }
 
-  private void sessionIsGone(SessionPool.Request current) {
+  private void onSessionLost(SessionPool.Request current) {
     boolean mayHaveHappened = current.operation.isWrite() && current.mayHaveArrived();
     session = 0;
     unknownSession = 0;
     if (mayHaveHappened) {
-      current.end(new OperationResult.NotKnown(Explanation.SESSION_ENDED.of()));
+      current.complete(new OperationResult.NotKnown(Explanation.SESSION_ENDED.of()));
       finish();
     } else {
       send();
@@ -366,7 +368,7 @@ final class ClientSession {
     request = null;
     attempt++;
     cancelResend();
-    pool.isFree(this);
+    pool.release(this);
   }
 
   /** An outdated timer does nothing, but it would wake the thread. */
@@ -391,27 +393,32 @@ final class ClientSession {
   }
 
   /** A pending request to open a session. Each one adds a log entry and a session. */
-  private record Opening(long number, NodeId to, long term, long sinceNanos) {}
+  private record PendingOpen(long number, NodeId to, long term, long sinceNanos) {}
 
   private static PrimitiveOperation encode(Operation operation) {
     return switch (operation) {
       case Operation.Put put ->
-          encoded(KeyValueOperations.PUT, KeyValueCodec.put(put.key(), put.value()));
+          toPrimitiveOperation(
+              KeyValueOperations.PUT, KeyValueCodec.encodePut(put.key(), put.value()));
       case Operation.CompareAndSet cas ->
-          encoded(
+          toPrimitiveOperation(
               KeyValueOperations.COMPARE_AND_SET,
-              KeyValueCodec.compareAndSet(cas.key(), cas.expected(), cas.value()));
+              KeyValueCodec.encodeCompareAndSet(cas.key(), cas.expected(), cas.value()));
       case Operation.Delete delete ->
-          encoded(KeyValueOperations.DELETE, KeyValueCodec.key(delete.key()));
-      case Operation.Mark mark -> encoded(KeyValueOperations.MARK, KeyValueCodec.mark(mark.id()));
+          toPrimitiveOperation(KeyValueOperations.DELETE, KeyValueCodec.encodeKey(delete.key()));
+      case Operation.Mark mark ->
+          toPrimitiveOperation(KeyValueOperations.MARK, KeyValueCodec.encodeMark(mark.id()));
       case Operation.Restore restore ->
-          encoded(KeyValueOperations.RESTORE, KeyValueCodec.restore(restore.step()));
-      case Operation.Scan scan -> encoded(KeyValueOperations.SCAN, KeyValueCodec.key(scan.key()));
-      case Operation.Get get -> encoded(KeyValueOperations.GET, KeyValueCodec.key(get.key()));
+          toPrimitiveOperation(
+              KeyValueOperations.RESTORE, KeyValueCodec.encodeRestoreStep(restore.step()));
+      case Operation.Scan scan ->
+          toPrimitiveOperation(KeyValueOperations.SCAN, KeyValueCodec.encodeKey(scan.key()));
+      case Operation.Get get ->
+          toPrimitiveOperation(KeyValueOperations.GET, KeyValueCodec.encodeKey(get.key()));
     };
   }
 
-  private static PrimitiveOperation encoded(OperationId id, byte[] value) {
+  private static PrimitiveOperation toPrimitiveOperation(OperationId id, byte[] value) {
     return PrimitiveOperation.operation(id, value);
   }
 }

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Sends client operations to a cluster that does not run the engine. Both calls fail when the node
- * cannot answer; {@link AskAgainException} means that it does not lead.
+ * cannot answer; {@link RetryLaterException} means that it does not lead.
  */
 public interface CommandPort {
 
@@ -22,10 +22,10 @@ public interface CommandPort {
   CompletableFuture<byte[]> read(NodeId to, String operation, byte[] argument);
 
   /** Thrown when the node does not lead or is overloaded. */
-  final class AskAgainException extends Exception {
+  final class RetryLaterException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    public AskAgainException() {
+    public RetryLaterException() {
       super("another node leads", null, false, false);
     }
   }

@@ -70,7 +70,7 @@ public final class SessionPool implements EngineClient {
    *
    * @param port creates the connection to its nodes
    */
-  public static SessionPool over(
+  public static SessionPool forCommandPort(
       ClusterNetwork network,
       TcpEndpoints tcp,
       Function<FaultyMessaging, CommandPort> port,
@@ -78,7 +78,7 @@ public final class SessionPool implements EngineClient {
     return new SessionPool(
         network,
         EndpointServices.of(NodeId.CLIENT, network, tcp),
-        endpoint -> new PortedSessions(port.apply(endpoint.messaging())),
+        endpoint -> new CommandPortAdapter(port.apply(endpoint.messaging())),
         attemptTimeoutMs);
   }
 
@@ -113,7 +113,7 @@ public final class SessionPool implements EngineClient {
   }
 
   @Override
-  public void elected(NodeId node, long term) {
+  public void onElected(NodeId node, long term) {
     run(
         () -> {
           if (term > leaderTerm) {
@@ -121,26 +121,26 @@ public final class SessionPool implements EngineClient {
             leaderTerm = term;
             readyNanos = null;
             acknowledgedNanos = null;
-            slots.forEach(ClientSession::leaderChanged);
+            slots.forEach(ClientSession::onLeaderChanged);
           }
         });
   }
 
   @Override
-  public void ready(NodeId node, long term) {
+  public void onReady(NodeId node, long term) {
     run(
         () -> {
           if (term == leaderTerm) {
             readyNanos = System.nanoTime();
             for (long after : NUDGES_AFTER_READY_MS) {
-              thread.schedule(() -> nudge(term), after, TimeUnit.MILLISECONDS);
+              thread.schedule(() -> resendStuckRequests(term), after, TimeUnit.MILLISECONDS);
             }
           }
         });
   }
 
   @Override
-  public void lost(NodeId node, long term) {
+  public void onLeadershipLost(NodeId node, long term) {
     run(
         () -> {
           if (term == leaderTerm && node.equals(leader)) {
@@ -153,9 +153,9 @@ public final class SessionPool implements EngineClient {
    * Resends stuck requests. A command that arrives before the leader has applied the entries of
    * earlier terms waits there until it is resent.
    */
-  private void nudge(long term) {
+  private void resendStuckRequests(long term) {
     if (term == leaderTerm) {
-      slots.forEach(ClientSession::nudge);
+      slots.forEach(ClientSession::resendIfStuck);
     }
   }
 
@@ -163,10 +163,10 @@ public final class SessionPool implements EngineClient {
    * Records the leader's first acknowledgement. It has then applied all earlier entries, so it
    * answers new requests.
    */
-  void leaderAcknowledged(long term) {
+  void onLeaderAcknowledged(long term) {
     if (acknowledgedNanos == null) {
       acknowledgedNanos = System.nanoTime();
-      nudge(term);
+      resendStuckRequests(term);
     }
   }
 
@@ -184,18 +184,18 @@ public final class SessionPool implements EngineClient {
 
   @Override
   public CompletableFuture<OperationResult> localRead(NodeId node, Operation read, long timeoutMs) {
-    count(node);
+    countMessage(node);
     return endpoint
         .messaging()
         .sendAndReceive(
             network.address(node),
             read instanceof Operation.Scan ? LocalReads.SCAN : LocalReads.READ,
-            KeyValueCodec.key(read.key()),
+            KeyValueCodec.encodeKey(read.key()),
             Duration.ofMillis(timeoutMs))
         .handle(
             (answer, error) -> {
               if (error == null) {
-                return KeyValueCodec.isRefused(answer)
+                return KeyValueCodec.isRefusal(answer)
                     ? new OperationResult.Fail(OperationResult.Reason.DAMAGED)
                     : new OperationResult.Stale(KeyValueCodec.decodeResult(answer), node);
               }
@@ -207,14 +207,14 @@ public final class SessionPool implements EngineClient {
 
   private void accept(Request request) {
     if (closed) {
-      request.end(new OperationResult.Fail(OperationResult.Reason.CLOSED));
+      request.complete(new OperationResult.Fail(OperationResult.Reason.CLOSED));
     } else if (!(isUrgent(request.operation)
         ? waiting.offerUrgent(request)
         : waiting.offer(request))) {
-      request.end(new OperationResult.Fail(OperationResult.Reason.OVERLOADED));
+      request.complete(new OperationResult.Fail(OperationResult.Reason.OVERLOADED));
     } else {
       request.expiry =
-          thread.schedule(() -> expire(request), request.leftNanos(), TimeUnit.NANOSECONDS);
+          thread.schedule(() -> expire(request), request.remainingNanos(), TimeUnit.NANOSECONDS);
       dispatch();
     }
   }
@@ -243,7 +243,7 @@ public final class SessionPool implements EngineClient {
    * Fails an operation that was never sent: either all sessions were busy, or there is no leader.
    */
   private void expireUnsent(Request request) {
-    request.end(
+    request.complete(
         new OperationResult.Fail(
             leader == null ? OperationResult.Reason.NO_LEADER : OperationResult.Reason.OVERLOADED));
   }
@@ -254,8 +254,8 @@ public final class SessionPool implements EngineClient {
       if (request == null || request.ended) {
         continue;
       }
-      if (request.leftNanos() > 0) {
-        free.removeFirst().begin(request);
+      if (request.remainingNanos() > 0) {
+        free.removeFirst().start(request);
       } else {
         expireUnsent(request);
       }
@@ -263,7 +263,7 @@ public final class SessionPool implements EngineClient {
   }
 
   /** Returns a session to the pool and dispatches waiting requests. */
-  void isFree(ClientSession slot) {
+  void release(ClientSession slot) {
     free.addLast(slot);
     dispatch();
   }
@@ -282,7 +282,7 @@ public final class SessionPool implements EngineClient {
             .withCommandSequences(answered)
             .withEventIndexes(new long[sessions.length])
             .build();
-    count(to);
+    countMessage(to);
     protocol.keepAlive(ClusterNetwork.memberId(to), request);
   }
 
@@ -296,8 +296,8 @@ public final class SessionPool implements EngineClient {
     }
   }
 
-  void count(NodeId to) {
-    network.counters().sent(NodeId.CLIENT, to, MessageKind.CLIENT);
+  void countMessage(NodeId to) {
+    network.counters().countSent(NodeId.CLIENT, to, MessageKind.CLIENT);
   }
 
   @Override
@@ -308,11 +308,12 @@ public final class SessionPool implements EngineClient {
           waiting
               .drain()
               .forEach(
-                  request -> request.end(new OperationResult.Fail(OperationResult.Reason.CLOSED)));
+                  request ->
+                      request.complete(new OperationResult.Fail(OperationResult.Reason.CLOSED)));
           slots.forEach(ClientSession::close);
         });
     thread.shutdown();
-    endpoint.messaging().end();
+    endpoint.messaging().shutDown();
   }
 
   /** One operation in progress. */
@@ -331,11 +332,11 @@ public final class SessionPool implements EngineClient {
       this.deadlineNanos = deadlineNanos;
     }
 
-    long leftNanos() {
+    long remainingNanos() {
       return deadlineNanos - System.nanoTime();
     }
 
-    void end(OperationResult outcome) {
+    void complete(OperationResult outcome) {
       if (!ended) {
         ended = true;
         if (expiry != null) {
@@ -350,7 +351,7 @@ public final class SessionPool implements EngineClient {
     }
 
     void expire() {
-      end(
+      complete(
           mayHaveArrived()
               ? new OperationResult.NotKnown(Explanation.NO_ANSWER.of())
               : new OperationResult.Fail(OperationResult.Reason.NO_LEADER));

@@ -100,7 +100,7 @@ class JudgingCostTest {
 
   private static void print(String what, List<ClientOperation> history) {
     long before = System.nanoTime();
-    LinearizabilityResult result = LinearizabilityChecker.judge(history, JudgingLimits.STANDARD);
+    LinearizabilityResult result = LinearizabilityChecker.check(history, CheckLimits.STANDARD);
     double millis = (System.nanoTime() - before) / 1e6;
     write(
         String.format(

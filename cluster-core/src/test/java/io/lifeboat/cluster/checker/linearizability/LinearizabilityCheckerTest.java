@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class LinearizabilityCheckerTest {
 
   private static LinearizabilityResult judge(List<ClientOperation> history) {
-    return LinearizabilityChecker.judge(history, JudgingLimits.STANDARD);
+    return LinearizabilityChecker.check(history, CheckLimits.STANDARD);
   }
 
   private static HistoryConflict conflict(ClientOperation... history) {
@@ -86,7 +86,7 @@ class LinearizabilityCheckerTest {
             write("c1", "v18", 1800, 1810),
             read("c3", "v17", 1850, 1860));
     assertThat(conflict.legalOrder()).hasSize(2);
-    assertThat(conflict.sentence())
+    assertThat(conflict.describe())
         .isEqualTo(
             "Key k: c3's read at 0.002 s returned v17, but v18 had been acknowledged at 0.002 s.");
   }
@@ -153,13 +153,13 @@ class LinearizabilityCheckerTest {
     List<ClientOperation> history = List.of(read("a", "old", 0, 1), read("b", "old", 2, 3));
     assertThat(judge(history).verdict()).isEqualTo(Verdict.BROKEN);
     assertThat(
-            LinearizabilityChecker.judge(history, JudgingLimits.STANDARD, StartingValue.NOT_KNOWN)
+            LinearizabilityChecker.check(history, CheckLimits.STANDARD, StartingValue.NOT_KNOWN)
                 .verdict())
         .isEqualTo(Verdict.HOLDS);
     assertThat(
-            LinearizabilityChecker.judge(
+            LinearizabilityChecker.check(
                     List.of(read("a", "old", 0, 1), read("b", "older", 2, 3)),
-                    JudgingLimits.STANDARD,
+                    CheckLimits.STANDARD,
                     StartingValue.NOT_KNOWN)
                 .verdict())
         .isEqualTo(Verdict.BROKEN);
@@ -170,7 +170,7 @@ class LinearizabilityCheckerTest {
     assertThat(judge(List.of()).verdict()).isEqualTo(Verdict.NOT_KNOWN);
     List<ClientOperation> history = new RandomHistory(1, Mix.SWAPS, 3, 0).correct(50, 5);
     LinearizabilityResult result =
-        LinearizabilityChecker.judge(history, new JudgingLimits(5, Duration.ofSeconds(9)));
+        LinearizabilityChecker.check(history, new CheckLimits(5, Duration.ofSeconds(9)));
     assertThat(result.verdict()).isEqualTo(Verdict.NOT_KNOWN);
     assertThat(result.limit()).isEqualTo(new ReachedLimit("k", Bound.CONFIGURATIONS));
   }
@@ -189,11 +189,11 @@ class LinearizabilityCheckerTest {
 
   @Test
   void twentyClientsOnOneKeyNeedFewConfigurations() {
-    JudgingLimits few = new JudgingLimits(100_000, Duration.ofMinutes(5));
+    CheckLimits few = new CheckLimits(100_000, Duration.ofMinutes(5));
     for (Mix mix : List.of(Mix.REGISTER, Mix.SWAPS, Mix.APPENDS)) {
       List<ClientOperation> history =
           new RandomHistory(1, mix, mix == Mix.APPENDS ? 0 : 5, 0).correct(500, 20);
-      assertThat(LinearizabilityChecker.judge(history, few).verdict())
+      assertThat(LinearizabilityChecker.check(history, few).verdict())
           .as("%s", mix)
           .isEqualTo(Verdict.HOLDS);
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class LinearizabilityMonitorTest {
   private static final long END = Long.MAX_VALUE;
-  private static final JudgingLimits LIMITS = new JudgingLimits(100_000, Duration.ofMinutes(5));
+  private static final CheckLimits LIMITS = new CheckLimits(100_000, Duration.ofMinutes(5));
 
   private static LinearizabilityMonitor monitor() {
     return new LinearizabilityMonitor(LIMITS, StartingValue.ABSENT);
@@ -36,7 +36,7 @@ class LinearizabilityMonitorTest {
       @ForAll @IntRange(min = 1, max = 5) int clients) {
     RandomHistory random = new RandomHistory(seed, mix, values, 10);
     List<ClientOperation> history = random.withOtherRead(random.correct(30, clients));
-    LinearizabilityResult expected = LinearizabilityChecker.judge(history, LIMITS);
+    LinearizabilityResult expected = LinearizabilityChecker.check(history, LIMITS);
     LinearizabilityResult live = follow(history, 1 + (int) Math.floorMod(seed, 40L));
     // A few histories with many unanswered appends have too many orders.
     Assume.that(live.limit() == null && expected.limit() == null);
@@ -114,8 +114,7 @@ class LinearizabilityMonitorTest {
   @Test
   void isUnknownWithoutOperations() {
     LinearizabilityMonitor monitor =
-        new LinearizabilityMonitor(
-            new JudgingLimits(10, Duration.ofMillis(1)), StartingValue.ABSENT);
+        new LinearizabilityMonitor(new CheckLimits(10, Duration.ofMillis(1)), StartingValue.ABSENT);
     monitor.add(List.of(), 10);
     assertThat(monitor.result().verdict()).isEqualTo(Verdict.NOT_KNOWN);
   }
@@ -132,7 +131,7 @@ class LinearizabilityMonitorTest {
         at += 3;
       }
       monitor.add(writes, at);
-      assertThat(monitor.retained())
+      assertThat(monitor.retainedCount())
           .isLessThanOrEqualTo(2 * LinearizabilityMonitor.RECENT_OF_ALL_KEYS);
     }
     assertThat(monitor.result().verdict()).isEqualTo(Verdict.HOLDS);

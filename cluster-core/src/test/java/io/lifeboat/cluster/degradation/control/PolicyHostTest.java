@@ -41,7 +41,7 @@ class PolicyHostTest {
   private final AtomicLong millis = new AtomicLong(10_000);
   private final Engine engine = new Engine();
   private final PolicyHost host = new PolicyHost(() -> engine, millis::get);
-  private final List<PolicyHost.News> news = new ArrayList<>();
+  private final List<PolicyHost.StateChange> news = new ArrayList<>();
 
   @AfterEach
   void close() {
@@ -70,7 +70,7 @@ class PolicyHostTest {
     pass(100);
     assertThat(tick()).isEqualTo(all(Treatment.SHED));
     assertThat(news)
-        .extracting(PolicyHost.News::consequence)
+        .extracting(PolicyHost.StateChange::consequence)
         .containsExactly(PolicyConsequence.LAST_GOOD);
     assertThat(news.getFirst().fault()).isNotNull();
 
@@ -86,7 +86,7 @@ class PolicyHostTest {
     }
     assertThat(news)
         .as("told once each, not ten times a second")
-        .extracting(PolicyHost.News::consequence)
+        .extracting(PolicyHost.StateChange::consequence)
         .containsExactly(PolicyConsequence.LAST_GOOD, PolicyConsequence.BUILT_IN);
 
     policy.failing = false;
@@ -98,7 +98,7 @@ class PolicyHostTest {
       tick();
     }
     assertThat(news).hasSize(3);
-    assertThat(news.getLast()).isEqualTo(new PolicyHost.News("p", null, null));
+    assertThat(news.getLast()).isEqualTo(new PolicyHost.StateChange("p", null, null));
   }
 
   @Test
@@ -111,7 +111,7 @@ class PolicyHostTest {
       pass(100);
     }
     assertThat(news)
-        .extracting(PolicyHost.News::consequence)
+        .extracting(PolicyHost.StateChange::consequence)
         .containsExactly(PolicyConsequence.LAST_GOOD);
   }
 
@@ -181,7 +181,7 @@ class PolicyHostTest {
     tickWithoutWaiting();
     Awaitility.await().until(() -> silent.asked.get() > 0);
     tickFor(PolicyHost.GOOD_FOR_MS);
-    host.takeUp(next);
+    host.activate(next);
     tickFor(PolicyHost.GOOD_FOR_MS);
     assertThat(news).isEmpty();
   }
@@ -245,7 +245,7 @@ class PolicyHostTest {
     assertThatThrownBy(() -> loads.getLast().getNow(next))
         .hasCauseInstanceOf(RejectedExecutionException.class);
     assertThat(loads).filteredOn(load -> !load.isDone()).as("bounded").hasSizeLessThan(20);
-    host.takeUp(next);
+    host.activate(next);
     assertThat(host.source()).isEqualTo(source("next"));
     tickWithoutWaiting();
     host.close();
@@ -306,11 +306,11 @@ class PolicyHostTest {
 
   private Scripted takeUp(String name) throws Exception {
     Scripted policy = (Scripted) host.load(source(name)).get(60, TimeUnit.SECONDS);
-    host.takeUp(policy);
+    host.activate(policy);
     return policy;
   }
 
-  private static PolicyFault fault(PolicyHost.News told) {
+  private static PolicyFault fault(PolicyHost.StateChange told) {
     PolicyFault fault = told.fault();
     assertThat(fault).isNotNull();
     return fault;

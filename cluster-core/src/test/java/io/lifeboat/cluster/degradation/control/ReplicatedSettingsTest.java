@@ -6,7 +6,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.degradation.ActivePolicy;
 import io.lifeboat.cluster.degradation.ChosenLevel;
 import io.lifeboat.cluster.degradation.Setting;
-import io.lifeboat.cluster.degradation.SwitchForce;
+import io.lifeboat.cluster.degradation.SwitchOverride;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.keyvalue.TestReplica;
@@ -57,11 +57,11 @@ class ReplicatedSettingsTest {
     return next;
   }
 
-  private static SwitchForce force(SwitchPosition position, long since) {
-    return new SwitchForce(position, "ada", "trial", since, null);
+  private static SwitchOverride force(SwitchPosition position, long since) {
+    return new SwitchOverride(position, "ada", "trial", since, null);
   }
 
-  private Setting<SwitchForce> scans() {
+  private Setting<SwitchOverride> scans() {
     return settings.switches.setting(SCANS);
   }
 
@@ -89,7 +89,7 @@ class ReplicatedSettingsTest {
     for (Operation.Put put : written) {
       replica.put(put.key(), put.value(), index++);
     }
-    settings.learn();
+    settings.refresh();
     assertThat(scans().current()).isEqualTo(force(SwitchPosition.FORCED_ON, 5));
     assertThat(settings.level.current())
         .isEqualTo(new ChosenLevel(ServiceLevel.EMERGENCY, "ada", "", 6, 9L));
@@ -101,10 +101,10 @@ class ReplicatedSettingsTest {
     settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
     settings.write(scans(), force(SwitchPosition.FORCED_OFF, 6));
     replica.put(KEY, written.getFirst().value(), 90_000);
-    settings.learn();
+    settings.refresh();
 
     replica.put(KEY, written.getLast().value(), 12);
-    settings.learn();
+    settings.refresh();
 
     assertThat(scans().current()).isEqualTo(force(SwitchPosition.FORCED_OFF, 6));
   }
@@ -130,18 +130,18 @@ class ReplicatedSettingsTest {
   void ignoresInvalidSettings(String garbage) {
     settings.write(scans(), force(SwitchPosition.FORCED_ON, 5));
     replica.put(KEY, written.getFirst().value(), 10);
-    settings.learn();
+    settings.refresh();
     replica.put(KEY, garbage, 11);
     replica.put("lifeboat/level", garbage, 12);
     replica.put("lifeboat/policy", garbage, 13);
-    settings.learn();
+    settings.refresh();
     assertThat(scans().current()).isEqualTo(force(SwitchPosition.FORCED_ON, 5));
     assertThat(settings.level.current()).isNull();
     assertThat(settings.policy.current()).isNull();
     assertThat(settings.switches.positions(20)).containsEntry(SCANS, SwitchPosition.FORCED_ON);
 
     replica.put(KEY, written.getFirst().value().replace("FORCED_ON", "FORCED_OFF"), 14);
-    settings.learn();
+    settings.refresh();
     assertThat(scans().current()).isEqualTo(force(SwitchPosition.FORCED_OFF, 5));
   }
 
@@ -154,10 +154,10 @@ class ReplicatedSettingsTest {
     TestReplica changed = add(3);
     changed.put(KEY, on.replace("FORCED_ON", "AUTO"), 13);
     changed.damaged();
-    settings.learn();
+    settings.refresh();
     assertThat(scans().current()).isEqualTo(force(SwitchPosition.FORCED_OFF, 5));
     replicas.remove(1);
-    settings.learn();
+    settings.refresh();
     assertThat(scans().current())
         .as("an older one is no news")
         .isEqualTo(force(SwitchPosition.FORCED_OFF, 5));
@@ -169,9 +169,9 @@ class ReplicatedSettingsTest {
     settings.write(scans(), force(SwitchPosition.FORCED_OFF, 6));
     replica.put(KEY, written.get(0).value(), 10);
     replica.put(KEY, written.get(1).value(), 11);
-    settings.learn();
+    settings.refresh();
     acknowledge(10);
-    settings.learn();
+    settings.refresh();
     assertThat(scans().current())
         .as("what the replicas hold")
         .isEqualTo(force(SwitchPosition.FORCED_OFF, 6));
@@ -181,8 +181,8 @@ class ReplicatedSettingsTest {
   void replicatesLocalChangesSequentiallyUntilAcknowledged() {
     settings.reconcile();
     assertThat(written).isEmpty();
-    scans().turnHere(force(SwitchPosition.FORCED_ON, 5));
-    settings.level.turnHere(new ChosenLevel(ServiceLevel.REDUCED, "ada", "", 6, null));
+    scans().setLocally(force(SwitchPosition.FORCED_ON, 5));
+    settings.level.setLocally(new ChosenLevel(ServiceLevel.REDUCED, "ada", "", 6, null));
     settings.reconcile();
     settings.reconcile();
     assertThat(written).extracting(Operation.Put::key).containsExactly(KEY);
@@ -210,7 +210,7 @@ class ReplicatedSettingsTest {
   @Test
   void learnsNothingWithoutReplicas() {
     replicas.clear();
-    settings.learn();
+    settings.refresh();
     assertThat(settings.switches.positions(1)).isEmpty();
   }
 }

@@ -42,8 +42,8 @@ class MachineStallTest {
   }
 
   /** The stalls are also charged as processor time, as a virtual machine does. */
-  private static SpentTime withStalls(TimeLimit limit, int stalls) {
-    return new SpentTime(limit, stalling(stalls), stalling(stalls));
+  private static TimeMeter withStalls(TimeLimit limit, int stalls) {
+    return new TimeMeter(limit, stalling(stalls), stalling(stalls));
   }
 
   private static void runLua(String text, int stalls) {
@@ -60,22 +60,22 @@ class MachineStallTest {
   @Test
   void endlessLuaHitsInstructionLimitDespiteStalls() {
     assertThatThrownBy(() -> runLua(ENDLESS, 20))
-        .isInstanceOf(StoppedError.class)
+        .isInstanceOf(LimitExceededError.class)
         .hasMessage("more than 200000 instructions");
   }
 
   @Test
   void consistentlySlowLuaHitsCpuTimeLimit() {
     assertThatThrownBy(() -> runLua(ENDLESS, Integer.MAX_VALUE))
-        .isInstanceOf(StoppedError.class)
+        .isInstanceOf(LimitExceededError.class)
         .hasMessage("more than 500 ms of processor time");
   }
 
   @Test
   void dryRunToleratesStallsButNotSustainedSlowness() throws PolicyFaultException {
     try (Policy policy = new LuaEngine().load(Sources.GOOD_LUA)) {
-      assertThat(DryRun.faults(policy, withStalls(DryRun.MAX_TIME, 20))).isEmpty();
-      assertThat(DryRun.faults(policy, withStalls(DryRun.MAX_TIME, Integer.MAX_VALUE)))
+      assertThat(DryRun.findFaults(policy, withStalls(DryRun.MAX_TIME, 20))).isEmpty();
+      assertThat(DryRun.findFaults(policy, withStalls(DryRun.MAX_TIME, Integer.MAX_VALUE)))
           .extracting(PolicyFault::message)
           .containsExactly("a dry run of all samples took more than 3000 ms of processor time");
     }

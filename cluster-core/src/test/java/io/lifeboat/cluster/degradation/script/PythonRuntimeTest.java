@@ -16,6 +16,6 @@ class PythonRuntimeTest {
     "Windows 11, aarch64, false"
   })
   void supportsOnlyPlatformsWithNativeLibraries(String system, String architecture, boolean runs) {
-    assertThat(PythonRuntime.runsOn(system, architecture)).isEqualTo(runs);
+    assertThat(PythonRuntime.isSupportedPlatform(system, architecture)).isEqualTo(runs);
   }
 }

@@ -43,7 +43,7 @@ class DiscardTest {
       engine = part(follower.node, "context", GuardedContext.class);
       request =
           part(follower.node, "thread", RaftThread.class)
-              .ask(Duration.ofDays(1), CompletableFuture::new);
+              .callWithTimeout(Duration.ofDays(1), CompletableFuture::new);
       keepReading(engine, foundClosed);
       follower.report();
     }

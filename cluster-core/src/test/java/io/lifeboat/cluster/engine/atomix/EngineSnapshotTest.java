@@ -54,7 +54,8 @@ class EngineSnapshotTest {
                 handlers,
                 EndpointServices.of(
                     LoneFollower.NODE,
-                    new ClusterNetwork(tcp.addresses(), timer, new RaftMessages(), () -> 0, 1, 1),
+                    new ClusterNetwork(
+                        tcp.addresses(), timer, new RaftMessageClassifier(), () -> 0, 1, 1),
                     tcp))) {
       engine.setElectionTimeout(Duration.ofMinutes(1));
       var _ = new DefaultRaftServer(engine).bootstrap(MemberId.from("n1"), MemberId.from("n2"));

@@ -72,14 +72,14 @@ final class FakeVoters implements ReadGate.Replica, LeadershipConfirmation.Voter
   }
 
   @Override
-  public CompletableFuture<Boolean> accepts(NodeId voter, long term) {
+  public CompletableFuture<Boolean> sendHeartbeat(NodeId voter, long term) {
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
     heartbeats.add(new Heartbeat(voter, term, answer));
     return answer;
   }
 
   @Override
-  public void onRaftThread(Runnable task) {
+  public void runOnRaftThread(Runnable task) {
     if (frozen) {
       held.addLast(task);
     } else {
@@ -88,7 +88,7 @@ final class FakeVoters implements ReadGate.Replica, LeadershipConfirmation.Voter
   }
 
   @Override
-  public void later(Duration delay, Runnable task) {
+  public void schedule(Duration delay, Runnable task) {
     timers.add(task);
   }
 }

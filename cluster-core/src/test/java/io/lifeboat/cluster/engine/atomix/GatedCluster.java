@@ -49,7 +49,7 @@ final class GatedCluster implements AutoCloseable {
         new ClusterNetwork(
             tcp.addresses(),
             timer,
-            new RaftMessages(),
+            new RaftMessageClassifier(),
             () -> System.nanoTime() / 1_000,
             REQUEST_TIMEOUT_MS,
             1);
@@ -78,13 +78,13 @@ final class GatedCluster implements AutoCloseable {
             name -> name != SwitchName.VOTE_GUARD || voteGuardOn.getAsBoolean(),
             log -> gate.before(node, log));
     lives.put(node, life);
-    network.accept(node);
+    network.acceptConnections(node);
     return life;
   }
 
   /** Ends a life without a word, as a kill does, and starts another on the same files. */
   void restart(NodeId node) throws IOException {
-    network.refuse(node);
+    network.refuseConnections(node);
     life(node).discard().join();
     start(node);
   }
@@ -186,12 +186,12 @@ final class GatedCluster implements AutoCloseable {
 
   private static final class NobodyListens implements LeaderListener {
     @Override
-    public void elected(NodeId node, long term) {}
+    public void onElected(NodeId node, long term) {}
 
     @Override
-    public void ready(NodeId node, long term) {}
+    public void onReady(NodeId node, long term) {}
 
     @Override
-    public void lost(NodeId node, long term) {}
+    public void onLeadershipLost(NodeId node, long term) {}
   }
 }

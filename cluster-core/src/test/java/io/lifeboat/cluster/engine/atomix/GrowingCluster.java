@@ -60,7 +60,12 @@ final class GrowingCluster implements AutoCloseable {
     this.tcp = TcpEndpoints.open(endpoints);
     this.network =
         new ClusterNetwork(
-            tcp.addresses(), timer, new RaftMessages(), facts::nowMicros, 1_000, config.seed());
+            tcp.addresses(),
+            timer,
+            new RaftMessageClassifier(),
+            facts::nowMicros,
+            1_000,
+            config.seed());
     this.sessions = new AtomixEngine().connect(network, tcp, 250);
     timer.scheduleAtFixedRate(
         () -> lives.values().forEach(AtomixNode::sample), 100, 100, TimeUnit.MILLISECONDS);
@@ -71,7 +76,7 @@ final class GrowingCluster implements AutoCloseable {
     AtomixNode life =
         new AtomixNode(node, config, network, tcp, directory, facts, sessions, _ -> true);
     lives.put(node, life);
-    network.accept(node);
+    network.acceptConnections(node);
     return life;
   }
 
@@ -99,17 +104,17 @@ final class GrowingCluster implements AutoCloseable {
         links.add(new Link(other, node));
       }
     }
-    network.change(matrix -> matrix.with("isolated", links));
+    network.updateMatrix(matrix -> matrix.with("isolated", links));
   }
 
   void heal() {
-    network.change(matrix -> matrix.without("isolated"));
-    lives.values().forEach(life -> lives.keySet().forEach(life::memberIsBack));
+    network.updateMatrix(matrix -> matrix.without("isolated"));
+    lives.values().forEach(life -> lives.keySet().forEach(life::reconnectMember));
   }
 
   /** Ends a life without a word. */
   void kill(NodeId node) {
-    network.refuse(node);
+    network.refuseConnections(node);
     AtomixNode life = lives.remove(node);
     if (life != null) {
       life.discard().join();

@@ -31,10 +31,11 @@ class JournalFilesTest {
     try (JournalModel journal = new JournalModel(directory)) {
       journal.initialize(3);
       journal.put(3, "k7", "x".repeat(64));
-      journal.append(command(KeyValueOperations.DELETE, KeyValueCodec.key("k7")));
+      journal.append(command(KeyValueOperations.DELETE, KeyValueCodec.encodeKey("k7")));
       journal.append(
           command(
-              KeyValueOperations.COMPARE_AND_SET, KeyValueCodec.compareAndSet("k7", null, "y")));
+              KeyValueOperations.COMPARE_AND_SET,
+              KeyValueCodec.encodeCompareAndSet("k7", null, "y")));
       journal.append(
           new OpenSessionEntry(
               3, 1, "client", "store", "kv", new byte[1], ReadConsistency.LINEARIZABLE, 1, 2));

@@ -62,7 +62,7 @@ final class JournalModel implements AutoCloseable {
   /** From now on the log is written through an {@link IndexedLog}, until it is reopened. */
   void follow(LogListener listener) {
     IndexedLog indexed = new IndexedLog(log, directory, false);
-    indexed.readAndFollow(listener);
+    indexed.replayAndSubscribe(listener);
     log = indexed;
   }
 
@@ -101,7 +101,8 @@ final class JournalModel implements AutoCloseable {
             1_700_000_000_000L + written,
             5,
             1_000 + written % 1_000,
-            PrimitiveOperation.operation(KeyValueOperations.PUT, KeyValueCodec.put(key, value))));
+            PrimitiveOperation.operation(
+                KeyValueOperations.PUT, KeyValueCodec.encodePut(key, value))));
   }
 
   void append(RaftLogEntry entry) {

@@ -69,7 +69,8 @@ final class LeaderLog {
             TIME,
             SESSION,
             ++sequence,
-            PrimitiveOperation.operation(KeyValueOperations.PUT, KeyValueCodec.put(key, value))));
+            PrimitiveOperation.operation(
+                KeyValueOperations.PUT, KeyValueCodec.encodePut(key, value))));
     return this;
   }
 

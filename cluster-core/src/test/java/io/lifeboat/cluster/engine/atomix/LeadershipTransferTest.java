@@ -21,7 +21,7 @@ class LeadershipTransferTest {
   private final LeadershipTransfer transfer = new LeadershipTransfer(N1, log, LIMIT);
 
   private CompletableFuture<String> toN3() {
-    return transfer.to(
+    return transfer.transferTo(
         N3,
         () -> {
           log.leads = false;
@@ -42,16 +42,16 @@ class LeadershipTransferTest {
     log.lastIndex = 12;
     log.commitIndex = 12;
     log.passes(2);
-    assertThat(transfer.writesWait()).isFalse();
+    assertThat(transfer.areWritesPaused()).isFalse();
 
     log.matchIndex = 10;
     log.passes(2);
-    assertThat(transfer.writesWait()).isTrue();
+    assertThat(transfer.areWritesPaused()).isTrue();
     assertThat(handedOver).isNotDone();
     log.matchIndex = 12;
     log.passes(2);
     assertThat(handedOver).isCompletedWithValue("stepped down");
-    assertThat(transfer.writesWait()).isFalse();
+    assertThat(transfer.areWritesPaused()).isFalse();
   }
 
   @Test
@@ -64,7 +64,7 @@ class LeadershipTransferTest {
         .hasCauseInstanceOf(BehindLeaderException.class)
         .hasMessageContaining("n3 lacks 6 entries of n1, which leads on");
     assertThat(log.leads).isTrue();
-    assertThat(transfer.writesWait()).isFalse();
+    assertThat(transfer.areWritesPaused()).isFalse();
     log.matchIndex = 10;
     assertThat(toN3()).as("asked again").isCompletedWithValue("stepped down");
   }
@@ -76,11 +76,11 @@ class LeadershipTransferTest {
     log.lastIndex = 11;
     log.matchIndex = 10;
     log.passes(2);
-    assertThat(transfer.writesWait()).isTrue();
+    assertThat(transfer.areWritesPaused()).isTrue();
     log.passes(LIMIT.toMillis() - 4);
-    assertThat(transfer.writesWait()).isTrue();
+    assertThat(transfer.areWritesPaused()).isTrue();
     log.passes(6);
-    assertThat(transfer.writesWait()).isFalse();
+    assertThat(transfer.areWritesPaused()).isFalse();
     assertThat(handedOver).isCompletedExceptionally();
     assertThat(log.leads).isTrue();
   }
@@ -107,7 +107,8 @@ class LeadershipTransferTest {
     assertThatThrownBy(first::join).hasMessageContaining("does not lead");
     assertThatThrownBy(toN3()::join).hasMessageContaining("does not lead");
     log.leads = true;
-    assertThatThrownBy(transfer.to(LEARNER, () -> CompletableFuture.completedFuture("never"))::join)
+    assertThatThrownBy(
+            transfer.transferTo(LEARNER, () -> CompletableFuture.completedFuture("never"))::join)
         .hasMessageContaining("has no vote");
   }
 
@@ -131,7 +132,7 @@ class LeadershipTransferTest {
     }
 
     @Override
-    public boolean leads() {
+    public boolean isLeader() {
       return leads;
     }
 
@@ -146,7 +147,7 @@ class LeadershipTransferTest {
     }
 
     @Override
-    public boolean votes(NodeId member) {
+    public boolean isVoter(NodeId member) {
       return !member.equals(LEARNER);
     }
 
@@ -161,12 +162,12 @@ class LeadershipTransferTest {
     }
 
     @Override
-    public void onRaftThread(Runnable task) {
+    public void runOnRaftThread(Runnable task) {
       task.run();
     }
 
     @Override
-    public void later(Duration delay, Runnable task) {
+    public void schedule(Duration delay, Runnable task) {
       timers.add(task);
     }
   }

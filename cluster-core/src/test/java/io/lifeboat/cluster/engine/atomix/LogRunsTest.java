@@ -66,15 +66,15 @@ class LogRunsTest {
         case Step.CutBack(int entries) -> {
           long kept = Math.max(first - 1, last - entries);
           terms = new ArrayList<>(terms.subList(0, (int) (kept - first + 1)));
-          all.cutBack(kept);
-          bounded.cutBack(kept);
+          all.truncateAfter(kept);
+          bounded.truncateAfter(kept);
         }
         case Step.BeginLater(int entries) -> {
           long begin = first + entries;
           terms = new ArrayList<>(terms.subList(Math.min(terms.size(), entries), terms.size()));
           first = begin;
-          all.beginAt(begin);
-          bounded.beginAt(begin);
+          all.truncateBefore(begin);
+          bounded.truncateBefore(begin);
         }
         case Step.Restart(int further) -> {
           first = last + 1 + further;

@@ -59,7 +59,7 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
     this.directory = directory;
     tcp = TcpEndpoints.open(CONFIG.nodes());
     ClusterNetwork network =
-        new ClusterNetwork(tcp.addresses(), timer, new RaftMessages(), () -> 0, 1_000, 1);
+        new ClusterNetwork(tcp.addresses(), timer, new RaftMessageClassifier(), () -> 0, 1_000, 1);
     node =
         new AtomixNode(
             NODE,
@@ -88,10 +88,10 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
   /** The requests with which a leader of this term sends a snapshot. */
   static List<InstallRequest> parts(SnapshotImage image, long term) {
     List<InstallRequest> parts = new ArrayList<>();
-    for (int from = 0; from < image.bytes(); from += PART_BYTES) {
-      int to = Math.min(image.bytes(), from + PART_BYTES);
+    for (int from = 0; from < image.sizeInBytes(); from += PART_BYTES) {
+      int to = Math.min(image.sizeInBytes(), from + PART_BYTES);
       byte[] data = Arrays.copyOfRange(image.content(), from, to);
-      boolean last = to == image.bytes();
+      boolean last = to == image.sizeInBytes();
       parts.add(
           new InstallRequest(
               term,
@@ -168,7 +168,7 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
 
   NodeReport report() {
     node.sample();
-    node.says().join();
+    node.acknowledgedVote().join();
     return node.lastReport();
   }
 
@@ -200,13 +200,13 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
   }
 
   @Override
-  public void elected(NodeId leader, long term) {}
+  public void onElected(NodeId leader, long term) {}
 
   @Override
-  public void ready(NodeId leader, long term) {}
+  public void onReady(NodeId leader, long term) {}
 
   @Override
-  public void lost(NodeId leader, long term) {}
+  public void onLeadershipLost(NodeId leader, long term) {}
 
   /** Ends the node as a kill does. */
   @Override

@@ -34,7 +34,7 @@ class ReadGateTest {
   private void isReady(ReadGate leader, FakeVoters itsCluster) {
     itsCluster.commitIndex = 10;
     itsCluster.appliedIndex = 10;
-    leader.leads(5, 10);
+    leader.onElected(5, 10);
   }
 
   /** The state machine holds the index of the last entry it applied. */
@@ -48,7 +48,7 @@ class ReadGateTest {
   }
 
   private CompletableFuture<QueryResponse> read() {
-    return gate.pass(this::state);
+    return gate.submit(this::state);
   }
 
   /** What was read; null for a refusal. */
@@ -66,7 +66,7 @@ class ReadGateTest {
   void newLeaderServesReadsAfterApplyingFirstEntry() {
     cluster.commitIndex = 7;
     cluster.appliedIndex = 7;
-    gate.leads(5, 10);
+    gate.onElected(5, 10);
     CompletableFuture<QueryResponse> read = read();
     accept(cluster.sent());
     assertThat(read).isNotDone();
@@ -152,11 +152,11 @@ class ReadGateTest {
     CompletableFuture<QueryResponse> waiting = read();
     CompletableFuture<QueryResponse> next = read();
     List<Heartbeat> heartbeats = cluster.sent();
-    gate.leadsNoLonger();
+    gate.onLeadershipLost();
     assertThat(value(waiting)).isNull();
     assertThat(value(next)).isNull();
 
-    gate.leads(7, 11);
+    gate.onElected(7, 11);
     accept(heartbeats);
     assertThat(value(waiting)).isNull();
   }
@@ -164,11 +164,11 @@ class ReadGateTest {
   @Test
   void rejectsReadAwaitingApplyWhenTermEnds() {
     cluster.commitIndex = 7;
-    gate.leads(5, 10);
+    gate.onElected(5, 10);
     CompletableFuture<QueryResponse> read = read();
     accept(cluster.sent());
-    gate.leadsNoLonger();
-    gate.leads(7, 14);
+    gate.onLeadershipLost();
+    gate.onElected(7, 14);
     cluster.appliedIndex = 14;
     cluster.timePasses();
     assertThat(value(read)).isNull();

@@ -2,10 +2,10 @@ package io.lifeboat.cluster.engine.atomix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.journal.ChecksumWriter;
 import io.lifeboat.cluster.journal.LogPrefix;
-import io.lifeboat.cluster.journal.NodeScan;
+import io.lifeboat.cluster.journal.NodeScanner;
 import io.lifeboat.cluster.journal.ScanOptions;
-import io.lifeboat.cluster.journal.Sealing;
 import io.lifeboat.cluster.journal.SegmentFile;
 import io.lifeboat.cluster.journal.SnapshotImage;
 import io.lifeboat.cluster.model.ScanResult;
@@ -114,9 +114,10 @@ class SnapshotCrashTest {
       assertThat(follower.compact().snapshotIndex()).isEqualTo(120);
       follower.accept(leader.append(120, 400));
     }
-    Sealing.Known known = new Sealing.Known(400, null, null);
+    ChecksumWriter.EngineState known = new ChecksumWriter.EngineState(400, null, null);
     assertThat(
-            Sealing.running(directory, known, ScanOptions.running(400), Sealing.Write::run)
+            ChecksumWriter.storeForRunningNode(
+                    directory, known, ScanOptions.running(400), ChecksumWriter.Write::run)
                 .sealed())
         .isTrue();
     return directory;
@@ -173,7 +174,8 @@ class SnapshotCrashTest {
   }
 
   private static ScanResult scan(Path stage) throws IOException {
-    return NodeScan.beforeStart(LoneFollower.NODE, stage, ScanOptions.stopped(), true);
+    return NodeScanner.scanBeforeStart(
+        LoneFollower.NODE, stage, ScanOptions.forStoppedNode(), true);
   }
 
   private static LoneFollower start(Path stage) throws IOException {

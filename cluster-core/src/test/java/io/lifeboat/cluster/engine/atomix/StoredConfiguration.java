@@ -44,7 +44,7 @@ public record StoredConfiguration(long index, long term, List<Member> members) {
       Configuration stored = RaftNamespaces.RAFT_STORAGE.deserialize(bytes);
       return Optional.of(
           new StoredConfiguration(
-              stored.index(), stored.term(), ConfigurationWatch.members(stored.members())));
+              stored.index(), stored.term(), ConfigurationMonitor.members(stored.members())));
     } catch (NoSuchFileException neverStarted) {
       return Optional.empty();
     } catch (BufferUnderflowException | NegativeArraySizeException e) {

@@ -108,12 +108,12 @@ class TwoLeadersInOneTermTest {
       gate.hold(second, "poll", voter);
       gate.hold(second, "poll", first);
       gate.hold(first, "append", voter);
-      cluster.life(first).takeOver();
+      cluster.life(first).acquireLeadership();
       cluster.await(new Fact.LeaderElected(first, term));
       cluster.await(new Fact.MessageAnswered(first, voter, MessageKind.CONFIGURE, term, true));
       cluster.awaitNoLeaderKnownTo(voter);
       cluster.awaitNoLeaderKnownTo(second);
-      cluster.life(second).takeOver();
+      cluster.life(second).acquireLeadership();
       cluster.await(new Fact.LeaderElected(second, term));
       assertThat(verdict(cluster).verdict()).isEqualTo(Verdict.BROKEN);
     }

@@ -51,7 +51,7 @@ class VoteGuardTest {
     VoteGuard guard = open(0);
     assertThat(
             guard
-                .guarding(request -> CompletableFuture.completedFuture(response(7, false)))
+                .wrapHandler(request -> CompletableFuture.completedFuture(response(7, false)))
                 .apply(request(N2, 7))
                 .get())
         .isEqualTo(response(7, false));
@@ -84,7 +84,7 @@ class VoteGuardTest {
   void restoresStoredTermWhenEngineIsBehind() throws Exception {
     assertThat(asks(open(0), N2, 5)).isTrue();
     VoteGuard next = VoteGuard.open(N1, directory, on::get, facts);
-    assertThat(next.meet(3)).isEqualTo(5);
+    assertThat(next.reconcileTerm(3)).isEqualTo(5);
     assertThat(asks(next, N3, 4)).as("before its promise").isFalse();
     assertThat(asks(next, N3, 5)).isFalse();
   }
@@ -149,14 +149,14 @@ class VoteGuardTest {
 
   private VoteGuard open(long engineTerm) throws IOException {
     VoteGuard guard = VoteGuard.open(N1, directory, on::get, facts);
-    assertThat(guard.meet(engineTerm)).isEqualTo(engineTerm);
+    assertThat(guard.reconcileTerm(engineTerm)).isEqualTo(engineTerm);
     return guard;
   }
 
   private static boolean asks(VoteGuard guard, NodeId candidate, long term) throws Exception {
     VoteResponse answer =
         guard
-            .guarding(request -> CompletableFuture.completedFuture(response(term, true)))
+            .wrapHandler(request -> CompletableFuture.completedFuture(response(term, true)))
             .apply(request(candidate, term))
             .get(60, TimeUnit.SECONDS);
     assertThat(answer).isEqualTo(response(term, answer.voted()));
@@ -164,7 +164,7 @@ class VoteGuardTest {
   }
 
   private static CompletableFuture<VoteResponse> stands(VoteGuard guard, long term) {
-    return guard.standing(
+    return guard.requestVote(
         request(N1, term), () -> CompletableFuture.completedFuture(response(term, true)));
   }
 

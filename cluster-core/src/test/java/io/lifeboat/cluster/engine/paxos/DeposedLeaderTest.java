@@ -41,7 +41,7 @@ class DeposedLeaderTest {
     cluster.deliver(lateFetch);
     cluster.deliver(among(1, 3));
     assertThat(cluster.node(1).role()).isEqualTo(Role.LEADER);
-    assertThat(cluster.node(1).decided()).isEqualTo(2);
+    assertThat(cluster.node(1).decidedSlot()).isEqualTo(2);
   }
 
   private void assertFollowerAppliesB() {

@@ -180,7 +180,7 @@ class NamedCasesTest {
     assertTrue(cluster.server(1).disk().size() < 5, "the disk holds old decrees");
     assertNull(cluster.server(1).running().memory().decree(30));
     finish(cluster);
-    assertEquals(40, cluster.server(3).running().decided());
+    assertEquals(40, cluster.server(3).running().decidedSlot());
     assertNull(cluster.server(3).running().memory().decree(30), "it was sent all decrees");
   }
 
@@ -266,7 +266,7 @@ class NamedCasesTest {
   }
 
   private static void lead(Simulation cluster, int node) {
-    cluster.server(node).running().stand();
+    cluster.server(node).running().campaign();
     cluster.server(node).work();
     cluster.calm(1);
     assertEquals(cluster.server(node), cluster.leader());
@@ -313,8 +313,8 @@ class NamedCasesTest {
   void duelingProposersEventuallyDecide() {
     Simulation cluster = new Simulation(5, 1, 32);
     for (int round = 0; round < 20; round++) {
-      cluster.server(1).running().stand();
-      cluster.server(2).running().stand();
+      cluster.server(1).running().campaign();
+      cluster.server(2).running().campaign();
       cluster.server(1).work();
       cluster.server(2).work();
     }

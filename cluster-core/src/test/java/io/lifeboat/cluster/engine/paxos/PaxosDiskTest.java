@@ -11,7 +11,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.journal.Damage;
 import io.lifeboat.cluster.journal.ScanOptions;
-import io.lifeboat.cluster.journal.ScanProgress;
+import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -52,7 +52,7 @@ class PaxosDiskTest {
     file = directory.resolve(PaxosDisk.FILE);
   }
 
-  private PaxosMemory reopened() throws IOException {
+  private PaxosDurableState reopened() throws IOException {
     try (PaxosDisk disk = PaxosDisk.open(directory, NODE, false, true)) {
       return disk.memory();
     }
@@ -67,16 +67,16 @@ class PaxosDiskTest {
   @Test
   void writtenRecordsSurviveCrash() throws IOException {
     write(RECORDS);
-    PaxosMemory memory = reopened();
-    assertEquals(new Ballot(22), memory.promised());
-    assertEquals(2, memory.decided());
+    PaxosDurableState memory = reopened();
+    assertEquals(new Ballot(22), memory.promisedBallot());
+    assertEquals(2, memory.decidedSlot());
     assertEquals(DECREE, memory.decree(1));
     assertEquals(Decree.NOTHING, memory.decree(2));
     assertEquals(new Vote(new Ballot(22), DECREE), memory.votes().get(3L));
   }
 
   private ScanResult scan() throws IOException {
-    return PaxosScan.of(NODE, directory, ScanOptions.stopped(), true);
+    return PaxosScan.of(NODE, directory, ScanOptions.forStoppedNode(), true);
   }
 
   private void assertRefused(FindingKind kind) throws IOException {
@@ -95,13 +95,13 @@ class PaxosDiskTest {
   void truncatesTornRecordBeyondMark() throws IOException {
     write(RECORDS.subList(0, 4));
     long before = Files.size(file);
-    byte[] next = PaxosFile.frame(5, RECORDS.subList(4, 5)).array();
+    byte[] next = PaxosFile.encodeRecords(5, RECORDS.subList(4, 5)).array();
     for (int length = 1; length < next.length; length++) {
       for (int size : new int[] {length, next.length, 4_096}) {
         appendBytes(Arrays.copyOf(Arrays.copyOf(next, length), size));
         assertEquals(ScanVerdict.TORN_TAIL, scan().verdict());
-        PaxosMemory memory = reopened();
-        assertEquals(new Ballot(11), memory.promised());
+        PaxosDurableState memory = reopened();
+        assertEquals(new Ballot(11), memory.promisedBallot());
         assertTrue(memory.votes().isEmpty());
         assertEquals(before, Files.size(file));
       }
@@ -114,7 +114,7 @@ class PaxosDiskTest {
     appendBytes(new byte[4_096]);
     write(List.of(new DiskRecord.Promised(new Ballot(33))));
     assertEquals(ScanVerdict.SOUND, scan().verdict());
-    assertEquals(new Ballot(33), reopened().promised());
+    assertEquals(new Ballot(33), reopened().promisedBallot());
   }
 
   @Test
@@ -149,14 +149,14 @@ class PaxosDiskTest {
     Files.write(mark, old);
     assertEquals(ScanVerdict.SOUND, scan().verdict());
 
-    int snapshotEnds = PaxosFile.read(file, ScanProgress.NONE).records().getLast().offset();
+    int snapshotEnds = PaxosFile.read(file, ScanProgressListener.NONE).records().getLast().offset();
     Files.write(file, Arrays.copyOf(Files.readAllBytes(file), snapshotEnds));
     assertRefused(FindingKind.MISSING_TAIL);
   }
 
   private void compact() throws IOException {
     try (PaxosDisk disk = PaxosDisk.open(directory, NODE, false, true)) {
-      disk.replace(disk.memory().compacted(Bytes.of(new byte[] {9})));
+      disk.replace(disk.memory().toCompactedRecords(Bytes.of(new byte[] {9})));
     }
   }
 
@@ -174,14 +174,14 @@ class PaxosDiskTest {
       PaxosDisk.wipe(directory, NODE, List.of(NodeId.of(3)));
       assertEquals(
           new DiskRecord.Wiped(reopened().incarnation(), List.of(NodeId.of(3))),
-          reopened().wiped());
+          reopened().pendingWipe());
       write(RECORDS);
       compact();
 
       Damage damage =
-          PaxosCorruptor.inflict(directory, new DamageFiles(NODE, kind, 0, 1, false), 3, seed);
+          PaxosCorruptor.corrupt(directory, new DamageFiles(NODE, kind, 0, 1, false), 3, seed);
 
-      assertTrue(damage.changedBits() > 0 && damage.isThere(), "seed " + seed);
+      assertTrue(damage.changedBits() > 0 && damage.isPresentOnDisk(), "seed " + seed);
       assertEquals(ScanVerdict.DAMAGED, scan().verdict(), "seed " + seed);
       assertEquals(
           ScanVerdict.DAMAGED,
@@ -195,27 +195,27 @@ class PaxosDiskTest {
     DamageFiles command = new DamageFiles(NODE, FileDamage.CORRUPT_SNAPSHOT, 0, 1, false);
     assertEquals(
         Explanation.PAXOS_NO_SNAPSHOT.with(),
-        assertThrows(IOException.class, () -> PaxosCorruptor.inflict(directory, command, 0, 1))
+        assertThrows(IOException.class, () -> PaxosCorruptor.corrupt(directory, command, 0, 1))
             .getMessage());
   }
 
   @Test
   void truncatesAtDamageWhenScanIsSkipped() throws IOException {
     write(RECORDS);
-    PaxosCorruptor.inflict(
+    PaxosCorruptor.corrupt(
         directory, new DamageFiles(NODE, FileDamage.FLIP_BITS, 2, 1, false), 0, 1);
     assertEquals(2, scan().findings().getFirst().hidden());
 
-    PaxosDisk.dropDamage(directory, NODE);
+    PaxosDisk.truncateAtDamage(directory, NODE);
 
-    assertEquals(new Ballot(11), reopened().promised());
+    assertEquals(new Ballot(11), reopened().promisedBallot());
     assertEquals(Set.of(1L), reopened().votes().keySet());
   }
 
   @Test
   void scanIgnoresPartialRecordOnRunningNode() throws IOException {
     write(RECORDS);
-    appendBytes(Arrays.copyOf(PaxosFile.frame(6, RECORDS).array(), 25));
+    appendBytes(Arrays.copyOf(PaxosFile.encodeRecords(6, RECORDS).array(), 25));
     assertEquals(
         ScanVerdict.SOUND,
         PaxosScan.of(NODE, directory, ScanOptions.running(Long.MAX_VALUE), true).verdict());
@@ -248,7 +248,7 @@ class PaxosDiskTest {
     assertEquals(new Vote(new Ballot(22), DECREE), reopened().votes().get(3L));
 
     assertTrue(scan().sealed());
-    assertEquals(RECORDS, PaxosFile.read(file, ScanProgress.NONE).readable());
+    assertEquals(RECORDS, PaxosFile.read(file, ScanProgressListener.NONE).readableRecords());
   }
 
   @Test
@@ -274,13 +274,13 @@ class PaxosDiskTest {
     Bytes state = Bytes.of(new byte[] {9});
     try (PaxosDisk disk = PaxosDisk.open(directory, NODE, false, false)) {
       disk.append(RECORDS);
-      PaxosMemory memory = PaxosMemory.of(RECORDS);
-      disk.replace(memory.compacted(state));
+      PaxosDurableState memory = PaxosDurableState.of(RECORDS);
+      disk.replace(memory.toCompactedRecords(state));
       disk.append(List.of(new DiskRecord.DecidedUpTo(3)));
     }
-    PaxosMemory memory = reopened();
-    assertEquals(new Ballot(22), memory.promised());
-    assertEquals(3, memory.decided());
+    PaxosDurableState memory = reopened();
+    assertEquals(new Ballot(22), memory.promisedBallot());
+    assertEquals(3, memory.decidedSlot());
     assertNull(memory.decree(1));
     assertEquals(DECREE, memory.decree(3));
     assertEquals(new DiskRecord.Checkpoint(2, state), memory.takeCheckpoint());

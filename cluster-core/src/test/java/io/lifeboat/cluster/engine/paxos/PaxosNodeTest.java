@@ -16,7 +16,7 @@ class PaxosNodeTest {
             NodeId.of(2),
             List.of(leader, NodeId.of(2), NodeId.of(3)),
             new Timing(4, 20),
-            new PaxosMemory(),
+            new PaxosDurableState(),
             new Random(1));
     for (int slot = 10; slot < 20; slot++) {
       node.receive(

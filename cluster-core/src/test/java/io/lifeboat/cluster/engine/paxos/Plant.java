@@ -71,10 +71,10 @@ enum Plant {
     return switch (message) {
       case PaxosMessage.Heartbeat(Ballot ballot, long number, long _)
           when ballot.equals(sender.ballot()) ->
-          new PaxosMessage.Heartbeat(ballot, number, sender.decided());
+          new PaxosMessage.Heartbeat(ballot, number, sender.decidedSlot());
       case PaxosMessage.Accept(Ballot ballot, long slot, Decree decree, long _)
           when ballot.equals(sender.ballot()) ->
-          new PaxosMessage.Accept(ballot, slot, decree, sender.decided());
+          new PaxosMessage.Accept(ballot, slot, decree, sender.decidedSlot());
       default -> message;
     };
   }
@@ -96,7 +96,7 @@ enum Plant {
   /** Forgets some of the votes for slots that are not decided, and perhaps their ballots too. */
   private static List<DiskRecord> replaceOpen(
       List<DiskRecord> disk, Predicate<Ballot> forgotten, boolean keepPromises) {
-    long decided = PaxosMemory.of(disk).decided();
+    long decided = PaxosDurableState.of(disk).decidedSlot();
     List<DiskRecord> kept = new ArrayList<>();
     for (DiskRecord each : disk) {
       switch (each) {
@@ -115,7 +115,7 @@ enum Plant {
     return kept;
   }
 
-  PaxosNode.AcceptorMaker acceptors() {
+  PaxosNode.AcceptorFactory acceptors() {
     return this == VOTE_IS_NO_PROMISE ? ForgetfulAcceptor::new : Acceptor::new;
   }
 
@@ -130,40 +130,40 @@ enum Plant {
 
   private static final class CarelessTakeover extends Takeover {
     @Override
-    Vote stronger(Vote one, Vote other) {
+    Vote selectVote(Vote one, Vote other) {
       return one;
     }
   }
 
   private static final class OutdatedTakeover extends Takeover {
     @Override
-    long decided(long own) {
-      return super.decided(0);
+    long decidedSlot(long own) {
+      return super.decidedSlot(0);
     }
   }
 
   private static final class HollowTakeover extends Takeover {
     @Override
-    void fill(long hole, NavigableMap<Long, Decree> proposals) {
+    void fillWithNoOp(long hole, NavigableMap<Long, Decree> proposals) {
       // The hole stays.
     }
   }
 
   /** Counts only what it said in phase 1. */
   private static final class ForgetfulAcceptor extends Acceptor {
-    private final PaxosMemory memory;
+    private final PaxosDurableState memory;
     private final Outbox outbox;
     private Ballot promised;
 
-    ForgetfulAcceptor(PaxosMemory memory, Outbox outbox) {
+    ForgetfulAcceptor(PaxosDurableState memory, Outbox outbox) {
       super(memory, outbox);
       this.memory = memory;
       this.outbox = outbox;
-      this.promised = memory.promised();
+      this.promised = memory.promisedBallot();
     }
 
     @Override
-    Ballot promised() {
+    Ballot promisedBallot() {
       return promised;
     }
 
@@ -182,7 +182,7 @@ enum Plant {
       if (ballot.isBelow(promised)) {
         return false;
       }
-      if (slot > memory.decided()) {
+      if (slot > memory.decidedSlot()) {
         outbox.write(new DiskRecord.Voted(slot, ballot, decree));
       }
       return true;

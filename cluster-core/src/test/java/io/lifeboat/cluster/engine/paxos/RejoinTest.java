@@ -136,10 +136,11 @@ class RejoinTest {
     cluster.beat(2);
     cluster.deliver(ofKind(PaxosMessage.RejoinRequest.class));
 
-    cluster.restart(2, PaxosMemory.of(cluster.node(2).memory().compacted(Bytes.NONE)));
+    cluster.restart(
+        2, PaxosDurableState.of(cluster.node(2).memory().toCompactedRecords(Bytes.NONE)));
     cluster.deliver(REJOINING);
 
     assertThat(cluster.node(2).role()).isEqualTo(Role.PROMOTABLE);
-    assertThat(cluster.node(2).memory().wiped().stopped()).contains(NodeId.of(5));
+    assertThat(cluster.node(2).memory().pendingWipe().stopped()).contains(NodeId.of(5));
   }
 }

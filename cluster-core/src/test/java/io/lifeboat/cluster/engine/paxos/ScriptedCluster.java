@@ -29,12 +29,12 @@ final class ScriptedCluster {
 
   ScriptedCluster() {
     for (NodeId member : MEMBERS) {
-      nodes.add(start(member, new PaxosMemory()));
+      nodes.add(start(member, new PaxosDurableState()));
       applied.add(new TreeMap<>());
     }
   }
 
-  private static PaxosNode start(NodeId member, PaxosMemory memory) {
+  private static PaxosNode start(NodeId member, PaxosDurableState memory) {
     return new PaxosNode(member, MEMBERS, TIMING, memory, new Random(member.number()));
   }
 
@@ -71,17 +71,17 @@ final class ScriptedCluster {
   /** Replaces a node by one that has only this record. */
   void wipe(int number, long incarnation, Integer... stopped) {
     List<NodeId> absent = Stream.of(stopped).map(NodeId::of).toList();
-    restart(number, PaxosMemory.of(List.of(new DiskRecord.Wiped(incarnation, absent))));
+    restart(number, PaxosDurableState.of(List.of(new DiskRecord.Wiped(incarnation, absent))));
   }
 
-  void restart(int number, PaxosMemory memory) {
+  void restart(int number, PaxosDurableState memory) {
     nodes.set(number - 1, start(NodeId.of(number), memory));
     applied(number).clear();
     step(number);
   }
 
   void stand(int number) {
-    node(number).stand();
+    node(number).campaign();
     step(number);
   }
 

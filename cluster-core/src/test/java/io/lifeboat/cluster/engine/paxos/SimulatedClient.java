@@ -37,11 +37,11 @@ final class SimulatedClient {
     }
 
     private Bytes put() {
-      return Bytes.of(KeyValueCodec.put(key, String.valueOf(value)));
+      return Bytes.of(KeyValueCodec.encodePut(key, String.valueOf(value)));
     }
 
     private Bytes compare() {
-      return Bytes.of(KeyValueCodec.compareAndSet(key, expected, String.valueOf(value)));
+      return Bytes.of(KeyValueCodec.encodeCompareAndSet(key, expected, String.valueOf(value)));
     }
   }
 

@@ -65,7 +65,7 @@ final class SimulatedServer {
             id,
             around.members(),
             Simulation.TIMING,
-            PaxosMemory.of(disk),
+            PaxosDurableState.of(disk),
             random,
             plant.acceptors(),
             plant.takeovers());
@@ -74,7 +74,7 @@ final class SimulatedServer {
 
   /** Starts a stopped node with another disk. */
   void startWith(List<DiskRecord> records) {
-    around.referee().wiped(id, PaxosMemory.of(records).wiped() != null);
+    around.referee().wiped(id, PaxosDurableState.of(records).pendingWipe() != null);
     disk = new ArrayList<>(records);
     start();
   }
@@ -154,8 +154,8 @@ final class SimulatedServer {
   void compact(int keep) {
     PaxosNode now = node;
     if (now != null && worksOn(now)) {
-      disk = new ArrayList<>(now.memory().compacted(store.state()));
-      now.memory().keep(keep);
+      disk = new ArrayList<>(now.memory().toCompactedRecords(store.state()));
+      now.memory().trimDecrees(keep);
     }
   }
 
@@ -191,7 +191,8 @@ final class SimulatedServer {
       }
     }
     step.needState()
-        .forEach(to -> around.send(id, to, new PaxosMessage.State(now.decided(), store.state())));
+        .forEach(
+            to -> around.send(id, to, new PaxosMessage.State(now.decidedSlot(), store.state())));
     step.confirmedReads().forEach(this::answerRead);
     step.refusedReads().forEach(reads::remove);
   }
@@ -209,7 +210,7 @@ final class SimulatedServer {
   private void answerRead(long read) {
     Asked asked = reads.remove(read);
     if (asked != null) {
-      Bytes key = Bytes.of(KeyValueCodec.key(asked.request().key()));
+      Bytes key = Bytes.of(KeyValueCodec.encodeKey(asked.request().key()));
       around.answer(id, asked.client(), asked.request(), store.read("get", key));
     }
   }

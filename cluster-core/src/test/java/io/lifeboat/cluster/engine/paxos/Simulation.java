@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.engine.paxos;
 
 import io.lifeboat.cluster.checker.Verdict;
-import io.lifeboat.cluster.checker.linearizability.JudgingLimits;
+import io.lifeboat.cluster.checker.linearizability.CheckLimits;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityChecker;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.model.ClientOperation;
@@ -27,7 +27,7 @@ final class Simulation {
   /** While there are faults, at most this many messages are on their way, and as many held. */
   private static final int ROOM = 100;
 
-  private static final JudgingLimits LIMITS = JudgingLimits.STANDARD;
+  private static final CheckLimits LIMITS = CheckLimits.STANDARD;
 
   private final List<NodeId> members;
   private final Map<NodeId, SimulatedServer> servers = new HashMap<>();
@@ -302,7 +302,7 @@ final class Simulation {
   private static void stand(SimulatedServer server) {
     PaxosNode node = server.node();
     if (node != null) {
-      node.stand();
+      node.campaign();
       server.work();
     }
   }
@@ -443,7 +443,7 @@ final class Simulation {
       if (referee.isRejoining(each.id)) {
         throw new BrokenRuleException(each.id + " does not rejoin");
       }
-      if (each.running().decided() != first.running().decided()) {
+      if (each.running().decidedSlot() != first.running().decidedSlot()) {
         throw new BrokenRuleException(each.id + " does not catch up");
       }
       if (!each.state().equals(first.state())) {
@@ -453,9 +453,9 @@ final class Simulation {
   }
 
   void judge() {
-    LinearizabilityResult result = LinearizabilityChecker.judge(history, LIMITS);
+    LinearizabilityResult result = LinearizabilityChecker.check(history, LIMITS);
     if (result.verdict() == Verdict.BROKEN) {
-      throw new BrokenRuleException(Objects.requireNonNull(result.conflict()).sentence());
+      throw new BrokenRuleException(Objects.requireNonNull(result.conflict()).describe());
     }
   }
 }

@@ -44,7 +44,7 @@ class SlotFactsTest {
       SlotFacts facts = new SlotFacts(node);
       for (long slot = 1; slot <= 32; slot++) {
         Fact block =
-            facts.decided(
+            facts.addDecided(
                 new Effects.Slot(
                     slot, node.equals(N2) && slot == wrongSlot ? Decree.NOTHING : command(slot)));
         if (block != null) {
@@ -62,7 +62,7 @@ class SlotFactsTest {
     SlotFacts facts = new SlotFacts(N1);
     assertThat(
             LongStream.concat(LongStream.of(1, 2), LongStream.rangeClosed(9, 32))
-                .mapToObj(slot -> facts.decided(new Effects.Slot(slot, command(slot))))
+                .mapToObj(slot -> facts.addDecided(new Effects.Slot(slot, command(slot))))
                 .filter(Objects::nonNull))
         .extracting(Fact.LogBlock::fromIndex)
         .containsExactly(17L);
@@ -79,7 +79,8 @@ class SlotFactsTest {
             ballot, 2, new TreeMap<>(Map.of(5L, new Vote(Ballot.of(1, N2), command(5)))), 0));
     assertThat(
             new SlotFacts(N1)
-                .takenOver(new Victory(ballot, 1, 2, takeover.promises(), takeover.proposals(2))))
+                .describeTakeover(
+                    new PhaseOneResult(ballot, 1, 2, takeover.promises(), takeover.proposals(2))))
         .isEqualTo(
             new Fact.SlotsTakenOver(
                 N1,

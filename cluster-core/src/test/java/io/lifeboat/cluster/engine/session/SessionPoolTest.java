@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
-import io.lifeboat.cluster.engine.atomix.RaftMessages;
+import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.EndpointServices;
@@ -43,7 +43,7 @@ class SessionPoolTest {
         new ClusterNetwork(
             tcp.addresses(),
             timer,
-            new RaftMessages(),
+            new RaftMessageClassifier(),
             () -> System.nanoTime() / 1_000,
             LIMIT_MS,
             1);
@@ -65,7 +65,7 @@ class SessionPoolTest {
   @Test
   void writesSucceedWhenLeaderExceedsAttemptTimeout() throws Exception {
     leader.delayMs = 6 * ATTEMPT_MS;
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     List<CompletableFuture<OperationResult>> writes = new ArrayList<>();
     for (int i = 0; i < SESSIONS; i++) {
       writes.add(pool.submit(new Operation.Put("k" + i, "v"), LIMIT_MS));
@@ -80,7 +80,7 @@ class SessionPoolTest {
   @Test
   void doesNotFloodSlowLeaderWithRetries() throws Exception {
     leader.delayMs = 20 * ATTEMPT_MS;
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     OperationResult result =
         pool.submit(new Operation.Put("k", "v"), LIMIT_MS).get(LIMIT_MS, TimeUnit.MILLISECONDS);
 
@@ -93,7 +93,7 @@ class SessionPoolTest {
   @Test
   void sessionOpenedLateServesSubsequentRequests() throws Exception {
     leader.delayMs = 8 * ATTEMPT_MS;
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     OperationResult gaveUp =
         pool.submit(new Operation.Put("k", "v"), ATTEMPT_MS).get(LIMIT_MS, TimeUnit.MILLISECONDS);
     assertThat(gaveUp).isEqualTo(new OperationResult.Fail(OperationResult.Reason.NO_LEADER));
@@ -111,11 +111,11 @@ class SessionPoolTest {
   @Test
   void closesUnusedDuplicateSessionAfterLeaderChange() throws Exception {
     leader.delayMs = LIMIT_MS / 4;
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     CompletableFuture<OperationResult> first = write(LIMIT_MS);
     await().until(() -> leader.sessionsOpened.get() == 1);
     leader.delayMs = 0;
-    pool.elected(N1, 2);
+    pool.onElected(N1, 2);
     assertThat(first.get(LIMIT_MS, TimeUnit.MILLISECONDS)).isInstanceOf(OperationResult.Ok.class);
     await().until(() -> leader.sessionsClosed.size() == 1);
 
@@ -136,12 +136,12 @@ class SessionPoolTest {
   @Test
   void opensSessionOnceDespiteRepeatedLeaderNotifications() throws Exception {
     leader.delayMs = 8 * ATTEMPT_MS;
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     List<CompletableFuture<OperationResult>> writes = new ArrayList<>();
     for (int i = 0; i < SESSIONS; i++) {
       writes.add(write(LIMIT_MS));
     }
-    pool.ready(N1, 1);
+    pool.onReady(N1, 1);
 
     for (CompletableFuture<OperationResult> write : writes) {
       assertThat(end(write)).isInstanceOf(OperationResult.Ok.class);
@@ -152,11 +152,11 @@ class SessionPoolTest {
   @Test
   void requestsSessionFromNewLeaderImmediately() throws Exception {
     leader.delayMs = LIMIT_MS;
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     CompletableFuture<OperationResult> write = write(LIMIT_MS / 2);
     await().until(() -> leader.sessionsOpened.get() == 1);
     leader.delayMs = 0;
-    pool.elected(N1, 2);
+    pool.onElected(N1, 2);
 
     assertThat(end(write)).isInstanceOf(OperationResult.Ok.class);
     assertThat(leader.sessionsOpened).hasValue(2);
@@ -164,12 +164,12 @@ class SessionPoolTest {
 
   @Test
   void inOrderWriteIsNotRetriedEarlyOnLeaderReady() throws Exception {
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     assertThat(end(write(LIMIT_MS))).isInstanceOf(OperationResult.Ok.class);
     leader.commandsAtNanos.clear();
     leader.delayMs = 9 * ATTEMPT_MS;
     CompletableFuture<OperationResult> second = write(LIMIT_MS);
-    pool.ready(N1, 1);
+    pool.onReady(N1, 1);
 
     assertThat(end(second)).isInstanceOf(OperationResult.Ok.class);
     List<Long> at = leader.commandsAtNanos;
@@ -184,14 +184,14 @@ class SessionPoolTest {
   void retriesPossiblyBlockedWriteWhenLeaderIsReady() throws Exception {
     pool.close();
     pool = pool(LIMIT_MS);
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     for (int i = 0; i < SESSIONS; i++) {
       assertThat(end(write(LIMIT_MS))).isInstanceOf(OperationResult.Ok.class);
     }
     leader.hasNotAppliedTheOldTerms = true;
-    pool.elected(N1, 2);
+    pool.onElected(N1, 2);
     CompletableFuture<OperationResult> waiting = write(LIMIT_MS);
-    pool.ready(N1, 2);
+    pool.onReady(N1, 2);
 
     assertThat(end(waiting)).isInstanceOf(OperationResult.Ok.class);
     assertThat(leader.commandsReceived.get()).isBetween(SESSIONS + 2L, SESSIONS + 5L);
@@ -204,7 +204,7 @@ class SessionPoolTest {
     assertThat(end(leaderless))
         .isEqualTo(new OperationResult.Fail(OperationResult.Reason.NO_LEADER));
 
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     List<CompletableFuture<OperationResult>> writes = new ArrayList<>();
     for (int i = 0; i < SESSIONS; i++) {
       writes.add(write(LIMIT_MS));
@@ -223,7 +223,7 @@ class SessionPoolTest {
           busy.countDown();
           await().until(() -> goOn.getCount() == 0);
         };
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     CompletableFuture<OperationResult> first = write(LIMIT_MS);
     assertThat(busy.await(LIMIT_MS, TimeUnit.MILLISECONDS)).isTrue();
     CompletableFuture<OperationResult> late = write(ATTEMPT_MS);
@@ -239,7 +239,7 @@ class SessionPoolTest {
 
   @Test
   void responseAfterLeaderChangeHasNoTerm() throws Exception {
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     assertThat(end(write(LIMIT_MS)))
         .isInstanceOfSatisfying(OperationResult.Ok.class, ok -> assertThat(ok.term()).isEqualTo(1));
     leader.gate = new CompletableFuture<>();
@@ -249,7 +249,7 @@ class SessionPoolTest {
       writes.add(write(LIMIT_MS)); // one of them goes in the session that is open
     }
     await().until(() -> !leader.commandsAtNanos.isEmpty());
-    pool.lost(N1, 1);
+    pool.onLeadershipLost(N1, 1);
     leader.gate.complete(null);
 
     assertThat(
@@ -260,7 +260,7 @@ class SessionPoolTest {
 
   @Test
   void holdsReadUntilLeaderIsReady() throws Exception {
-    pool.elected(N1, 1);
+    pool.onElected(N1, 1);
     assertThat(end(write(LIMIT_MS))).isInstanceOf(OperationResult.Ok.class);
     CompletableFuture<OperationResult> read = pool.submit(new Operation.Get("k"), LIMIT_MS);
     List<CompletableFuture<OperationResult>> writes = new ArrayList<>();
@@ -273,7 +273,7 @@ class SessionPoolTest {
     assertThat(leader.queriesReceived).hasValue(0);
     assertThat(read).isNotDone();
 
-    pool.ready(N1, 1);
+    pool.onReady(N1, 1);
     assertThat(end(read)).isInstanceOf(OperationResult.Ok.class);
   }
 }

@@ -90,7 +90,7 @@ final class SlowLeader implements RaftClientProtocol {
         CommandResponse.builder()
             .withStatus(RaftResponse.Status.OK)
             .withIndex(applied.size())
-            .withResult(KeyValueCodec.result(null))
+            .withResult(KeyValueCodec.encodeResult(null))
             .build());
   }
 
@@ -106,7 +106,7 @@ final class SlowLeader implements RaftClientProtocol {
         QueryResponse.builder()
             .withStatus(RaftResponse.Status.OK)
             .withIndex(applied.size())
-            .withResult(KeyValueCodec.result(null))
+            .withResult(KeyValueCodec.encodeResult(null))
             .build());
   }
 

@@ -60,7 +60,7 @@ record Deviation(Kind kind, String what, Command command) {
     if (!state.faults().isEmpty() || !state.cutLinks().isEmpty()) {
       all.add(new Deviation(Kind.FAULTS, "", new HealAll(reason)));
     }
-    if (state.faultsBlocked()) {
+    if (state.areFaultsLocked()) {
       all.add(new Deviation(Kind.LOCK, "", new RearmFaults()));
     }
     for (NodeView node : state.nodes()) {

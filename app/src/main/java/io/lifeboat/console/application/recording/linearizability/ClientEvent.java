@@ -38,7 +38,7 @@ record ClientEvent(
   }
 
   /** An operation in the form of a map. */
-  static ClientEvent of(Edn map) throws HistoryMistakeException {
+  static ClientEvent of(Edn map) throws HistoryFormatException {
     Edn process = required(map, "process");
     Edn function = required(map, "f");
     Edn time = map.get("time");
@@ -61,7 +61,7 @@ record ClientEvent(
       @Nullable Edn value,
       boolean refused,
       @Nullable Long nanos)
-      throws HistoryMistakeException {
+      throws HistoryFormatException {
     boolean nemesis = process.text().contains("nemesis");
     return new ClientEvent(
         process.text(),
@@ -76,38 +76,38 @@ record ClientEvent(
         process.column());
   }
 
-  private static Edn required(Edn map, String key) throws HistoryMistakeException {
+  private static Edn required(Edn map, String key) throws HistoryFormatException {
     Edn value = map.get(key);
     if (value == null) {
-      throw new HistoryMistakeException(
+      throw new HistoryFormatException(
           map.line(), map.column(), Text.of(LinearizabilityMsg.MISTAKE_FIELD, ":" + key));
     }
     return value;
   }
 
-  private static Stage type(Edn word) throws HistoryMistakeException {
+  private static Stage type(Edn word) throws HistoryFormatException {
     return switch (word.text()) {
       case "invoke" -> Stage.INVOKE;
       case "ok" -> Stage.OK;
       case "fail" -> Stage.FAIL;
       case "info" -> Stage.INFO;
-      default -> throw mistake(word, LinearizabilityMsg.MISTAKE_TYPE);
+      default -> throw formatError(word, LinearizabilityMsg.MISTAKE_TYPE);
     };
   }
 
-  private static ClientAction action(Edn function) throws HistoryMistakeException {
+  private static ClientAction action(Edn function) throws HistoryFormatException {
     return switch (function.text()) {
       case "read", "r", "get" -> ClientAction.READ;
       case "write", "w", "put", "set" -> ClientAction.WRITE;
       case "cas", "compare-and-set" -> ClientAction.COMPARE_AND_SET;
       case "append" -> ClientAction.APPEND;
       case "delete", "del", "remove" -> ClientAction.DELETE;
-      default -> throw mistake(function, LinearizabilityMsg.MISTAKE_FUNCTION);
+      default -> throw formatError(function, LinearizabilityMsg.MISTAKE_FUNCTION);
     };
   }
 
-  private static HistoryMistakeException mistake(Edn word, LinearizabilityMsg key) {
-    return new HistoryMistakeException(
+  private static HistoryFormatException formatError(Edn word, LinearizabilityMsg key) {
+    return new HistoryFormatException(
         word.line(), word.column(), Text.of(key, String.valueOf(word.value())));
   }
 
@@ -116,7 +116,7 @@ record ClientEvent(
   }
 
   /** Whether the response is a timeout. */
-  boolean timedOut() {
+  boolean isTimeout() {
     return value != null && value.is(Form.KEYWORD) && value.text().matches("time(d-)?-?out");
   }
 }

@@ -53,12 +53,15 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
 
   /** Lays out a conflict, with the faults that were active at that time. */
   public static ConflictLayout of(
-      HistoryConflict conflict, List<FaultBand> faults, ConflictWords words, Messages messages) {
+      HistoryConflict conflict,
+      List<FaultBand> faults,
+      ConflictFormatter words,
+      Messages messages) {
     return new Builder(conflict, words, messages).build(faults);
   }
 
   /** The number of columns for a text. Chinese characters need two. */
-  public static int columns(String text) {
+  public static int displayWidth(String text) {
     return text.codePoints()
         .map(
             point -> Character.isIdeographic(point) || (point >= 0x3000 && point <= 0xFF60) ? 2 : 1)
@@ -67,12 +70,12 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
 
   private static final class Builder {
     private final HistoryConflict conflict;
-    private final ConflictWords words;
+    private final ConflictFormatter words;
     private final Messages messages;
     private final List<Long> moments;
     private final int[] columns;
 
-    Builder(HistoryConflict conflict, ConflictWords words, Messages messages) {
+    Builder(HistoryConflict conflict, ConflictFormatter words, Messages messages) {
       this.conflict = conflict;
       this.words = words;
       this.messages = messages;
@@ -88,7 +91,7 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
         for (ClientOperation operation : conflict.operations()) {
           if (end(operation) == moments.get(at)) {
             int start = columns[moments.indexOf(operation.calledMicros())];
-            columns[at] = Math.max(columns[at], start + columns(label(operation)) + 2);
+            columns[at] = Math.max(columns[at], start + displayWidth(label(operation)) + 2);
           }
         }
       }
@@ -126,28 +129,31 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
         int from = column(fault.fromMicros(), width);
         int to = fault.toMicros() == null ? width : column(fault.toMicros(), width);
         if (to > from) {
-          bands.add(new Band(from, to, plain(fault.name())));
+          bands.add(new Band(from, to, toPlainText(fault.name())));
         }
       }
       return new ConflictLayout(
           width,
           lanes.entrySet().stream()
-              .map(lane -> new Lane(plain(ConflictWords.lane(lane.getKey())), lane.getValue()))
+              .map(
+                  lane ->
+                      new Lane(
+                          toPlainText(ConflictFormatter.laneName(lane.getKey())), lane.getValue()))
               .toList(),
           bands,
           ticks(width));
     }
 
     private Bar bar(ClientOperation operation) {
-      String called = messages.format(words.moment(operation.calledMicros()));
-      String ended = messages.format(words.ended(operation));
+      String called = messages.format(words.formatTime(operation.calledMicros()));
+      String ended = messages.format(words.formatEndTime(operation));
       return new Bar(
           columns[moments.indexOf(operation.calledMicros())],
           columns[moments.indexOf(end(operation))],
           label(operation),
           operation.equals(conflict.culprit()),
           operation.endedMicros() == null,
-          plain(ConflictWords.lane(operation.client()))
+          toPlainText(ConflictFormatter.laneName(operation.client()))
               + ": "
               + label(operation)
               + ", "
@@ -156,7 +162,7 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
               + ended);
     }
 
-    private String plain(Object name) {
+    private String toPlainText(Object name) {
       return name instanceof Text text ? messages.format(text) : name.toString();
     }
 
@@ -180,10 +186,10 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
         if (moments.get(at) == Long.MAX_VALUE) {
           break;
         }
-        String time = messages.format(words.moment(moments.get(at)));
-        if (columns[at] >= free && columns[at] + columns(time) <= width + SHORTEST_LAST) {
+        String time = messages.format(words.formatTime(moments.get(at)));
+        if (columns[at] >= free && columns[at] + displayWidth(time) <= width + SHORTEST_LAST) {
           ticks.add(new Tick(columns[at], time));
-          free = columns[at] + columns(time) + GAP;
+          free = columns[at] + displayWidth(time) + GAP;
         }
       }
       return ticks;

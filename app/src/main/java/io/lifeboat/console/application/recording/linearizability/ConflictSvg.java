@@ -4,7 +4,7 @@ import io.lifeboat.console.application.recording.linearizability.ConflictLayout.
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Bar;
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Lane;
 import io.lifeboat.console.application.recording.linearizability.ConflictLayout.Tick;
-import io.lifeboat.console.application.text.Escaped;
+import io.lifeboat.console.application.text.TextEscaper;
 import java.util.Locale;
 
 /** Draws a conflict diagram as SVG. */
@@ -35,7 +35,7 @@ public final class ConflictSvg {
   public static String of(ConflictLayout layout, String description) {
     int names = 0;
     for (Lane lane : layout.lanes()) {
-      names = Math.max(names, ConflictLayout.columns(lane.client()));
+      names = Math.max(names, ConflictLayout.displayWidth(lane.client()));
     }
     double left = names * CELL + 14;
     double width = left + (layout.width() + 10) * CELL;
@@ -50,21 +50,21 @@ public final class ConflictSvg {
             height,
             width,
             height,
-            Escaped.html(description)));
+            TextEscaper.html(description)));
     for (Band band : layout.bands()) {
       out.append(
           String.format(
               Locale.ROOT,
               "<g><title>%s</title><rect class=\"faultBand\" x=\"%.1f\" y=\"%d\" width=\"%.1f\""
                   + " height=\"%d\"/><text class=\"small\" x=\"%.1f\" y=\"%d\">%s</text></g>%n",
-              Escaped.html(band.name()),
+              TextEscaper.html(band.name()),
               left + band.from() * CELL,
               TOP - 6,
               (band.to() - band.from()) * CELL,
               height - TOP + 4,
               left + band.from() * CELL + 4,
               height - 6,
-              Escaped.html(band.name())));
+              TextEscaper.html(band.name())));
     }
     for (Tick tick : layout.ticks()) {
       double x = left + tick.at() * CELL;
@@ -78,7 +78,7 @@ public final class ConflictSvg {
               x,
               height,
               x,
-              Escaped.html(tick.time())));
+              TextEscaper.html(tick.time())));
     }
     int y = TOP;
     for (Lane lane : layout.lanes()) {
@@ -87,23 +87,23 @@ public final class ConflictSvg {
               Locale.ROOT,
               "<text x=\"0\" y=\"%d\">%s</text>%n",
               y + 17,
-              Escaped.html(lane.client())));
+              TextEscaper.html(lane.client())));
       for (Bar bar : lane.bars()) {
-        bar(out, bar, left, y);
+        drawBar(out, bar, left, y);
       }
       y += LANE;
     }
     return out.append("</svg></div>\n").toString();
   }
 
-  private static void bar(StringBuilder out, Bar bar, double left, int y) {
+  private static void drawBar(StringBuilder out, Bar bar, double left, int y) {
     String looks = bar.culprit() ? "culprit" : bar.open() ? "openOp" : "op";
     out.append(
         String.format(
             Locale.ROOT,
             "<g><title>%s</title><rect class=\"%s\" x=\"%.1f\" y=\"%d\" width=\"%.1f\""
                 + " height=\"%d\" rx=\"3\"/><text x=\"%.1f\" y=\"%d\">%s</text></g>%n",
-            Escaped.html(bar.spoken()),
+            TextEscaper.html(bar.spoken()),
             looks,
             left + bar.from() * CELL,
             y,
@@ -111,6 +111,6 @@ public final class ConflictSvg {
             BAR,
             left + bar.from() * CELL + 6,
             y + 17,
-            Escaped.html(bar.label())));
+            TextEscaper.html(bar.label())));
   }
 }

@@ -27,18 +27,18 @@ public final class ConflictText {
     String faults = messages.get(LinearizabilityMsg.FAULTS);
     int names =
         layout.lanes().stream()
-            .mapToInt(lane -> ConflictLayout.columns(lane.client()))
+            .mapToInt(lane -> ConflictLayout.displayWidth(lane.client()))
             .max()
             .orElse(0);
-    names = layout.bands().isEmpty() ? names : Math.max(names, ConflictLayout.columns(faults));
+    names = layout.bands().isEmpty() ? names : Math.max(names, ConflictLayout.displayWidth(faults));
     for (Lane lane : layout.lanes()) {
       Row row = new Row(lane.client(), names);
-      lane.bars().forEach(bar -> row.bar(bar.from(), bar.to(), bar.label(), bar.open()));
+      lane.bars().forEach(bar -> row.drawBar(bar.from(), bar.to(), bar.label(), bar.open()));
       lines.add(row.toString());
     }
     for (Band band : layout.bands()) {
       Row row = new Row(band.equals(layout.bands().getFirst()) ? faults : "", names);
-      row.bar(band.from(), band.to(), band.name(), false);
+      row.drawBar(band.from(), band.to(), band.name(), false);
       lines.add(row.toString());
     }
     Row axis = new Row("", names);
@@ -56,19 +56,19 @@ public final class ConflictText {
     private int at;
 
     Row(String name, int names) {
-      line.append(name).append(" ".repeat(names - ConflictLayout.columns(name) + 2));
+      line.append(name).append(" ".repeat(names - ConflictLayout.displayWidth(name) + 2));
       start = names + 2;
       at = start;
     }
 
     void put(int column, String text) {
       line.append(" ".repeat(Math.max(0, start + column - at))).append(text);
-      at = Math.max(at, start + column) + ConflictLayout.columns(text);
+      at = Math.max(at, start + column) + ConflictLayout.displayWidth(text);
     }
 
-    void bar(int from, int to, String label, boolean open) {
+    void drawBar(int from, int to, String label, boolean open) {
       String inside = "├" + label;
-      int rest = Math.max(0, to - from - ConflictLayout.columns(inside));
+      int rest = Math.max(0, to - from - ConflictLayout.displayWidth(inside));
       put(from, inside + (open ? "─".repeat(rest) + "…" : "─".repeat(rest) + "┤"));
     }
 

@@ -50,22 +50,22 @@ record Edn(Form kind, String text, List<Edn> items, long line, int column) {
 
   /** The value as text, a string without its quotes; null for nil. */
   @Nullable String value() {
-    return kind == Form.NIL ? null : kind == Form.STRING ? text : written();
+    return kind == Form.NIL ? null : kind == Form.STRING ? text : toEdn();
   }
 
   /** The value in EDN. Two values have the same text if and only if they are equal. */
-  String written() {
+  String toEdn() {
     return switch (kind) {
       case NIL -> "nil";
       case KEYWORD -> ":" + text;
       case WORD -> text;
       case STRING -> '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
-      case LIST -> items.stream().map(Edn::written).collect(Collectors.joining(" ", "[", "]"));
+      case LIST -> items.stream().map(Edn::toEdn).collect(Collectors.joining(" ", "[", "]"));
       case SET ->
-          items.stream().map(Edn::written).sorted().collect(Collectors.joining(" ", "#{", "}"));
+          items.stream().map(Edn::toEdn).sorted().collect(Collectors.joining(" ", "#{", "}"));
       case MAP ->
           IntStream.range(0, items.size() / 2)
-              .mapToObj(at -> items.get(2 * at).written() + " " + items.get(2 * at + 1).written())
+              .mapToObj(at -> items.get(2 * at).toEdn() + " " + items.get(2 * at + 1).toEdn())
               .sorted()
               .collect(Collectors.joining(" ", "{", "}"));
     };

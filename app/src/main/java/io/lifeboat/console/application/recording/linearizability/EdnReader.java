@@ -24,7 +24,7 @@ final class EdnReader {
 
   /** Receives the parsed values. */
   interface Receiver {
-    void take(Edn value) throws HistoryMistakeException;
+    void accept(Edn value) throws HistoryFormatException;
   }
 
   EdnReader(String text) {
@@ -52,15 +52,15 @@ final class EdnReader {
       EdnReader reader = new EdnReader(typed);
       Edn value = reader.next();
       return value == null || reader.hasMoreText() ? string : value;
-    } catch (HistoryMistakeException _) {
+    } catch (HistoryFormatException _) {
       return string;
     }
   }
 
   /** The next value, or null at the end. */
-  @Nullable Edn next() throws HistoryMistakeException {
-    skip();
-    return at >= end ? null : value();
+  @Nullable Edn next() throws HistoryFormatException {
+    skipWhitespace();
+    return at >= end ? null : readValue();
   }
 
   /** Whether more than spaces follow, be it EDN or not. */
@@ -71,98 +71,98 @@ final class EdnReader {
   /**
    * Reads all values. The maps of an outermost list come one by one, because it may be very long.
    */
-  void readAll(Receiver to) throws HistoryMistakeException {
+  void readAll(Receiver to) throws HistoryFormatException {
     receiver = to;
     for (Edn value = next(); value != null; value = next()) {
-      to.take(value);
+      to.accept(value);
     }
   }
 
-  private Edn value() throws HistoryMistakeException {
+  private Edn readValue() throws HistoryFormatException {
     long valueLine = line;
     int column = column();
     char first = text.charAt(at);
     return switch (first) {
-      case '(', '[' -> collection(Form.LIST, first == '(' ? ')' : ']');
-      case '{' -> collection(Form.MAP, '}');
-      case '"' -> new Edn(Form.STRING, string(false), List.of(), valueLine, column);
-      case '#' -> tagged();
+      case '(', '[' -> readCollection(Form.LIST, first == '(' ? ')' : ']');
+      case '{' -> readCollection(Form.MAP, '}');
+      case '"' -> new Edn(Form.STRING, readString(false), List.of(), valueLine, column);
+      case '#' -> readTagged();
       case '^' -> {
         at++;
-        required();
-        yield required();
+        readRequired();
+        yield readRequired();
       }
       case ')', ']', '}' ->
-          throw mistake(LinearizabilityMsg.MISTAKE_UNEXPECTED, String.valueOf(first));
-      default -> word(valueLine, column);
+          throw syntaxError(LinearizabilityMsg.MISTAKE_UNEXPECTED, String.valueOf(first));
+      default -> readToken(valueLine, column);
     };
   }
 
   /** The value that must follow here. */
-  Edn required() throws HistoryMistakeException {
+  Edn readRequired() throws HistoryFormatException {
     if (++deep > MOST_DEEP) {
-      throw mistake(LinearizabilityMsg.MISTAKE_TOO_DEEP);
+      throw syntaxError(LinearizabilityMsg.MISTAKE_TOO_DEEP);
     }
     Edn value = next();
     if (value == null) {
-      throw mistake(LinearizabilityMsg.MISTAKE_ENDS_EARLY);
+      throw syntaxError(LinearizabilityMsg.MISTAKE_ENDS_EARLY);
     }
     deep--;
     return value;
   }
 
-  private Edn collection(Form kind, char close) throws HistoryMistakeException {
+  private Edn readCollection(Form kind, char close) throws HistoryFormatException {
     long openLine = line;
     int openColumn = column();
     at++;
     if (++deep > MOST_DEEP) {
-      throw mistake(LinearizabilityMsg.MISTAKE_TOO_DEEP);
+      throw syntaxError(LinearizabilityMsg.MISTAKE_TOO_DEEP);
     }
     List<Edn> items = new ArrayList<>();
-    for (skip(); at < end && text.charAt(at) != close; skip()) {
-      Edn item = value();
+    for (skipWhitespace(); at < end && text.charAt(at) != close; skipWhitespace()) {
+      Edn item = readValue();
       if (receiver != null
           && deep == 1
           && kind == Form.LIST
           && items.isEmpty()
           && item.is(Form.MAP)) {
-        receiver.take(item);
+        receiver.accept(item);
       } else {
         items.add(item);
       }
     }
     if (at >= end) {
-      throw new HistoryMistakeException(
+      throw new HistoryFormatException(
           openLine, openColumn, Text.of(LinearizabilityMsg.MISTAKE_NOT_CLOSED));
     }
     at++;
     deep--;
     if (kind == Form.MAP && items.size() % 2 != 0) {
-      throw new HistoryMistakeException(
+      throw new HistoryFormatException(
           openLine, openColumn, Text.of(LinearizabilityMsg.MISTAKE_ODD_MAP));
     }
     return new Edn(kind, "", items, openLine, openColumn);
   }
 
   /** After {@code #}: a set, a pattern, a namespaced map, or a tag with its value. */
-  private Edn tagged() throws HistoryMistakeException {
+  private Edn readTagged() throws HistoryFormatException {
     at++;
     if (at >= end) {
-      throw mistake(LinearizabilityMsg.MISTAKE_ENDS_EARLY);
+      throw syntaxError(LinearizabilityMsg.MISTAKE_ENDS_EARLY);
     }
     if (text.charAt(at) == '{') {
-      return collection(Form.SET, '}');
+      return readCollection(Form.SET, '}');
     }
     if (text.charAt(at) == '#' || text.charAt(at) == '\'') {
-      return word(line, column()); // ##Inf, or a var
+      return readToken(line, column()); // ##Inf, or a var
     }
     if (text.charAt(at) == '"') {
       long patternLine = line;
       int column = column();
-      return new Edn(Form.STRING, string(true), List.of(), patternLine, column);
+      return new Edn(Form.STRING, readString(true), List.of(), patternLine, column);
     }
-    word(line, column());
-    return required();
+    readToken(line, column());
+    return readRequired();
   }
 
   /**
@@ -170,7 +170,7 @@ final class EdnReader {
    *
    * @param isPattern whether it is a regular expression, which has escapes that strings lack
    */
-  private String string(boolean isPattern) throws HistoryMistakeException {
+  private String readString(boolean isPattern) throws HistoryFormatException {
     long openLine = line;
     int openColumn = column();
     StringBuilder out = new StringBuilder();
@@ -182,17 +182,17 @@ final class EdnReader {
       }
       if (next == '\\' && at + 1 < end) {
         at++;
-        out.append(isPattern ? text.charAt(at) : escaped());
+        out.append(isPattern ? text.charAt(at) : readEscape());
       } else {
         out.append(next);
         countLine(next, at + 1);
       }
     }
-    throw new HistoryMistakeException(
+    throw new HistoryFormatException(
         openLine, openColumn, Text.of(LinearizabilityMsg.MISTAKE_NOT_CLOSED));
   }
 
-  private char escaped() throws HistoryMistakeException {
+  private char readEscape() throws HistoryFormatException {
     char escape = text.charAt(at);
     return switch (escape) {
       case 'n' -> '\n';
@@ -204,20 +204,20 @@ final class EdnReader {
       case 'u' -> {
         String digits = text.substring(at + 1, Math.min(end, at + 5));
         if (!digits.matches("[0-9a-fA-F]{4}")) {
-          throw mistake(LinearizabilityMsg.MISTAKE_ESCAPE, "\\u" + digits);
+          throw syntaxError(LinearizabilityMsg.MISTAKE_ESCAPE, "\\u" + digits);
         }
         at += 4;
         yield (char) Integer.parseInt(digits, 16);
       }
-      default -> throw mistake(LinearizabilityMsg.MISTAKE_ESCAPE, "\\" + escape);
+      default -> throw syntaxError(LinearizabilityMsg.MISTAKE_ESCAPE, "\\" + escape);
     };
   }
 
-  private Edn word(long wordLine, int column) {
+  private Edn readToken(long wordLine, int column) {
     int from = at;
     boolean character = text.charAt(at) == '\\';
     at += character ? Math.min(2, end - at) : 1;
-    while (at < end && isOfAWord(text.charAt(at))) {
+    while (at < end && isTokenPart(text.charAt(at))) {
       at++;
     }
     String word = text.substring(from, at);
@@ -236,7 +236,7 @@ final class EdnReader {
   }
 
   /** Skips spaces, commas, comments, and the value after {@code #_}. */
-  private void skip() throws HistoryMistakeException {
+  private void skipWhitespace() throws HistoryFormatException {
     while (at < end) {
       char next = text.charAt(at);
       if (isSpace(next) || next == ',') {
@@ -248,14 +248,14 @@ final class EdnReader {
         }
       } else if (text.startsWith("#_", at)) {
         at += 2;
-        required();
+        readRequired();
       } else {
         return;
       }
     }
   }
 
-  private static boolean isOfAWord(char character) {
+  private static boolean isTokenPart(char character) {
     return Character.isLetterOrDigit(character)
         || (!isSpace(character) && ENDS_A_WORD.indexOf(character) < 0);
   }
@@ -275,7 +275,7 @@ final class EdnReader {
     return at - lineStart + 1;
   }
 
-  private HistoryMistakeException mistake(LinearizabilityMsg key, Object... arguments) {
-    return new HistoryMistakeException(line, column(), Text.of(key, arguments));
+  private HistoryFormatException syntaxError(LinearizabilityMsg key, Object... arguments) {
+    return new HistoryFormatException(line, column(), Text.of(key, arguments));
   }
 }

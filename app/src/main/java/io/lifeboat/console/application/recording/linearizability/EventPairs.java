@@ -58,8 +58,9 @@ final class EventPairs {
     // Appends join texts, whatever they are made of.
     this.quotesValues =
         calls.stream().noneMatch(one -> one.action() == ClientAction.APPEND)
-            && mixesStrings(events.stream().flatMap(this::values));
-    this.quotesKeys = mixesStrings(calls.stream().flatMap(one -> Stream.ofNullable(keyOf(one))));
+            && hasMixedValueTypes(events.stream().flatMap(this::values));
+    this.quotesKeys =
+        hasMixedValueTypes(calls.stream().flatMap(one -> Stream.ofNullable(keyOf(one))));
   }
 
   /** The values that an event writes, expects or returns. */
@@ -78,7 +79,7 @@ final class EventPairs {
         : Stream.of(plain);
   }
 
-  private static boolean mixesStrings(Stream<Edn> values) {
+  private static boolean hasMixedValueTypes(Stream<Edn> values) {
     Set<Form> forms = EnumSet.noneOf(Form.class);
     values.forEach(value -> forms.add(value.kind()));
     forms.remove(Form.NIL);
@@ -92,20 +93,20 @@ final class EventPairs {
         && (call.action() != ClientAction.COMPARE_AND_SET || value.items().get(1).isPair());
   }
 
-  static ClientHistory history(List<ClientEvent> events, HistoryOptions options)
-      throws HistoryMistakeException {
+  static ClientHistory toHistory(List<ClientEvent> events, HistoryOptions options)
+      throws HistoryFormatException {
     EventPairs pairs = new EventPairs(events, options.strictCas());
-    pairs.pair();
+    pairs.pairEvents();
     String initial = options.initial();
     if (initial != null) {
-      pairs.startWith(initial);
+      pairs.addInitialWrites(initial);
     }
     return new ClientHistory(
         pairs.operations, StartingValue.ABSENT, pairs.timed, pairs.faults, false);
   }
 
   /** The first value of each key counts as a write that ends before all other operations. */
-  private void startWith(String initial) {
+  private void addInitialWrites(String initial) {
     String value = text(EdnReader.valueOrString(initial));
     for (String key : operations.stream().map(ClientOperation::key).distinct().toList()) {
       operations.add(
@@ -129,25 +130,25 @@ final class EventPairs {
     return operation.calledMicros() == 0 && operation.client().equals(INITIAL_CLIENT);
   }
 
-  private void pair() throws HistoryMistakeException {
+  private void pairEvents() throws HistoryFormatException {
     long micros = 0;
     for (ClientEvent event : events) {
       // The order of the lines is the order in time, even when two times are equal.
       Long nanos = event.nanos();
       micros = Math.max(micros + 1, timed && nanos != null ? nanos / NANOS_PER_MICRO : 0);
       if (event.isFault()) {
-        fault(event, micros);
+        onFault(event, micros);
       } else if (event.type() == Stage.INVOKE) {
         if (open.containsKey(event.process())) {
-          throw mistake(event, LinearizabilityMsg.MISTAKE_BUSY);
+          throw formatError(event, LinearizabilityMsg.MISTAKE_BUSY);
         }
         open.put(event.process(), new Call(event, micros));
       } else {
         Call call = open.remove(event.process());
         if (call != null && call.event().action() == event.action()) {
-          answer(call, event, micros);
+          onResponse(call, event, micros);
         } else if (call != null || event.type() != Stage.INFO) {
-          throw mistake(event, LinearizabilityMsg.MISTAKE_NOT_CALLED);
+          throw formatError(event, LinearizabilityMsg.MISTAKE_NOT_CALLED);
         }
       }
     }
@@ -157,12 +158,13 @@ final class EventPairs {
     faultsSince.forEach((name, since) -> faults.add(new FaultBand(name, since, null)));
   }
 
-  private void answer(Call call, ClientEvent answer, long micros) throws HistoryMistakeException {
+  private void onResponse(Call call, ClientEvent answer, long micros)
+      throws HistoryFormatException {
     boolean swap = answer.action() == ClientAction.COMPARE_AND_SET;
     switch (answer.type()) {
       case OK -> add(call, answer, OperationEnding.OK, micros);
       case FAIL -> {
-        if (answer.timedOut()) {
+        if (answer.isTimeout()) {
           add(call, answer, OperationEnding.NOT_KNOWN, null);
         } else if (!swap || (strictCas && !answer.refused())) {
           // For the checker, a failed compare-and-set proves that the key held another value.
@@ -175,24 +177,25 @@ final class EventPairs {
 
   private void add(
       Call call, @Nullable ClientEvent answer, OperationEnding ending, @Nullable Long ended)
-      throws HistoryMistakeException {
+      throws HistoryFormatException {
     ClientEvent event = call.event();
     ClientAction action = event.action();
     if (action == null) {
       return;
     }
-    Edn asked = plain(event);
+    Edn asked = valueWithoutKey(event);
     String argument = null;
     String expected = null;
     String result = null;
     switch (action) {
       case READ ->
-          result = ending == OperationEnding.OK && answer != null ? text(plain(answer)) : null;
+          result =
+              ending == OperationEnding.OK && answer != null ? text(valueWithoutKey(answer)) : null;
       case WRITE, APPEND -> argument = text(asked);
       case DELETE -> {}
       case COMPARE_AND_SET -> {
         if (asked == null || !asked.isPair()) {
-          throw mistake(event, LinearizabilityMsg.MISTAKE_PAIR);
+          throw formatError(event, LinearizabilityMsg.MISTAKE_PAIR);
         }
         expected = text(asked.items().get(0));
         argument = text(asked.items().get(1));
@@ -220,17 +223,17 @@ final class EventPairs {
 
   private String key(ClientEvent call) {
     Edn key = keyOf(call);
-    return key == null ? ONLY_KEY : quotesKeys ? key.written() : String.valueOf(key.value());
+    return key == null ? ONLY_KEY : quotesKeys ? key.toEdn() : String.valueOf(key.value());
   }
 
   /** The value without its key. */
-  private @Nullable Edn plain(ClientEvent event) throws HistoryMistakeException {
+  private @Nullable Edn valueWithoutKey(ClientEvent event) throws HistoryFormatException {
     Edn value = event.value();
     if (!keyedValues || value == null) {
       return value;
     }
     if (!value.isPair()) {
-      throw mistake(event, LinearizabilityMsg.MISTAKE_PAIR);
+      throw formatError(event, LinearizabilityMsg.MISTAKE_PAIR);
     }
     return value.items().get(1);
   }
@@ -242,13 +245,13 @@ final class EventPairs {
     if (texts && value.is(Form.STRING) && value.text().isEmpty()) {
       return null;
     }
-    return quotesValues ? value.written() : value.value();
+    return quotesValues ? value.toEdn() : value.value();
   }
 
   /**
    * Jepsen records the start and the end of a fault as two operations of the nemesis, each twice.
    */
-  private void fault(ClientEvent event, long micros) {
+  private void onFault(ClientEvent event, long micros) {
     String name = event.function();
     if (name.matches("(stop|heal|resume|recover|end|reset|restart).*")) {
       faultsSince.forEach((started, since) -> faults.add(new FaultBand(started, since, micros)));
@@ -258,8 +261,8 @@ final class EventPairs {
     }
   }
 
-  private static HistoryMistakeException mistake(ClientEvent event, LinearizabilityMsg key) {
-    return new HistoryMistakeException(
+  private static HistoryFormatException formatError(ClientEvent event, LinearizabilityMsg key) {
+    return new HistoryFormatException(
         event.line(), event.column(), Text.of(key, event.process(), ":" + event.function()));
   }
 }

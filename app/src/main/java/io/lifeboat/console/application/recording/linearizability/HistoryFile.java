@@ -25,44 +25,45 @@ public final class HistoryFile {
   /**
    * Reads a Lifeboat recording, operations in EDN or JSON, or Jepsen's log.
    *
-   * @throws HistoryMistakeException with the position, if the file contains anything else
+   * @throws HistoryFormatException with the position, if the file contains anything else
    */
   public static ClientHistory read(Path file, HistoryOptions options)
-      throws IOException, HistoryMistakeException {
+      throws IOException, HistoryFormatException {
     // A pipe can be read only once.
-    if (Files.isRegularFile(file) && startsLikeRecording(file)) {
+    if (Files.isRegularFile(file) && hasRecordingHeader(file)) {
       return RecordedOperations.read(file);
     }
     if (Files.size(file) > MOST_BYTES) {
-      throw new HistoryMistakeException(
+      throw new HistoryFormatException(
           1, 1, Text.of(LinearizabilityMsg.MISTAKE_TOO_LARGE, MOST_BYTES / 1024 / 1024));
     }
     return parse(Files.readAllBytes(file), options);
   }
 
-  private static boolean startsLikeRecording(Path file) throws IOException {
+  private static boolean hasRecordingHeader(Path file) throws IOException {
     try (var in = Files.newInputStream(file)) {
       byte[] start = in.readNBytes(HEAD_BYTES);
-      Charset charset = Objects.requireNonNullElse(TextFile.utf16(start), StandardCharsets.UTF_8);
+      Charset charset =
+          Objects.requireNonNullElse(TextFile.detectUtf16(start), StandardCharsets.UTF_8);
       return RECORDING.matcher(new String(start, charset)).lookingAt();
     }
   }
 
-  static ClientHistory parse(byte[] bytes, HistoryOptions options) throws HistoryMistakeException {
-    List<ClientEvent> events = HistoryScanner.events(text(bytes));
+  static ClientHistory parse(byte[] bytes, HistoryOptions options) throws HistoryFormatException {
+    List<ClientEvent> events = HistoryScanner.events(decode(bytes));
     if (events.stream().allMatch(ClientEvent::isFault)) {
-      throw new HistoryMistakeException(1, 1, Text.of(LinearizabilityMsg.MISTAKE_NONE));
+      throw new HistoryFormatException(1, 1, Text.of(LinearizabilityMsg.MISTAKE_NONE));
     }
-    return EventPairs.history(events, options);
+    return EventPairs.toHistory(events, options);
   }
 
-  private static String text(byte[] bytes) throws HistoryMistakeException {
+  private static String decode(byte[] bytes) throws HistoryFormatException {
     try {
       String text = TextFile.decode(bytes);
       return text.indexOf('\r') < 0 ? text : LONE_RETURN.matcher(text).replaceAll("\n");
     } catch (NotTextException e) {
-      HistoryMistakeException mistake =
-          new HistoryMistakeException(
+      HistoryFormatException mistake =
+          new HistoryFormatException(
               e.line(), e.column(), Text.of(LinearizabilityMsg.MISTAKE_NOT_TEXT));
       mistake.initCause(e);
       throw mistake;

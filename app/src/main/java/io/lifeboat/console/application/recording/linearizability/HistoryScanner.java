@@ -31,14 +31,14 @@ final class HistoryScanner {
 
   private HistoryScanner() {}
 
-  static List<ClientEvent> events(String text) throws HistoryMistakeException {
+  static List<ClientEvent> events(String text) throws HistoryFormatException {
     HistoryScanner reader = new HistoryScanner();
     if (JsonHistory.isJson(text)) {
       JsonHistory.read(text, reader::add);
     } else if (isEdn(text)) {
       new EdnReader(text).readAll(reader::add);
     } else {
-      reader.readLines(text, reader::readWords);
+      reader.readLines(text, reader::readFields);
       // Otherwise the maps in a log are its settings and its analysis, which quotes operations.
       if (reader.events.isEmpty()) {
         reader.readLines(text, reader::readMap);
@@ -71,28 +71,28 @@ final class HistoryScanner {
   }
 
   /** An operation, or a list of operations. */
-  private void add(Edn value) throws HistoryMistakeException {
+  private void add(Edn value) throws HistoryFormatException {
     if (value.is(Form.MAP)) {
-      keep(ClientEvent.of(value));
+      addInterned(ClientEvent.of(value));
     } else if (value.is(Form.LIST)
         && value.items().size() >= 3
         && !value.items().getFirst().is(Form.LIST)
         && !value.items().getFirst().is(Form.MAP)) {
-      addWords(value.items(), value);
+      addFields(value.items(), value);
     } else if (value.is(Form.LIST)) {
       for (Edn item : value.items()) {
         add(item);
       }
     } else {
-      throw notAnOperation(value.line(), value.column());
+      throw invalidOperationError(value.line(), value.column());
     }
   }
 
   private interface LineReader {
-    void read(String line, long number) throws HistoryMistakeException;
+    void read(String line, long number) throws HistoryFormatException;
   }
 
-  private void readLines(String text, LineReader reader) throws HistoryMistakeException {
+  private void readLines(String text, LineReader reader) throws HistoryFormatException {
     long number = 1;
     for (int from = 0; from < text.length(); number++) {
       int to = text.indexOf('\n', from);
@@ -103,50 +103,50 @@ final class HistoryScanner {
   }
 
   /** Reads process, type, function and value. All that follows is an error, in free text. */
-  private void readWords(String line, long number) throws HistoryMistakeException {
+  private void readFields(String line, long number) throws HistoryFormatException {
     Matcher logged = LOGGED.matcher(line);
     if (!logged.find()) {
       if (HALF_LOGGED.matcher(line).find()) {
-        throw notAnOperation(number, 1); // without it the verdict could be wrong
+        throw invalidOperationError(number, 1); // without it the verdict could be wrong
       }
       if (!events.isEmpty() && TEST_STARTS.matcher(line).find()) {
-        throw new HistoryMistakeException(
+        throw new HistoryFormatException(
             number, 1, Text.of(LinearizabilityMsg.MISTAKE_SECOND_TEST));
       }
       return;
     }
     EdnReader words = new EdnReader(line, logged.start(1), line.length(), number, 0);
-    Edn process = words.required();
-    Edn type = words.required();
-    Edn function = words.required();
+    Edn process = words.readRequired();
+    Edn type = words.readRequired();
+    Edn function = words.readRequired();
     Edn value = null;
     boolean refused = false;
     if (type.text().equals("fail")) {
       try {
         value = words.next();
         refused = words.hasMoreText();
-      } catch (HistoryMistakeException _) {
+      } catch (HistoryFormatException _) {
         refused = true; // an error in place of the value, which the call contains too
       }
     } else if (!type.text().equals("info") && !process.text().contains("nemesis")) {
       value = words.next();
     }
-    keep(ClientEvent.of(process, type, function, null, value, refused, null));
+    addInterned(ClientEvent.of(process, type, function, null, value, refused, null));
   }
 
-  private void readMap(String line, long number) throws HistoryMistakeException {
+  private void readMap(String line, long number) throws HistoryFormatException {
     int map = line.indexOf("{:");
     if (map >= 0 && line.contains(":type") && line.contains(":process")) {
-      add(new EdnReader(line, map, line.length(), number, 0).required());
+      add(new EdnReader(line, map, line.length(), number, 0).readRequired());
     }
   }
 
   /** Process, type, function, value, and possibly an error. */
-  private void addWords(List<Edn> words, Edn place) throws HistoryMistakeException {
+  private void addFields(List<Edn> words, Edn place) throws HistoryFormatException {
     if (words.size() < 3) {
-      throw notAnOperation(place.line(), place.column());
+      throw invalidOperationError(place.line(), place.column());
     }
-    keep(
+    addInterned(
         ClientEvent.of(
             words.get(0),
             words.get(1),
@@ -157,15 +157,15 @@ final class HistoryScanner {
             null));
   }
 
-  private static HistoryMistakeException notAnOperation(long line, int column) {
-    return new HistoryMistakeException(
+  private static HistoryFormatException invalidOperationError(long line, int column) {
+    return new HistoryFormatException(
         line, column, Text.of(LinearizabilityMsg.MISTAKE_NOT_AN_OPERATION));
   }
 
   /**
    * Events share equal parts, so that millions fit in memory. Only the event keeps its position.
    */
-  private void keep(ClientEvent event) {
+  private void addInterned(ClientEvent event) {
     if (plainValues.size() > MOST_SHARED) {
       plainValues.clear();
     }
@@ -175,21 +175,21 @@ final class HistoryScanner {
             event.type(),
             event.action(),
             names.computeIfAbsent(event.function(), name -> name),
-            shared(event.key()),
-            shared(event.value()),
+            intern(event.key()),
+            intern(event.value()),
             event.refused(),
             event.nanos(),
             event.line(),
             event.column()));
   }
 
-  private @Nullable Edn shared(@Nullable Edn value) {
+  private @Nullable Edn intern(@Nullable Edn value) {
     if (value == null) {
       return null;
     }
     if (!value.items().isEmpty()) {
       List<Edn> items =
-          value.items().stream().map(item -> Objects.requireNonNull(shared(item))).toList();
+          value.items().stream().map(item -> Objects.requireNonNull(intern(item))).toList();
       return new Edn(value.kind(), value.text(), items, value.line(), value.column());
     }
     Edn known = plainValues.putIfAbsent(value.text(), value);

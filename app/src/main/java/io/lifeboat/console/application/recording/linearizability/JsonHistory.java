@@ -24,17 +24,17 @@ final class JsonHistory {
   }
 
   /** Reads objects that follow each other or stand in an array, one by one. */
-  static void read(String text, EdnReader.Receiver to) throws HistoryMistakeException {
+  static void read(String text, EdnReader.Receiver to) throws HistoryFormatException {
     try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
         if (token != JsonToken.START_ARRAY && token != JsonToken.END_ARRAY) {
-          to.take(value(parser));
+          to.accept(readValue(parser));
         }
       }
     } catch (JacksonException e) {
       TokenStreamLocation place = e.getLocation();
-      HistoryMistakeException mistake =
-          new HistoryMistakeException(
+      HistoryFormatException mistake =
+          new HistoryFormatException(
               place == null ? 1 : Math.max(1, place.getLineNr()),
               place == null ? 1 : Math.max(1, place.getColumnNr()),
               Text.of(LinearizabilityMsg.MISTAKE_JSON));
@@ -44,12 +44,12 @@ final class JsonHistory {
   }
 
   /** The parser limits the depth. */
-  private static Edn value(JsonParser parser) {
+  private static Edn readValue(JsonParser parser) {
     TokenStreamLocation place = parser.currentTokenLocation();
     JsonToken token = parser.currentToken();
     List<Edn> items = new ArrayList<>();
     while (token.isStructStart() && !parser.nextToken().isStructEnd()) {
-      items.add(value(parser));
+      items.add(readValue(parser));
     }
     Form form =
         switch (token) {

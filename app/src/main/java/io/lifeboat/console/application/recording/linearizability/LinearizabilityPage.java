@@ -4,8 +4,8 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.model.ClientOperation;
-import io.lifeboat.console.application.text.Escaped;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.TextEscaper;
 import java.util.List;
 
 /** A self-contained HTML page with the verdicts on histories. */
@@ -35,11 +35,11 @@ public final class LinearizabilityPage {
   }
 
   /** Creates the page in the language of these messages. */
-  public static String of(List<JudgedHistory> histories, Messages messages) {
-    return new LinearizabilityPage(messages).page(histories);
+  public static String of(List<CheckedHistory> histories, Messages messages) {
+    return new LinearizabilityPage(messages).render(histories);
   }
 
-  private String page(List<JudgedHistory> histories) {
+  private String render(List<CheckedHistory> histories) {
     String title =
         histories.size() == 1
             ? messages.get(LinearizabilityMsg.PAGE_TITLE, histories.getFirst().name())
@@ -50,48 +50,49 @@ public final class LinearizabilityPage {
         .append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n")
         .append("<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none';")
         .append(" style-src 'unsafe-inline'\">\n");
-    tag("title", "", title);
+    appendTag("title", "", title);
     out.append("<style>\n").append(STYLE).append(ConflictSvg.STYLE).append("</style>\n</head>\n");
     out.append("<body>\n");
-    tag("h1", "", title);
-    histories.forEach(this::history);
+    appendTag("h1", "", title);
+    histories.forEach(this::appendHistory);
     return out.append("</body>\n</html>\n").toString();
   }
 
-  private void history(JudgedHistory one) {
+  private void appendHistory(CheckedHistory one) {
     LinearizabilityResult result = one.result();
     HistoryConflict conflict = result.conflict();
-    tag("h2", "", one.name());
-    tag(
+    appendTag("h2", "", one.name());
+    appendTag(
         "p",
         conflict == null ? "" : "broken",
-        messages.format(ConflictWords.verdict(result.verdict())));
-    tag("p", "dim", messages.get(LinearizabilityMsg.COUNTS, result.operations(), result.keys()));
+        messages.format(ConflictFormatter.verdict(result.verdict())));
+    appendTag(
+        "p", "dim", messages.get(LinearizabilityMsg.COUNTS, result.operations(), result.keys()));
     if (conflict != null) {
-      out.append(section(conflict, one.history().faults(), one.words(), messages));
+      out.append(renderConflict(conflict, one.history().faults(), one.formatter(), messages));
     } else if (result.verdict() == Verdict.NOT_KNOWN) {
-      tag("p", "", messages.format(one.whyNotKnown()));
+      appendTag("p", "", messages.format(one.inconclusiveReason()));
     }
   }
 
   /** Explains a conflict with its diagram and operations. Other pages use this section too. */
-  public static String section(
+  public static String renderConflict(
       HistoryConflict conflict,
       List<ClientHistory.FaultBand> faults,
-      ConflictWords words,
+      ConflictFormatter words,
       Messages messages) {
     LinearizabilityPage page = new LinearizabilityPage(messages);
-    String sentence = messages.format(words.sentence(conflict));
-    page.tag("p", "", messages.get(LinearizabilityMsg.KEY, conflict.key()) + ": " + sentence);
+    String sentence = messages.format(words.describe(conflict));
+    page.appendTag("p", "", messages.get(LinearizabilityMsg.KEY, conflict.key()) + ": " + sentence);
     ConflictLayout layout = ConflictLayout.of(conflict, faults, words, messages);
     page.out.append(ConflictSvg.of(layout, sentence));
-    page.tag("p", "dim", messages.get(LinearizabilityMsg.LEGEND));
-    page.table(conflict, words);
+    page.appendTag("p", "dim", messages.get(LinearizabilityMsg.LEGEND));
+    page.appendTable(conflict, words);
     return page.out.toString();
   }
 
-  private void table(HistoryConflict conflict, ConflictWords words) {
-    row(
+  private void appendTable(HistoryConflict conflict, ConflictFormatter words) {
+    appendRow(
         "th",
         messages.get(LinearizabilityMsg.COLUMN_ORDER),
         messages.get(LinearizabilityMsg.COLUMN_CLIENT),
@@ -100,31 +101,31 @@ public final class LinearizabilityPage {
         messages.get(LinearizabilityMsg.COLUMN_ANSWERED));
     for (ClientOperation operation : conflict.operations()) {
       int order = conflict.legalOrder().indexOf(operation) + 1;
-      row(
+      appendRow(
           "td",
           operation.equals(conflict.culprit()) ? "✗" : order == 0 ? "" : String.valueOf(order),
           operation.client(),
           messages.format(words.label(operation)),
-          messages.format(words.moment(operation.calledMicros())),
-          messages.format(words.ended(operation)));
+          messages.format(words.formatTime(operation.calledMicros())),
+          messages.format(words.formatEndTime(operation)));
     }
     out.append("</table>\n");
   }
 
-  private void row(String cell, String... texts) {
+  private void appendRow(String cell, String... texts) {
     out.append(cell.equals("th") ? "<table>\n<tr>" : "<tr>");
     for (String text : texts) {
-      out.append('<').append(cell).append('>').append(Escaped.html(text));
+      out.append('<').append(cell).append('>').append(TextEscaper.html(text));
       out.append("</").append(cell).append('>');
     }
     out.append("</tr>\n");
   }
 
-  private void tag(String name, String looks, String text) {
+  private void appendTag(String name, String looks, String text) {
     out.append('<').append(name);
     if (!looks.isEmpty()) {
       out.append(" class=\"").append(looks).append('"');
     }
-    out.append('>').append(Escaped.html(text)).append("</").append(name).append(">\n");
+    out.append('>').append(TextEscaper.html(text)).append("</").append(name).append(">\n");
   }
 }

@@ -22,10 +22,10 @@ import java.util.Map;
 
 /** Reads client operations and faults from a Lifeboat recording. */
 final class RecordedOperations {
-  private record Started(Object name, long micros) {}
+  private record StartedFault(Object name, long micros) {}
 
   private final List<ClientOperation> operations = new ArrayList<>();
-  private final Map<String, Started> active = new LinkedHashMap<>();
+  private final Map<String, StartedFault> active = new LinkedHashMap<>();
   private final List<FaultBand> faults = new ArrayList<>();
   private final Map<String, String> names = new HashMap<>();
   private long facts;
@@ -34,16 +34,16 @@ final class RecordedOperations {
 
   private RecordedOperations() {}
 
-  static ClientHistory read(Path file) throws IOException, HistoryMistakeException {
+  static ClientHistory read(Path file) throws IOException, HistoryFormatException {
     RecordedOperations recorded = new RecordedOperations();
     try (HistoryReader reader = HistoryReader.open(file)) {
       for (FactRecord fact = reader.next(); fact != null; fact = reader.next()) {
-        recorded.take(fact);
+        recorded.accept(fact);
       }
       recorded.isMissing |= reader.notes().stream().anyMatch(note -> note.note().isLackOfSpace());
     } catch (HistoryDamagedException e) {
-      HistoryMistakeException mistake =
-          new HistoryMistakeException(
+      HistoryFormatException mistake =
+          new HistoryFormatException(
               e.damage().line(),
               e.damage().column(),
               Text.of(LinearizabilityMsg.MISTAKE_RECORDING, Phrases.toText(e.damage().phrase())));
@@ -55,10 +55,14 @@ final class RecordedOperations {
         .values()
         .forEach(one -> recorded.faults.add(new FaultBand(one.name(), one.micros(), null)));
     return new ClientHistory(
-        recorded.complete(), StartingValue.ABSENT, true, recorded.faults, recorded.isMissing);
+        recorded.consistentOperations(),
+        StartingValue.ABSENT,
+        true,
+        recorded.faults,
+        recorded.isMissing);
   }
 
-  private void take(FactRecord record) {
+  private void accept(FactRecord record) {
     if (record.fact() instanceof Fact.OperationHistory history) {
       isMissing |= history.number() != ++facts;
       if (!isMissing) {
@@ -69,9 +73,10 @@ final class RecordedOperations {
       if (fault.phase().isActive()) {
         active.putIfAbsent(
             fault.id(),
-            new Started(FaultKindNames.noun(fault.fault(), fault.targets()), record.atMicros()));
+            new StartedFault(
+                FaultKindNames.noun(fault.fault(), fault.targets()), record.atMicros()));
       } else {
-        Started started = active.remove(fault.id());
+        StartedFault started = active.remove(fault.id());
         if (started != null) {
           faults.add(new FaultBand(started.name(), started.micros(), record.atMicros()));
         }
@@ -99,20 +104,20 @@ final class RecordedOperations {
    * Treats operations that ended after the complete part of the recording as unanswered, and drops
    * such reads, because they may have seen a write that the recording lacks.
    */
-  private List<ClientOperation> complete() {
+  private List<ClientOperation> consistentOperations() {
     List<ClientOperation> complete = new ArrayList<>();
     for (ClientOperation one : operations) {
       Long ended = one.endedMicros();
       if (ended == null || ended < completeUntil) {
         complete.add(one);
       } else if (one.action() != ClientAction.READ) {
-        complete.add(withoutAnswer(one));
+        complete.add(withoutResponse(one));
       }
     }
     return complete;
   }
 
-  private static ClientOperation withoutAnswer(ClientOperation one) {
+  private static ClientOperation withoutResponse(ClientOperation one) {
     return new ClientOperation(
         one.client(),
         one.key(),

@@ -29,7 +29,7 @@ final class Checkpoints {
     while ((long) distance * MOST < lines && distance < LONGEST_FIRST_DISTANCE) {
       distance *= 2;
     }
-    folds.add(ConsoleReducer.blank());
+    folds.add(ConsoleReducer.initial());
   }
 
   /** Whether the state after this many lines is the next one to keep. */
@@ -57,7 +57,7 @@ final class Checkpoints {
     return new Checkpoint(at * distance, folds.get(at));
   }
 
-  synchronized int distance() {
+  synchronized int interval() {
     return distance;
   }
 

@@ -33,11 +33,11 @@ final class Landmarks {
   private long told;
 
   /** The times of all events, in order. */
-  LongColumn occurrences() {
+  LongColumn eventTimes() {
     return occurrences;
   }
 
-  synchronized List<Landmark> found() {
+  synchronized List<Landmark> list() {
     return List.copyOf(found);
   }
 
@@ -47,19 +47,19 @@ final class Landmarks {
   }
 
   /** Adds another line, with the event log after it. */
-  void passed(HistoryLine line, Chronicle<ClusterEvent> all, long atMicros) {
+  void onLine(HistoryLine line, Chronicle<ClusterEvent> all, long atMicros) {
     if (line instanceof HistoryLine.OfFact read) {
-      fact(read.fact(), atMicros);
+      onFact(read.fact(), atMicros);
     }
-    long now = all.dropped() + all.size();
+    long now = all.droppedCount() + all.size();
     int news = (int) Math.min(now - told, all.size());
     for (int i = all.size() - news; i < all.size(); i++) {
-      occurred(all.get(i), atMicros);
+      onEvent(all.get(i), atMicros);
     }
     told = now;
   }
 
-  private void occurred(ClusterEvent occurrence, long latest) {
+  private void onEvent(ClusterEvent occurrence, long latest) {
     int size = occurrences.size();
     long before = size == 0 ? 0 : occurrences.get(size - 1);
     long at = Math.clamp(occurrence.atMicros(), before, Math.max(before, latest));
@@ -72,7 +72,7 @@ final class Landmarks {
     }
   }
 
-  private void fact(FactRecord record, long at) {
+  private void onFact(FactRecord record, long at) {
     switch (record.fact()) {
       case Fact.FaultChanged f -> {
         if (f.phase() == FaultPhase.INJECTING) {

@@ -66,7 +66,7 @@ public final class RecordedCluster implements Cluster {
         state.nodes().stream().map(RecordedCluster::report).toList(),
         state.cutLinks(),
         state.switchesOn(),
-        state.faultsBlocked(),
+        state.areFaultsLocked(),
         state.workload());
   }
 

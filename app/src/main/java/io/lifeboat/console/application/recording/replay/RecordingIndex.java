@@ -63,7 +63,7 @@ public final class RecordingIndex implements AutoCloseable {
   private final Checkpoints checkpoints;
   private final Landmarks landmarks = new Landmarks();
   private final Thread thread = new Thread(this::build, "replay-index");
-  private volatile Reached reached;
+  private volatile IndexSnapshot reached;
   private volatile boolean closing;
 
   // Used by the index thread
@@ -95,14 +95,14 @@ public final class RecordingIndex implements AutoCloseable {
       @Nullable Damage damage) {
 
     /** The position of the damage that stopped reading; null if there is none. */
-    public @Nullable Text damageWords() {
+    public @Nullable Text describeDamage() {
       return damage == null
           ? null
           : Text.of(ReplayMsg.STATUS_DAMAGED, damage.line(), damage.column());
     }
 
     /** Whether the recording is whole. */
-    public Text endWords() {
+    public Text describeEnd() {
       if (shortOfSpace) {
         return Text.of(ReplayMsg.STATUS_SHORT_OF_SPACE);
       }
@@ -111,10 +111,10 @@ public final class RecordingIndex implements AutoCloseable {
   }
 
   /** The progress of the index, and the last state. */
-  record Reached(Progress progress, ConsoleReducer fold) {}
+  record IndexSnapshot(Progress progress, ConsoleReducer fold) {}
 
   @SuppressWarnings("ArrayRecordComponent") // returned once, never compared
-  private record Piece(
+  private record ParsedChunk(
       long offset,
       byte[] bytes,
       List<HistoryLine> lines,
@@ -128,7 +128,7 @@ public final class RecordingIndex implements AutoCloseable {
     this.checkpoints = new Checkpoints(tape.size() / USUAL_LINE_BYTES);
     Progress none =
         new Progress(0, 0, tape.begin(), tape.size(), false, History.End.OPEN, false, null);
-    this.reached = new Reached(none, ConsoleReducer.blank());
+    this.reached = new IndexSnapshot(none, ConsoleReducer.initial());
     thread.setDaemon(true);
   }
 
@@ -176,12 +176,12 @@ public final class RecordingIndex implements AutoCloseable {
     return reached.progress;
   }
 
-  Reached reached() {
+  IndexSnapshot snapshot() {
     return reached;
   }
 
   public List<Landmark> landmarks() {
-    return landmarks.found();
+    return landmarks.list();
   }
 
   /** When the first leader was ready; -1 while it is not known. */
@@ -190,8 +190,8 @@ public final class RecordingIndex implements AutoCloseable {
   }
 
   /** The times of all events so far, in order. */
-  LongColumn occurrences() {
-    return landmarks.occurrences();
+  LongColumn eventTimes() {
+    return landmarks.eventTimes();
   }
 
   /** The last block that starts at or before this time, or -1. */
@@ -208,8 +208,8 @@ public final class RecordingIndex implements AutoCloseable {
     return checkpoints.before(lines);
   }
 
-  int checkpointDistance() {
-    return checkpoints.distance();
+  int checkpointInterval() {
+    return checkpoints.interval();
   }
 
   int checkpointCount() {
@@ -250,7 +250,7 @@ public final class RecordingIndex implements AutoCloseable {
     try {
       long offset = tape.begin();
       while (!closing) {
-        offset = through(parser, offset);
+        offset = indexFrom(parser, offset);
         if (order.isClosed() || closing || !follows) {
           break;
         }
@@ -259,9 +259,9 @@ public final class RecordingIndex implements AutoCloseable {
       complete(offset);
     } catch (HistoryDamagedException e) {
       log.info("{}", e.getMessage());
-      stopped(e.damage());
+      stopAtDamage(e.damage());
     } catch (IOException | ExecutionException e) {
-      failed(e);
+      onFailure(e);
     } catch (InterruptedException e) {
       log.debug("The index was closed", e);
       Thread.currentThread().interrupt();
@@ -270,20 +270,20 @@ public final class RecordingIndex implements AutoCloseable {
     }
   }
 
-  private void failed(Exception e) {
+  private void onFailure(Exception e) {
     if (closing) {
       log.debug("The index was closed", e);
       return;
     }
     log.warn("The recording cannot be read on", e);
-    stopped(new Damage(progress().lines() + 2L, 1, e.toString()));
+    stopAtDamage(new Damage(progress().lines() + 2L, 1, e.toString()));
   }
 
   private void complete(long offset) throws IOException {
     History.End end = order.end(offset < tape.size());
     Progress far = progress();
     reached =
-        new Reached(
+        new IndexSnapshot(
             new Progress(
                 far.lines, far.endMicros, offset, tape.size(), true, end, shortOfSpace, null),
             reached.fold);
@@ -291,10 +291,10 @@ public final class RecordingIndex implements AutoCloseable {
     log.info("Indexed {} lines, {} ms after the start of the program", far.lines, uptime);
   }
 
-  private void stopped(Damage damage) {
+  private void stopAtDamage(Damage damage) {
     Progress far = progress();
     reached =
-        new Reached(
+        new IndexSnapshot(
             new Progress(
                 far.lines,
                 far.endMicros,
@@ -308,9 +308,9 @@ public final class RecordingIndex implements AutoCloseable {
   }
 
   /** Reads and processes all complete lines from this position. Returns the position after them. */
-  private long through(ExecutorService parser, long from)
+  private long indexFrom(ExecutorService parser, long from)
       throws IOException, InterruptedException, ExecutionException {
-    Deque<Future<Piece>> ahead = new ArrayDeque<>();
+    Deque<Future<ParsedChunk>> ahead = new ArrayDeque<>();
     long read = from;
     long folded = from;
     boolean more = true;
@@ -324,12 +324,12 @@ public final class RecordingIndex implements AutoCloseable {
           read += bytes.length;
         }
       }
-      Future<Piece> next = ahead.poll();
+      Future<ParsedChunk> next = ahead.poll();
       if (next == null) {
         return folded;
       }
-      Piece piece = next.get();
-      fold(piece);
+      ParsedChunk piece = next.get();
+      reduce(piece);
       if (count >= START_LINES) {
         resumed.await();
       }
@@ -339,7 +339,7 @@ public final class RecordingIndex implements AutoCloseable {
   }
 
   /** Line numbers are not known here. They become known when the states are computed. */
-  private Piece parse(long offset, byte[] bytes) {
+  private ParsedChunk parse(long offset, byte[] bytes) {
     List<HistoryLine> lines = new ArrayList<>();
     List<Integer> starts = new ArrayList<>();
     int at = 0;
@@ -353,12 +353,12 @@ public final class RecordingIndex implements AutoCloseable {
         at = stop + 1;
       }
     } catch (HistoryDamagedException e) {
-      return new Piece(offset, bytes, lines, starts, e);
+      return new ParsedChunk(offset, bytes, lines, starts, e);
     }
-    return new Piece(offset, bytes, lines, starts, null);
+    return new ParsedChunk(offset, bytes, lines, starts, null);
   }
 
-  private void fold(Piece piece) throws IOException {
+  private void reduce(ParsedChunk piece) throws IOException {
     ConsoleReducer fold = reached.fold;
     for (int i = 0; i < piece.lines.size(); i++) {
       HistoryLine line = piece.lines.get(i);
@@ -373,7 +373,7 @@ public final class RecordingIndex implements AutoCloseable {
         times.add(lastMicros);
       }
       count++;
-      landmarks.passed(line, fold.state().record().occurrences(), lastMicros);
+      landmarks.onLine(line, fold.state().record().occurrences(), lastMicros);
       if (checkpoints.isDue(count)) {
         checkpoints.add(fold);
       }
@@ -381,7 +381,7 @@ public final class RecordingIndex implements AutoCloseable {
     long upTo = piece.offset + piece.bytes.length;
     long size = Math.max(upTo, tape.size());
     reached =
-        new Reached(
+        new IndexSnapshot(
             new Progress(
                 count, lastMicros, upTo, size, false, History.End.OPEN, shortOfSpace, null),
             fold);

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class ReplayCursor {
   private final RecordingIndex index;
   private int at;
-  private ConsoleReducer fold = ConsoleReducer.blank();
+  private ConsoleReducer fold = ConsoleReducer.initial();
   private @Nullable Block block;
 
   /** Lines that were read, starting with this one. */
   private record Block(int from, List<HistoryLine> lines) {
-    boolean holds(int line) {
+    boolean contains(int line) {
       return line >= from && line < from + lines.size();
     }
 
@@ -58,7 +58,7 @@ final class ReplayCursor {
 
   /** The state after this many lines. */
   ConsoleReducer goToLine(int lines) throws IOException {
-    RecordingIndex.Reached reached = index.reached();
+    RecordingIndex.IndexSnapshot reached = index.snapshot();
     if (lines == reached.progress().lines()) {
       at = lines;
       fold = reached.fold();
@@ -78,7 +78,7 @@ final class ReplayCursor {
 
   private HistoryLine line(int number) throws IOException {
     Block known = block;
-    if (known == null || !known.holds(number)) {
+    if (known == null || !known.contains(number)) {
       int wanted = number / RecordingIndex.BLOCK;
       known = new Block(wanted * RecordingIndex.BLOCK, index.lines(wanted));
       block = known;

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.recording.replay;
 
-import io.lifeboat.console.application.files.FileReason;
+import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.recording.SideNotes;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
 import io.lifeboat.console.application.recording.replay.Landmark.Kind;
@@ -56,10 +56,10 @@ public final class ReplayPlayer implements AutoCloseable {
   private SideNotes notes = SideNotes.NONE;
   private @Nullable Text notesProblem;
 
-  private volatile Shown shown = new Shown(0, ConsoleState.BLANK);
+  private volatile ReplayFrame shown = new ReplayFrame(0, ConsoleState.BLANK);
 
   /** A moment with its state. */
-  private record Shown(long micros, ConsoleState state) {}
+  private record ReplayFrame(long micros, ConsoleState state) {}
 
   /**
    * The state of the player.
@@ -68,7 +68,7 @@ public final class ReplayPlayer implements AutoCloseable {
    * @param endMicros the last available moment
    * @param notesProblem why notes cannot be saved, or null
    */
-  public record Standing(
+  public record PlaybackStatus(
       long atMicros,
       long endMicros,
       boolean playing,
@@ -114,11 +114,11 @@ public final class ReplayPlayer implements AutoCloseable {
     return file;
   }
 
-  public Standing standing() {
+  public PlaybackStatus status() {
     Progress progress = index.progress();
     lock.lock();
     try {
-      return new Standing(
+      return new PlaybackStatus(
           shown.micros,
           progress.endMicros(),
           playing,
@@ -135,19 +135,19 @@ public final class ReplayPlayer implements AutoCloseable {
 
   /** Plays from the current moment, or from the start when it is at the end. */
   public void play() {
-    locked(
+    runLocked(
         () -> {
-          long from = current();
+          long from = currentMicros();
           boolean over = index.progress().complete() && from >= index.progress().endMicros();
           playing = true;
-          anchor(over ? 0 : from);
+          setAnchor(over ? 0 : from);
           // Playing from the current position needs no new state.
           target = takenMicros == anchorMicros ? null : anchorMicros;
         });
   }
 
   public void pause() {
-    locked(
+    runLocked(
         () -> {
           playing = false;
           toEnd = false;
@@ -170,24 +170,24 @@ public final class ReplayPlayer implements AutoCloseable {
   }
 
   public void setSpeed(ReplaySpeed next) {
-    locked(
+    runLocked(
         () -> {
-          anchor(current());
+          setAnchor(currentMicros());
           speed = next;
         });
   }
 
-  public void slower() {
-    setSpeed(standing().speed().slower());
+  public void slowDown() {
+    setSpeed(status().speed().slower());
   }
 
-  public void faster() {
-    setSpeed(standing().speed().faster());
+  public void speedUp() {
+    setSpeed(status().speed().faster());
   }
 
   /** Moves to this moment, or the nearest available one. */
   public void seek(long micros) {
-    locked(
+    runLocked(
         () -> {
           toEnd = false;
           goTo(micros);
@@ -195,8 +195,8 @@ public final class ReplayPlayer implements AutoCloseable {
   }
 
   /** Moves to the first interesting moment, when the first leader was ready. */
-  public void showFirst() {
-    locked(
+  public void seekToFirstLeader() {
+    runLocked(
         () -> {
           first = true;
           target = null;
@@ -205,16 +205,16 @@ public final class ReplayPlayer implements AutoCloseable {
 
   /** Moves forwards or backwards by this time. */
   public void seekBy(long micros) {
-    locked(
+    runLocked(
         () -> {
           toEnd = false;
-          goTo(current() + micros);
+          goTo(currentMicros() + micros);
         });
   }
 
   /** Moves to the last moment, and stays at the end while more is read. */
-  public void toEnd() {
-    locked(
+  public void seekToEnd() {
+    runLocked(
         () -> {
           playing = false;
           toEnd = true;
@@ -223,8 +223,8 @@ public final class ReplayPlayer implements AutoCloseable {
   }
 
   /** Moves to the next event, if there is one. */
-  public boolean nextOccurrence() {
-    LongColumn all = index.occurrences();
+  public boolean nextEvent() {
+    LongColumn all = index.eventTimes();
     return stopAt(
         now -> {
           int next = all.countUpTo(now, all.size());
@@ -233,8 +233,8 @@ public final class ReplayPlayer implements AutoCloseable {
   }
 
   /** Moves to the previous event, if there is one. */
-  public boolean previousOccurrence() {
-    LongColumn all = index.occurrences();
+  public boolean previousEvent() {
+    LongColumn all = index.eventTimes();
     return stopAt(
         now -> {
           int before = all.countUpTo(now - 1, all.size()) - 1;
@@ -266,9 +266,9 @@ public final class ReplayPlayer implements AutoCloseable {
 
   private boolean stopAt(ToLongFunction<Long> where) {
     long[] found = {-1};
-    locked(
+    runLocked(
         () -> {
-          found[0] = where.applyAsLong(current());
+          found[0] = where.applyAsLong(currentMicros());
           if (found[0] >= 0) {
             playing = false;
             toEnd = false;
@@ -302,28 +302,28 @@ public final class ReplayPlayer implements AutoCloseable {
   }
 
   /** Saves a note about the current moment next to the recording. */
-  public void write(String text, boolean bookmark) {
+  public void addNote(String text, boolean bookmark) {
     SideNote note = new SideNote(shown.micros, text.strip(), bookmark);
-    keep(notes().plus(note));
+    saveNotes(notes().plus(note));
   }
 
-  public void remove(SideNote note) {
-    keep(notes().minus(note));
+  public void removeNote(SideNote note) {
+    saveNotes(notes().minus(note));
   }
 
-  private void keep(SideNotes next) {
-    locked(() -> notes = next);
+  private void saveNotes(SideNotes next) {
+    runLocked(() -> notes = next);
     Thread.ofVirtual()
         .name("replay-notes")
         .start(
             () -> {
               lock.lock();
               try {
-                notes.keep(file);
+                notes.save(file);
                 notesProblem = null;
               } catch (IOException e) {
                 log.warn("The notes beside {} cannot be kept", file.getFileName(), e);
-                notesProblem = FileReason.of(e);
+                notesProblem = FileErrorText.of(e);
               } finally {
                 lock.unlock();
               }
@@ -335,13 +335,13 @@ public final class ReplayPlayer implements AutoCloseable {
       notes = SideNotes.of(file);
     } catch (IOException e) {
       log.warn("The notes beside {} cannot be read", file.getFileName(), e);
-      notesProblem = FileReason.of(e);
+      notesProblem = FileErrorText.of(e);
     }
   }
 
   // The thread
 
-  private void locked(Runnable change) {
+  private void runLocked(Runnable change) {
     lock.lock();
     try {
       change.run();
@@ -354,16 +354,16 @@ public final class ReplayPlayer implements AutoCloseable {
   private void goTo(long micros) {
     first = false;
     target = Math.max(0, micros);
-    anchor(target);
+    setAnchor(target);
   }
 
-  private void anchor(long micros) {
+  private void setAnchor(long micros) {
     anchorMicros = micros;
     anchorNanos = nanoTime.getAsLong();
   }
 
   /** The current moment, or the one that was requested. */
-  private long current() {
+  private long currentMicros() {
     Long wanted = target;
     long end = index.progress().endMicros();
     return Math.min(wanted == null ? takenMicros : wanted, Math.max(end, takenMicros));
@@ -371,9 +371,9 @@ public final class ReplayPlayer implements AutoCloseable {
 
   private void run() {
     try {
-      for (long wanted = await(); wanted >= 0; wanted = await()) {
+      for (long wanted = awaitNextPosition(); wanted >= 0; wanted = awaitNextPosition()) {
         ConsoleReducer fold = cursor.goTo(wanted);
-        shown = new Shown(wanted, fold.state());
+        shown = new ReplayFrame(wanted, fold.state());
       }
     } catch (InterruptedException e) {
       log.debug("The player was closed", e);
@@ -385,7 +385,7 @@ public final class ReplayPlayer implements AutoCloseable {
     }
   }
 
-  private long take(long micros) {
+  private long markTaken(long micros) {
     takenMicros = micros;
     return micros;
   }
@@ -400,7 +400,7 @@ public final class ReplayPlayer implements AutoCloseable {
   }
 
   /** Waits for the next moment to show; -1 when it is closed. */
-  private long await() throws InterruptedException {
+  private long awaitNextPosition() throws InterruptedException {
     lock.lockInterruptibly();
     try {
       while (!closed) {
@@ -415,12 +415,12 @@ public final class ReplayPlayer implements AutoCloseable {
           long moment = Math.min(wanted, end);
           target = wanted <= end || progress.complete() ? null : wanted;
           if (target == null && playing) {
-            anchor(moment);
+            setAnchor(moment);
           }
-          return take(moment);
+          return markTaken(moment);
         }
         if (toEnd && end > shown.micros) {
-          return take(end);
+          return markTaken(end);
         }
         long sinceFrame = System.nanoTime() - frameNanos;
         if (wanted == null && playing && sinceFrame >= FRAME_NANOS) {
@@ -428,11 +428,11 @@ public final class ReplayPlayer implements AutoCloseable {
           long moment = anchorMicros + (long) (passed * speed.factor());
           if (moment >= end && progress.complete()) {
             playing = false;
-            return take(end);
+            return markTaken(end);
           }
           if (Math.min(moment, end) > shown.micros) {
             frameNanos = System.nanoTime();
-            return take(Math.min(moment, end));
+            return markTaken(Math.min(moment, end));
           }
         }
         long nanos = playing || first || wanted != null ? FRAME_NANOS : IDLE_NANOS;
@@ -448,7 +448,7 @@ public final class ReplayPlayer implements AutoCloseable {
   /** Stops the threads and closes the recording. */
   @Override
   public void close() {
-    locked(() -> closed = true);
+    runLocked(() -> closed = true);
     try {
       thread.join(CLOSE_LIMIT_MS);
     } catch (InterruptedException e) {

@@ -24,7 +24,7 @@ public final class ReplayReducer {
         } catch (RuntimeException e) {
           // As in the live state, an error must not stop the updates. The gap is shown.
           log.error("Fact {} could not be folded in", read.fact().sequence(), e);
-          yield waited.missing(1);
+          yield waited.afterGap(1);
         }
       }
       case HistoryLine.OfNote read -> before.next(read.note());

@@ -4,13 +4,13 @@ import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
-import io.lifeboat.console.application.recording.report.RunReport.Deed;
 import io.lifeboat.console.application.recording.report.RunReport.RaisedAlarm;
 import io.lifeboat.console.application.recording.report.RunReport.Repair;
+import io.lifeboat.console.application.recording.report.RunReport.SubmittedCommand;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.SafetyView.Judgement;
-import io.lifeboat.console.application.text.Escaped;
+import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,23 +23,23 @@ public final class DataReport {
   private static final int VERSION = 1;
   private static final double MICROS_PER_MS = 1_000;
 
-  private final ReportWords words;
+  private final ReportFormatter words;
 
   private DataReport(Messages messages) {
-    this.words = new ReportWords(messages);
+    this.words = new ReportFormatter(messages);
   }
 
   /** The whole report as a JSON document. */
-  public static String json(RunReport report, Messages messages) {
-    return JsonMappers.INDENTED.writeValueAsString(new DataReport(messages).tree(report)) + "\n";
+  public static String toJson(RunReport report, Messages messages) {
+    return JsonMappers.INDENTED.writeValueAsString(new DataReport(messages).toTree(report)) + "\n";
   }
 
   /** A table of everything that has a time, with a header. */
-  public static String csv(RunReport report, Messages messages) {
-    return new DataReport(messages).table(report);
+  public static String toCsv(RunReport report, Messages messages) {
+    return new DataReport(messages).renderTable(report);
   }
 
-  private Map<String, @Nullable Object> tree(RunReport report) {
+  private Map<String, @Nullable Object> toTree(RunReport report) {
     Map<String, @Nullable Object> tree = new LinkedHashMap<>();
     tree.put("lifeboatReport", VERSION);
     tree.put("recording", report.name());
@@ -52,22 +52,22 @@ public final class DataReport {
     tree.put("seed", report.last().seed());
     tree.put("facts", report.facts());
     tree.put("factsMissing", report.missing());
-    tree.put("end", word(report.end()));
+    tree.put("end", kebabCaseName(report.end()));
     tree.put("damage", damage(report.damage()));
     tree.put("summary", words.summary(report));
     tree.put("service", report.service());
-    tree.put("servedShare", number(report.service().servedShare()));
-    tree.put("availability", number(report.service().availability()));
+    tree.put("servedShare", nullIfNaN(report.service().servedShare()));
+    tree.put("availability", nullIfNaN(report.service().availability()));
     tree.put("failovers", report.failovers().stream().map(DataReport::failover).toList());
     tree.put("alarms", report.alarms().stream().map(this::alarm).toList());
     tree.put("repairs", report.repairs().stream().map(DataReport::repair).toList());
-    tree.put("commands", report.deeds().stream().map(this::deed).toList());
+    tree.put("commands", report.deeds().stream().map(this::command).toList());
     tree.put("safety", report.last().safety().judgements().stream().map(this::verdict).toList());
     tree.put("notes", report.notes().stream().map(DataReport::note).toList());
     if (report.notesProblem() != null) {
       tree.put("notesAreRead", false);
     }
-    tree.put("occurrences", report.occurrences().stream().map(this::occurrence).toList());
+    tree.put("occurrences", report.occurrences().stream().map(this::event).toList());
     tree.put("occurrencesLeftOut", report.occurrencesLeftOut());
     return tree;
   }
@@ -83,7 +83,7 @@ public final class DataReport {
         "atMs",
         ms(one.startedAtMicros()),
         "cause",
-        word(one.cause()),
+        kebabCaseName(one.cause()),
         "lost",
         one.lost().toString(),
         "lostTerm",
@@ -107,7 +107,7 @@ public final class DataReport {
         "alarm",
         one.alarm().id(),
         "priority",
-        word(one.alarm().kind().priority()),
+        kebabCaseName(one.alarm().kind().priority()),
         "text",
         words.format(one.title()),
         "raisedMs",
@@ -125,9 +125,9 @@ public final class DataReport {
         "node",
         one.node().toString(),
         "repair",
-        word(one.kind()),
+        kebabCaseName(one.kind()),
         "result",
-        word(one.phase()),
+        kebabCaseName(one.phase()),
         "startedMs",
         ms(one.startedMicros()),
         "endedMs",
@@ -136,16 +136,16 @@ public final class DataReport {
         ms(one.foundMicros()));
   }
 
-  private Object deed(Deed one) {
+  private Object command(SubmittedCommand one) {
     return fields(
         "id",
         one.id(),
         "atMs",
         ms(one.atMicros()),
         "by",
-        word(one.by()),
+        kebabCaseName(one.by()),
         "text",
-        words.what(one),
+        words.describeCommand(one),
         "outcome",
         one.outcome() == null
             ? null
@@ -156,12 +156,12 @@ public final class DataReport {
         ms(one.completedMicros()));
   }
 
-  private Object verdict(Judgement one) {
+  private Object verdict(PropertyResult one) {
     return fields(
         "property",
-        word(one.property()),
+        kebabCaseName(one.property()),
         "verdict",
-        word(one.verdict()),
+        kebabCaseName(one.verdict()),
         "text",
         words.format(one.evidence()));
   }
@@ -170,16 +170,16 @@ public final class DataReport {
     return fields("atMs", ms(one.atMicros()), "text", one.text(), "bookmark", one.bookmark());
   }
 
-  private Object occurrence(ClusterEvent one) {
+  private Object event(ClusterEvent one) {
     return fields(
         "sequence",
         one.sequence(),
         "atMs",
         ms(one.atMicros()),
         "category",
-        word(one.category()),
+        kebabCaseName(one.category()),
         "weight",
-        word(one.weight()),
+        kebabCaseName(one.weight()),
         "nodes",
         one.nodes().stream().map(Object::toString).sorted().toList(),
         "text",
@@ -190,14 +190,20 @@ public final class DataReport {
 
   private record Line(long atMicros, List<String> cells) {}
 
-  private String table(RunReport report) {
+  private String renderTable(RunReport report) {
     List<Line> lines = new ArrayList<>();
     for (ClusterEvent one : report.occurrences()) {
       String nodes = String.join(" ", one.nodes().stream().map(Object::toString).sorted().toList());
-      line(lines, one.atMicros(), word(one.category()), nodes, null, words.format(one.title()));
+      addLine(
+          lines,
+          one.atMicros(),
+          kebabCaseName(one.category()),
+          nodes,
+          null,
+          words.format(one.title()));
     }
     for (Failover one : report.failovers()) {
-      line(
+      addLine(
           lines,
           one.startedAtMicros(),
           "failover",
@@ -206,7 +212,7 @@ public final class DataReport {
           words.leaders(one));
     }
     for (RaisedAlarm one : report.alarms()) {
-      line(
+      addLine(
           lines,
           one.raisedMicros(),
           "alarm-response",
@@ -215,12 +221,12 @@ public final class DataReport {
           words.format(one.title()));
     }
     for (Repair one : report.repairs()) {
-      line(
+      addLine(
           lines,
           one.endedMicros(),
-          "repair-" + word(one.phase()),
+          "repair-" + kebabCaseName(one.phase()),
           one.node().toString(),
-          ReportWords.between(one.startedMicros(), one.endedMicros()),
+          ReportFormatter.elapsedMs(one.startedMicros(), one.endedMicros()),
           words.repair(one.kind()));
     }
     lines.sort(java.util.Comparator.comparingLong(Line::atMicros));
@@ -231,17 +237,17 @@ public final class DataReport {
     return out.toString();
   }
 
-  private static void line(
+  private static void addLine(
       List<Line> lines, long at, String kind, String nodes, @Nullable Double took, String text) {
     lines.add(
         new Line(
             at,
             List.of(
                 String.format(Locale.ROOT, "%.3f", at / MICROS_PER_MS),
-                Escaped.csv(kind),
-                Escaped.csv(nodes),
+                TextEscaper.csv(kind),
+                TextEscaper.csv(nodes),
                 took == null ? "" : String.format(Locale.ROOT, "%.3f", took),
-                Escaped.csv(text))));
+                TextEscaper.csv(text))));
   }
 
   private static Map<String, @Nullable Object> fields(@Nullable Object... namesAndValues) {
@@ -260,11 +266,11 @@ public final class DataReport {
     return micros == null ? null : (Double) ms(micros.longValue());
   }
 
-  private static @Nullable Double number(double value) {
+  private static @Nullable Double nullIfNaN(double value) {
     return Double.isNaN(value) ? null : (Double) value;
   }
 
-  private static String word(Enum<?> constant) {
+  private static String kebabCaseName(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

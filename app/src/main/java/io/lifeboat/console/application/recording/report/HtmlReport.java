@@ -4,19 +4,19 @@ import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
 import io.lifeboat.console.application.recording.linearizability.ClientHistory;
+import io.lifeboat.console.application.recording.linearizability.ConflictFormatter;
 import io.lifeboat.console.application.recording.linearizability.ConflictSvg;
-import io.lifeboat.console.application.recording.linearizability.ConflictWords;
 import io.lifeboat.console.application.recording.linearizability.LinearizabilityPage;
-import io.lifeboat.console.application.recording.report.RunReport.Deed;
 import io.lifeboat.console.application.recording.report.RunReport.RaisedAlarm;
 import io.lifeboat.console.application.recording.report.RunReport.Repair;
+import io.lifeboat.console.application.recording.report.RunReport.SubmittedCommand;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.SafetyView.Judgement;
-import io.lifeboat.console.application.state.narration.FailoverWords;
-import io.lifeboat.console.application.text.Escaped;
+import io.lifeboat.console.application.state.SafetyView.PropertyResult;
+import io.lifeboat.console.application.state.narration.FailoverCauseFormatter;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ReportMsg;
+import io.lifeboat.console.application.text.TextEscaper;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -63,21 +63,21 @@ public final class HtmlReport {
       -webkit-print-color-adjust:exact}@page{margin:16mm}}
       """;
 
-  private final ReportWords words;
+  private final ReportFormatter words;
   private final Messages messages;
   private final StringBuilder out = new StringBuilder();
 
   private HtmlReport(Messages messages) {
     this.messages = messages;
-    this.words = new ReportWords(messages);
+    this.words = new ReportFormatter(messages);
   }
 
   /** Creates the page in the language of these messages. */
   public static String of(RunReport report, Messages messages) {
-    return new HtmlReport(messages).page(report);
+    return new HtmlReport(messages).render(report);
   }
 
-  private String page(RunReport report) {
+  private String render(RunReport report) {
     String title = report.title().isEmpty() ? words.get(ReportMsg.TITLE) : report.title();
     out.append("<!DOCTYPE html>\n<html lang=\"").append(words.language()).append("\">\n<head>\n");
     out.append("<meta charset=\"utf-8\">\n");
@@ -85,26 +85,26 @@ public final class HtmlReport {
     out.append(
         "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src"
             + " 'unsafe-inline'\">\n");
-    tag("title", title + " – " + report.name());
+    appendTag("title", title + " – " + report.name());
     out.append("<style>\n").append(STYLE).append("</style>\n</head>\n<body>\n");
-    tag("h1", title);
-    out.append("<p class=\"name\">").append(Escaped.html(report.name())).append("</p>\n");
+    appendTag("h1", title);
+    out.append("<p class=\"name\">").append(TextEscaper.html(report.name())).append("</p>\n");
     out.append("<p class=\"summary\">")
-        .append(Escaped.html(String.join(separator(), words.summary(report))))
+        .append(TextEscaper.html(String.join(separator(), words.summary(report))))
         .append("</p>\n");
-    facts(report);
-    timeline(report);
-    failovers(report.failovers());
-    service(report);
-    alarms(report.alarms());
-    repairs(report.repairs());
-    deeds(report.deeds());
-    safety(report.last().safety().judgements());
-    conflict(report.last());
-    notes(report.notes());
-    story(report);
+    appendOverview(report);
+    appendTimeline(report);
+    appendFailovers(report.failovers());
+    appendService(report);
+    appendAlarms(report.alarms());
+    appendRepairs(report.repairs());
+    appendCommands(report.deeds());
+    appendSafety(report.last().safety().judgements());
+    appendConflict(report.last());
+    appendNotes(report.notes());
+    appendEvents(report);
     out.append("<footer>")
-        .append(Escaped.html(words.get(ReportMsg.FOOT, report.name())))
+        .append(TextEscaper.html(words.get(ReportMsg.FOOT, report.name())))
         .append("</footer>\n</body>\n</html>\n");
     return out.toString();
   }
@@ -113,43 +113,43 @@ public final class HtmlReport {
     return words.language().startsWith("zh") ? "" : " ";
   }
 
-  private void facts(RunReport report) {
+  private void appendOverview(RunReport report) {
     out.append("<table class=\"facts\">\n");
-    pair(
+    appendProperty(
         ReportMsg.STARTED,
         report.startedAt() == null ? words.get(ReportMsg.NOT_TOLD) : report.startedAt().toString());
-    pair(ReportMsg.LENGTH, ReportWords.moment(report.lengthMicros()));
-    pair(ReportMsg.CLUSTER, words.cluster(report));
-    pair(ReportMsg.FACTS, words.facts(report));
-    pair(ReportMsg.STATE, words.state(report));
+    appendProperty(ReportMsg.LENGTH, ReportFormatter.timestamp(report.lengthMicros()));
+    appendProperty(ReportMsg.CLUSTER, words.cluster(report));
+    appendProperty(ReportMsg.FACTS, words.factCount(report));
+    appendProperty(ReportMsg.STATE, words.state(report));
     out.append("</table>\n");
   }
 
-  private void pair(ReportMsg name, String value) {
+  private void appendProperty(ReportMsg name, String value) {
     out.append("<tr><th>")
-        .append(Escaped.html(words.get(name)))
+        .append(TextEscaper.html(words.get(name)))
         .append("</th><td>")
-        .append(Escaped.html(value))
+        .append(TextEscaper.html(value))
         .append("</td></tr>\n");
   }
 
-  private void timeline(RunReport report) {
-    heading(ReportMsg.TIMELINE);
+  private void appendTimeline(RunReport report) {
+    appendHeading(ReportMsg.TIMELINE);
     out.append(new TimelineSvg(words, report).draw());
     out.append("<div class=\"legend\">");
-    legend("leader", ReportMsg.LEGEND_LEADER);
-    legend("follower", ReportMsg.LEGEND_FOLLOWER);
-    legend("candidate", ReportMsg.LEGEND_CANDIDATE);
-    legend("down", ReportMsg.LEGEND_DOWN);
-    legend("cut", ReportMsg.LEGEND_CUT);
-    legend("served", ReportMsg.LEGEND_SERVED);
-    legend("unavailable", ReportMsg.LEGEND_UNAVAILABLE);
-    legend("refused", ReportMsg.LEGEND_REFUSED);
-    legend("fault", ReportMsg.LEGEND_FAULT);
+    appendLegend("leader", ReportMsg.LEGEND_LEADER);
+    appendLegend("follower", ReportMsg.LEGEND_FOLLOWER);
+    appendLegend("candidate", ReportMsg.LEGEND_CANDIDATE);
+    appendLegend("down", ReportMsg.LEGEND_DOWN);
+    appendLegend("cut", ReportMsg.LEGEND_CUT);
+    appendLegend("served", ReportMsg.LEGEND_SERVED);
+    appendLegend("unavailable", ReportMsg.LEGEND_UNAVAILABLE);
+    appendLegend("refused", ReportMsg.LEGEND_REFUSED);
+    appendLegend("fault", ReportMsg.LEGEND_FAULT);
     out.append("</div>\n");
   }
 
-  private void legend(String shape, ReportMsg name) {
+  private void appendLegend(String shape, ReportMsg name) {
     int top = shape.equals("cut") ? 8 : 1;
     int height = shape.equals("cut") ? 4 : 12;
     out.append(
@@ -160,15 +160,15 @@ public final class HtmlReport {
             shape,
             top,
             height,
-            Escaped.html(words.get(name))));
+            TextEscaper.html(words.get(name))));
   }
 
-  private void failovers(List<Failover> all) {
-    heading(ReportMsg.FAILOVERS);
-    if (empty(all, ReportMsg.FAILOVERS_NONE)) {
+  private void appendFailovers(List<Failover> all) {
+    appendHeading(ReportMsg.FAILOVERS);
+    if (appendNoticeIfEmpty(all, ReportMsg.FAILOVERS_NONE)) {
       return;
     }
-    head(
+    startTable(
         3,
         ReportMsg.COLUMN_AT,
         ReportMsg.COLUMN_CAUSE,
@@ -178,12 +178,13 @@ public final class HtmlReport {
         ReportMsg.COLUMN_COMMIT,
         ReportMsg.COLUMN_CLIENT);
     for (Failover one : all) {
-      row(
+      appendRow(
           "",
           3,
-          ReportWords.moment(one.startedAtMicros()),
+          ReportFormatter.timestamp(one.startedAtMicros()),
           words.format(
-              io.lifeboat.console.application.text.Text.of(FailoverWords.cause(one.cause()))),
+              io.lifeboat.console.application.text.Text.of(
+                  FailoverCauseFormatter.cause(one.cause()))),
           words.leaders(one),
           words.ms(one.detectedMs()),
           words.ms(one.electedMs()),
@@ -193,17 +194,17 @@ public final class HtmlReport {
     out.append("</table>\n");
   }
 
-  private void service(RunReport report) {
-    heading(ReportMsg.SERVICE);
-    words.service(report.service()).forEach(line -> tag("p", line));
+  private void appendService(RunReport report) {
+    appendHeading(ReportMsg.SERVICE);
+    words.service(report.service()).forEach(line -> appendTag("p", line));
   }
 
-  private void alarms(List<RaisedAlarm> all) {
-    heading(ReportMsg.ALARMS);
-    if (empty(all, ReportMsg.ALARMS_NONE)) {
+  private void appendAlarms(List<RaisedAlarm> all) {
+    appendHeading(ReportMsg.ALARMS);
+    if (appendNoticeIfEmpty(all, ReportMsg.ALARMS_NONE)) {
       return;
     }
-    head(
+    startTable(
         3,
         ReportMsg.COLUMN_RAISED,
         ReportMsg.COLUMN_PRIORITY,
@@ -212,25 +213,25 @@ public final class HtmlReport {
         ReportMsg.COLUMN_RESPONSE,
         ReportMsg.COLUMN_CLEARED);
     for (RaisedAlarm one : all) {
-      row(
+      appendRow(
           "",
           3,
-          ReportWords.moment(one.raisedMicros()),
+          ReportFormatter.timestamp(one.raisedMicros()),
           words.format(one.alarm().kind().priority().label()),
           words.format(one.title()),
-          ReportWords.moment(one.acknowledgedMicros()),
+          ReportFormatter.timestamp(one.acknowledgedMicros()),
           words.seconds(one.responseMs()),
-          ReportWords.moment(one.clearedMicros()));
+          ReportFormatter.timestamp(one.clearedMicros()));
     }
     out.append("</table>\n");
   }
 
-  private void repairs(List<Repair> all) {
-    heading(ReportMsg.REPAIRS);
-    if (empty(all, ReportMsg.REPAIRS_NONE)) {
+  private void appendRepairs(List<Repair> all) {
+    appendHeading(ReportMsg.REPAIRS);
+    if (appendNoticeIfEmpty(all, ReportMsg.REPAIRS_NONE)) {
       return;
     }
-    head(
+    startTable(
         4,
         ReportMsg.COLUMN_AT,
         ReportMsg.COLUMN_NODE,
@@ -239,77 +240,80 @@ public final class HtmlReport {
         ReportMsg.COLUMN_TOOK,
         ReportMsg.COLUMN_SINCE_FOUND);
     for (Repair one : all) {
-      row(
+      appendRow(
           "",
           4,
-          ReportWords.moment(one.endedMicros()),
+          ReportFormatter.timestamp(one.endedMicros()),
           one.node().toString(),
           words.repair(one.kind()),
           words.result(one.phase()),
-          words.ms(ReportWords.between(one.startedMicros(), one.endedMicros())),
-          words.ms(ReportWords.between(one.foundMicros(), one.endedMicros())));
+          words.ms(ReportFormatter.elapsedMs(one.startedMicros(), one.endedMicros())),
+          words.ms(ReportFormatter.elapsedMs(one.foundMicros(), one.endedMicros())));
     }
     out.append("</table>\n");
   }
 
-  private void deeds(List<Deed> all) {
-    heading(ReportMsg.DEEDS);
-    if (empty(all, ReportMsg.DEEDS_NONE)) {
+  private void appendCommands(List<SubmittedCommand> all) {
+    appendHeading(ReportMsg.DEEDS);
+    if (appendNoticeIfEmpty(all, ReportMsg.DEEDS_NONE)) {
       return;
     }
-    head(
+    startTable(
         9,
         ReportMsg.COLUMN_AT,
         ReportMsg.COLUMN_WHO,
         ReportMsg.COLUMN_WHAT,
         ReportMsg.COLUMN_OUTCOME);
-    for (Deed one : all) {
-      row(
+    for (SubmittedCommand one : all) {
+      appendRow(
           "",
           9,
-          ReportWords.moment(one.atMicros()),
-          words.who(one.by()),
-          words.what(one),
+          ReportFormatter.timestamp(one.atMicros()),
+          words.actorName(one.by()),
+          words.describeCommand(one),
           words.outcome(one));
     }
     out.append("</table>\n");
   }
 
-  private void safety(List<Judgement> all) {
-    heading(ReportMsg.SAFETY);
-    head(9, ReportMsg.COLUMN_PROPERTY, ReportMsg.COLUMN_VERDICT, ReportMsg.COLUMN_EVIDENCE);
-    for (Judgement one : all) {
+  private void appendSafety(List<PropertyResult> all) {
+    appendHeading(ReportMsg.SAFETY);
+    startTable(9, ReportMsg.COLUMN_PROPERTY, ReportMsg.COLUMN_VERDICT, ReportMsg.COLUMN_EVIDENCE);
+    for (PropertyResult one : all) {
       String name = one.brokenAtMicros() == null ? "" : "broken";
-      row(name, 9, words.property(one), words.verdict(one), words.format(one.evidence()));
+      appendRow(name, 9, words.property(one), words.verdict(one), words.format(one.evidence()));
     }
     out.append("</table>\n");
   }
 
   /** Explains why the client operations have no legal order, with the faults at that time. */
-  private void conflict(ConsoleState last) {
+  private void appendConflict(ConsoleState last) {
     HistoryConflict conflict = last.safety().conflict();
     if (conflict == null) {
       return;
     }
     out.append("<style>").append(ConflictSvg.STYLE).append("</style>\n");
     out.append(
-        LinearizabilityPage.section(
-            conflict, ClientHistory.faults(last.timeline()), new ConflictWords(true), messages));
+        LinearizabilityPage.renderConflict(
+            conflict,
+            ClientHistory.faults(last.timeline()),
+            new ConflictFormatter(true),
+            messages));
   }
 
-  private void notes(List<SideNote> all) {
+  private void appendNotes(List<SideNote> all) {
     if (all.isEmpty()) {
       return;
     }
-    heading(ReportMsg.NOTES);
+    appendHeading(ReportMsg.NOTES);
     out.append("<table>\n");
-    all.forEach(one -> row("", 9, ReportWords.moment(one.atMicros()), one.text()));
+    all.forEach(one -> appendRow("", 9, ReportFormatter.timestamp(one.atMicros()), one.text()));
     out.append("</table>\n");
   }
 
-  private void story(RunReport report) {
-    heading(ReportMsg.STORY);
-    head(9, ReportMsg.COLUMN_AT, ReportMsg.COLUMN_SENTENCE);
+  private void appendEvents(RunReport report) {
+    appendHeading(ReportMsg.STORY);
+    startTable(9, ReportMsg.COLUMN_AT, ReportMsg.COLUMN_SENTENCE);
     for (ClusterEvent one : report.occurrences()) {
       String weight =
           switch (one.weight()) {
@@ -317,56 +321,56 @@ public final class HtmlReport {
             case NOTICE -> "notice";
             case ABNORMAL -> "abnormal";
           };
-      row(weight, 9, ReportWords.moment(one.atMicros()), words.format(one.title()));
+      appendRow(weight, 9, ReportFormatter.timestamp(one.atMicros()), words.format(one.title()));
     }
     out.append("</table>\n");
     if (report.occurrencesLeftOut() > 0) {
-      tag("p", words.get(ReportMsg.STORY_LEFT_OUT, report.occurrencesLeftOut()));
+      appendTag("p", words.get(ReportMsg.STORY_LEFT_OUT, report.occurrencesLeftOut()));
     }
   }
 
   // Markup
 
-  private void heading(ReportMsg key) {
-    tag("h2", words.get(key));
+  private void appendHeading(ReportMsg key) {
+    appendTag("h2", words.get(key));
   }
 
-  private boolean empty(List<?> all, ReportMsg none) {
+  private boolean appendNoticeIfEmpty(List<?> all, ReportMsg none) {
     if (all.isEmpty()) {
-      tag("p", words.get(none));
+      appendTag("p", words.get(none));
     }
     return all.isEmpty();
   }
 
   /** Starts a table. Columns from this number on contain figures. */
-  private void head(int figures, ReportMsg... columns) {
+  private void startTable(int figures, ReportMsg... columns) {
     out.append("<table>\n<tr>");
     for (int i = 0; i < columns.length; i++) {
       out.append(i >= figures ? "<th class=\"n\">" : "<th>")
-          .append(Escaped.html(words.get(columns[i])))
+          .append(TextEscaper.html(words.get(columns[i])))
           .append("</th>");
     }
     out.append("</tr>\n");
   }
 
-  private void row(String name, int figures, String... cells) {
+  private void appendRow(String name, int figures, String... cells) {
     out.append(name.isEmpty() ? "<tr>" : "<tr class=\"" + name + "\">");
-    out.append("<td class=\"t\">").append(Escaped.html(cells[0])).append("</td>");
+    out.append("<td class=\"t\">").append(TextEscaper.html(cells[0])).append("</td>");
     out.append(
         Arrays.stream(cells, 1, Math.min(figures, cells.length))
-            .map(cell -> "<td>" + Escaped.html(cell) + "</td>")
+            .map(cell -> "<td>" + TextEscaper.html(cell) + "</td>")
             .collect(Collectors.joining()));
     if (figures < cells.length) {
       out.append(
           Arrays.stream(cells, figures, cells.length)
-              .map(cell -> "<td class=\"n\">" + Escaped.html(cell) + "</td>")
+              .map(cell -> "<td class=\"n\">" + TextEscaper.html(cell) + "</td>")
               .collect(Collectors.joining()));
     }
     out.append("</tr>\n");
   }
 
-  private void tag(String name, String text) {
-    out.append('<').append(name).append('>').append(Escaped.html(text));
+  private void appendTag(String name, String text) {
+    out.append('<').append(name).append('>').append(TextEscaper.html(text));
     out.append("</").append(name).append(">\n");
   }
 }

@@ -26,16 +26,16 @@ final class ReportEvents {
 
   /** Takes the new and the changed events of this log. */
   void update(Chronicle<ClusterEvent> log) {
-    long from = Math.min(count, log.dropped() + log.size() - MAY_GROW);
-    for (int i = Math.clamp(from - log.dropped(), 0, log.size()); i < log.size(); i++) {
-      int slot = slot(log.dropped() + i);
+    long from = Math.min(count, log.droppedCount() + log.size() - MAY_GROW);
+    for (int i = Math.clamp(from - log.droppedCount(), 0, log.size()); i < log.size(); i++) {
+      int slot = slot(log.droppedCount() + i);
       if (slot < kept.size()) {
         kept.set(slot, log.get(i));
       } else {
         kept.add(log.get(i));
       }
     }
-    count = log.dropped() + log.size();
+    count = log.droppedCount() + log.size();
   }
 
   private int slot(long position) {
@@ -46,13 +46,13 @@ final class ReportEvents {
   List<ClusterEvent> events() {
     List<ClusterEvent> events = new ArrayList<>(kept.size());
     for (int i = 0; i < kept.size(); i++) {
-      events.add(kept.get(slot(i < half ? i : i + leftOut())));
+      events.add(kept.get(slot(i < half ? i : i + omittedCount())));
     }
     return events;
   }
 
   /** How many events are missing between the two halves. */
-  long leftOut() {
+  long omittedCount() {
     return count - kept.size();
   }
 }

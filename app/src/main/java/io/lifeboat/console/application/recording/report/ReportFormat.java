@@ -18,7 +18,7 @@ public enum ReportFormat {
   }
 
   /** The start of the file. Excel needs a byte order mark to recognise UTF-8. */
-  public String fileMark() {
+  public String filePrefix() {
     return this == CSV ? "\uFEFF" : "";
   }
 
@@ -34,11 +34,11 @@ public enum ReportFormat {
 
   /** Creates the report in this format and the language of these messages. */
   public String write(RunReport report, Messages language) {
-    Messages messages = language.about(report.last().run().algorithm());
+    Messages messages = language.forAlgorithm(report.last().run().algorithm());
     return switch (this) {
       case HTML -> HtmlReport.of(report, messages);
-      case JSON -> DataReport.json(report, messages);
-      case CSV -> DataReport.csv(report, messages);
+      case JSON -> DataReport.toJson(report, messages);
+      case CSV -> DataReport.toCsv(report, messages);
     };
   }
 }

@@ -14,10 +14,10 @@ import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.recording.SideNotes;
 import io.lifeboat.console.application.recording.replay.ReplayReducer;
-import io.lifeboat.console.application.recording.report.RunReport.Deed;
 import io.lifeboat.console.application.recording.report.RunReport.RaisedAlarm;
 import io.lifeboat.console.application.recording.report.RunReport.Repair;
-import io.lifeboat.console.application.recording.report.RunReport.Service;
+import io.lifeboat.console.application.recording.report.RunReport.ServiceStatistics;
+import io.lifeboat.console.application.recording.report.RunReport.SubmittedCommand;
 import io.lifeboat.console.application.state.ClientView;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -25,7 +25,7 @@ import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.state.timeline.Chronicle;
-import io.lifeboat.console.application.state.timeline.ClientService;
+import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.state.timeline.Lane;
 import io.lifeboat.console.application.text.Text;
@@ -47,7 +47,7 @@ public final class RunReader {
 
   private static final Logger log = LoggerFactory.getLogger(RunReader.class);
 
-  private ConsoleReducer fold = ConsoleReducer.blank();
+  private ConsoleReducer fold = ConsoleReducer.initial();
   private long facts;
   private long missing;
   private long lastMicros;
@@ -59,7 +59,7 @@ public final class RunReader {
   private @Nullable AlarmTransition lastTransition;
   private final List<RaisedAlarm> alarms = new ArrayList<>();
   private final Map<AlarmKey, Integer> raised = new HashMap<>();
-  private final Map<String, Deed> deeds = new LinkedHashMap<>();
+  private final Map<String, SubmittedCommand> deeds = new LinkedHashMap<>();
   private final Map<String, Long> repairsBegun = new HashMap<>();
   private final List<Repair> repairs = new ArrayList<>();
 
@@ -78,39 +78,39 @@ public final class RunReader {
       notes = SideNotes.of(file);
     } catch (IOException e) {
       log.debug("The report goes without notes", e);
-      notesProblem = SideNotes.problem(e);
+      notesProblem = SideNotes.describeError(e);
     }
     try (HistoryTape tape = HistoryTape.open(file)) {
       Damage damage = null;
       try {
-        reader.through(tape);
+        reader.readAll(tape);
       } catch (HistoryDamagedException e) {
         damage = e.damage();
         reader.end = History.End.DAMAGED;
       }
-      return reader.report(file, tape, notes, notesProblem, damage);
+      return reader.buildReport(file, tape, notes, notesProblem, damage);
     }
   }
 
-  private void through(HistoryTape tape) throws IOException {
+  private void readAll(HistoryTape tape) throws IOException {
     HistoryOrder order = new HistoryOrder(tape);
     ParsedAhead.Taker taker =
         (read, line) -> {
           order.check(read, line);
-          take(read);
+          accept(read);
         };
     end = order.end(ParsedAhead.read(tape, taker));
   }
 
-  private void take(HistoryLine read) {
+  private void accept(HistoryLine read) {
     fold = ReplayReducer.next(fold, read);
     collectEvents(fold.state().record().occurrences());
-    alarms(fold.state().alarms().history());
+    collectAlarms(fold.state().alarms().history());
     switch (read) {
       case HistoryLine.OfFact(FactRecord record) -> {
         lastMicros = Math.max(lastMicros, record.atMicros());
         facts++;
-        fact(record);
+        onFact(record);
       }
       case HistoryLine.OfNote(HistoryNote note) -> {
         missing += note.note() == HistoryNote.Kind.FACTS_MISSING ? note.count() : 0;
@@ -119,18 +119,19 @@ public final class RunReader {
     }
   }
 
-  private void fact(FactRecord record) {
+  private void onFact(FactRecord record) {
     switch (record.fact()) {
       case Fact.LeaderReady _ -> collectFailovers(fold.state().failovers());
       case Fact.CommandRequested f ->
           deeds.put(
               f.id().toString(),
-              new Deed(f.id().toString(), record.atMicros(), f.actor(), f.command(), null, null));
+              new SubmittedCommand(
+                  f.id().toString(), record.atMicros(), f.actor(), f.command(), null, null));
       case Fact.CommandCompleted f ->
           deeds.computeIfPresent(
               f.id().toString(),
               (id, deed) ->
-                  new Deed(
+                  new SubmittedCommand(
                       id,
                       deed.atMicros(),
                       deed.by(),
@@ -179,7 +180,7 @@ public final class RunReader {
 
   @SuppressWarnings(
       "ReferenceEquality") // Each transition is one object, which stays in the history.
-  private void alarms(List<AlarmTransition> history) {
+  private void collectAlarms(List<AlarmTransition> history) {
     if (history.isEmpty() || history.getLast() == lastTransition) {
       return;
     }
@@ -230,7 +231,7 @@ public final class RunReader {
     }
   }
 
-  private RunReport report(
+  private RunReport buildReport(
       Path file,
       HistoryTape tape,
       SideNotes notes,
@@ -251,39 +252,39 @@ public final class RunReader {
         last,
         failovers,
         occurrences.events(),
-        occurrences.leftOut(),
+        occurrences.omittedCount(),
         alarms,
         List.copyOf(deeds.values()),
         repairs,
-        service(last),
+        serviceStatistics(last),
         notes.notes(),
         notesProblem);
   }
 
-  private static Service service(ConsoleState last) {
-    Lane<ClientService> lane = last.timeline().clients();
-    List<Interval<ClientService>> all = new ArrayList<>(lane.closed());
-    Interval<ClientService> open = lane.open();
+  private static ServiceStatistics serviceStatistics(ConsoleState last) {
+    Lane<ClientAvailability> lane = last.timeline().clients();
+    List<Interval<ClientAvailability>> all = new ArrayList<>(lane.closedIntervals());
+    Interval<ClientAvailability> open = lane.openInterval();
     if (open != null) {
       all.add(open);
     }
-    double[] ms = new double[ClientService.values().length];
+    double[] ms = new double[ClientAvailability.values().length];
     double longest = 0;
     int times = 0;
-    for (Interval<ClientService> interval : all) {
+    for (Interval<ClientAvailability> interval : all) {
       double took = (interval.endMicros(last.nowMicros()) - interval.fromMicros()) / 1_000.0;
       ms[interval.value().ordinal()] += took;
-      if (interval.value() == ClientService.UNAVAILABLE) {
+      if (interval.value() == ClientAvailability.UNAVAILABLE) {
         times++;
         longest = Math.max(longest, took);
       }
     }
     ClientView client = last.client();
-    return new Service(
-        rounded(ms[ClientService.SERVED.ordinal()]),
-        rounded(ms[ClientService.UNAVAILABLE.ordinal()]),
-        rounded(ms[ClientService.REFUSED.ordinal()]),
-        rounded(longest),
+    return new ServiceStatistics(
+        roundToMicros(ms[ClientAvailability.SERVED.ordinal()]),
+        roundToMicros(ms[ClientAvailability.UNAVAILABLE.ordinal()]),
+        roundToMicros(ms[ClientAvailability.REFUSED.ordinal()]),
+        roundToMicros(longest),
         times,
         client.totalAcknowledged(),
         client.totalRefused(),
@@ -292,7 +293,7 @@ public final class RunReader {
   }
 
   /** Rounds to microseconds, because sums of doubles have more digits than were measured. */
-  private static double rounded(double ms) {
+  private static double roundToMicros(double ms) {
     return Math.round(ms * 1_000) / 1_000.0;
   }
 }

@@ -51,9 +51,9 @@ public record RunReport(
     List<ClusterEvent> occurrences,
     long occurrencesLeftOut,
     List<RaisedAlarm> alarms,
-    List<Deed> deeds,
+    List<SubmittedCommand> deeds,
     List<Repair> repairs,
-    Service service,
+    ServiceStatistics service,
     List<SideNote> notes,
     @Nullable Text notesProblem) {
 
@@ -90,7 +90,7 @@ public record RunReport(
    *
    * @param completedMicros when its outcome was known, or null
    */
-  public record Deed(
+  public record SubmittedCommand(
       String id,
       long atMicros,
       Actor by,
@@ -117,7 +117,7 @@ public record RunReport(
    *
    * @param unavailable how many times the service was unavailable
    */
-  public record Service(
+  public record ServiceStatistics(
       double servedMs,
       double unavailableMs,
       double refusedMs,

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.Wording;
-import io.lifeboat.console.application.state.timeline.ClientService;
+import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.state.timeline.IsolationSpan;
@@ -12,8 +12,8 @@ import io.lifeboat.console.application.state.timeline.Lane;
 import io.lifeboat.console.application.state.timeline.NodeLanes;
 import io.lifeboat.console.application.state.timeline.RoleBand;
 import io.lifeboat.console.application.state.timeline.TimelineView;
-import io.lifeboat.console.application.text.Escaped;
 import io.lifeboat.console.application.text.ReportMsg;
+import io.lifeboat.console.application.text.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,12 +37,12 @@ final class TimelineSvg {
   };
   private static final int MOST_TICKS = 10;
 
-  private final ReportWords words;
+  private final ReportFormatter words;
   private final TimelineView timeline;
   private final long end;
   private final StringBuilder out = new StringBuilder();
 
-  TimelineSvg(ReportWords words, RunReport report) {
+  TimelineSvg(ReportFormatter words, RunReport report) {
     this.words = words;
     this.timeline = report.last().timeline();
     this.end = Math.max(1, report.lengthMicros());
@@ -58,32 +58,32 @@ final class TimelineSvg {
             "<svg viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">%n",
             WIDTH,
             height,
-            Escaped.html(words.get(ReportMsg.TIMELINE))));
+            TextEscaper.html(words.get(ReportMsg.TIMELINE))));
     out.append(
         """
         <defs><pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse"\
          patternTransform="rotate(45)"><line x1="0" y1="0" x2="0" y2="6" class="hatch"/></pattern></defs>
         """);
-    ticks(height);
+    drawTicks(height);
     int y = TOP;
     for (NodeLanes node : timeline.nodes()) {
-      node(node, y);
+      drawNodeLane(node, y);
       y += LANE;
     }
-    label(words.get(ReportMsg.LANE_CLIENTS), y);
-    clients(y);
+    drawLabel(words.get(ReportMsg.LANE_CLIENTS), y);
+    drawClientLane(y);
     y += LANE;
     for (int i = 0; i < faults.size(); i++) {
-      label(i == 0 ? words.get(ReportMsg.LANE_FAULTS) : "", y);
+      drawLabel(i == 0 ? words.get(ReportMsg.LANE_FAULTS) : "", y);
       for (FaultSpan fault : faults.get(i)) {
-        fault(fault, y);
+        drawFault(fault, y);
       }
       y += LANE;
     }
     return out.append("</svg>\n").toString();
   }
 
-  private void ticks(int height) {
+  private void drawTicks(int height) {
     long step = STEPS_MS[STEPS_MS.length - 1];
     for (long each : STEPS_MS) {
       if (end / 1_000 / each <= MOST_TICKS) {
@@ -103,44 +103,46 @@ final class TimelineSvg {
               x,
               height,
               x,
-              tick(at, step)));
+              tickLabel(at, step)));
     }
   }
 
-  private static String tick(long ms, long stepMs) {
+  private static String tickLabel(long ms, long stepMs) {
     return stepMs < 1_000
         ? String.format(Locale.ROOT, "%d:%02d.%d", ms / 60_000, ms / 1_000 % 60, ms / 100 % 10)
         : String.format(Locale.ROOT, "%d:%02d", ms / 60_000, ms / 1_000 % 60);
   }
 
-  private void node(NodeLanes node, int y) {
-    label(node.node().toString(), y);
-    for (Interval<RoleBand> band : all(node.roles())) {
+  private void drawNodeLane(NodeLanes node, int y) {
+    drawLabel(node.node().toString(), y);
+    for (Interval<RoleBand> band : intervals(node.roles())) {
       RoleBand role = band.value();
       String name =
-          role.stale() ? "stale" : role.role() == Role.CANDIDATE ? "candidate" : plain(role.role());
-      band(band, y, BAND, name, words.format(Wording.of(role.role())) + " " + role.term());
+          role.stale()
+              ? "stale"
+              : role.role() == Role.CANDIDATE ? "candidate" : roleStyleClass(role.role());
+      drawBand(band, y, BAND, name, words.format(Wording.of(role.role())) + " " + role.term());
       if (role.role() == Role.LEADER && x(band.endMicros(end)) - x(band.fromMicros()) > 30) {
-        text(x(band.fromMicros()) + 4, y + 12, "onDark", "L " + role.term());
+        drawText(x(band.fromMicros()) + 4, y + 12, "onDark", "L " + role.term());
       }
     }
-    for (Interval<NodeStatus> status : all(node.statuses())) {
+    for (Interval<NodeStatus> status : intervals(node.statuses())) {
       if (status.value() != NodeStatus.RUNNING && status.value() != NodeStatus.STARTING) {
-        band(status, y, BAND, "down", status.value().name().toLowerCase(Locale.ROOT));
+        drawBand(status, y, BAND, "down", status.value().name().toLowerCase(Locale.ROOT));
       }
     }
-    for (Interval<IsolationSpan> cut : all(node.cuts())) {
+    for (Interval<IsolationSpan> cut : intervals(node.cuts())) {
       String title = words.get(ReportMsg.LEGEND_CUT);
-      band(cut, y + BAND, 4, cut.value() == IsolationSpan.FULLY ? "cut" : "partly", title);
+      drawBand(cut, y + BAND, 4, cut.value() == IsolationSpan.FULLY ? "cut" : "partly", title);
     }
   }
 
-  private static String plain(Role role) {
+  private static String roleStyleClass(Role role) {
     return role == Role.LEADER ? "leader" : "follower";
   }
 
-  private void clients(int y) {
-    for (Interval<ClientService> got : all(timeline.clients())) {
+  private void drawClientLane(int y) {
+    for (Interval<ClientAvailability> got : intervals(timeline.clients())) {
       String name =
           switch (got.value()) {
             case SERVED -> "served";
@@ -148,16 +150,16 @@ final class TimelineSvg {
             case UNAVAILABLE -> "unavailable";
             case IDLE -> "idle";
           };
-      band(got, y, BAND, name, name);
+      drawBand(got, y, BAND, name, name);
     }
   }
 
-  private void fault(FaultSpan fault, int y) {
+  private void drawFault(FaultSpan fault, int y) {
     Long to = fault.toMicros();
     String title =
         fault.id() + " " + words.format(FaultKindNames.noun(fault.kind(), fault.targets()));
-    rectangle(fault.fromMicros(), to == null ? end : to, y, BAND, "fault", title);
-    text(x(fault.fromMicros()) + 4, y + 12, "faultName", title);
+    drawRectangle(fault.fromMicros(), to == null ? end : to, y, BAND, "fault", title);
+    drawText(x(fault.fromMicros()) + 4, y + 12, "faultName", title);
   }
 
   /** Faults that do not overlap share a lane. */
@@ -180,15 +182,15 @@ final class TimelineSvg {
     return rows;
   }
 
-  private static <V> List<Interval<V>> all(Lane<V> lane) {
+  private static <V> List<Interval<V>> intervals(Lane<V> lane) {
     return lane.within(0, Long.MAX_VALUE);
   }
 
-  private void band(Interval<?> interval, int y, int height, String name, String title) {
-    rectangle(interval.fromMicros(), interval.endMicros(end), y, height, name, title);
+  private void drawBand(Interval<?> interval, int y, int height, String name, String title) {
+    drawRectangle(interval.fromMicros(), interval.endMicros(end), y, height, name, title);
   }
 
-  private void rectangle(long from, long to, int y, int height, String name, String title) {
+  private void drawRectangle(long from, long to, int y, int height, String name, String title) {
     out.append(
         String.format(
             Locale.ROOT,
@@ -199,16 +201,16 @@ final class TimelineSvg {
             y,
             Math.max(0.7, x(to) - x(from)),
             height,
-            Escaped.html(title),
-            ReportWords.moment(from),
-            ReportWords.moment(to)));
+            TextEscaper.html(title),
+            ReportFormatter.timestamp(from),
+            ReportFormatter.timestamp(to)));
   }
 
-  private void label(String name, int y) {
-    text(4, y + 12, "lane", name);
+  private void drawLabel(String name, int y) {
+    drawText(4, y + 12, "lane", name);
   }
 
-  private void text(double x, int y, String name, String text) {
+  private void drawText(double x, int y, String name, String text) {
     out.append(
         String.format(
             Locale.ROOT,
@@ -216,7 +218,7 @@ final class TimelineSvg {
             name,
             x,
             y,
-            Escaped.html(text)));
+            TextEscaper.html(text)));
   }
 
   private double x(long micros) {

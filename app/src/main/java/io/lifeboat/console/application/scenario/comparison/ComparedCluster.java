@@ -35,7 +35,7 @@ public enum ComparedCluster {
   }
 
   /** The name on the command line and in reports. */
-  public String word() {
+  public String id() {
     return variant(ToleranceLevel.LOW).name();
   }
 

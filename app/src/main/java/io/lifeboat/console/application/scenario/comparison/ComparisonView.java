@@ -22,7 +22,7 @@ public record ComparisonView(
     long seed,
     @Nullable String policy,
     List<Column> columns,
-    List<RingCourse> rings) {
+    List<RingTimeline> rings) {
   private static final double MS_PER_SECOND = 1_000;
 
   public ComparisonView {
@@ -31,9 +31,9 @@ public record ComparisonView(
   }
 
   /** The rows of the table. */
-  public List<Figure> figures() {
-    return Stream.of(Figure.values())
-        .filter(figure -> !rings.isEmpty() || !figure.isAboutAlgorithms())
+  public List<ComparisonMetric> figures() {
+    return Stream.of(ComparisonMetric.values())
+        .filter(figure -> !rings.isEmpty() || !figure.isAlgorithmSpecific())
         .toList();
   }
 
@@ -47,11 +47,11 @@ public record ComparisonView(
    */
   public record Column(
       String name,
-      Map<Figure, Number> figures,
+      Map<ComparisonMetric, Number> figures,
       ComparisonMsg verdict,
       @Nullable String obstacle,
       double seconds,
-      List<Moment> moments,
+      List<RequestSample> moments,
       List<Mark> steps) {
     public Column {
       figures = Map.copyOf(figures);
@@ -66,7 +66,7 @@ public record ComparisonView(
    * @param acknowledged per second, like the others
    * @param inVain failed or not answered
    */
-  public record Moment(
+  public record RequestSample(
       double from, double to, double acknowledged, double refused, double inVain) {}
 
   /** A step, and its time in seconds after the first acknowledged write. */
@@ -79,12 +79,12 @@ public record ComparisonView(
         report.seed(),
         report.policy(),
         report.runs().stream().map(ComparisonView::column).toList(),
-        report.runs().stream().flatMap(run -> RingCourse.of(run).stream()).toList());
+        report.runs().stream().flatMap(run -> RingTimeline.of(run).stream()).toList());
   }
 
   private static Column column(ComparedRun run) {
-    Map<Figure, Number> figures = new EnumMap<>(Figure.class);
-    for (Figure figure : Figure.values()) {
+    Map<ComparisonMetric, Number> figures = new EnumMap<>(ComparisonMetric.class);
+    for (ComparisonMetric figure : ComparisonMetric.values()) {
       Number value = figure.of(run);
       if (value != null) {
         figures.put(figure, value);
@@ -105,14 +105,14 @@ public record ComparisonView(
   }
 
   /** Covers only the load phase, because requests do not matter while the replicas catch up. */
-  private static List<Moment> moments(ComparedRun run) {
-    List<Moment> moments = new ArrayList<>();
+  private static List<RequestSample> moments(ComparedRun run) {
+    List<RequestSample> moments = new ArrayList<>();
     for (ServiceMoment each : run.service()) {
       double from = Math.max(0, (each.atMs() - each.periodMs()) / MS_PER_SECOND);
       if (each.atMs() - each.periodMs() < run.report().durationMs()) {
         double perSecond = MS_PER_SECOND / each.periodMs();
         moments.add(
-            new Moment(
+            new RequestSample(
                 from,
                 each.atMs() / MS_PER_SECOND,
                 each.acknowledged() * perSecond,
@@ -128,15 +128,15 @@ public record ComparisonView(
   }
 
   /** The length of the longest run in seconds; at least one, for the axis. */
-  public double seconds() {
+  public double maxSeconds() {
     return columns.stream().mapToDouble(Column::seconds).reduce(1, Math::max);
   }
 
   /** The highest rate in any run; at least one, for the axis. */
-  public double most() {
+  public double maxRate() {
     double most = 1;
     for (Column column : columns) {
-      for (Moment moment : column.moments()) {
+      for (RequestSample moment : column.moments()) {
         most = Math.max(most, Math.max(moment.acknowledged(), moment.refused()));
         most = Math.max(most, moment.inVain());
       }

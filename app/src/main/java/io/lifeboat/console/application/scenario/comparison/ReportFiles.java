@@ -37,7 +37,7 @@ final class ReportFiles {
       this.why = why;
     }
 
-    Text why() {
+    Text refusalReason() {
       return why;
     }
   }
@@ -55,9 +55,9 @@ final class ReportFiles {
 
   /** Writes the report atomically, with the usual file extension. */
   static Path write(ComparisonReport report, Path chosen) throws RefusedException {
-    Path file = target(chosen);
+    Path file = targetFile(chosen);
     try {
-      if (!OutputKind.JSON_REPORT.mayReplace(file)) {
+      if (!OutputKind.JSON_REPORT.canOverwrite(file)) {
         throw new RefusedException(Text.of(ComparisonMsg.FILE_EXISTS, name(file)));
       }
       PolicyFiles.replace(file, report.toJson());
@@ -67,7 +67,7 @@ final class ReportFiles {
     }
   }
 
-  private static Path target(Path chosen) throws RefusedException {
+  private static Path targetFile(Path chosen) throws RefusedException {
     if (name(chosen).toLowerCase(Locale.ROOT).endsWith(SUFFIX)) {
       return chosen;
     }

@@ -11,7 +11,7 @@ import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 public sealed interface AlarmAction {
 
   /** The response as an entry of the logbook, so that a recording contains it. */
-  default LogbookCommand.ActOnAlarm logged() {
+  default LogbookCommand.ActOnAlarm toLogbookCommand() {
     return switch (this) {
       case Acknowledge(var alarm) -> new ActOnAlarm(alarm.id(), AlarmAct.ACKNOWLEDGE, 0);
       case Dismiss(var alarm) -> new ActOnAlarm(alarm.id(), AlarmAct.DISMISS, 0);
@@ -32,7 +32,7 @@ public sealed interface AlarmAction {
   record AcknowledgeAll() implements AlarmAction {}
 
   /** Shelves an alarm for a time, even if it is normal now. Repeating this restarts the time. */
-  record Shelve(AlarmKey alarm, ShelfTime time) implements AlarmAction {}
+  record Shelve(AlarmKey alarm, ShelvingPeriod time) implements AlarmAction {}
 
   /** Unshelves an alarm early. */
   record Unshelve(AlarmKey alarm) implements AlarmAction {}

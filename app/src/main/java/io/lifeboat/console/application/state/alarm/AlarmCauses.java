@@ -49,7 +49,7 @@ final class AlarmCauses {
   private static final long TOGETHER_MICROS = 2_000_000;
 
   /** The service-wide conditions that can cause each other, causes first. */
-  private static final Map<AlarmKind, Set<AlarmKind>> SERVICE = service();
+  private static final Map<AlarmKind, Set<AlarmKind>> SERVICE = serviceAlarmCauses();
 
   private final boolean severalMissing;
 
@@ -62,7 +62,7 @@ final class AlarmCauses {
     this.severalMissing = severalMissing;
   }
 
-  private static Map<AlarmKind, Set<AlarmKind>> service() {
+  private static Map<AlarmKind, Set<AlarmKind>> serviceAlarmCauses() {
     Map<AlarmKind, Set<AlarmKind>> causes = new EnumMap<>(AlarmKind.class);
     Set<AlarmKind> before = EnumSet.of(QUORUM_LOST, LEADER_FLAPPING);
     for (AlarmKind kind :
@@ -88,8 +88,8 @@ final class AlarmCauses {
   record Span(AlarmKey key, long raisedMicros, long clearedMicros) {}
 
   /** Whether such an alarm explains missing members. */
-  static boolean explainsMissing(AlarmKey alarm) {
-    return alarm.kind() == NODE_DOWN || alarm.kind() == QUARANTINED || cutsOff(alarm);
+  static boolean canExplainMissingMembers(AlarmKey alarm) {
+    return alarm.kind() == NODE_DOWN || alarm.kind() == QUARANTINED || isPartition(alarm);
   }
 
   /** Whether the first alarm is a cause of the second. */
@@ -121,17 +121,17 @@ final class AlarmCauses {
           SHED_RATE,
           FORCE_EXPIRING ->
           SERVICE.getOrDefault(of.key().kind(), Set.of()).contains(kind)
-              || breaks(cause, of)
+              || isRecentDisruption(cause, of)
               || (DAMAGE.contains(kind)
                   && (of.key().kind() == DEGRADED || of.key().kind() == AlarmKind.SHED_RATE));
-      case QUORUM_MARGIN_ZERO -> !severalMissing && explainsMissing(cause.key());
+      case QUORUM_MARGIN_ZERO -> !severalMissing && canExplainMissingMembers(cause.key());
       case NODE_DOWN -> kind == QUORUM_LOST || (severalMissing && kind == QUORUM_MARGIN_ZERO);
-      case STALE_LEADER -> cutsOff(cause.key()) && concernsSame(cause, of);
+      case STALE_LEADER -> isPartition(cause.key()) && hasCommonSubject(cause, of);
       case REPLICA_LAGGING ->
-          concernsSame(cause, of)
+          hasCommonSubject(cause, of)
               && (kind == LINK_DEGRADED || kind == REPLICA_NOT_APPLYING || kind == DISK_FULL);
-      case REPLICA_NOT_APPLYING -> kind == DISK_FULL && concernsSame(cause, of);
-      case CORRUPTION_FOUND -> kind == QUARANTINED && concernsSame(cause, of);
+      case REPLICA_NOT_APPLYING -> kind == DISK_FULL && hasCommonSubject(cause, of);
+      case CORRUPTION_FOUND -> kind == QUARANTINED && hasCommonSubject(cause, of);
       case SAFETY_BROKEN ->
           kind == REPLICA_DIFFERS && of.key().subject().id().equals("state-machine-safety");
       case LINK_DEGRADED -> kind == QUORUM_LOST || isCutTogether(cause, of);
@@ -151,21 +151,21 @@ final class AlarmCauses {
   }
 
   /** Whether a failure that clients notice happened just before. */
-  private static boolean breaks(Span cause, Span of) {
+  private static boolean isRecentDisruption(Span cause, Span of) {
     AlarmKey key = cause.key();
     return (key.kind() == NODE_DOWN
             || key.kind() == DISK_FULL
             || key.kind() == AlarmKind.CERTIFICATE_REFUSED
-            || cutsOff(key))
+            || isPartition(key))
         && of.raisedMicros() <= cause.raisedMicros() + AT_ONCE_MICROS;
   }
 
   /** Whether nodes are cut off from others, rather than a single link being degraded. */
-  private static boolean cutsOff(AlarmKey alarm) {
+  private static boolean isPartition(AlarmKey alarm) {
     return alarm.kind() == LINK_DEGRADED && !(alarm.subject() instanceof AlarmSubject.Link);
   }
 
-  private static boolean concernsSame(Span cause, Span of) {
+  private static boolean hasCommonSubject(Span cause, Span of) {
     Set<NodeId> nodes = cause.key().subject().nodes();
     return nodes.isEmpty() || !Collections.disjoint(nodes, of.key().subject().nodes());
   }

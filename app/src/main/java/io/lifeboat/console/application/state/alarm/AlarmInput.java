@@ -15,7 +15,7 @@ sealed interface AlarmInput {
 
   record Dismissed() implements AlarmInput {}
 
-  record Shelved(ShelfTime time) implements AlarmInput {}
+  record Shelved(ShelvingPeriod time) implements AlarmInput {}
 
   record Unshelved() implements AlarmInput {}
 }

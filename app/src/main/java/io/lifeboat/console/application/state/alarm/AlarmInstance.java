@@ -67,23 +67,23 @@ record AlarmInstance(
   }
 
   /** The time until which the alarm counts as chattering; 0 when it was not raised often enough. */
-  long chattersUntilMicros() {
+  long chatteringUntilMicros() {
     return lastRaises.size() < CHATTER_RAISES ? 0 : lastRaises.getFirst() + CHATTER_WINDOW_MICROS;
   }
 
   boolean isChattering(long nowMicros) {
-    return nowMicros < chattersUntilMicros();
+    return nowMicros < chatteringUntilMicros();
   }
 
   /** Whether it is in its initial state and can be removed. */
-  boolean isAtRest() {
+  boolean isIdle() {
     return state == AlarmState.NORMAL
         && condition == Condition.CLEAR
         && signal == null
         && raises == 0;
   }
 
-  AlarmLine line(long nowMicros) {
+  AlarmLine toLine(long nowMicros) {
     return new AlarmLine(
         key,
         state,

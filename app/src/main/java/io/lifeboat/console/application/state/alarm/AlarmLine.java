@@ -57,7 +57,7 @@ public record AlarmLine(
         List.of());
   }
 
-  AlarmLine with(List<AlarmLine> others) {
+  AlarmLine withConsequences(List<AlarmLine> others) {
     return others.equals(consequences)
         ? this
         : new AlarmLine(

@@ -42,7 +42,7 @@ final class AlarmMachine {
    * @param nowMicros not before the {@code nowMicros} of the previous step
    */
   static Step next(AlarmInstance alarm, AlarmInput input, long nowMicros) {
-    Work work = new Work(alarm);
+    MutableAlarm work = new MutableAlarm(alarm);
     work.advance(nowMicros);
     work.notBefore = nowMicros;
     switch (input) {
@@ -56,11 +56,11 @@ final class AlarmMachine {
       case AlarmInput.Shelved(var time) -> work.shelve(time, nowMicros);
       case AlarmInput.Unshelved _ -> {
         if (work.state == AlarmState.SHELVED) {
-          work.leaveShelf(nowMicros, Reason.UNSHELVED);
+          work.unshelve(nowMicros, Reason.UNSHELVED);
         }
       }
     }
-    return work.step();
+    return work.toStep();
   }
 
   /** The time of the next change without further input; {@link Long#MAX_VALUE} for never. */
@@ -98,7 +98,7 @@ final class AlarmMachine {
     };
   }
 
-  private static final class Work {
+  private static final class MutableAlarm {
     private final AlarmInstance before;
     private AlarmState state;
     private Condition condition;
@@ -117,7 +117,7 @@ final class AlarmMachine {
     /** New information takes effect now, not in the past. */
     private long notBefore = Long.MIN_VALUE;
 
-    Work(AlarmInstance alarm) {
+    MutableAlarm(AlarmInstance alarm) {
       before = alarm;
       state = alarm.state();
       condition = alarm.condition();
@@ -133,7 +133,7 @@ final class AlarmMachine {
       title = alarm.title();
     }
 
-    Step step() {
+    Step toStep() {
       AlarmInstance after =
           new AlarmInstance(
               before.key(),
@@ -161,9 +161,9 @@ final class AlarmMachine {
       for (long due = dueMicros(); due <= now; due = dueMicros()) {
         long at = Math.max(due, notBefore);
         if (conditionDueMicros() <= due) {
-          moveCondition(due, at);
+          advanceCondition(due, at);
         } else {
-          leaveShelf(at, Reason.SHELF_TIME_OVER);
+          unshelve(at, Reason.SHELF_TIME_OVER);
         }
       }
     }
@@ -176,7 +176,7 @@ final class AlarmMachine {
       return AlarmMachine.conditionDueMicros(before.key(), condition, since, signal);
     }
 
-    private void moveCondition(long due, long at) {
+    private void advanceCondition(long due, long at) {
       Signal now = signal;
       switch (condition) {
         case CLEAR -> enter(Condition.RISING, due);
@@ -190,7 +190,7 @@ final class AlarmMachine {
         }
         case ACTIVE -> {
           enter(Condition.FALLING, due);
-          forgetSpentSignal(due);
+          dropExpiredSignal(due);
         }
         case FALLING -> {
           if (now != null && !now.isEmpty() && now.fromMicros() <= due) {
@@ -213,7 +213,7 @@ final class AlarmMachine {
       signal = null;
     }
 
-    private void forgetSpentSignal(long due) {
+    private void dropExpiredSignal(long due) {
       if (signal != null && signal.untilMicros() <= due) {
         signal = null;
       }
@@ -249,18 +249,18 @@ final class AlarmMachine {
 
     private void raise(long at) {
       raises++;
-      lastRaises = lastOf(lastRaises, at);
+      lastRaises = appendRecent(lastRaises, at);
       raisedMicros = at;
       clearedMicros = null;
       acknowledgedMicros = null;
       if (state == AlarmState.SHELVED) {
         unseen = true;
       } else {
-        become(AlarmState.UNACKNOWLEDGED, at, Reason.RAISED);
+        transitionTo(AlarmState.UNACKNOWLEDGED, at, Reason.RAISED);
       }
     }
 
-    private static List<Long> lastOf(List<Long> times, long at) {
+    private static List<Long> appendRecent(List<Long> times, long at) {
       List<Long> next = new ArrayList<>(times);
       next.add(at);
       return List.copyOf(
@@ -270,29 +270,29 @@ final class AlarmMachine {
     private void clear(long at) {
       clearedMicros = at;
       switch (state) {
-        case UNACKNOWLEDGED -> become(AlarmState.RETURNED, at, Reason.CLEARED);
-        case ACKNOWLEDGED -> become(AlarmState.NORMAL, at, Reason.CLEARED);
+        case UNACKNOWLEDGED -> transitionTo(AlarmState.RETURNED, at, Reason.CLEARED);
+        case ACKNOWLEDGED -> transitionTo(AlarmState.NORMAL, at, Reason.CLEARED);
         case NORMAL, RETURNED, SHELVED -> {}
       }
     }
 
     void acknowledge(long at, Reason reason) {
-      if (state.wantsAcknowledgement()) {
+      if (state.needsAcknowledgement()) {
         acknowledgedMicros = at;
-        become(
+        transitionTo(
             state == AlarmState.RETURNED ? AlarmState.NORMAL : AlarmState.ACKNOWLEDGED, at, reason);
       }
     }
 
-    void shelve(ShelfTime time, long at) {
+    void shelve(ShelvingPeriod time, long at) {
       shelvedUntil = at + time.micros();
       if (state != AlarmState.SHELVED) {
-        unseen = state.wantsAcknowledgement();
+        unseen = state.needsAcknowledgement();
       }
-      become(AlarmState.SHELVED, at, Reason.SHELVED);
+      transitionTo(AlarmState.SHELVED, at, Reason.SHELVED);
     }
 
-    void leaveShelf(long at, Reason reason) {
+    void unshelve(long at, Reason reason) {
       boolean holds = condition == Condition.ACTIVE || condition == Condition.FALLING;
       AlarmState next =
           holds ? AlarmState.UNACKNOWLEDGED : unseen ? AlarmState.RETURNED : AlarmState.NORMAL;
@@ -301,10 +301,10 @@ final class AlarmMachine {
       }
       shelvedUntil = 0;
       unseen = false;
-      become(next, at, reason);
+      transitionTo(next, at, reason);
     }
 
-    private void become(AlarmState next, long at, Reason reason) {
+    private void transitionTo(AlarmState next, long at, Reason reason) {
       transitions.add(
           new AlarmTransition(
               at, before.key(), state, next, reason, title == null ? before.key().title() : title));

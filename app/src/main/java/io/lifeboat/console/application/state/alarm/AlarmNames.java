@@ -17,11 +17,11 @@ public final class AlarmNames {
     return Stream.of(AlarmKind.values())
         .filter(kind -> id.startsWith(kind.id() + "/"))
         .findFirst()
-        .map(kind -> kind.title(subject(kind, id.substring(kind.id().length() + 1))));
+        .map(kind -> kind.title(parseSubject(kind, id.substring(kind.id().length() + 1))));
   }
 
   /** A name does not contain the label of a property, or the name of a disk. */
-  private static AlarmSubject subject(AlarmKind kind, String id) {
+  private static AlarmSubject parseSubject(AlarmKind kind, String id) {
     if (kind == AlarmKind.SAFETY_BROKEN) {
       return new AlarmSubject.Property(id, Text.of(AlarmMsg.A_PROPERTY));
     }

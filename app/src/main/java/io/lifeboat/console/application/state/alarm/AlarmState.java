@@ -22,7 +22,7 @@ public enum AlarmState {
   }
 
   /** Whether it needs an acknowledgement. */
-  public boolean wantsAcknowledgement() {
+  public boolean needsAcknowledgement() {
     return this == UNACKNOWLEDGED || this == RETURNED;
   }
 

@@ -47,8 +47,8 @@ public record AlarmsView(
    *
    * @param keepsBrief whether such brief alarms are also listed until they are acknowledged
    */
-  public AlarmsView folded(boolean keepsBrief) {
-    return FoldedAlarms.of(this, keepsBrief);
+  public AlarmsView groupedByCause(boolean keepsBrief) {
+    return AlarmGrouper.of(this, keepsBrief);
   }
 
   /**
@@ -62,7 +62,7 @@ public record AlarmsView(
               action,
               key,
               line ->
-                  line.state().wantsAcknowledgement()
+                  line.state().needsAcknowledgement()
                       ? new AlarmAction.Acknowledge(line.key())
                       : null);
       case AlarmAction.Shelve(var key, var time) ->
@@ -85,13 +85,13 @@ public record AlarmsView(
   }
 
   /** How many alarms need an acknowledgement. */
-  public int unacknowledged() {
-    return (int) active.stream().filter(line -> line.state().wantsAcknowledgement()).count();
+  public int unacknowledgedCount() {
+    return (int) active.stream().filter(line -> line.state().needsAcknowledgement()).count();
   }
 
   /** The alarm to show first: the first in the list that needs an acknowledgement. */
   public Optional<AlarmLine> banner() {
-    return active.stream().filter(line -> line.state().wantsAcknowledgement()).findFirst();
+    return active.stream().filter(line -> line.state().needsAcknowledgement()).findFirst();
   }
 
   /** The alarm with this stable name, such as "replica-lagging/n3", if it was ever raised. */
@@ -106,22 +106,22 @@ public record AlarmsView(
   }
 
   /** The alarms to list separately: all, or the first ten during a flood. */
-  public List<AlarmLine> listed() {
+  public List<AlarmLine> listedAlarms() {
     return flood && active.size() > LISTED_IN_FLOOD ? active.subList(0, LISTED_IN_FLOOD) : active;
   }
 
   /** The alarms that are summarised during a flood. They can still be opened. */
-  public List<AlarmLine> summedUp() {
-    return active.subList(listed().size(), active.size());
+  public List<AlarmLine> summarizedAlarms() {
+    return active.subList(listedAlarms().size(), active.size());
   }
 
   /** "7 more alarms, 3 of them unacknowledged"; null when there is no summary. */
   public @Nullable Text summary() {
-    List<AlarmLine> rest = summedUp();
+    List<AlarmLine> rest = summarizedAlarms();
     if (rest.isEmpty()) {
       return null;
     }
-    long waiting = rest.stream().filter(line -> line.state().wantsAcknowledgement()).count();
+    long waiting = rest.stream().filter(line -> line.state().needsAcknowledgement()).count();
     return waiting == 0
         ? Text.of(AlarmMsg.MORE_ALARMS, rest.size())
         : Text.of(AlarmMsg.MORE_ALARMS_UNACKNOWLEDGED, rest.size(), waiting);

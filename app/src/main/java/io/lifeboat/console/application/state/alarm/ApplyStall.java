@@ -38,7 +38,7 @@ record ApplyStall(NodeMap<Applied> nodes) {
   }
 
   /** When it will count as stalled without further facts; null while it applies entries. */
-  @Nullable Long from(NodeId node) {
+  @Nullable Long stalledFromMicros(NodeId node) {
     Applied applied = nodes.get(node);
     return applied == null ? null : (Long) (applied.stillSinceMicros + STANDS_STILL_MICROS);
   }

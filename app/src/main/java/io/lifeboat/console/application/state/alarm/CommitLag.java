@@ -35,21 +35,21 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
   record Point(long atMicros, long index) {}
 
   CommitLag next(FactRecord record, NodeSet running) {
-    CommitLag now = running.includes(reported.keySet()) ? this : without(running);
+    CommitLag now = running.includes(reported.keySet()) ? this : retainRunning(running);
     if (record.fact() instanceof Fact.NodeLevels f && running.contains(f.node())) {
       return now.reported(f.node(), f.commitIndex(), record.atMicros());
     }
     return record.fact() instanceof Fact.LeaderReady f
-        ? measured(reached(f.index(), record.atMicros()), now.reported)
+        ? recomputeLag(withCommitIndex(f.index(), record.atMicros()), now.reported)
         : now;
   }
 
-  private CommitLag without(Set<NodeId> running) {
+  private CommitLag retainRunning(Set<NodeId> running) {
     NodeMap<Long> still = reported;
     for (NodeId node : reported.keySet()) {
       still = running.contains(node) ? still : still.without(node);
     }
-    return measured(highest, still);
+    return recomputeLag(highest, still);
   }
 
   @SuppressWarnings("ReferenceEquality") // The same list is returned if nothing has changed.
@@ -58,10 +58,10 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
     if (before != null && before == index) {
       return this;
     }
-    Chronicle<Point> points = reached(index, at);
+    Chronicle<Point> points = withCommitIndex(index, at);
     NodeMap<Long> now = reported.with(node, index);
     if (points != highest) {
-      return measured(points, now);
+      return recomputeLag(points, now);
     }
     // The cluster's index is the same, so only this replica has changed.
     return new CommitLag(
@@ -69,10 +69,10 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
         now,
         index >= points.get(points.size() - 1).index
             ? behind.without(node)
-            : behind.with(node, points.get(firstBeyond(points, index)).atMicros));
+            : behind.with(node, points.get(firstPointAfter(points, index)).atMicros));
   }
 
-  private Chronicle<Point> reached(long index, long at) {
+  private Chronicle<Point> withCommitIndex(long index, long at) {
     Point last = highest.isEmpty() ? null : highest.getLast();
     if (last != null && index <= last.index) {
       return highest;
@@ -82,7 +82,7 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
         : highest.plus(new Point(at, index));
   }
 
-  private CommitLag measured(Chronicle<Point> points, NodeMap<Long> now) {
+  private CommitLag recomputeLag(Chronicle<Point> points, NodeMap<Long> now) {
     NodeMap<Long> next = behind;
     for (NodeId node : behind.keySet()) {
       next = now.containsKey(node) ? next : next.without(node);
@@ -93,14 +93,14 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
       if (index >= top) {
         next = next.without(node);
       } else if (!behind.containsKey(node) || !index.equals(reported.get(node))) {
-        next = next.with(node, points.get(firstBeyond(points, index)).atMicros);
+        next = next.with(node, points.get(firstPointAfter(points, index)).atMicros);
       }
     }
     return new CommitLag(points, now, next);
   }
 
   /** The indices of the points increase. */
-  private static int firstBeyond(Chronicle<Point> points, long index) {
+  private static int firstPointAfter(Chronicle<Point> points, long index) {
     // A replica is usually behind by one point.
     int high = points.size();
     int low = high > 1 && points.get(high - 2).index <= index ? high - 1 : 0;
@@ -119,7 +119,7 @@ record CommitLag(Chronicle<Point> highest, NodeMap<Long> reported, NodeMap<Long>
    * When a replica will count as lagging without further facts; null when it is not known to be
    * behind. The time before its start does not count, because it needs time to catch up.
    */
-  @Nullable Long from(NodeId node, long runningSinceMicros) {
+  @Nullable Long laggingFromMicros(NodeId node, long runningSinceMicros) {
     Long since = behind.get(node);
     return since == null ? null : (Long) (Math.max(since, runningSinceMicros) + LAGGING_MICROS);
   }

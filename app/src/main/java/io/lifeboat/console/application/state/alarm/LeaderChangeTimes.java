@@ -29,7 +29,7 @@ record LeaderChangeTimes(long highestTerm, List<Long> lastMicros) {
   }
 
   /** Ignores leader changes during startup, because they interrupt no client. */
-  LeaderChangeTimes nextAtStart(FactRecord record) {
+  LeaderChangeTimes nextDuringStartup(FactRecord record) {
     LeaderChangeTimes next = next(record);
     return next.lastMicros.isEmpty() ? next : new LeaderChangeTimes(next.highestTerm, List.of());
   }

@@ -50,19 +50,20 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
    * @param settledMicros when the cluster finished starting
    */
   LinkHealth next(
-      FactRecord record, Situation after, Map<NodeId, Long> runningSince, long settledMicros) {
+      FactRecord record, AlarmContext after, Map<NodeId, Long> runningSince, long settledMicros) {
     if (record.fact() instanceof Fact.LinkHealed f) {
       Map<Link, Long> whole = new HashMap<>(wholeSince);
       whole.put(new Link(f.from(), f.to()), record.atMicros());
       return new LinkHealth(whole, periods, bad);
     }
     return record.fact() instanceof Fact.Traffic f
-        ? counted(f, record.atMicros(), after, new Sound(wholeSince, runningSince, settledMicros))
+        ? withTraffic(
+            f, record.atMicros(), after, new ValidSince(wholeSince, runningSince, settledMicros))
         : this;
   }
 
   /** The time from which the counts of a link are meaningful. */
-  private record Sound(
+  private record ValidSince(
       Map<Link, Long> wholeSince, Map<NodeId, Long> runningSince, long settledMicros) {
     long from(Link link) {
       Long from = runningSince.get(link.from());
@@ -76,7 +77,8 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
     }
   }
 
-  private LinkHealth counted(Fact.Traffic traffic, long at, Situation after, Sound sound) {
+  private LinkHealth withTraffic(
+      Fact.Traffic traffic, long at, AlarmContext after, ValidSince sound) {
     LinkMap.Builder<LinkWindow> windows = new LinkMap.Builder<>();
     long from = at - traffic.periodMs() * MICROS_PER_MS;
     for (LinkTraffic counted : traffic.links()) {
@@ -101,21 +103,21 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
         }
       }
     }
-    return new LinkHealth(wholeSince, windows.build(), bad).judged(after.heartbeatMs());
+    return new LinkHealth(wholeSince, windows.build(), bad).evaluate(after.heartbeatMs());
   }
 
   private LinkWindow window(Link link) {
     return Objects.requireNonNullElse(periods.get(link), LinkWindow.EMPTY);
   }
 
-  private LinkHealth judged(int heartbeatMs) {
-    long slow = slowMicros(heartbeatMs * MICROS_PER_MS);
+  private LinkHealth evaluate(int heartbeatMs) {
+    long slow = slowThresholdMicros(heartbeatMs * MICROS_PER_MS);
     Set<Link> nowBad = new HashSet<>();
     for (Link link : periods.links()) {
       LinkWindow counted = window(link);
       if (bad.contains(link)
-          ? counted.loses(2, 5) || counted.takes(slow / 2)
-          : counted.loses(3, 10) || counted.takes(slow)) {
+          ? counted.hasLossOfAtLeast(2, 5) || counted.isSlowerThan(slow / 2)
+          : counted.hasLossOfAtLeast(3, 10) || counted.isSlowerThan(slow)) {
         nowBad.add(link);
       }
     }
@@ -126,11 +128,11 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
    * The response time above which a link is slow. On a busy machine all links are slow, so a link
    * is compared with most of the others, up to a limit.
    */
-  private long slowMicros(long heartbeatMicros) {
+  private long slowThresholdMicros(long heartbeatMicros) {
     long[] usual = new long[periods.links().size()];
     int timed = 0;
     for (Link link : periods.links()) {
-      usual[timed] = window(link).usualMicros();
+      usual[timed] = window(link).averageResponseMicros();
       timed += usual[timed] < 0 ? 0 : 1;
     }
     Arrays.sort(usual, 0, timed);
@@ -144,7 +146,7 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
    * node has no working link to most others, there is one alarm for the node, not one for each
    * link.
    */
-  Map<AlarmSubject, Long> degradedUntil(Situation now, Set<NodeId> running) {
+  Map<AlarmSubject, Long> degradedUntil(AlarmContext now, Set<NodeId> running) {
     List<NodeId> nodes = running.stream().sorted().toList();
     Map<AlarmSubject.Link, Long> links = new HashMap<>();
     for (NodeId a : nodes) {
@@ -160,7 +162,7 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
     return links.isEmpty() ? Map.of() : NetworkGroups.of(nodes, links);
   }
 
-  private long badUntil(Link link, Situation now) {
+  private long badUntil(Link link, AlarmContext now) {
     if (now.cut().contains(link)) {
       return Signal.NO_END;
     }

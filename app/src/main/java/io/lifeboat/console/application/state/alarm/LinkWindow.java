@@ -68,17 +68,17 @@ final class LinkWindow {
   }
 
   /** The average response time, or -1 when it is not known. */
-  long usualMicros() {
+  long averageResponseMicros() {
     return timed == 0 ? -1 : timedMicros / timed;
   }
 
   /** Whether at least this many messages, and at least this share of them, were lost. */
-  boolean loses(int atLeast, int percent) {
+  boolean hasLossOfAtLeast(int atLeast, int percent) {
     return lost >= atLeast && lost * 100 >= sent * percent;
   }
 
   /** Whether the average response time is longer than this. */
-  boolean takes(long micros) {
+  boolean isSlowerThan(long micros) {
     return timed >= TIMED_PERIODS && micros > 0 && timedMicros > timed * micros;
   }
 }

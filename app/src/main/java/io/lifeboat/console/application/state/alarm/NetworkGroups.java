@@ -29,7 +29,7 @@ final class NetworkGroups {
    */
   static Map<AlarmSubject, Long> of(List<NodeId> nodes, Map<AlarmSubject.Link, Long> degraded) {
     Map<AlarmSubject, Long> subjects = new HashMap<>(degraded);
-    List<NavigableSet<NodeId>> parts = parts(nodes, degraded);
+    List<NavigableSet<NodeId>> parts = connectedComponents(nodes, degraded);
     if (nodes.size() > 2 && parts.size() == nodes.size()) {
       long until = degraded.values().stream().mapToLong(Long::longValue).min().orElseThrow();
       return Map.of(new AlarmSubject.Cluster(), until);
@@ -79,7 +79,7 @@ final class NetworkGroups {
   }
 
   /** The one node that all these links have in common. */
-  static Optional<NodeId> onEveryLink(List<Link> links) {
+  static Optional<NodeId> commonNode(List<Link> links) {
     List<NodeId> common =
         links.stream()
             .limit(1)
@@ -94,7 +94,7 @@ final class NetworkGroups {
    * The groups of nodes that are connected by working links, largest first. Ties go to the group
    * with the lowest node numbers.
    */
-  private static List<NavigableSet<NodeId>> parts(
+  private static List<NavigableSet<NodeId>> connectedComponents(
       List<NodeId> nodes, Map<AlarmSubject.Link, Long> degraded) {
     NavigableSet<NodeId> left = new TreeSet<>(nodes);
     List<NavigableSet<NodeId>> parts = new ArrayList<>();

@@ -32,7 +32,7 @@ public record Pauses(List<Pause> last) {
   }
 
   /** The total length of pauses since this moment. */
-  public long lostSince(long fromMicros) {
+  public long pausedMicrosSince(long fromMicros) {
     long lost = 0;
     for (Pause pause : last) {
       lost += Math.max(0, pause.untilMicros - Math.max(pause.fromMicros, fromMicros));
@@ -41,7 +41,7 @@ public record Pauses(List<Pause> last) {
   }
 
   /** When the last pause ended, or a time far in the past if there was none. */
-  long overMicros() {
+  long lastEndMicros() {
     return last.isEmpty() ? Long.MIN_VALUE : last.getLast().untilMicros;
   }
 }

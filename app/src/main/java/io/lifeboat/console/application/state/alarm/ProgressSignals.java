@@ -32,13 +32,13 @@ record ProgressSignals(
     long due = Long.MAX_VALUE;
     NodeSet waiting = lag.behind().keySet().or(stall.nodes().keySet());
     for (NodeId node : waiting.and(runningSince.keySet())) {
-      Long lags = lag.from(node, Objects.requireNonNull(runningSince.get(node)));
+      Long lags = lag.laggingFromMicros(node, Objects.requireNonNull(runningSince.get(node)));
       if (lags != null && lags <= now) {
         nextLagging = nextLagging.with(node, lags);
       } else if (lags != null) {
         due = Math.min(due, lags);
       }
-      Long stalls = stall.from(node);
+      Long stalls = stall.stalledFromMicros(node);
       if (stalls != null && stalls <= now) {
         nextStalled = nextStalled.with(node, stalls);
       } else if (stalls != null) {
@@ -49,12 +49,13 @@ record ProgressSignals(
   }
 
   /** Whether the same conditions hold. */
-  boolean isLike(ProgressSignals other) {
+  boolean hasSameConditions(ProgressSignals other) {
     return lagging.equals(other.lagging) && stalled.equals(other.stalled);
   }
 
-  void enter(SignalBook found) {
-    lagging.forEach((node, from) -> found.node(AlarmKind.REPLICA_LAGGING, node, from));
-    stalled.forEach((node, from) -> found.node(AlarmKind.REPLICA_NOT_APPLYING, node, from));
+  void addSignalsTo(SignalCollector found) {
+    lagging.forEach((node, from) -> found.addNodeCondition(AlarmKind.REPLICA_LAGGING, node, from));
+    stalled.forEach(
+        (node, from) -> found.addNodeCondition(AlarmKind.REPLICA_NOT_APPLYING, node, from));
   }
 }

@@ -3,9 +3,9 @@ package io.lifeboat.console.application.state.failover;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.failover.Reading.Known;
-import io.lifeboat.console.application.state.failover.Reading.SoFar;
+import io.lifeboat.console.application.state.failover.Reading.Pending;
 import io.lifeboat.console.application.state.failover.Reading.Unknown;
-import io.lifeboat.console.application.state.failover.Reading.Why;
+import io.lifeboat.console.application.state.failover.Reading.UnknownReason;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,26 +38,27 @@ public record FailoverRow(Failover failover, List<Reading> readings, boolean run
       boolean open = running || (mayStillWrite && milestone == Milestone.FIRST_CLIENT);
       if (ms != null) {
         readings.add(new Known(ms));
-      } else if (open && !laterIsKnown(failover, milestone)) {
-        readings.add(new SoFar(soFar));
+      } else if (open && !isLaterMilestoneKnown(failover, milestone)) {
+        readings.add(new Pending(soFar));
       } else {
-        readings.add(new Unknown(why(failover, milestone, last, ended)));
+        readings.add(new Unknown(unknownReason(failover, milestone, last, ended)));
       }
     }
     return new FailoverRow(failover, readings, running);
   }
 
-  private static Why why(Failover failover, Milestone milestone, boolean last, boolean ended) {
-    if (laterIsKnown(failover, milestone)) {
-      return Why.NOT_TOLD;
+  private static UnknownReason unknownReason(
+      Failover failover, Milestone milestone, boolean last, boolean ended) {
+    if (isLaterMilestoneKnown(failover, milestone)) {
+      return UnknownReason.NOT_TOLD;
     }
     if (!last) {
-      return Why.OVERTAKEN;
+      return UnknownReason.OVERTAKEN;
     }
-    return ended ? Why.RUN_ENDED : Why.NOBODY_WROTE;
+    return ended ? UnknownReason.RUN_ENDED : UnknownReason.NOBODY_WROTE;
   }
 
-  private static boolean laterIsKnown(Failover failover, Milestone milestone) {
+  private static boolean isLaterMilestoneKnown(Failover failover, Milestone milestone) {
     for (Milestone later : Milestone.values()) {
       if (later.compareTo(milestone) > 0 && later.ms(failover) != null) {
         return true;
@@ -74,13 +75,13 @@ public record FailoverRow(Failover failover, List<Reading> readings, boolean run
    * The time from the loss to the last known milestone, or until now while it is in progress, in
    * milliseconds.
    */
-  public double lengthMs() {
+  public double durationMs() {
     double length = 0;
     for (Reading reading : readings) {
       length =
           switch (reading) {
             case Known(double ms) -> Math.max(length, ms);
-            case SoFar(double ms) -> running ? Math.max(length, ms) : length;
+            case Pending(double ms) -> running ? Math.max(length, ms) : length;
             case Unknown _ -> length;
           };
     }

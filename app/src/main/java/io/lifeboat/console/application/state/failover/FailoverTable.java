@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param spreads the distribution of each milestone; null when there are too few values
  */
 public record FailoverTable(
-    List<FailoverRow> rows, int electionTimeoutMs, double scaleMs, List<MilestoneSpread> spreads) {
+    List<FailoverRow> rows,
+    int electionTimeoutMs,
+    double scaleMs,
+    List<MilestoneDistribution> spreads) {
 
   /** With fewer values a median is meaningless. */
   public static final int LEAST_VALUES = 3;
@@ -30,10 +33,11 @@ public record FailoverTable(
    * @param count the number of known values
    * @param figures null when there are fewer than {@link #LEAST_VALUES}
    */
-  public record MilestoneSpread(Milestone milestone, int count, @Nullable Figures figures) {}
+  public record MilestoneDistribution(
+      Milestone milestone, int count, @Nullable Percentiles figures) {}
 
   /** Percentiles by nearest rank, so each is a measured value. */
-  public record Figures(double medianMs, double p90Ms, double maxMs) {}
+  public record Percentiles(double medianMs, double p90Ms, double maxMs) {}
 
   public FailoverTable {
     rows = List.copyOf(rows);
@@ -46,20 +50,20 @@ public record FailoverTable(
     for (int i = failovers.size() - 1; i >= 0; i--) {
       rows.add(FailoverRow.of(failovers.get(i), i == failovers.size() - 1, state));
     }
-    List<MilestoneSpread> spreads = new ArrayList<>();
+    List<MilestoneDistribution> spreads = new ArrayList<>();
     for (Milestone milestone : Milestone.values()) {
-      spreads.add(spread(milestone, rows));
+      spreads.add(distribution(milestone, rows));
     }
     return new FailoverTable(
         rows, state.electionTimeoutMs(), scale(rows, state.electionTimeoutMs()), spreads);
   }
 
   /** Whether there is any distribution to show. */
-  public boolean hasSpread() {
+  public boolean hasDistribution() {
     return spreads.stream().anyMatch(spread -> spread.figures() != null);
   }
 
-  private static MilestoneSpread spread(Milestone milestone, List<FailoverRow> rows) {
+  private static MilestoneDistribution distribution(Milestone milestone, List<FailoverRow> rows) {
     List<Double> values = new ArrayList<>();
     for (FailoverRow row : rows) {
       if (row.reading(milestone) instanceof Known(double ms)) {
@@ -67,27 +71,27 @@ public record FailoverTable(
       }
     }
     Spread spread = new Spread(values);
-    Figures figures =
+    Percentiles figures =
         values.size() < LEAST_VALUES
             ? null
-            : new Figures(
+            : new Percentiles(
                 spread.median().orElseThrow(),
                 spread.p90().orElseThrow(),
                 spread.max().orElseThrow());
-    return new MilestoneSpread(milestone, values.size(), figures);
+    return new MilestoneDistribution(milestone, values.size(), figures);
   }
 
   /** One very long failover must not make the others invisible. */
   private static double scale(List<FailoverRow> rows, int electionTimeoutMs) {
     double least = Math.max(1, electionTimeoutMs) * (double) LEAST_TIMEOUTS;
-    List<Double> lengths = rows.stream().map(FailoverRow::lengthMs).toList();
+    List<Double> lengths = rows.stream().map(FailoverRow::durationMs).toList();
     Spread spread = new Spread(lengths);
     double limit = Math.max(least, spread.median().orElse(0) * OUTLIER_MEDIANS);
-    return round(Math.clamp(spread.max().orElse(0), least, limit));
+    return roundUpToScale(Math.clamp(spread.max().orElse(0), least, limit));
   }
 
   /** Rounds up to 1, 2, 5, 10, 20, 50 … */
-  static double round(double ms) {
+  static double roundUpToScale(double ms) {
     double decade = Math.pow(10, Math.floor(Math.log10(ms)));
     for (double step : new double[] {1, 2, 5}) {
       if (ms <= step * decade * 1.000001) {

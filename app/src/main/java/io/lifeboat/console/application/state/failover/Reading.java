@@ -7,13 +7,13 @@ public sealed interface Reading {
   record Known(double ms) implements Reading {}
 
   /** It was not reached yet, this long after the loss. */
-  record SoFar(double ms) implements Reading {}
+  record Pending(double ms) implements Reading {}
 
   /** It is not known, for this reason. */
-  record Unknown(Why why) implements Reading {}
+  record Unknown(UnknownReason why) implements Reading {}
 
   /** The reasons for an unknown milestone. */
-  enum Why {
+  enum UnknownReason {
     /** A later milestone was reached, but no fact shows this one. */
     NOT_TOLD,
     /** Another leader was lost first. */

@@ -11,7 +11,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.InjectedDamage;
@@ -49,44 +49,46 @@ public record Headline(
   /** The headline for this state. A trainee must find the remedy, so gets no offer. */
   public static Headline of(ConsoleState state) {
     if (state.phase() == Phase.BLANK || state.phase() == Phase.STARTING) {
-      return starting(state);
+      return ofStartup(state);
     }
-    Headline news = news(state);
+    Headline news = ofLatestCause(state);
     if (state.ledger().hidden()) {
-      return news.offering(null);
+      return news.withSuggestedCommand(null);
     }
     boolean refused = !state.run().surroundings().certificates().refused().isEmpty();
-    return refused && news.offer == null ? news.offering(new RenewCertificates()) : news;
+    return refused && news.offer == null
+        ? news.withSuggestedCommand(new RenewCertificates())
+        : news;
   }
 
-  private Headline offering(@Nullable Command command) {
+  private Headline withSuggestedCommand(@Nullable Command command) {
     return new Headline(sentence, atMicros, abnormal, command);
   }
 
   /** The latest of all causes. A fault starts before its effects, which say more about it. */
-  private static Headline news(ConsoleState state) {
+  private static Headline ofLatestCause(ConsoleState state) {
     Failover failover = state.failovers().isEmpty() ? null : state.failovers().getLast();
     InjectedDamage damage =
         state.ledger().damage().isEmpty() ? null : state.ledger().damage().getLast();
-    ClusterEvent event = latest(state, failover).orElse(null);
+    ClusterEvent event = latestEvent(state, failover).orElse(null);
     long eventAt = event == null ? -1 : event.atMicros();
     long failoverAt = failover == null ? -1 : failover.startedAtMicros();
     long latestAt =
         Math.max(damage == null ? -1 : damage.atMicros(), Math.max(failoverAt, eventAt));
     List<FaultSpan> faults = state.timeline().faultsWithin(latestAt, Long.MAX_VALUE);
     if (!faults.isEmpty() && faults.getLast().fromMicros() > latestAt) {
-      return injected(faults.getLast(), state);
+      return ofFault(faults.getLast(), state);
     }
     if (damage != null && damage.atMicros() == latestAt) {
-      return damaged(damage, state);
+      return ofDamage(damage, state);
     }
     if (event != null && eventAt > failoverAt) {
-      return happened(event, state);
+      return ofEvent(event, state);
     }
-    return failover == null ? normal(state) : FailoverSentence.of(failover, state);
+    return failover == null ? ofNormalState(state) : FailoverHeadline.of(failover, state);
   }
 
-  private static Headline injected(FaultSpan fault, ConsoleState state) {
+  private static Headline ofFault(FaultSpan fault, ConsoleState state) {
     Text name = FaultKindNames.noun(fault.kind(), fault.targets());
     Long ended = fault.toMicros();
     HeadlineMsg phase =
@@ -96,14 +98,14 @@ public record Headline(
                 ? HeadlineMsg.FAULT_FAILED
                 : HeadlineMsg.FAULT_ENDED;
     return new Headline(
-        Wording.sentences(Text.of(phase, name), ServiceSentence.effect(state)),
+        Wording.joinSentences(Text.of(phase, name), ServiceHeadline.describeEffect(state)),
         ended == null ? fault.fromMicros() : ended,
         ended == null,
         null);
   }
 
-  private static Headline starting(ConsoleState state) {
-    int running = (int) state.nodes().stream().filter(NodeView::counts).count();
+  private static Headline ofStartup(ConsoleState state) {
+    int running = (int) state.nodes().stream().filter(NodeView::isAvailable).count();
     if (state.nodes().isEmpty()) {
       return new Headline(Text.of(HeadlineMsg.NOTHING_YET), null, false, null);
     }
@@ -114,14 +116,14 @@ public record Headline(
     return new Headline(sentence, null, false, null);
   }
 
-  private static Headline normal(ConsoleState state) {
-    boolean abnormal = state.service().leader() == null || ServiceSentence.isUnserved(state);
-    return new Headline(ServiceSentence.leader(state), null, abnormal, null);
+  private static Headline ofNormalState(ConsoleState state) {
+    boolean abnormal = state.service().leader() == null || ServiceHeadline.isUnserved(state);
+    return new Headline(ServiceHeadline.describeLeader(state), null, abnormal, null);
   }
 
   // Damage
 
-  private static Headline damaged(InjectedDamage damage, ConsoleState state) {
+  private static Headline ofDamage(InjectedDamage damage, ConsoleState state) {
     boolean detected = state.detection().isDamaged(damage.node());
     Text what =
         Text.of(
@@ -129,7 +131,7 @@ public record Headline(
             damage.node());
     Command look = damage.isInMemory() ? new CompareReplicas() : new ScrubNode(damage.node());
     return new Headline(
-        Wording.sentences(
+        Wording.joinSentences(
             what, Text.of(detected ? HeadlineMsg.DETECTED : HeadlineMsg.NOT_DETECTED)),
         damage.atMicros(),
         true,
@@ -139,15 +141,16 @@ public record Headline(
   // Other events
 
   /** The latest event that is not a consequence of the failover. */
-  private static Optional<ClusterEvent> latest(ConsoleState state, @Nullable Failover failover) {
-    List<ClusterEvent> all = state.occurrences();
+  private static Optional<ClusterEvent> latestEvent(
+      ConsoleState state, @Nullable Failover failover) {
+    List<ClusterEvent> all = state.events();
     for (int i = all.size() - 1; i >= 0; i--) {
       ClusterEvent event = all.get(i);
       if (failover != null
           && event.atMicros() < failover.startedAtMicros() - REPORTED_LATE_MICROS) {
         return Optional.empty();
       }
-      if (isNews(event) && (failover == null || !isPartOf(failover, event))) {
+      if (isNoteworthy(event) && (failover == null || !isPartOf(failover, event))) {
         return Optional.of(event);
       }
     }
@@ -163,7 +166,7 @@ public record Headline(
     if (event.atMicros() <= start) {
       return true;
     }
-    if (event.weight() == Weight.NORMAL) {
+    if (event.weight() == Severity.NORMAL) {
       return false;
     }
     Double served = failover.firstClientSuccessMs();
@@ -175,7 +178,7 @@ public record Headline(
     return last == null || event.atMicros() < end + AFTERMATH_MICROS;
   }
 
-  private static boolean isNews(ClusterEvent event) {
+  private static boolean isNoteworthy(ClusterEvent event) {
     if (event.title().key() == FactsMsg.MACHINE_PAUSED) {
       // A pause that the user hardly notices must not replace the sentence about a fault.
       return event.title().arguments().getFirst() instanceof Number seconds
@@ -185,12 +188,12 @@ public record Headline(
       case PROCESS ->
           event.title().key() == FactsMsg.NODE_STARTED
               || event.title().key() == FactsMsg.NODE_UNFROZEN
-              || event.weight() != Weight.NORMAL;
+              || event.weight() != Severity.NORMAL;
       case LINK ->
-          event.weight() != Weight.NORMAL
+          event.weight() != Severity.NORMAL
               || event.title().key() == FactsMsg.LINKS_HEALED
               || event.title().key() == FactsMsg.LINK_HEALED;
-      case DETECTION -> event.weight() != Weight.NORMAL && !isScheduledBackup(event);
+      case DETECTION -> event.weight() != Severity.NORMAL && !isScheduledBackup(event);
       case ELECTION, COMMAND, FAULT, CLIENT, STATE, DEGRADATION, ALARM, NOTE -> false;
     };
   }
@@ -200,52 +203,52 @@ public record Headline(
     return event.title().key() == DetectionMsg.BACKUP_WRITTEN && event.cause() == null;
   }
 
-  private static Headline happened(ClusterEvent event, ConsoleState state) {
+  private static Headline ofEvent(ClusterEvent event, ConsoleState state) {
     Long down = state.service().downSinceMicros();
-    if (down != null && ServiceSentence.isUnserved(state) && !mayCauseOutage(event, down)) {
+    if (down != null && ServiceHeadline.isUnserved(state) && !mayCauseOutage(event, down)) {
       return new Headline(
-          ServiceSentence.leader(state), Math.max(down, event.atMicros()), true, null);
+          ServiceHeadline.describeLeader(state), Math.max(down, event.atMicros()), true, null);
     }
     Text what = event.title();
     if (what.key() == FactsMsg.NODE_STARTED) {
       if (isFirstStart(event, state)) {
-        return normal(state);
+        return ofNormalState(state);
       }
       what = Text.of(HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
     } else if (what.key() == DetectionMsg.DAMAGE_FOUND) {
       what = Text.of(HeadlineMsg.DAMAGE_FOUND, what.arguments().getFirst());
-    } else if (event.category() == Category.LINK && event.weight() != Weight.NORMAL) {
-      what = cutOff(event, state).orElse(what);
+    } else if (event.category() == Category.LINK && event.weight() != Severity.NORMAL) {
+      what = describeIsolation(event, state).orElse(what);
     }
     NodeId damaged =
         event.category() == Category.DETECTION
             ? event.nodes().stream().filter(state.detection()::isDamaged).findFirst().orElse(null)
             : null;
     return new Headline(
-        Wording.sentences(what, ServiceSentence.effect(state)),
+        Wording.joinSentences(what, ServiceHeadline.describeEffect(state)),
         event.atMicros(),
-        event.weight() == Weight.ABNORMAL,
+        event.weight() == Severity.ABNORMAL,
         damaged == null ? null : new RebuildNode(damaged));
   }
 
   private static boolean mayCauseOutage(ClusterEvent event, long sinceMicros) {
-    return event.weight() == Weight.ABNORMAL && sinceMicros < event.atMicros() + UNRELATED_MICROS;
+    return event.weight() == Severity.ABNORMAL && sinceMicros < event.atMicros() + UNRELATED_MICROS;
   }
 
   /** Whether the node started with the cluster, and not after a failure. */
   private static boolean isFirstStart(ClusterEvent start, ConsoleState state) {
     return state.failovers().isEmpty()
-        && state.occurrencesDropped() == 0
-        && state.occurrences().stream()
+        && state.droppedEventCount() == 0
+        && state.events().stream()
             .takeWhile(event -> event.sequence() < start.sequence())
             .noneMatch(
                 event ->
                     event.title().equals(start.title())
                         || (event.category() == Category.PROCESS
-                            && event.weight() == Weight.ABNORMAL));
+                            && event.weight() == Severity.ABNORMAL));
   }
 
-  private static Optional<Text> cutOff(ClusterEvent event, ConsoleState state) {
+  private static Optional<Text> describeIsolation(ClusterEvent event, ConsoleState state) {
     List<NodeView> alone =
         state.nodes().stream()
             .filter(node -> node.cutOff() && event.nodes().contains(node.node()))
@@ -255,7 +258,7 @@ public record Headline(
     }
     NodeView node = alone.getFirst();
     boolean polls =
-        node.counts() && node.role() == Role.FOLLOWER && state.service().leader() != null;
+        node.isAvailable() && node.role() == Role.FOLLOWER && state.service().leader() != null;
     return Optional.of(
         Text.of(polls ? HeadlineMsg.FOLLOWER_CUT_OFF : HeadlineMsg.NODE_CUT_OFF, node.node()));
   }

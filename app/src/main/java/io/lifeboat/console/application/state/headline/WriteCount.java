@@ -20,7 +20,7 @@ public record WriteCount(long written, @Nullable Long lost) {
     }
     Long lost = ledger.lost();
     boolean proved = lost != null && lost > 0;
-    boolean checked = state.service().leaderReady() && !state.safety().isBroken();
+    boolean checked = state.service().leaderReady() && !state.safety().hasViolation();
     return Optional.of(new WriteCount(ledger.acknowledged(), proved || checked ? lost : null));
   }
 }

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.Evidence;
 import io.lifeboat.console.application.state.VoteRoundView;
-import io.lifeboat.console.application.state.narration.NarrationHistory.Told;
+import io.lifeboat.console.application.state.narration.NarrationHistory.ReportedEvent;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -35,8 +35,8 @@ final class CauseFinder {
     this.context = context;
   }
 
-  private CauseFinder with(List<Told> events) {
-    for (Told told : events) {
+  private CauseFinder with(List<ReportedEvent> events) {
+    for (ReportedEvent told : events) {
       with(told);
     }
     return this;
@@ -54,29 +54,29 @@ final class CauseFinder {
   }
 
   /** The command that caused the event. */
-  CauseFinder asked() {
-    return asked(context.record().cause());
+  CauseFinder withCommand() {
+    return withCommand(context.record().cause());
   }
 
-  CauseFinder asked(@Nullable CommandId id) {
-    return id == null ? this : last(Fact.CommandRequested.class, f -> f.id().equals(id));
+  CauseFinder withCommand(@Nullable CommandId id) {
+    return id == null ? this : withLast(Fact.CommandRequested.class, f -> f.id().equals(id));
   }
 
   /** The latest matching fact. */
-  CauseFinder last(Predicate<Told> fits) {
+  CauseFinder withLast(Predicate<ReportedEvent> fits) {
     return with(context.story().last(fits));
   }
 
-  CauseFinder last(Class<? extends Fact> kind) {
+  CauseFinder withLast(Class<? extends Fact> kind) {
     return with(context.story().last(kind));
   }
 
-  <F extends Fact> CauseFinder last(Class<F> kind, Predicate<F> fits) {
+  <F extends Fact> CauseFinder withLast(Class<F> kind, Predicate<F> fits) {
     return with(context.story().last(kind, fits));
   }
 
   /** Adds this event, if there is one. */
-  CauseFinder with(@Nullable Told told) {
+  CauseFinder with(@Nullable ReportedEvent told) {
     if (told != null) {
       add(new Evidence(told.record().sequence(), told.record().atMicros(), told.title()));
     }
@@ -84,23 +84,25 @@ final class CauseFinder {
   }
 
   /** The latest matching facts. */
-  <F extends Fact> CauseFinder all(Class<F> kind, Predicate<F> fits) {
+  <F extends Fact> CauseFinder withAll(Class<F> kind, Predicate<F> fits) {
     return with(context.story().all(kind, fits));
   }
 
   /** The pre-votes that were granted in this round. */
-  CauseFinder promisesFor(VoteRoundView poll) {
+  CauseFinder withPreVotes(VoteRoundView poll) {
     return with(
-        told()
+        reportedEvents()
             .last(
-                ClusterEvent.EVIDENCE, Fact.MessageAnswered.class, told -> isPromise(told, poll)));
+                ClusterEvent.EVIDENCE,
+                Fact.MessageAnswered.class,
+                told -> isGrantedPreVote(told, poll)));
   }
 
-  private ToldEvents told() {
+  private EventLog reportedEvents() {
     return context.story().told();
   }
 
-  private static boolean isPromise(Told told, VoteRoundView poll) {
+  private static boolean isGrantedPreVote(ReportedEvent told, VoteRoundView poll) {
     return told.fact() instanceof Fact.MessageAnswered f
         && f.message() == MessageKind.POLL
         && f.from().equals(poll.candidate())
@@ -110,9 +112,9 @@ final class CauseFinder {
   }
 
   /** The last time that links of this node were cut. */
-  CauseFinder cutOf(NodeId node) {
+  CauseFinder withLinkCut(NodeId node) {
     return with(
-        told()
+        reportedEvents()
             .last(
                 1,
                 Fact.LinkCut.class,
@@ -122,17 +124,20 @@ final class CauseFinder {
   }
 
   /** The facts that this command certainly caused. */
-  CauseFinder consequencesOf(@Nullable CommandId id) {
+  CauseFinder withConsequencesOf(@Nullable CommandId id) {
     if (id == null) {
       return this;
     }
-    Told request = context.story().last(Fact.CommandRequested.class, f -> f.id().equals(id));
+    ReportedEvent request =
+        context.story().last(Fact.CommandRequested.class, f -> f.id().equals(id));
     long from = request == null ? 0 : request.position();
-    return with(told().last(ClusterEvent.EVIDENCE, from, told -> id.equals(told.record().cause())));
+    return with(
+        reportedEvents()
+            .last(ClusterEvent.EVIDENCE, from, told -> id.equals(told.record().cause())));
   }
 
   /** When this node last heard from a leader. */
-  CauseFinder lastHeartbeat(NodeId node) {
+  CauseFinder withLastHeartbeat(NodeId node) {
     FactRecord record = context.story().heard().get(node);
     if (record != null && record.fact() instanceof Fact.LeaderHeard f) {
       Text text = Text.of(FactsMsg.EVIDENCE_HEARD, f.node(), f.leader(), f.term());
@@ -142,21 +147,21 @@ final class CauseFinder {
   }
 
   /** Why this leader was lost: its process ended, it stepped down, or its links were cut. */
-  CauseFinder lossOf(@Nullable NodeId leader) {
+  CauseFinder withLeaderLoss(@Nullable NodeId leader) {
     if (leader == null) {
       return this;
     }
-    Told latest = null;
-    Predicate<Told> isLoss = told -> isLossOf(told, leader);
+    ReportedEvent latest = null;
+    Predicate<ReportedEvent> isLoss = told -> isLossOf(told, leader);
     for (Class<? extends Fact> kind : LOSSES) {
-      for (Told loss : told().last(1, kind, isLoss)) {
+      for (ReportedEvent loss : reportedEvents().last(1, kind, isLoss)) {
         latest = latest == null || loss.position() > latest.position() ? loss : latest;
       }
     }
     return with(latest);
   }
 
-  private static boolean isLossOf(Told told, NodeId leader) {
+  private static boolean isLossOf(ReportedEvent told, NodeId leader) {
     return switch (told.fact()) {
       case Fact.NodeKilled f -> f.node().equals(leader);
       case Fact.NodeStopped f -> f.node().equals(leader);
@@ -169,8 +174,8 @@ final class CauseFinder {
   }
 
   /** The winner of this term. */
-  CauseFinder electionOf(long term) {
-    return all(Fact.LeaderElected.class, f -> f.term() == term);
+  CauseFinder withElection(long term) {
+    return withAll(Fact.LeaderElected.class, f -> f.term() == term);
   }
 
   /** The oldest first. If there are too many, only the latest are kept. */

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -19,35 +19,37 @@ final class ClientEvents {
   static EventText workload(NarrationContext context, WorkloadSettings s) {
     EventText event =
         s.enabled()
-            ? client(
-                Weight.NORMAL,
+            ? clientEvent(
+                Severity.NORMAL,
                 Text.of(FactsMsg.WORKLOAD_ON, s.operationsPerSecond(), s.writePercent()),
                 Text.of(FactsMsg.WORKLOAD_ON_WHY, s.keys(), s.valueBytes()))
-            : client(
-                Weight.NOTICE, Text.of(FactsMsg.WORKLOAD_OFF), Text.of(FactsMsg.WORKLOAD_OFF_WHY));
-    return event.because(context.grounds().asked());
+            : clientEvent(
+                Severity.NOTICE,
+                Text.of(FactsMsg.WORKLOAD_OFF),
+                Text.of(FactsMsg.WORKLOAD_OFF_WHY));
+    return event.withCauses(context.causeFinder().withCommand());
   }
 
-  static EventText notKnown(NarrationContext context, Fact.OperationsNotKnown f) {
-    return client(
-            Weight.ABNORMAL,
+  static EventText outcomeUnknown(NarrationContext context, Fact.OperationsNotKnown f) {
+    return clientEvent(
+            Severity.ABNORMAL,
             Text.of(FactsMsg.NOT_KNOWN, f.count()),
             Text.of(
                 FactsMsg.NOT_KNOWN_WHY,
                 f.count(),
                 context.msSince(f.firstStartedMicros()) / 1_000.0))
-        .because(loss(context).last(Fact.ServiceUnavailable.class));
+        .withCauses(leaderLossCauses(context).withLast(Fact.ServiceUnavailable.class));
   }
 
   static EventText unavailable(NarrationContext context, Fact.ServiceUnavailable f) {
-    return client(
-            Weight.ABNORMAL,
+    return clientEvent(
+            Severity.ABNORMAL,
             unavailable(context.after()),
             Text.of(
                 FactsMsg.SERVICE_UNAVAILABLE_WHY,
                 context.since(f.sinceMicros()),
-                state(context.after().service())))
-        .because(loss(context));
+                leadershipState(context.after().service())))
+        .withCauses(leaderLossCauses(context));
   }
 
   /**
@@ -59,14 +61,14 @@ final class ClientEvents {
     return leader != null
             && service.leaderReady()
             && service.margin() >= 0
-            && (state.links().stopsClients(NodeId.CLIENT, leader)
-                || state.links().stopsClients(leader, NodeId.CLIENT))
+            && (state.links().isClientTrafficBlocked(NodeId.CLIENT, leader)
+                || state.links().isClientTrafficBlocked(leader, NodeId.CLIENT))
         ? Text.of(FactsMsg.SERVICE_OUT_OF_REACH, leader, service.term())
         : Text.of(FactsMsg.SERVICE_UNAVAILABLE);
   }
 
   /** The state of the leadership while the service is unavailable. */
-  private static Object state(ServiceView service) {
+  private static Object leadershipState(ServiceView service) {
     if (service.voters() > 0 && service.margin() < 0) {
       return Text.of(
           FactsMsg.SERVICE_NO_QUORUM, service.available(), service.voters(), service.quorum());
@@ -79,26 +81,26 @@ final class ClientEvents {
   }
 
   static EventText available(NarrationContext context, Fact.ServiceAvailable f) {
-    return client(
-            Weight.NOTICE,
+    return clientEvent(
+            Severity.NOTICE,
             Text.of(FactsMsg.SERVICE_AVAILABLE, Duration.ofMillis(f.unavailableMs())),
             Text.of(FactsMsg.SERVICE_AVAILABLE_WHY))
-        .because(
+        .withCauses(
             context
-                .grounds()
-                .last(Fact.ServiceUnavailable.class)
-                .last(Fact.LeaderReady.class)
-                .last(Fact.FirstWriteAcknowledged.class));
+                .causeFinder()
+                .withLast(Fact.ServiceUnavailable.class)
+                .withLast(Fact.LeaderReady.class)
+                .withLast(Fact.FirstWriteAcknowledged.class));
   }
 
   /** Why the last leader was lost. */
-  private static CauseFinder loss(NarrationContext context) {
-    NarrationHistory.Told ready = context.story().last(Fact.LeaderReady.class);
+  private static CauseFinder leaderLossCauses(NarrationContext context) {
+    NarrationHistory.ReportedEvent ready = context.story().last(Fact.LeaderReady.class);
     NodeId leader = ready != null && ready.fact() instanceof Fact.LeaderReady f ? f.node() : null;
-    return context.grounds().lossOf(leader);
+    return context.causeFinder().withLeaderLoss(leader);
   }
 
-  private static EventText client(Weight weight, Text title, Text why) {
+  private static EventText clientEvent(Severity weight, Text title, Text why) {
     return EventText.of(Category.CLIENT, weight, title, why, Set.of(NodeId.CLIENT));
   }
 }

@@ -32,7 +32,8 @@ public record CommandText(Text name, Text request) {
       case OperatorCommand c -> of(c);
       case NemesisCommand c -> of(c);
       case SwitchCommand c -> of(c);
-      case LogbookCommand c -> new CommandText(LogbookEvents.asked(c), LogbookEvents.asked(c));
+      case LogbookCommand c ->
+          new CommandText(LogbookEvents.summarize(c), LogbookEvents.summarize(c));
     };
   }
 
@@ -121,20 +122,22 @@ public record CommandText(Text name, Text request) {
       case NemesisCommand.MajoritiesRing _ -> of(CommandMsg.ACTION_RING, CommandMsg.DO_RING);
       case NemesisCommand.DisturbLinks c ->
           new CommandText(
-              LinkNames.disturb(c.links(), c.effect()),
+              LinkNames.faultName(c.links(), c.effect()),
               Text.of(
                   CommandMsg.DO_DISTURB,
-                  LinkWording.of(c.links()),
-                  LinkWording.messages(c.kinds()),
-                  LinkWording.of(c.effect())));
+                  LinkFormatter.of(c.links()),
+                  LinkFormatter.messages(c.kinds()),
+                  LinkFormatter.of(c.effect())));
       case NemesisCommand.HoldMessages c ->
           new CommandText(
               Text.of(CommandMsg.ACTION_HOLD, LinkNames.of(c.links())),
               Text.of(
-                  CommandMsg.DO_HOLD, LinkWording.of(c.links()), LinkWording.messages(c.kinds())));
+                  CommandMsg.DO_HOLD,
+                  LinkFormatter.of(c.links()),
+                  LinkFormatter.messages(c.kinds())));
       case NemesisCommand.CatchMessage c ->
           new CommandText(
-              Text.of(caught(c.action()), Wording.of(c.kind())),
+              Text.of(catchMessageKey(c.action()), Wording.of(c.kind())),
               Text.of(
                   CommandMsg.DO_CATCH,
                   KindNames.verb(c.action()),
@@ -144,7 +147,7 @@ public record CommandText(Text name, Text request) {
       case NemesisCommand.ActOnMessage c -> {
         String message = Long.toString(c.message());
         yield new CommandText(
-            Text.of(acted(c.action()), message),
+            Text.of(actionMessageKey(c.action()), message),
             Text.of(CommandMsg.DO_ACT, KindNames.verb(c.action()), message));
       }
       case NemesisCommand.StepDown c ->
@@ -160,7 +163,7 @@ public record CommandText(Text name, Text request) {
           of(
               CommandMsg.ACTION_SLOW_CLIENT,
               CommandMsg.DO_SLOW_CLIENT,
-              LinkWording.of(
+              LinkFormatter.of(
                   LinkEffect.NONE.withDelay(c.delayMs(), c.jitterMs(), DelayShape.UNIFORM)));
       case NemesisCommand.HotKey c ->
           of(CommandMsg.ACTION_HOT_KEY, CommandMsg.DO_HOT_KEY, c.percent());
@@ -169,13 +172,13 @@ public record CommandText(Text name, Text request) {
               CommandMsg.ACTION_DAMAGE,
               CommandMsg.DO_DAMAGE,
               c.node(),
-              RecoveryWords.of(c.damage()));
+              RecoveryFormatter.of(c.damage()));
       case NemesisCommand.ChangeState c ->
           of(CommandMsg.ACTION_CHANGE_STATE, CommandMsg.DO_CHANGE_STATE, c.node());
       case NemesisCommand.CauseHazard c ->
           of(
-              HazardWords.of(c.hazard()).action(),
-              HazardWords.of(c.hazard()).request(),
+              HazardTexts.of(c.hazard()).action(),
+              HazardTexts.of(c.hazard()).request(),
               c.node(),
               c.seconds());
       case NemesisCommand.ApplyWrongly c ->
@@ -186,7 +189,7 @@ public record CommandText(Text name, Text request) {
     };
   }
 
-  private static CommandMsg caught(MessageAction action) {
+  private static CommandMsg catchMessageKey(MessageAction action) {
     return switch (action) {
       case DROP -> CommandMsg.ACTION_CATCH_DROP;
       case HOLD, RELEASE -> CommandMsg.ACTION_CATCH_HOLD;
@@ -194,7 +197,7 @@ public record CommandText(Text name, Text request) {
     };
   }
 
-  private static CommandMsg acted(MessageAction action) {
+  private static CommandMsg actionMessageKey(MessageAction action) {
     return switch (action) {
       case DROP -> CommandMsg.ACTION_MESSAGE_DROP;
       case HOLD -> CommandMsg.ACTION_MESSAGE_HOLD;
@@ -210,14 +213,14 @@ public record CommandText(Text name, Text request) {
               ? of(CommandMsg.ACTION_SWITCH_ON, CommandMsg.DO_SWITCH_ON, Wording.of(name))
               : of(CommandMsg.ACTION_SWITCH_OFF, CommandMsg.DO_SWITCH_OFF, Wording.of(name));
       case SwitchCommand.ForceSwitch c -> {
-        Text name = DegradationWords.of(c.name());
+        Text name = DegradationFormatter.of(c.name());
         CommandText text =
             switch (c.position()) {
               case AUTO -> of(CommandMsg.ACTION_AUTO, CommandMsg.DO_AUTO, name);
               case FORCED_ON -> same(CommandMsg.DO_FORCE_ON, name);
               case FORCED_OFF -> same(CommandMsg.DO_FORCE_OFF, name);
             };
-        yield text.located(c.local());
+        yield text.withScope(c.local());
       }
       case SwitchCommand.ChooseLevel c -> {
         ServiceLevel level = c.level();
@@ -227,18 +230,24 @@ public record CommandText(Text name, Text request) {
                 : of(
                     CommandMsg.ACTION_CHOOSE_LEVEL,
                     CommandMsg.DO_CHOOSE_LEVEL,
-                    DegradationWords.of(level));
-        yield text.located(c.local());
+                    DegradationFormatter.of(level));
+        yield text.withScope(c.local());
       }
       case SwitchCommand.ActivatePolicy c ->
-          of(CommandMsg.ACTION_ACTIVATE, CommandMsg.DO_ACTIVATE, DegradationWords.of(c.policy()));
+          of(
+              CommandMsg.ACTION_ACTIVATE,
+              CommandMsg.DO_ACTIVATE,
+              DegradationFormatter.of(c.policy()));
       case SwitchCommand.SetTolerance c ->
-          of(CommandMsg.ACTION_TOLERANCE, CommandMsg.DO_TOLERANCE, DegradationWords.of(c.level()));
+          of(
+              CommandMsg.ACTION_TOLERANCE,
+              CommandMsg.DO_TOLERANCE,
+              DegradationFormatter.of(c.level()));
     };
   }
 
   /** Adds that the command applies only to this gateway, if it does. */
-  private CommandText located(boolean local) {
+  private CommandText withScope(boolean local) {
     return local
         ? new CommandText(
             Text.of(CommandMsg.DO_LOCALLY, name), Text.of(CommandMsg.DO_LOCALLY, request))

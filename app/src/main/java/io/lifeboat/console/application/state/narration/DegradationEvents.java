@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.state.narration;
 
-import static io.lifeboat.console.application.state.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BreakerState;
@@ -12,7 +12,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 final class DegradationEvents {
   private DegradationEvents() {}
 
-  private static EventText event(NarrationContext context, Weight weight, Text title, Text why) {
+  private static EventText event(NarrationContext context, Severity weight, Text title, Text why) {
     return EventText.of(Category.DEGRADATION, weight, title, why, Set.of())
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 
   /** Whether this is an automatic change before the first client was served. */
   static boolean isPartOfStartup(NarrationContext context) {
-    return context.after().run().isComingUp()
+    return context.after().run().isStarting()
         && context.record().cause() == null
         && switch (context.record().fact()) {
           case Fact.ServiceLevelChanged f -> f.chosen() == null;
@@ -50,37 +50,38 @@ final class DegradationEvents {
   // Switches and levels
 
   /** The first report of a switch in its normal position is not mentioned. */
-  static @Nullable EventText turned(NarrationContext context, Fact.DegradeSwitchChanged f) {
+  static @Nullable EventText switchChanged(NarrationContext context, Fact.DegradeSwitchChanged f) {
     SwitchView before = context.before().degradation().switches().get(f.name());
     if (before == null && f.position() == SwitchPosition.AUTO && !f.on()) {
       return null;
     }
-    Weight weight =
+    Severity weight =
         f.on()
-            ? Weight.ABNORMAL
-            : f.position() == SwitchPosition.AUTO ? Weight.NORMAL : Weight.NOTICE;
-    Text why = DegradationWords.meaning(f.name(), f.on());
+            ? Severity.ABNORMAL
+            : f.position() == SwitchPosition.AUTO ? Severity.NORMAL : Severity.NOTICE;
+    Text why = DegradationFormatter.explain(f.name(), f.on());
     if (f.position() != SwitchPosition.AUTO) {
       Long since = f.sinceMillis();
       Long until = f.untilMillis();
       Long lasts = since == null || until == null ? null : (Long) (until - since);
-      why = with(why, f.reason(), lasts, f.local());
+      why = withDetails(why, f.reason(), lasts, f.local());
     }
-    return event(context, weight, switchChange(before, f), why);
+    return event(context, weight, describeSwitchChange(before, f), why);
   }
 
-  private static Text switchChange(@Nullable SwitchView before, Fact.DegradeSwitchChanged f) {
-    Text name = DegradationWords.of(f.name());
+  private static Text describeSwitchChange(
+      @Nullable SwitchView before, Fact.DegradeSwitchChanged f) {
+    Text name = DegradationFormatter.of(f.name());
     SwitchPosition was = before == null ? SwitchPosition.AUTO : before.position();
-    if (f.position() != was || isForcedAnew(before, f)) {
+    if (f.position() != was || isForcedAgain(before, f)) {
       return switch (f.position()) {
-        case FORCED_ON -> Text.of(DegradationMsg.FORCED_ON, name, who(f.by()));
-        case FORCED_OFF -> Text.of(DegradationMsg.FORCED_OFF, name, who(f.by()));
-        case AUTO -> Text.of(DegradationMsg.AUTO_AGAIN, name, DegradationWords.standing(f.on()));
+        case FORCED_ON -> Text.of(DegradationMsg.FORCED_ON, name, operatorName(f.by()));
+        case FORCED_OFF -> Text.of(DegradationMsg.FORCED_OFF, name, operatorName(f.by()));
+        case AUTO -> Text.of(DegradationMsg.AUTO_AGAIN, name, DegradationFormatter.onOrOff(f.on()));
       };
     }
     if (before == null) {
-      return Text.of(DegradationMsg.STANDS, name, DegradationWords.standing(f.on()));
+      return Text.of(DegradationMsg.STANDS, name, DegradationFormatter.onOrOff(f.on()));
     }
     if (before.on() != f.on()) {
       return Text.of(f.on() ? DegradationMsg.TURNS_ON : DegradationMsg.TURNS_OFF, name);
@@ -89,12 +90,13 @@ final class DegradationEvents {
       return Text.of(DegradationMsg.REPLICATED, name);
     }
     return before.computedOn() != f.computedOn() && before.isForced()
-        ? Text.of(DegradationMsg.WANTS_OTHERWISE, name, DegradationWords.standing(f.computedOn()))
-        : Text.of(DegradationMsg.STANDS, name, DegradationWords.standing(f.on()));
+        ? Text.of(
+            DegradationMsg.WANTS_OTHERWISE, name, DegradationFormatter.onOrOff(f.computedOn()))
+        : Text.of(DegradationMsg.STANDS, name, DegradationFormatter.onOrOff(f.on()));
   }
 
   /** Whether an operator forced the switch again with a different reason or duration. */
-  private static boolean isForcedAnew(@Nullable SwitchView before, Fact.DegradeSwitchChanged f) {
+  private static boolean isForcedAgain(@Nullable SwitchView before, Fact.DegradeSwitchChanged f) {
     Long since = f.sinceMillis();
     return before != null
         && f.position() != SwitchPosition.AUTO
@@ -102,52 +104,59 @@ final class DegradationEvents {
         && !since.equals(before.sinceMillis());
   }
 
-  static EventText level(NarrationContext context, Fact.ServiceLevelChanged f) {
+  static EventText levelChanged(NarrationContext context, Fact.ServiceLevelChanged f) {
     LevelView before = context.before().degradation().level();
     ServiceLevel chosen = f.chosen();
     ServiceLevel was = before == null ? null : before.chosen();
     TreatmentCause cause = f.cause();
-    Text level = DegradationWords.of(f.level());
+    Text level = DegradationFormatter.of(f.level());
     Text title;
     if (chosen != null && chosen != was) {
-      title = Text.of(DegradationMsg.LEVEL_CHOSEN, DegradationWords.of(chosen), who(f.by()));
+      title =
+          Text.of(
+              DegradationMsg.LEVEL_CHOSEN, DegradationFormatter.of(chosen), operatorName(f.by()));
     } else if (chosen == null && was != null) {
       title = Text.of(DegradationMsg.LEVEL_RELEASED, level);
     } else if (cause != null) {
-      title = Text.of(DegradationMsg.LEVEL_IS_BECAUSE, level, DegradationWords.of(cause));
+      title = Text.of(DegradationMsg.LEVEL_IS_BECAUSE, level, DegradationFormatter.of(cause));
     } else {
       title = Text.of(DegradationMsg.LEVEL_IS, level);
     }
-    Text why = DegradationWords.meaning(f.level());
-    Weight weight =
+    Text why = DegradationFormatter.explain(f.level());
+    Severity weight =
         f.level() != ServiceLevel.NORMAL
-            ? Weight.ABNORMAL
+            ? Severity.ABNORMAL
             : before == null || before.level() == ServiceLevel.NORMAL
-                ? Weight.NORMAL
-                : Weight.NOTICE;
+                ? Severity.NORMAL
+                : Severity.NOTICE;
     return event(
-        context, weight, title, chosen == null ? why : with(why, f.reason(), null, f.local()));
+        context,
+        weight,
+        title,
+        chosen == null ? why : withDetails(why, f.reason(), null, f.local()));
   }
 
-  private static Object who(@Nullable String by) {
+  private static Object operatorName(@Nullable String by) {
     return by == null || by.isBlank() ? Text.of(DegradationMsg.SOMEBODY) : by;
   }
 
-  private static Text with(
+  private static Text withDetails(
       Text why, @Nullable String reason, @Nullable Long lastsMs, boolean local) {
     Text all = why;
     if (reason != null && !reason.isBlank()) {
-      all = sentences(all, Text.of(DegradationMsg.REASON, reason));
+      all = joinSentences(all, Text.of(DegradationMsg.REASON, reason));
     }
     if (lastsMs != null) {
-      all = sentences(all, Text.of(CommandMsg.PREVIEW_FOR, DegradationWords.span(lastsMs)));
+      all =
+          joinSentences(
+              all, Text.of(CommandMsg.PREVIEW_FOR, DegradationFormatter.formatDuration(lastsMs)));
     }
-    return local ? sentences(all, Text.of(CommandMsg.PREVIEW_LOCAL)) : all;
+    return local ? joinSentences(all, Text.of(CommandMsg.PREVIEW_LOCAL)) : all;
   }
 
   // Request handling
 
-  static EventText treated(NarrationContext context) {
+  static EventText handlingChanged(NarrationContext context) {
     TraceEntry entry = context.after().degradation().trace().getLast();
     boolean first = entry.before() == null;
     boolean gives = entry.changes().stream().allMatch(change -> change.to() == Treatment.FULL);
@@ -156,25 +165,26 @@ final class DegradationEvents {
             ? Text.of(DegradationMsg.TREATED_SAME)
             : Text.of(
                 first ? DegradationMsg.TREATED_FIRST : DegradationMsg.TREATED,
-                DegradationWords.changes(entry.changes()));
-    return event(context, gives ? Weight.NORMAL : Weight.NOTICE, title, measured(entry));
+                DegradationFormatter.changes(entry.changes()));
+    return event(
+        context, gives ? Severity.NORMAL : Severity.NOTICE, title, describeMeasurement(entry));
   }
 
-  private static Text measured(TraceEntry entry) {
+  private static Text describeMeasurement(TraceEntry entry) {
     if (entry.before() == null) {
       return Text.of(
           DegradationMsg.TREATED_FIRST_WHY,
-          HealthField.QUORUM.value(entry.health()),
-          HealthField.LEADER.value(entry.health()));
+          HealthField.QUORUM.formatValue(entry.health()),
+          HealthField.LEADER.formatValue(entry.health()));
     }
     return entry.fields().isEmpty()
         ? Text.of(DegradationMsg.TREATED_SAME_WHY)
-        : Text.of(DegradationMsg.TREATED_WHY, DegradationWords.differences(entry));
+        : Text.of(DegradationMsg.TREATED_WHY, DegradationFormatter.differences(entry));
   }
 
   // Breaker
 
-  static EventText breaker(NarrationContext context, BreakerView breaker) {
+  static EventText breakerChanged(NarrationContext context, BreakerView breaker) {
     Text title =
         Text.of(
             switch (breaker.state()) {
@@ -182,54 +192,55 @@ final class DegradationEvents {
               case OPEN -> DegradationMsg.BREAKER_OPENS;
               case HALF_OPEN -> DegradationMsg.BREAKER_PROBES;
             });
-    Weight weight = breaker.state() == BreakerState.CLOSED ? Weight.NOTICE : Weight.ABNORMAL;
-    return event(context, weight, title, DegradationWords.window(breaker));
+    Severity weight = breaker.state() == BreakerState.CLOSED ? Severity.NOTICE : Severity.ABNORMAL;
+    return event(context, weight, title, DegradationFormatter.describeBreakerRules(breaker));
   }
 
   // Policies
 
-  static EventText activated(NarrationContext context, Fact.PolicyActivated f) {
-    Text policy = DegradationWords.of(f.policy());
+  static EventText policyActivated(NarrationContext context, Fact.PolicyActivated f) {
+    Text policy = DegradationFormatter.of(f.policy());
     Text title =
         f.by() == null
             ? Text.of(DegradationMsg.POLICY_DECIDES, policy)
-            : Text.of(DegradationMsg.POLICY_ACTIVATED, policy, who(f.by()));
+            : Text.of(DegradationMsg.POLICY_ACTIVATED, policy, operatorName(f.by()));
     return event(
         context,
-        f.by() == null ? Weight.NORMAL : Weight.NOTICE,
+        f.by() == null ? Severity.NORMAL : Severity.NOTICE,
         title,
-        Text.of(DegradationMsg.POLICY_WHY, DegradationWords.hash(f.policy())));
+        Text.of(DegradationMsg.POLICY_WHY, DegradationFormatter.shortHash(f.policy())));
   }
 
-  static EventText faulted(NarrationContext context, Fact.PolicyFaulted f) {
+  static EventText policyFaulted(NarrationContext context, Fact.PolicyFaulted f) {
     PolicyFault fault = f.fault();
-    Text meanwhile = DegradationWords.of(f.consequence());
+    Text meanwhile = DegradationFormatter.of(f.consequence());
     return event(
         context,
-        Weight.ABNORMAL,
+        Severity.ABNORMAL,
         Text.of(DegradationMsg.POLICY_FAULTED, fault.policy(), fault.message()),
         fault.line() > 0
-            ? sentences(Text.of(DegradationMsg.POLICY_LINE, fault.place(), fault.text()), meanwhile)
+            ? joinSentences(
+                Text.of(DegradationMsg.POLICY_LINE, fault.place(), fault.text()), meanwhile)
             : meanwhile);
   }
 
-  static EventText recovered(NarrationContext context, String policy) {
+  static EventText policyRecovered(NarrationContext context, String policy) {
     return event(
             context,
-            Weight.NOTICE,
+            Severity.NOTICE,
             Text.of(DegradationMsg.POLICY_RECOVERED, policy),
             Text.of(DegradationMsg.POLICY_RECOVERED_WHY))
-        .because(
+        .withCauses(
             context
-                .grounds()
-                .last(Fact.PolicyFaulted.class, f -> f.fault().policy().equals(policy)));
+                .causeFinder()
+                .withLast(Fact.PolicyFaulted.class, f -> f.fault().policy().equals(policy)));
   }
 
-  static EventText tolerance(NarrationContext context, ToleranceLevel level) {
+  static EventText toleranceChanged(NarrationContext context, ToleranceLevel level) {
     return event(
         context,
-        Weight.NORMAL,
-        Text.of(DegradationMsg.TOLERANCE_IS, DegradationWords.of(level)),
-        DegradationWords.meaning(level));
+        Severity.NORMAL,
+        Text.of(DegradationMsg.TOLERANCE_IS, DegradationFormatter.of(level)),
+        DegradationFormatter.explain(level));
   }
 }

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ElectionsView;
 import io.lifeboat.console.application.state.NodeView;
@@ -25,22 +25,22 @@ final class DerivedEvents {
   private DerivedEvents() {}
 
   static List<EventText> of(NarrationContext context) {
-    if (changesOnlyFigures(context)) {
+    if (isMetricsOnly(context)) {
       return List.of();
     }
     List<EventText> events = new ArrayList<>();
     if (context.record().fact() instanceof Fact.LeaderElected f) {
-      twoLeaders(context, f, events);
+      addTwoLeaders(context, f, events);
     }
-    staleLeaders(context, events);
-    splitVote(context, events);
-    VoteEvents.lostPoll(context).ifPresent(events::add);
+    addStaleLeaders(context, events);
+    addSplitVote(context, events);
+    VoteEvents.describeFailedPreVote(context).ifPresent(events::add);
     SnapshotEvents.of(context).ifPresent(events::add);
     return events;
   }
 
   /** A node that leads a lower term than the highest one with a winner. */
-  private static void staleLeaders(NarrationContext context, List<EventText> events) {
+  private static void addStaleLeaders(NarrationContext context, List<EventText> events) {
     NodeId leader = context.after().service().leader();
     for (NodeView node : context.after().nodes()) {
       if (!node.staleLeader() || leader == null) {
@@ -57,21 +57,21 @@ final class DerivedEvents {
       NarrationContext context, NodeView stale, NodeId leader, long term) {
     CauseFinder grounds =
         context
-            .grounds()
-            .last(Fact.LeaderElected.class, f -> f.node().equals(stale.node()))
-            .lossOf(stale.node())
-            .electionOf(term)
-            .asked();
+            .causeFinder()
+            .withLast(Fact.LeaderElected.class, f -> f.node().equals(stale.node()))
+            .withLeaderLoss(stale.node())
+            .withElection(term)
+            .withCommand();
     return EventText.election(
-            Weight.ABNORMAL,
+            Severity.ABNORMAL,
             Text.of(FactsMsg.STALE_LEADER, stale.node(), stale.term(), leader, term),
             Text.of(FactsMsg.STALE_LEADER_WHY),
             stale.node(),
             leader)
-        .because(grounds);
+        .withCauses(grounds);
   }
 
-  private static void splitVote(NarrationContext context, List<EventText> events) {
+  private static void addSplitVote(NarrationContext context, List<EventText> events) {
     ElectionsView.SplitVote split = context.after().elections().splitVote();
     ElectionsView.SplitVote known = context.before().elections().splitVote();
     if (split == null || (known != null && known.term() >= split.term())) {
@@ -82,24 +82,24 @@ final class DerivedEvents {
         rounds.values().stream()
             .map(r -> Text.of(FactsMsg.CANDIDATE_VOTES, r.candidate(), r.granted().size()))
             .toList();
-    int needed = rounds.values().stream().mapToInt(VoteRoundView::needed).max().orElse(0);
+    int needed = rounds.values().stream().mapToInt(VoteRoundView::votesNeeded).max().orElse(0);
     CauseFinder grounds =
         context
-            .grounds()
-            .all(
+            .causeFinder()
+            .withAll(
                 Fact.RoleChanged.class, f -> f.role() == Role.CANDIDATE && f.term() == split.term())
-            .all(
+            .withAll(
                 Fact.MessageAnswered.class,
                 f -> f.message() == MessageKind.VOTE && f.term() == split.term())
-            .asked();
+            .withCommand();
     events.add(
         EventText.of(
                 ClusterEvent.Category.ELECTION,
-                Weight.ABNORMAL,
+                Severity.ABNORMAL,
                 Text.of(FactsMsg.SPLIT_VOTE, split.term(), votes, needed),
                 Text.of(FactsMsg.SPLIT_VOTE_WHY),
                 split.candidates())
-            .because(grounds));
+            .withCauses(grounds));
   }
 
   /** The latest round of votes for each candidate in a term. */
@@ -115,7 +115,7 @@ final class DerivedEvents {
     return rounds;
   }
 
-  private static void twoLeaders(
+  private static void addTwoLeaders(
       NarrationContext context, Fact.LeaderElected f, List<EventText> events) {
     Set<NodeId> leaders = new TreeSet<>(Set.of(f.node()));
     context
@@ -134,25 +134,25 @@ final class DerivedEvents {
     Object voted = twice.isEmpty() ? "" : Text.of(FactsMsg.VOTED_TWICE, Wording.of(twice));
     CauseFinder grounds =
         context
-            .grounds()
-            .electionOf(f.term())
-            .all(
+            .causeFinder()
+            .withElection(f.term())
+            .withAll(
                 Fact.MessageAnswered.class,
                 vote -> leaders.stream().anyMatch(l -> ElectionEvents.isVoteFor(vote, l, f.term())))
-            .last(Fact.SwitchChanged.class);
+            .withLast(Fact.SwitchChanged.class);
     events.add(
         EventText.of(
                 ClusterEvent.Category.ELECTION,
-                Weight.ABNORMAL,
+                Severity.ABNORMAL,
                 Text.of(FactsMsg.TWO_LEADERS, f.term(), Wording.of(leaders)),
                 Text.of(FactsMsg.TWO_LEADERS_WHY, voted),
                 leaders)
-            .because(grounds));
+            .withCauses(grounds));
   }
 
   /** Whether the fact is a level that left everything unchanged which the events here depend on. */
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
-  private static boolean changesOnlyFigures(NarrationContext context) {
+  private static boolean isMetricsOnly(NarrationContext context) {
     ConsoleState before = context.before();
     ConsoleState after = context.after();
     return context.record().fact() instanceof Fact.Level

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.state.narration;
 
-import static io.lifeboat.console.application.state.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DigestGroup;
@@ -11,7 +11,7 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
@@ -30,27 +30,27 @@ final class DetectionEvents {
     if (first.part() == FilePart.STATE) {
       return EventText.of(
           Category.DETECTION,
-          Weight.ABNORMAL,
-          Text.of(DetectionMsg.VALUE_CHANGED, f.node(), RecoveryWords.of(first)),
+          Severity.ABNORMAL,
+          Text.of(DetectionMsg.VALUE_CHANGED, f.node(), RecoveryFormatter.of(first)),
           Text.of(DetectionMsg.VALUE_CHANGED_WHY),
           Set.of(f.node()));
     }
     Text why = Text.of(DetectionMsg.DAMAGE_FOUND_WHY);
     return EventText.of(
             Category.DETECTION,
-            Weight.ABNORMAL,
-            Text.of(DetectionMsg.DAMAGE_FOUND, f.node(), f.total(), RecoveryWords.of(first)),
+            Severity.ABNORMAL,
+            Text.of(DetectionMsg.DAMAGE_FOUND, f.node(), f.total(), RecoveryFormatter.of(first)),
             f.occasion() == ScanOccasion.BEFORE_START
-                ? sentences(why, Text.of(DetectionMsg.DAMAGE_FOUND_BEFORE_START))
+                ? joinSentences(why, Text.of(DetectionMsg.DAMAGE_FOUND_BEFORE_START))
                 : why,
             Set.of(f.node()))
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 
-  static EventText withheld(Fact.RecordWithheld f) {
+  static EventText recordWithheld(Fact.RecordWithheld f) {
     return EventText.of(
         Category.DETECTION,
-        Weight.ABNORMAL,
+        Severity.ABNORMAL,
         Text.of(DetectionMsg.RECORD_WITHHELD, f.node(), f.index()),
         Text.of(DetectionMsg.RECORD_WITHHELD_WHY),
         Set.of(f.node()));
@@ -59,31 +59,34 @@ final class DetectionEvents {
   static EventText quarantined(NarrationContext context, Fact.NodeQuarantined f) {
     return EventText.of(
             Category.DETECTION,
-            Weight.ABNORMAL,
+            Severity.ABNORMAL,
             Text.of(DetectionMsg.QUARANTINED, f.node()),
             Text.of(DetectionMsg.QUARANTINED_WHY, Phrases.toText(f.explanation())),
             Set.of(f.node()))
-        .because(
-            context.grounds().asked().last(Fact.DamageFound.class, d -> d.node().equals(f.node())));
+        .withCauses(
+            context
+                .causeFinder()
+                .withCommand()
+                .withLast(Fact.DamageFound.class, d -> d.node().equals(f.node())));
   }
 
   static EventText recordsRead(NarrationContext context, Fact.JournalRecords f) {
     return EventText.of(
             Category.DETECTION,
-            Weight.NORMAL,
+            Severity.NORMAL,
             Text.of(DetectionMsg.RECORDS_READ, f.node(), f.records().size()),
             Text.of(DetectionMsg.RECORDS_READ_WHY),
             Set.of(f.node()))
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 
-  static EventText differ(NarrationContext context, Fact.ReplicasDiffer f) {
+  static EventText replicasDiffer(NarrationContext context, Fact.ReplicasDiffer f) {
     Set<NodeId> all = new TreeSet<>();
     f.groups().forEach(group -> all.addAll(group.nodes()));
     if (f.suspects().isEmpty()) {
       return EventText.of(
           Category.DETECTION,
-          Weight.ABNORMAL,
+          Severity.ABNORMAL,
           Text.of(DetectionMsg.REPLICAS_CANNOT_TELL, f.index(), Wording.of(all)),
           Text.of(DetectionMsg.REPLICAS_CANNOT_TELL_WHY),
           all);
@@ -96,24 +99,25 @@ final class DetectionEvents {
     List<Object> suspects = Wording.of(f.suspects());
     return EventText.of(
             Category.DETECTION,
-            Weight.ABNORMAL,
+            Severity.ABNORMAL,
             Text.of(DetectionMsg.REPLICAS_DIFFER, f.index(), suspects),
             Text.of(DetectionMsg.REPLICAS_DIFFER_WHY, Wording.of(majority), suspects),
             f.suspects())
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 
   static EventText keysDiffer(NarrationContext context, Fact.KeysDiffer f) {
     return EventText.of(
             Category.DETECTION,
-            Weight.NOTICE,
+            Severity.NOTICE,
             Text.of(DetectionMsg.KEYS_DIFFER, f.node(), f.reference(), f.total(), f.index()),
             Text.of(DetectionMsg.KEYS_DIFFER_WHY, f.compared(), f.keys()),
             Set.of(f.node()))
-        .because(context.grounds().last(Fact.ReplicasDiffer.class, d -> d.index() == f.index()));
+        .withCauses(
+            context.causeFinder().withLast(Fact.ReplicasDiffer.class, d -> d.index() == f.index()));
   }
 
-  static EventText repair(NarrationContext context, Fact.RepairChanged f) {
+  static EventText repairChanged(NarrationContext context, Fact.RepairChanged f) {
     Text why =
         Text.of(
             f.repair() == RepairKind.REBUILD
@@ -121,45 +125,46 @@ final class DetectionEvents {
                 : DetectionMsg.REPAIR_RECORDS_WHY,
             Phrases.toText(f.explanation()));
     return EventText.of(
-            Category.DETECTION, weight(f.phase()), repaired(context, f), why, Set.of(f.node()))
-        .because(
+            Category.DETECTION, severity(f.phase()), repairTitle(context, f), why, Set.of(f.node()))
+        .withCauses(
             context
-                .grounds()
-                .asked()
-                .last(
+                .causeFinder()
+                .withCommand()
+                .withLast(
                     told ->
                         (told.fact() instanceof Fact.DamageFound d && d.node().equals(f.node()))
                             || (told.fact() instanceof Fact.ReplicasDiffer r
                                 && r.suspects().contains(f.node()))));
   }
 
-  private static Weight weight(RepairPhase phase) {
+  private static Severity severity(RepairPhase phase) {
     return switch (phase) {
-      case STARTED -> Weight.NORMAL;
-      case COMPLETED -> Weight.NOTICE;
-      case FAILED -> Weight.ABNORMAL;
+      case STARTED -> Severity.NORMAL;
+      case COMPLETED -> Severity.NOTICE;
+      case FAILED -> Severity.ABNORMAL;
     };
   }
 
-  private static Text repaired(NarrationContext context, Fact.RepairChanged f) {
+  private static Text repairTitle(NarrationContext context, Fact.RepairChanged f) {
     return switch (f.phase()) {
-      case STARTED -> Text.of(DetectionMsg.REPAIR_STARTED, f.node(), RecoveryWords.of(f.repair()));
+      case STARTED ->
+          Text.of(DetectionMsg.REPAIR_STARTED, f.node(), RecoveryFormatter.of(f.repair()));
       case FAILED -> Text.of(DetectionMsg.REPAIR_FAILED, f.node(), Phrases.toText(f.explanation()));
       case COMPLETED ->
           f.foundMicros() == null
-              ? Text.of(DetectionMsg.REPAIR_COMPLETED, f.node(), RecoveryWords.of(f.repair()))
+              ? Text.of(DetectionMsg.REPAIR_COMPLETED, f.node(), RecoveryFormatter.of(f.repair()))
               : Text.of(
                   DetectionMsg.REPAIR_COMPLETED_AFTER,
                   f.node(),
-                  RecoveryWords.of(f.repair()),
+                  RecoveryFormatter.of(f.repair()),
                   context.since(f.foundMicros()));
     };
   }
 
-  static EventText backedUp(NarrationContext context, Fact.BackupWritten f) {
+  static EventText backupWritten(NarrationContext context, Fact.BackupWritten f) {
     return EventText.of(
             Category.DETECTION,
-            Weight.NOTICE,
+            Severity.NOTICE,
             Text.of(
                 DetectionMsg.BACKUP_WRITTEN,
                 f.backup().name(),
@@ -167,30 +172,30 @@ final class DetectionEvents {
                 f.backup().keys()),
             Text.of(DetectionMsg.BACKUP_WRITTEN_WHY),
             Set.of())
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 
   static EventText backupChecked(NarrationContext context, Fact.BackupChecked f) {
     String damage = f.damage();
     return EventText.of(
             Category.DETECTION,
-            damage == null ? Weight.NORMAL : Weight.ABNORMAL,
+            damage == null ? Severity.NORMAL : Severity.ABNORMAL,
             damage == null
                 ? Text.of(DetectionMsg.BACKUP_SOUND, f.name())
                 : Text.of(DetectionMsg.BACKUP_DAMAGED, f.name(), damage),
             Text.of(
                 damage == null ? DetectionMsg.BACKUP_SOUND_WHY : DetectionMsg.BACKUP_DAMAGED_WHY),
             Set.of())
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 
-  static EventText restored(NarrationContext context, Fact.BackupRestored f) {
+  static EventText backupRestored(NarrationContext context, Fact.BackupRestored f) {
     return EventText.of(
             Category.DETECTION,
-            Weight.NOTICE,
+            Severity.NOTICE,
             Text.of(DetectionMsg.BACKUP_RESTORED, f.backup().name(), f.backup().keys()),
             Text.of(DetectionMsg.BACKUP_RESTORED_WHY),
             Set.of())
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 }

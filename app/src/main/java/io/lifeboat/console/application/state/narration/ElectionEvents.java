@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.state.narration;
 
-import static io.lifeboat.console.application.state.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.fact.Fact;
@@ -10,7 +10,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ClusterEvent;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.Topology;
@@ -29,24 +29,27 @@ final class ElectionEvents {
 
   // Roles
 
-  static EventText became(NarrationContext context, Fact.RoleChanged f) {
+  static EventText roleChanged(NarrationContext context, Fact.RoleChanged f) {
     return switch (f.role()) {
-      case CANDIDATE -> candidate(context, f.node(), f.term());
-      case FOLLOWER -> follower(context, f.node(), f.term());
-      case LEADER -> role(f, Weight.NORMAL, FactsMsg.BECAME_LEADER, FactsMsg.BECAME_LEADER_WHY);
+      case CANDIDATE -> becameCandidate(context, f.node(), f.term());
+      case FOLLOWER -> becameFollower(context, f.node(), f.term());
+      case LEADER ->
+          roleEvent(f, Severity.NORMAL, FactsMsg.BECAME_LEADER, FactsMsg.BECAME_LEADER_WHY);
       case PROMOTABLE ->
-          role(f, Weight.NORMAL, FactsMsg.BECAME_PROMOTABLE, FactsMsg.BECAME_PROMOTABLE_WHY);
-      case PASSIVE -> role(f, Weight.NORMAL, FactsMsg.BECAME_PASSIVE, FactsMsg.BECAME_PASSIVE_WHY);
+          roleEvent(f, Severity.NORMAL, FactsMsg.BECAME_PROMOTABLE, FactsMsg.BECAME_PROMOTABLE_WHY);
+      case PASSIVE ->
+          roleEvent(f, Severity.NORMAL, FactsMsg.BECAME_PASSIVE, FactsMsg.BECAME_PASSIVE_WHY);
       case INACTIVE ->
-          role(f, Weight.NORMAL, FactsMsg.BECAME_INACTIVE, FactsMsg.BECAME_INACTIVE_WHY);
+          roleEvent(f, Severity.NORMAL, FactsMsg.BECAME_INACTIVE, FactsMsg.BECAME_INACTIVE_WHY);
     };
   }
 
-  private static EventText role(Fact.RoleChanged f, Weight weight, FactsMsg title, FactsMsg why) {
+  private static EventText roleEvent(
+      Fact.RoleChanged f, Severity weight, FactsMsg title, FactsMsg why) {
     return EventText.election(weight, Text.of(title, f.node(), f.term()), Text.of(why), f.node());
   }
 
-  private static EventText candidate(NarrationContext context, NodeId node, long term) {
+  private static EventText becameCandidate(NarrationContext context, NodeId node, long term) {
     Set<NodeId> rivals = rivals(context, node, term);
     Text title =
         rivals.isEmpty()
@@ -54,30 +57,30 @@ final class ElectionEvents {
             : Text.of(FactsMsg.BECAME_CANDIDATE_TOO, node, term, Wording.of(rivals));
     CauseFinder grounds =
         context
-            .grounds()
-            .asked()
-            .all(Fact.RoleChanged.class, r -> r.term() == term && stands(r, rivals));
+            .causeFinder()
+            .withCommand()
+            .withAll(Fact.RoleChanged.class, r -> r.term() == term && isRivalCandidacy(r, rivals));
     Text why = Text.of(FactsMsg.BECAME_CANDIDATE_WHY);
-    VoteRoundView poll = wonPoll(context, node);
+    VoteRoundView poll = wonPreVoteRound(context, node);
     if (poll != null) {
-      why = sentences(polled(poll), why);
-      grounds.lastHeartbeat(node).promisesFor(poll);
+      why = joinSentences(describePreVote(poll), why);
+      grounds.withLastHeartbeat(node).withPreVotes(poll);
     } else if (context.record().cause() != null) {
-      why = sentences(Text.of(FactsMsg.CANDIDATE_TOLD), why);
+      why = joinSentences(Text.of(FactsMsg.CANDIDATE_TOLD), why);
     }
     if (!rivals.isEmpty()) {
       int voters = context.before().members().voters().size();
-      why = sentences(why, Text.of(FactsMsg.CANDIDATE_RIVALS, Quorum.of(voters), voters));
+      why = joinSentences(why, Text.of(FactsMsg.CANDIDATE_RIVALS, Quorum.of(voters), voters));
     }
-    return EventText.election(Weight.NOTICE, title, why, node).because(grounds);
+    return EventText.election(Severity.NOTICE, title, why, node).withCauses(grounds);
   }
 
-  private static boolean stands(Fact.RoleChanged f, Set<NodeId> rivals) {
+  private static boolean isRivalCandidacy(Fact.RoleChanged f, Set<NodeId> rivals) {
     return f.role() == Role.CANDIDATE && rivals.contains(f.node());
   }
 
   /** The round of pre-votes that this node has just won. */
-  private static @Nullable VoteRoundView wonPoll(NarrationContext context, NodeId node) {
+  private static @Nullable VoteRoundView wonPreVoteRound(NarrationContext context, NodeId node) {
     VoteRoundView round = context.before().elections().roundOf(node);
     if (round == null || round.kind() != MessageKind.POLL) {
       round = context.before().elections().lastRoundOf(node);
@@ -89,7 +92,7 @@ final class ElectionEvents {
   private static Set<NodeId> rivals(NarrationContext context, NodeId node, long term) {
     Set<NodeId> rivals = new TreeSet<>();
     for (NodeView other : context.before().nodes()) {
-      if (other.role() == Role.CANDIDATE && other.term() == term && other.takesPart()) {
+      if (other.role() == Role.CANDIDATE && other.term() == term && other.canParticipate()) {
         rivals.add(other.node());
       }
     }
@@ -97,7 +100,7 @@ final class ElectionEvents {
     return rivals;
   }
 
-  private static EventText follower(NarrationContext context, NodeId node, long term) {
+  private static EventText becameFollower(NarrationContext context, NodeId node, long term) {
     NodeView was = context.before().node(node).orElse(null);
     Text why = Text.of(FactsMsg.BECAME_FOLLOWER_WHY);
     Role role = was == null ? Role.INACTIVE : was.role();
@@ -105,21 +108,22 @@ final class ElectionEvents {
         switch (role) {
           case LEADER ->
               was != null && was.term() < term
-                  ? Text.of(FactsMsg.STALE_LEADER_OVER, node, ledTerm(context, node, was), term)
+                  ? Text.of(
+                      FactsMsg.STALE_LEADER_OVER, node, lastTermAsLeader(context, node, was), term)
                   : Text.of(FactsMsg.LEADER_TO_FOLLOWER, node, term);
           case CANDIDATE -> Text.of(FactsMsg.CANDIDATE_TO_FOLLOWER, node, term);
           case PROMOTABLE, PASSIVE -> Text.of(FactsMsg.LEARNER_TO_FOLLOWER, node, term);
           case FOLLOWER, INACTIVE -> Text.of(FactsMsg.BECAME_FOLLOWER, node, term);
         };
-    CauseFinder grounds = context.grounds().asked();
+    CauseFinder grounds = context.causeFinder().withCommand();
     if (role == Role.LEADER || role == Role.CANDIDATE) {
-      grounds.electionOf(term);
+      grounds.withElection(term);
     }
-    return EventText.election(Weight.NORMAL, title, why, node).because(grounds);
+    return EventText.election(Severity.NORMAL, title, why, node).withCauses(grounds);
   }
 
-  private static long ledTerm(NarrationContext context, NodeId node, NodeView was) {
-    NarrationHistory.Told elected =
+  private static long lastTermAsLeader(NarrationContext context, NodeId node, NodeView was) {
+    NarrationHistory.ReportedEvent elected =
         context.story().last(Fact.LeaderElected.class, f -> f.node().equals(node));
     return elected != null && elected.fact() instanceof Fact.LeaderElected f
         ? f.term()
@@ -128,60 +132,62 @@ final class ElectionEvents {
 
   // Terms
 
-  static EventText term(NarrationContext context, Fact.TermAdvanced f) {
+  static EventText termAdvanced(NarrationContext context, Fact.TermAdvanced f) {
     NodeView was = context.before().node(f.node()).orElse(null);
-    NodeView ahead = context.aheadOf(f.node(), f.term());
-    VoteRoundView poll = wonPoll(context, f.node());
+    NodeView ahead = context.nodeAheadOf(f.node(), f.term());
+    VoteRoundView poll = wonPreVoteRound(context, f.node());
     Text rule = Text.of(FactsMsg.TERM_ADVANCED_WHY);
-    CauseFinder grounds = context.grounds().asked();
+    CauseFinder grounds = context.causeFinder().withCommand();
     if (ahead != null && ahead.term() == f.term() && ahead.role() == Role.LEADER) {
-      return term(
+      return termAdvanced(
           f,
-          sentences(Text.of(FactsMsg.TERM_OF_LEADER, ahead.node()), rule),
-          grounds.electionOf(f.term()));
+          joinSentences(Text.of(FactsMsg.TERM_OF_LEADER, ahead.node()), rule),
+          grounds.withElection(f.term()));
     }
     if (ahead != null && ahead.term() == f.term() && ahead.role() == Role.CANDIDATE) {
       Set<NodeId> candidate = Set.of(ahead.node());
-      return term(
+      return termAdvanced(
           f,
-          sentences(Text.of(FactsMsg.TERM_OF_CANDIDATE, ahead.node()), rule),
-          grounds.last(Fact.RoleChanged.class, r -> stands(r, candidate)));
+          joinSentences(Text.of(FactsMsg.TERM_OF_CANDIDATE, ahead.node()), rule),
+          grounds.withLast(Fact.RoleChanged.class, r -> isRivalCandidacy(r, candidate)));
     }
     if (ahead == null
         && was != null
         && was.role() == Role.CANDIDATE
         && f.term() == was.term() + 1) {
       return EventText.election(
-              Weight.NOTICE,
+              Severity.NOTICE,
               Text.of(FactsMsg.TERM_AGAIN, f.node(), f.term(), was.term()),
               Text.of(FactsMsg.TERM_AGAIN_WHY),
               f.node())
-          .because(
-              grounds.last(Fact.MessageSent.class, s -> asksForVotes(s, f.node(), was.term())));
+          .withCauses(
+              grounds.withLast(
+                  Fact.MessageSent.class, s -> isVoteRequest(s, f.node(), was.term())));
     }
     if (ahead == null && poll != null) {
       return EventText.election(
-              Weight.NORMAL,
+              Severity.NORMAL,
               Text.of(FactsMsg.TERM_RAISED, f.node(), f.term()),
-              sentences(polled(poll), Text.of(FactsMsg.BECAME_CANDIDATE_WHY)),
+              joinSentences(describePreVote(poll), Text.of(FactsMsg.BECAME_CANDIDATE_WHY)),
               f.node())
-          .because(grounds.lastHeartbeat(f.node()).promisesFor(poll));
+          .withCauses(grounds.withLastHeartbeat(f.node()).withPreVotes(poll));
     }
-    return term(f, rule, grounds);
+    return termAdvanced(f, rule, grounds);
   }
 
-  private static EventText term(Fact.TermAdvanced f, Text why, CauseFinder grounds) {
+  private static EventText termAdvanced(Fact.TermAdvanced f, Text why, CauseFinder grounds) {
     return EventText.election(
-            Weight.NORMAL, Text.of(FactsMsg.TERM_ADVANCED, f.node(), f.term()), why, f.node())
-        .because(grounds);
+            Severity.NORMAL, Text.of(FactsMsg.TERM_ADVANCED, f.node(), f.term()), why, f.node())
+        .withCauses(grounds);
   }
 
-  private static boolean asksForVotes(Fact.MessageSent s, NodeId candidate, long term) {
+  private static boolean isVoteRequest(Fact.MessageSent s, NodeId candidate, long term) {
     return s.message() == MessageKind.VOTE && s.from().equals(candidate) && s.term() == term;
   }
 
-  private static Text polled(VoteRoundView poll) {
-    return Text.of(FactsMsg.CANDIDATE_POLLED, poll.granted().size(), poll.voters(), poll.needed());
+  private static Text describePreVote(VoteRoundView poll) {
+    return Text.of(
+        FactsMsg.CANDIDATE_POLLED, poll.granted().size(), poll.voters(), poll.votesNeeded());
   }
 
   // Leaders
@@ -198,15 +204,15 @@ final class ElectionEvents {
     Failover failover = failover(context, f.node(), f.term());
     Double ms = failover == null ? null : failover.electedMs();
     if (failover != null && ms != null) {
-      why = sentences(Text.of(FactsMsg.ELECTED_AFTER, length(ms), failover.lost()), why);
+      why = joinSentences(Text.of(FactsMsg.ELECTED_AFTER, toDuration(ms), failover.lost()), why);
     }
     CauseFinder grounds =
         context
-            .grounds()
-            .asked()
-            .lossOf(failover == null ? null : failover.lost())
-            .all(Fact.MessageAnswered.class, vote -> isVoteFor(vote, f.node(), f.term()));
-    return EventText.election(Weight.NOTICE, title, why, f.node()).because(grounds);
+            .causeFinder()
+            .withCommand()
+            .withLeaderLoss(failover == null ? null : failover.lost())
+            .withAll(Fact.MessageAnswered.class, vote -> isVoteFor(vote, f.node(), f.term()));
+    return EventText.election(Severity.NOTICE, title, why, f.node()).withCauses(grounds);
   }
 
   static boolean isVoteFor(Fact.MessageAnswered f, NodeId candidate, long term) {
@@ -223,20 +229,20 @@ final class ElectionEvents {
     return last != null && leader.equals(last.leader()) && last.term() == term ? last : null;
   }
 
-  private static Duration length(double ms) {
+  private static Duration toDuration(double ms) {
     return Duration.ofMillis(Math.round(ms));
   }
 
-  static EventText ready(NarrationContext context, Fact.LeaderReady f) {
+  static EventText leaderReady(NarrationContext context, Fact.LeaderReady f) {
     Text why = Text.of(FactsMsg.LEADER_READY_WHY);
     Failover failover = failover(context, f.node(), f.term());
     Double ms = failover == null ? null : failover.firstCommitMs();
     if (failover != null && ms != null) {
-      why = sentences(Text.of(FactsMsg.ELECTED_AFTER, length(ms), failover.lost()), why);
+      why = joinSentences(Text.of(FactsMsg.ELECTED_AFTER, toDuration(ms), failover.lost()), why);
     }
     Text title = Text.of(FactsMsg.LEADER_READY, f.node(), f.term(), f.index());
-    return EventText.election(Weight.NOTICE, title, why, f.node())
-        .because(context.grounds().electionOf(f.term()));
+    return EventText.election(Severity.NOTICE, title, why, f.node())
+        .withCauses(context.causeFinder().withElection(f.term()));
   }
 
   static EventText firstWrite(NarrationContext context, Fact.FirstWriteAcknowledged f) {
@@ -251,47 +257,48 @@ final class ElectionEvents {
           detected != null && elected != null && committed != null
               ? Text.of(
                   FactsMsg.FIRST_WRITE_AFTER,
-                  length(success),
+                  toDuration(success),
                   failover.lost(),
-                  length(detected),
-                  length(elected),
-                  length(committed))
-              : Text.of(FactsMsg.ELECTED_AFTER, length(success), failover.lost());
-      why = sentences(after, why);
+                  toDuration(detected),
+                  toDuration(elected),
+                  toDuration(committed))
+              : Text.of(FactsMsg.ELECTED_AFTER, toDuration(success), failover.lost());
+      why = joinSentences(after, why);
     }
     CauseFinder grounds =
         context
-            .grounds()
-            .lossOf(failover == null ? null : failover.lost())
-            .electionOf(f.term())
-            .last(Fact.LeaderReady.class, r -> r.term() == f.term());
+            .causeFinder()
+            .withLeaderLoss(failover == null ? null : failover.lost())
+            .withElection(f.term())
+            .withLast(Fact.LeaderReady.class, r -> r.term() == f.term());
     return EventText.of(
             ClusterEvent.Category.CLIENT,
-            Weight.NOTICE,
+            Severity.NOTICE,
             Text.of(FactsMsg.FIRST_WRITE, f.leader(), f.term()),
             why,
             Set.of(NodeId.CLIENT, f.leader()))
-        .because(grounds);
+        .withCauses(grounds);
   }
 
   static EventText steppedDown(NarrationContext context, Fact.SteppedDown f) {
     Text why = Text.of(FactsMsg.STEPPED_DOWN_WHY);
     Text reason = reasonToStepDown(context, f);
-    FaultView fault = depose(context);
+    FaultView fault = stepDownFault(context);
     CauseFinder grounds =
         context
-            .grounds()
-            .asked()
-            .asked(fault == null ? null : fault.cause())
-            .electionOf(f.term())
-            .cutOf(f.node())
-            .last(Fact.LeaderElected.class, e -> e.term() > f.term() && !e.node().equals(f.node()));
+            .causeFinder()
+            .withCommand()
+            .withCommand(fault == null ? null : fault.cause())
+            .withElection(f.term())
+            .withLinkCut(f.node())
+            .withLast(
+                Fact.LeaderElected.class, e -> e.term() > f.term() && !e.node().equals(f.node()));
     return EventText.election(
-            Weight.NOTICE,
+            Severity.NOTICE,
             Text.of(FactsMsg.STEPPED_DOWN, f.node(), f.term()),
-            reason == null ? why : sentences(reason, why),
+            reason == null ? why : joinSentences(reason, why),
             f.node())
-        .because(grounds);
+        .withCauses(grounds);
   }
 
   /** Why it no longer leads, as far as the facts show; or null. */
@@ -300,29 +307,29 @@ final class ElectionEvents {
     if (command != null) {
       return Text.of(FactsMsg.STEPPED_DOWN_TOLD, CommandText.of(command).request());
     }
-    FaultView fault = depose(context);
+    FaultView fault = stepDownFault(context);
     if (fault != null) {
       return Text.of(
           FactsMsg.STEPPED_DOWN_FAULT,
           fault.id(),
           FaultKindNames.noun(fault.kind(), fault.targets()));
     }
-    NodeView ahead = context.aheadOf(f.node(), f.term() + 1);
+    NodeView ahead = context.nodeAheadOf(f.node(), f.term() + 1);
     if (ahead != null) {
       return Text.of(FactsMsg.STEPPED_DOWN_TERM, ahead.node(), ahead.term());
     }
     Topology topology = context.before().topology();
-    return topology.running().contains(f.node()) && !topology.reachesQuorum(f.node())
+    return topology.running().contains(f.node()) && !topology.canReachQuorum(f.node())
         ? Text.of(
             FactsMsg.STEPPED_DOWN_QUORUM,
-            topology.reach(f.node()).size(),
+            topology.reachableFrom(f.node()).size(),
             topology.members().size(),
             topology.quorum())
         : null;
   }
 
   /** An active fault that makes leaders step down. */
-  private static @Nullable FaultView depose(NarrationContext context) {
+  private static @Nullable FaultView stepDownFault(NarrationContext context) {
     for (FaultView fault : context.before().faults()) {
       switch (fault.kind()) {
         case STEP_DOWN, SPLIT_VOTE, FLAP_LEADER -> {

@@ -3,7 +3,7 @@ package io.lifeboat.console.application.state.narration;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.Evidence;
 import io.lifeboat.console.application.text.Text;
 import java.util.Collection;
@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record EventText(
     Category category,
-    Weight weight,
+    Severity weight,
     Text title,
     Text why,
     Set<NodeId> nodes,
     List<Evidence> evidence,
-    @Nullable Group group) {
+    @Nullable FactGroup group) {
 
   public EventText {
     nodes = NodeSet.copyOf(nodes);
@@ -31,27 +31,27 @@ public record EventText(
   }
 
   static EventText of(
-      Category category, Weight weight, Text title, Text why, Collection<NodeId> nodes) {
+      Category category, Severity weight, Text title, Text why, Collection<NodeId> nodes) {
     return new EventText(category, weight, title, why, NodeSet.copyOf(nodes), List.of(), null);
   }
 
-  static EventText process(NodeId node, Weight weight, Text title, Text why) {
+  static EventText process(NodeId node, Severity weight, Text title, Text why) {
     return of(Category.PROCESS, weight, title, why, Set.of(node));
   }
 
-  static EventText election(Weight weight, Text title, Text why, NodeId... nodes) {
+  static EventText election(Severity weight, Text title, Text why, NodeId... nodes) {
     return of(Category.ELECTION, weight, title, why, List.of(nodes));
   }
 
-  EventText because(CauseFinder grounds) {
+  EventText withCauses(CauseFinder grounds) {
     return new EventText(category, weight, title, why, nodes, grounds.evidence(), group);
   }
 
-  EventText in(Group of) {
+  EventText withGroup(FactGroup of) {
     return new EventText(category, weight, title, why, nodes, evidence, of);
   }
 
-  EventText explained(Text other) {
+  EventText withExplanation(Text other) {
     return new EventText(category, weight, title, other, nodes, evidence, group);
   }
 }

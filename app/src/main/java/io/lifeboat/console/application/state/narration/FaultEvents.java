@@ -10,7 +10,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -34,8 +34,8 @@ final class FaultEvents {
     if (f.command() instanceof LogbookCommand said) {
       return LogbookEvents.describe(said);
     }
-    return command(
-        Weight.NORMAL,
+    return commandEvent(
+        Severity.NORMAL,
         Text.of(FactsMsg.COMMAND_REQUESTED, CommandText.of(f.command()).request()),
         Text.of(FactsMsg.COMMAND_REQUESTED_WHY));
   }
@@ -49,34 +49,34 @@ final class FaultEvents {
     EventText event =
         switch (outcome) {
           case Outcome.Ok ok ->
-              command(
-                  Weight.NORMAL,
-                  done(asked, ok),
+              commandEvent(
+                  Severity.NORMAL,
+                  describeResult(asked, ok),
                   Text.of(FactsMsg.COMMAND_OK_WHY, detail(ok.explanation())));
           case Outcome.Fail fail ->
-              command(
-                  Weight.NOTICE,
+              commandEvent(
+                  Severity.NOTICE,
                   Text.of(FactsMsg.COMMAND_FAILED, what),
                   Text.of(
                       FactsMsg.COMMAND_FAILED_WHY,
                       Wording.of(fail.reason()),
                       detail(fail.explanation())));
           case Outcome.Info info when Outcome.isPartlyDone(info) ->
-              command(
-                  Weight.ABNORMAL,
+              commandEvent(
+                  Severity.ABNORMAL,
                   Text.of(FactsMsg.COMMAND_PARTLY_DONE, what),
                   Text.of(FactsMsg.DETAIL, Phrases.toText(info.explanation())));
           case Outcome.Info info ->
-              command(
-                  Weight.ABNORMAL,
+              commandEvent(
+                  Severity.ABNORMAL,
                   Text.of(FactsMsg.COMMAND_NOT_KNOWN, what),
                   Text.of(FactsMsg.COMMAND_NOT_KNOWN_WHY, detail(info.explanation())));
         };
-    return event.because(context.grounds().asked(id).consequencesOf(id));
+    return event.withCauses(context.causeFinder().withCommand(id).withConsequencesOf(id));
   }
 
   /** The result of a read is its value. */
-  private static Text done(@Nullable Command asked, Outcome.Ok ok) {
+  private static Text describeResult(@Nullable Command asked, Outcome.Ok ok) {
     ReadAnswer answer =
         asked instanceof OperatorCommand.ClientRead || asked instanceof OperatorCommand.LocalRead
             ? ReadAnswer.of(ok)
@@ -91,15 +91,15 @@ final class FaultEvents {
         : Text.of(
             FactsMsg.READ_RETURNED,
             CommandText.of(asked).request(),
-            shortened(value),
+            abbreviate(value),
             answer.index());
   }
 
-  private static String shortened(String value) {
+  private static String abbreviate(String value) {
     return value.length() <= MOST_VALUE ? value : value.substring(0, MOST_VALUE) + "…";
   }
 
-  private static EventText command(Weight weight, Text title, Text why) {
+  private static EventText commandEvent(Severity weight, Text title, Text why) {
     return EventText.of(Category.COMMAND, weight, title, why, Set.of());
   }
 
@@ -110,65 +110,65 @@ final class FaultEvents {
 
   // Faults
 
-  static EventText fault(NarrationContext context, Fact.FaultChanged f) {
+  static EventText faultChanged(NarrationContext context, Fact.FaultChanged f) {
     Object evidence = detail(f.explanation());
     return switch (f.phase()) {
       case INJECTING ->
-          fault(
+          faultChanged(
               context,
               f,
-              Weight.NORMAL,
+              Severity.NORMAL,
               FactsMsg.FAULT_INJECTING,
               Text.of(FactsMsg.FAULT_INJECTING_WHY));
       case RUNNING ->
-          fault(
+          faultChanged(
               context,
               f,
-              Weight.ABNORMAL,
+              Severity.ABNORMAL,
               FactsMsg.FAULT_RUNNING,
-              Text.of(FactsMsg.FAULT_RUNNING_WHY, end(f.remainingMs())));
+              Text.of(FactsMsg.FAULT_RUNNING_WHY, describeExpiry(f.remainingMs())));
       case VERIFIED ->
-          fault(
+          faultChanged(
               context,
               f,
-              Weight.ABNORMAL,
+              Severity.ABNORMAL,
               FactsMsg.FAULT_VERIFIED,
               Text.of(FactsMsg.FAULT_VERIFIED_WHY, evidence));
       case REVERTING ->
-          fault(
+          faultChanged(
               context,
               f,
-              Weight.NORMAL,
+              Severity.NORMAL,
               FactsMsg.FAULT_REVERTING,
               Text.of(FactsMsg.FAULT_REVERTING_WHY));
       case COMPLETED ->
-          fault(
+          faultChanged(
               context,
               f,
-              Weight.NORMAL,
+              Severity.NORMAL,
               FactsMsg.FAULT_COMPLETED,
               Text.of(FactsMsg.FAULT_COMPLETED_WHY, evidence));
       case FAILED ->
-          fault(
+          faultChanged(
               context,
               f,
-              Weight.ABNORMAL,
+              Severity.ABNORMAL,
               FactsMsg.FAULT_FAILED,
               Text.of(FactsMsg.FAULT_FAILED_WHY, evidence));
     };
   }
 
-  private static EventText fault(
-      NarrationContext context, Fact.FaultChanged f, Weight weight, FactsMsg title, Text why) {
+  private static EventText faultChanged(
+      NarrationContext context, Fact.FaultChanged f, Severity weight, FactsMsg title, Text why) {
     CommandId cause = causeOf(context, f);
     CauseFinder grounds =
         context
-            .grounds()
-            .asked(cause)
-            .asked()
-            .all(Fact.FaultChanged.class, c -> c.id().equals(f.id()));
+            .causeFinder()
+            .withCommand(cause)
+            .withCommand()
+            .withAll(Fact.FaultChanged.class, c -> c.id().equals(f.id()));
     switch (f.phase()) {
-      case RUNNING, VERIFIED, COMPLETED -> grounds.consequencesOf(context.record().cause());
+      case RUNNING, VERIFIED, COMPLETED -> grounds.withConsequencesOf(context.record().cause());
       case INJECTING, REVERTING, FAILED -> {}
     }
     return EventText.of(
@@ -177,7 +177,7 @@ final class FaultEvents {
             Text.of(title, f.id(), name(f, context.command(cause))),
             why,
             f.targets())
-        .because(grounds);
+        .withCauses(grounds);
   }
 
   /** The command that injected it. */
@@ -227,34 +227,34 @@ final class FaultEvents {
     };
   }
 
-  private static Text end(@Nullable Long remainingMs) {
+  private static Text describeExpiry(@Nullable Long remainingMs) {
     return remainingMs == null
         ? Text.of(FactsMsg.FAULT_STAYS)
         : Text.of(FactsMsg.FAULT_REVERTS_IN, remainingMs / MS_PER_SECOND);
   }
 
-  static EventText blocked(NarrationContext context, Fact.FaultsBlocked f) {
+  static EventText faultsLocked(NarrationContext context, Fact.FaultsBlocked f) {
     Object reason = f.reason().isBlank() ? Text.of(FactsMsg.NO_REASON) : f.reason();
     return EventText.of(
             Category.FAULT,
-            Weight.NOTICE,
+            Severity.NOTICE,
             Text.of(FactsMsg.FAULTS_BLOCKED),
             Text.of(FactsMsg.FAULTS_BLOCKED_WHY, reason),
             Set.of())
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 
-  static EventText rearmed(NarrationContext context) {
+  static EventText faultsUnlocked(NarrationContext context) {
     return EventText.of(
             Category.FAULT,
-            Weight.NORMAL,
+            Severity.NORMAL,
             Text.of(FactsMsg.FAULTS_REARMED),
             Text.of(FactsMsg.FAULTS_REARMED_WHY),
             Set.of())
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 
-  static EventText switched(NarrationContext context, SwitchName name, boolean on) {
+  static EventText switchChanged(NarrationContext context, SwitchName name, boolean on) {
     boolean asUsual =
         switch (name) {
           case VOTE_GUARD,
@@ -268,10 +268,10 @@ final class FaultEvents {
         };
     return EventText.of(
             Category.COMMAND,
-            asUsual ? Weight.NORMAL : Weight.ABNORMAL,
+            asUsual ? Severity.NORMAL : Severity.ABNORMAL,
             Text.of(on ? FactsMsg.SWITCH_ON : FactsMsg.SWITCH_OFF, Wording.of(name)),
-            Text.of(SwitchWords.why(name, on)),
+            Text.of(SwitchFormatter.effect(name, on)),
             Set.of())
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 }

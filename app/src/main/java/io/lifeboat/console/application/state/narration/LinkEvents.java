@@ -1,13 +1,13 @@
 package io.lifeboat.console.application.state.narration;
 
-import static io.lifeboat.console.application.state.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -23,86 +23,87 @@ final class LinkEvents {
   private LinkEvents() {}
 
   static EventText cut(NarrationContext context, Fact.LinkCut f) {
-    Group group = group(context, Group.Kind.CUT, new Link(f.from(), f.to()), List.of());
+    FactGroup group = group(context, FactGroup.Kind.CUT, new Link(f.from(), f.to()), List.of());
     Text title =
         group.links().size() == 1
             ? Text.of(FactsMsg.LINK_CUT, Wording.of(f.from()), Wording.of(f.to()))
-            : Text.of(FactsMsg.LINKS_CUT, LinkWording.of(group.links()), group.links().size());
-    Text why = Text.of(FactsMsg.LINK_CUT_WHY, reach(context, group.links()));
-    return event(context, group, Weight.ABNORMAL, title, why);
+            : Text.of(FactsMsg.LINKS_CUT, LinkFormatter.of(group.links()), group.links().size());
+    Text why = Text.of(FactsMsg.LINK_CUT_WHY, describeReachability(context, group.links()));
+    return event(context, group, Severity.ABNORMAL, title, why);
   }
 
   static EventText healed(NarrationContext context, Fact.LinkHealed f) {
-    Group group = group(context, Group.Kind.HEALED, new Link(f.from(), f.to()), List.of());
+    FactGroup group = group(context, FactGroup.Kind.HEALED, new Link(f.from(), f.to()), List.of());
     Text title =
         group.links().size() == 1
             ? Text.of(FactsMsg.LINK_HEALED, Wording.of(f.from()), Wording.of(f.to()))
-            : Text.of(FactsMsg.LINKS_HEALED, LinkWording.of(group.links()), group.links().size());
-    Text why = Text.of(FactsMsg.LINK_HEALED_WHY, reach(context, group.links()));
-    return event(context, group, Weight.NORMAL, title, why);
+            : Text.of(FactsMsg.LINKS_HEALED, LinkFormatter.of(group.links()), group.links().size());
+    Text why = Text.of(FactsMsg.LINK_HEALED_WHY, describeReachability(context, group.links()));
+    return event(context, group, Severity.NORMAL, title, why);
   }
 
   static EventText disturbed(NarrationContext context, Fact.LinkDisturbed f) {
-    Group group =
-        group(context, Group.Kind.DISTURBED, new Link(f.from(), f.to()), f.disturbances());
+    FactGroup group =
+        group(context, FactGroup.Kind.DISTURBED, new Link(f.from(), f.to()), f.disturbances());
     boolean one = group.links().size() == 1;
-    Object where = LinkWording.of(group.links());
+    Object where = LinkFormatter.of(group.links());
     if (f.disturbances().isEmpty()) {
       Text title =
           one
               ? Text.of(FactsMsg.LINK_UNDISTURBED, Wording.of(f.from()), Wording.of(f.to()))
               : Text.of(FactsMsg.LINKS_UNDISTURBED, where);
-      return event(context, group, Weight.NORMAL, title, Text.of(FactsMsg.LINK_UNDISTURBED_WHY));
+      return event(context, group, Severity.NORMAL, title, Text.of(FactsMsg.LINK_UNDISTURBED_WHY));
     }
-    Object what = LinkWording.of(f.disturbances());
+    Object what = LinkFormatter.of(f.disturbances());
     Text title =
         one
             ? Text.of(FactsMsg.LINK_DISTURBED, Wording.of(f.from()), Wording.of(f.to()), what)
             : Text.of(FactsMsg.LINKS_DISTURBED, where, what);
-    return event(context, group, Weight.ABNORMAL, title, Text.of(FactsMsg.LINK_DISTURBED_WHY));
+    return event(context, group, Severity.ABNORMAL, title, Text.of(FactsMsg.LINK_DISTURBED_WHY));
   }
 
   /**
    * Groups equal changes that one command makes to several links. Without a command, each change is
    * separate.
    */
-  private static Group group(NarrationContext context, Group.Kind kind, Link link, List<?> effect) {
+  private static FactGroup group(
+      NarrationContext context, FactGroup.Kind kind, Link link, List<?> effect) {
     CommandId cause = context.record().cause();
     Object common =
         cause == null ? (Object) context.record().sequence() : Objects.requireNonNull(cause);
-    return context.group(Group.Key.of(kind, common, effect)).with(link);
+    return context.group(FactGroup.Key.of(kind, common, effect)).with(link);
   }
 
   private static EventText event(
-      NarrationContext context, Group group, Weight weight, Text title, Text why) {
+      NarrationContext context, FactGroup group, Severity weight, Text title, Text why) {
     Set<NodeId> nodes = new HashSet<>();
     for (Link link : group.links()) {
       nodes.add(link.from());
       nodes.add(link.to());
     }
     return EventText.of(Category.LINK, weight, title, why, nodes)
-        .because(
+        .withCauses(
             context
-                .grounds()
-                .asked()
-                .last(
+                .causeFinder()
+                .withCommand()
+                .withLast(
                     told ->
                         told.fact() instanceof Fact.FaultChanged
                             && Objects.equals(told.record().cause(), context.record().cause())))
-        .in(group);
+        .withGroup(group);
   }
 
   /**
    * Which nodes are isolated, whether a cut affects only one direction, and how many nodes can work
    * together.
    */
-  private static Text reach(NarrationContext context, Set<Link> links) {
+  private static Text describeReachability(NarrationContext context, Set<Link> links) {
     Topology topology = context.after().topology();
     NodeId leader = context.after().service().leader();
     Text counted =
         Text.of(
             FactsMsg.REACH_QUORUM,
-            topology.members().isEmpty() ? 0 : topology.available(leader),
+            topology.members().isEmpty() ? 0 : topology.availableCount(leader),
             topology.members().size(),
             topology.quorum());
     if (links.size() == 1) {
@@ -111,7 +112,7 @@ final class LinkEvents {
           topology.cut().contains(only)
               && !topology.cut().contains(new Link(only.to(), only.from()));
       return oneWay
-          ? sentences(
+          ? joinSentences(
               Text.of(FactsMsg.ONE_WAY, Wording.of(only.from()), Wording.of(only.to())), counted)
           : counted;
     }
@@ -123,6 +124,7 @@ final class LinkEvents {
     }
     return cutOff.isEmpty()
         ? counted
-        : sentences(Text.of(FactsMsg.REACH_CUT_OFF, Wording.of(cutOff), cutOff.size()), counted);
+        : joinSentences(
+            Text.of(FactsMsg.REACH_CUT_OFF, Wording.of(cutOff), cutOff.size()), counted);
   }
 }

@@ -18,10 +18,10 @@ public final class LinkNames {
   public static Text of(Collection<Link> links) {
     List<Link> sorted = links.stream().sorted().toList();
     if (sorted.size() == 1) {
-      return ends(CommandMsg.LINK_ONE_WAY, sorted.getFirst());
+      return formatEndpoints(CommandMsg.LINK_ONE_WAY, sorted.getFirst());
     }
     if (sorted.size() == 2 && reversed(sorted.getFirst()).equals(sorted.getLast())) {
-      return ends(CommandMsg.LINK_BOTH_WAYS, sorted.getFirst());
+      return formatEndpoints(CommandMsg.LINK_BOTH_WAYS, sorted.getFirst());
     }
     Set<NodeId> common = new HashSet<>();
     if (!sorted.isEmpty()) {
@@ -41,7 +41,7 @@ public final class LinkNames {
         Wording.of(end));
   }
 
-  private static Text ends(CommandMsg key, Link link) {
+  private static Text formatEndpoints(CommandMsg key, Link link) {
     return Text.of(key, Wording.of(link.from()), Wording.of(link.to()));
   }
 
@@ -50,7 +50,7 @@ public final class LinkNames {
   }
 
   /** The name of a fault on these links. */
-  static Text disturb(Collection<Link> links, LinkEffect effect) {
+  static Text faultName(Collection<Link> links, LinkEffect effect) {
     Text where = of(links);
     boolean delays = effect.delayMs() > 0 || effect.jitterMs() > 0;
     boolean slows = effect.bytesPerSecond() > 0;

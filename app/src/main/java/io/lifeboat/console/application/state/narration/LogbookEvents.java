@@ -11,11 +11,11 @@ import io.lifeboat.cluster.command.LogbookCommand.Housekeeping;
 import io.lifeboat.cluster.command.LogbookCommand.TakeHint;
 import io.lifeboat.cluster.command.LogbookCommand.WriteNote;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.alarm.AlarmNames;
 import io.lifeboat.console.application.text.LogbookMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillWords;
+import io.lifeboat.console.application.training.drill.DrillFormatter;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,21 +29,21 @@ public final class LogbookEvents {
       case ActOnAlarm _ -> null;
       case WriteNote c ->
           event(
-              Weight.NOTICE,
-              asked(c),
+              Severity.NOTICE,
+              summarize(c),
               c.bookmark() ? LogbookMsg.BOOKMARK_WHY : LogbookMsg.NOTE_WHY);
-      case BeginDrill c -> event(Weight.NOTICE, asked(c), LogbookMsg.DRILL_BEGUN_WHY);
-      case BeginMalfunction c -> event(Weight.NOTICE, asked(c), LogbookMsg.MALFUNCTION_WHY);
-      case GiveCue c -> event(Weight.NOTICE, asked(c), LogbookMsg.CUE_WHY);
-      case TakeHint c -> event(Weight.NORMAL, asked(c), LogbookMsg.HINT_WHY);
-      case Diagnose c -> event(Weight.NORMAL, asked(c), LogbookMsg.DIAGNOSIS_WHY);
-      case EndDrill c -> event(Weight.NOTICE, asked(c), LogbookMsg.DRILL_ENDED_WHY);
-      case Housekeeping c -> event(Weight.NORMAL, asked(c), LogbookMsg.CHECKPOINT_WHY);
+      case BeginDrill c -> event(Severity.NOTICE, summarize(c), LogbookMsg.DRILL_BEGUN_WHY);
+      case BeginMalfunction c -> event(Severity.NOTICE, summarize(c), LogbookMsg.MALFUNCTION_WHY);
+      case GiveCue c -> event(Severity.NOTICE, summarize(c), LogbookMsg.CUE_WHY);
+      case TakeHint c -> event(Severity.NORMAL, summarize(c), LogbookMsg.HINT_WHY);
+      case Diagnose c -> event(Severity.NORMAL, summarize(c), LogbookMsg.DIAGNOSIS_WHY);
+      case EndDrill c -> event(Severity.NOTICE, summarize(c), LogbookMsg.DRILL_ENDED_WHY);
+      case Housekeeping c -> event(Severity.NORMAL, summarize(c), LogbookMsg.CHECKPOINT_WHY);
     };
   }
 
   /** The entry in a few words. */
-  public static Text asked(LogbookCommand said) {
+  public static Text summarize(LogbookCommand said) {
     return switch (said) {
       case WriteNote c -> Text.of(c.bookmark() ? LogbookMsg.BOOKMARK : LogbookMsg.NOTE, c.text());
       case ActOnAlarm c -> {
@@ -62,15 +62,15 @@ public final class LogbookEvents {
       case BeginDrill c ->
           Text.of(
               LogbookMsg.DRILL_BEGUN,
-              DrillWords.title(c.drill(), c.definition()),
+              DrillFormatter.title(c.drill(), c.definition()),
               String.valueOf(c.seed()));
       case BeginMalfunction c ->
-          Text.of(LogbookMsg.MALFUNCTION, DrillWords.malfunction(c.malfunction(), c.nodes()));
+          Text.of(LogbookMsg.MALFUNCTION, DrillFormatter.malfunction(c.malfunction(), c.nodes()));
       // The id of a task, such as "diagnose-bug", can give its answer away.
       case GiveCue _ -> Text.of(LogbookMsg.CUE);
       case TakeHint c -> Text.of(LogbookMsg.HINT, c.hint());
       case Diagnose c ->
-          Text.of(LogbookMsg.DIAGNOSIS, DrillWords.malfunction(c.malfunction(), c.nodes()));
+          Text.of(LogbookMsg.DIAGNOSIS, DrillFormatter.malfunction(c.malfunction(), c.nodes()));
       case Housekeeping c ->
           Text.of(c.begins() ? LogbookMsg.CHECKPOINT_BEGINS : LogbookMsg.CHECKPOINT_ENDS);
       case EndDrill c ->
@@ -84,7 +84,7 @@ public final class LogbookEvents {
     };
   }
 
-  private static EventText event(Weight weight, Text title, LogbookMsg why) {
+  private static EventText event(Severity weight, Text title, LogbookMsg why) {
     return EventText.of(Category.NOTE, weight, title, Text.of(why), Set.of());
   }
 }

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.state.narration;
 
-import static io.lifeboat.console.application.state.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Member;
@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.MemberConfiguration;
 import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -24,53 +24,54 @@ final class MembershipEvents {
   private MembershipEvents() {}
 
   /** Each node applies a configuration separately, but several nodes are reported on one line. */
-  static @Nullable EventText configured(NarrationContext context, Fact.ConfigurationChanged f) {
+  static @Nullable EventText configurationChanged(
+      NarrationContext context, Fact.ConfigurationChanged f) {
     MemberConfiguration own = context.before().members().reported().get(f.node());
     if (own != null && own.index() > f.index()) {
       return EventText.of(
           Category.STATE,
-          Weight.NOTICE,
+          Severity.NOTICE,
           Text.of(FactsMsg.MEMBERS_ROLLED_BACK, f.node(), own.index()),
           Text.of(FactsMsg.MEMBERS_ROLLED_BACK_WHY),
           Set.of(f.node()));
     }
-    if (isOldNews(context.before().members(), own, f)) {
+    if (isReplayedChange(context.before().members(), own, f)) {
       return null;
     }
-    Group group =
+    FactGroup group =
         context
-            .group(Group.Key.of(Group.Kind.CONFIGURED, f.index(), f.term(), f.members()))
+            .group(FactGroup.Key.of(FactGroup.Kind.CONFIGURED, f.index(), f.term(), f.members()))
             .with(f.node());
     List<NodeId> takers = group.sortedNodes();
     MemberConfiguration now = new MemberConfiguration(f.index(), f.term(), f.members());
     if (f.index() == 0) {
       return event(
           group,
-          Weight.NORMAL,
+          Severity.NORMAL,
           title(FactsMsg.CONFIGURATION_FIRST, takers, members(now), f),
           Text.of(
               FactsMsg.CONFIGURATION_FIRST_WHY,
               Quorum.of(now.voters().size()),
               now.voters().size()));
     }
-    MemberConfiguration was = before(context, f);
+    MemberConfiguration was = previousConfiguration(context, f);
     List<Text> changes = changes(was, now);
     Text title =
         changes.isEmpty()
             ? title(FactsMsg.CONFIGURATION_CHANGED, takers, members(now), f)
             : title(FactsMsg.MEMBERS_CHANGED, takers, changes, f);
     MembersView.Change change = context.before().members().change();
-    return event(group, Weight.NOTICE, title, why(was, now))
-        .because(
+    return event(group, Severity.NOTICE, title, explainChange(was, now))
+        .withCauses(
             context
-                .grounds()
-                .asked()
-                .asked(change == null ? null : change.command())
-                .last(Fact.ConfigurationChanged.class, c -> c.index() < f.index()));
+                .causeFinder()
+                .withCommand()
+                .withCommand(change == null ? null : change.command())
+                .withLast(Fact.ConfigurationChanged.class, c -> c.index() < f.index()));
   }
 
   /** A node that joins starts with its contacts, and then reads all earlier changes in the log. */
-  private static boolean isOldNews(
+  private static boolean isReplayedChange(
       MembersView members, @Nullable MemberConfiguration own, Fact.ConfigurationChanged f) {
     boolean joins = own == null || !own.contains(f.node());
     boolean named = f.members().stream().anyMatch(member -> member.node().equals(f.node()));
@@ -78,7 +79,8 @@ final class MembershipEvents {
   }
 
   /** The previous configuration: the node's own, or else the cluster's. */
-  private static MemberConfiguration before(NarrationContext context, Fact.ConfigurationChanged f) {
+  private static MemberConfiguration previousConfiguration(
+      NarrationContext context, Fact.ConfigurationChanged f) {
     MemberConfiguration own = context.before().members().reported().get(f.node());
     if (own != null && !own.contains(f.node())) {
       List<Member> others =
@@ -100,11 +102,11 @@ final class MembershipEvents {
     return configuration.members().stream().map(Wording::of).toList();
   }
 
-  private static Text why(MemberConfiguration was, MemberConfiguration now) {
+  private static Text explainChange(MemberConfiguration was, MemberConfiguration now) {
     Text before =
         Text.of(FactsMsg.MEMBERS_BEFORE, Quorum.of(was.voters().size()), was.voters().size());
     if (!now.learners().isEmpty()) {
-      before = sentences(Text.of(FactsMsg.MEMBERS_NO_VOTE), before);
+      before = joinSentences(Text.of(FactsMsg.MEMBERS_NO_VOTE), before);
     }
     return Text.of(
         FactsMsg.CONFIGURATION_CHANGED_WHY,
@@ -118,7 +120,7 @@ final class MembershipEvents {
     for (Member member : now.members()) {
       MemberType type = was.typeOf(member.node()).orElse(null);
       if (type == null) {
-        changes.add(joins(member));
+        changes.add(describeJoin(member));
       } else if (type != member.type()) {
         changes.add(
             Text.of(
@@ -136,7 +138,7 @@ final class MembershipEvents {
     return changes;
   }
 
-  private static Text joins(Member member) {
+  private static Text describeJoin(Member member) {
     return Text.of(
         switch (member.type()) {
           case VOTER -> FactsMsg.MEMBER_VOTES;
@@ -146,17 +148,18 @@ final class MembershipEvents {
         member.node());
   }
 
-  private static EventText event(Group group, Weight weight, Text title, Text why) {
-    return EventText.of(Category.STATE, weight, title, why, new TreeSet<>(group.nodes())).in(group);
+  private static EventText event(FactGroup group, Severity weight, Text title, Text why) {
+    return EventText.of(Category.STATE, weight, title, why, new TreeSet<>(group.nodes()))
+        .withGroup(group);
   }
 
   static EventText removed(NarrationContext context, Fact.NodeRemoved f) {
     return EventText.process(
             f.node(),
-            Weight.NOTICE,
+            Severity.NOTICE,
             Text.of(FactsMsg.NODE_REMOVED, f.node()),
             Text.of(FactsMsg.NODE_REMOVED_WHY))
-        .because(context.grounds().asked().last(Fact.ConfigurationChanged.class));
+        .withCauses(context.causeFinder().withCommand().withLast(Fact.ConfigurationChanged.class));
   }
 
   // Logs
@@ -164,14 +167,14 @@ final class MembershipEvents {
   static EventText compacted(NarrationContext context, Fact.LogCompacted f) {
     return EventText.of(
             Category.STATE,
-            Weight.NORMAL,
+            Severity.NORMAL,
             Text.of(FactsMsg.LOG_COMPACTED, f.node(), f.firstIndex()),
             Text.of(FactsMsg.LOG_COMPACTED_WHY, f.node(), f.firstIndex(), f.snapshotIndex()),
             Set.of(f.node()))
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 
-  static EventText read(NarrationContext context, Fact.LogEntries f) {
+  static EventText logRead(NarrationContext context, Fact.LogEntries f) {
     Text title =
         f.entries().isEmpty()
             ? Text.of(FactsMsg.LOG_READ_NONE, f.node())
@@ -181,7 +184,11 @@ final class MembershipEvents {
                 f.entries().getFirst().index(),
                 f.entries().getLast().index());
     return EventText.of(
-            Category.STATE, Weight.NORMAL, title, Text.of(FactsMsg.LOG_READ_WHY), Set.of(f.node()))
-        .because(context.grounds().asked());
+            Category.STATE,
+            Severity.NORMAL,
+            title,
+            Text.of(FactsMsg.LOG_READ_WHY),
+            Set.of(f.node()))
+        .withCauses(context.causeFinder().withCommand());
   }
 }

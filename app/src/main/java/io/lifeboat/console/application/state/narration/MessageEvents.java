@@ -4,7 +4,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.Set;
@@ -16,8 +16,8 @@ final class MessageEvents {
 
   static @Nullable EventText sent(NarrationContext context, Fact.MessageSent f) {
     return switch (f.message()) {
-      case POLL -> VoteEvents.polled(context, f);
-      case VOTE -> VoteEvents.askedForVote(context, f);
+      case POLL -> VoteEvents.describePreVoteRequest(context, f);
+      case VOTE -> VoteEvents.describeVoteRequest(context, f);
       case INSTALL -> sent(context, f, FactsMsg.INSTALL_SENT, FactsMsg.INSTALL_SENT_WHY);
       case CONFIGURE -> sent(context, f, FactsMsg.CONFIGURE_SENT, FactsMsg.CONFIGURE_SENT_WHY);
       case TRANSFER -> sent(context, f, FactsMsg.TRANSFER_SENT, FactsMsg.TRANSFER_SENT_WHY);
@@ -27,36 +27,37 @@ final class MessageEvents {
 
   private static EventText sent(
       NarrationContext context, Fact.MessageSent f, FactsMsg title, FactsMsg why) {
-    Group group =
+    FactGroup group =
         context.group(
-            Group.Key.of(Group.Kind.REPEATED, "sent", f.message(), f.from(), f.to(), f.term()));
-    return message(f.from(), f.to(), title, why, Wording.of(f.message()), group)
-        .because(context.grounds().asked());
+            FactGroup.Key.of(
+                FactGroup.Kind.REPEATED, "sent", f.message(), f.from(), f.to(), f.term()));
+    return messageEvent(f.from(), f.to(), title, why, Wording.of(f.message()), group)
+        .withCauses(context.causeFinder().withCommand());
   }
 
   static @Nullable EventText answered(NarrationContext context, Fact.MessageAnswered f) {
     return switch (f.message()) {
-      case POLL -> VoteEvents.poll(context, f);
-      case VOTE -> VoteEvents.vote(context, f);
+      case POLL -> VoteEvents.describePreVoteResponse(context, f);
+      case VOTE -> VoteEvents.describeVoteResponse(context, f);
       case INSTALL, CONFIGURE, TRANSFER -> {
-        Group group =
+        FactGroup group =
             context.group(
-                Group.Key.of(
-                    Group.Kind.REPEATED, f.message(), f.from(), f.to(), f.term(), f.granted()));
-        yield message(
+                FactGroup.Key.of(
+                    FactGroup.Kind.REPEATED, f.message(), f.from(), f.to(), f.term(), f.granted()));
+        yield messageEvent(
                 f.from(),
                 f.to(),
                 f.granted() ? FactsMsg.ANSWER_YES : FactsMsg.ANSWER_NO,
                 f.granted() ? FactsMsg.ANSWER_YES_WHY : FactsMsg.ANSWER_NO_WHY,
                 Wording.of(f.message()),
                 group)
-            .because(context.grounds().last(told -> asks(told, f)));
+            .withCauses(context.causeFinder().withLast(told -> isRequestFor(told, f)));
       }
       case APPEND, HEARTBEAT, MEMBERSHIP, CLIENT -> null;
     };
   }
 
-  private static boolean asks(NarrationHistory.Told told, Fact.MessageAnswered f) {
+  private static boolean isRequestFor(NarrationHistory.ReportedEvent told, Fact.MessageAnswered f) {
     return told.fact() instanceof Fact.MessageSent s
         && s.message() == f.message()
         && s.from().equals(f.from())
@@ -67,46 +68,49 @@ final class MessageEvents {
     if (!f.message().isIndividual()) {
       return null;
     }
-    Group group =
+    FactGroup group =
         context.group(
-            Group.Key.of(Group.Kind.REPEATED, "silent", f.message(), f.from(), f.to(), f.term()));
-    return message(
+            FactGroup.Key.of(
+                FactGroup.Kind.REPEATED, "silent", f.message(), f.from(), f.to(), f.term()));
+    return messageEvent(
             f.from(),
             f.to(),
             FactsMsg.NO_ANSWER,
             FactsMsg.NO_ANSWER_WHY,
             Wording.of(f.message()),
             group)
-        .because(context.grounds().last(told -> silences(told, f.from(), f.to())));
+        .withCauses(
+            context.causeFinder().withLast(told -> isCauseOfNoResponse(told, f.from(), f.to())));
   }
 
   /** Whether this event explains why the other node does not respond. */
-  private static boolean silences(NarrationHistory.Told told, NodeId from, NodeId to) {
+  private static boolean isCauseOfNoResponse(
+      NarrationHistory.ReportedEvent told, NodeId from, NodeId to) {
     return switch (told.fact()) {
       case Fact.NodeKilled f -> f.node().equals(to);
       case Fact.NodeStopped f -> f.node().equals(to);
       case Fact.NodeFrozen f -> f.node().equals(to);
-      case Fact.LinkCut _ -> told.cuts(from, to) || told.cuts(to, from);
+      case Fact.LinkCut _ -> told.isCutOf(from, to) || told.isCutOf(to, from);
       case Fact.MessageActedOn f -> f.message().from().equals(from) && f.message().to().equals(to);
       default -> false;
     };
   }
 
-  private static EventText message(
-      NodeId from, NodeId to, FactsMsg title, FactsMsg why, Object kind, Group group) {
+  private static EventText messageEvent(
+      NodeId from, NodeId to, FactsMsg title, FactsMsg why, Object kind, FactGroup group) {
     Object sender = Wording.of(from);
     Object receiver = Wording.of(to);
     return EventText.election(
-            Weight.NORMAL,
-            repeated(Text.of(title, sender, receiver, kind), group),
+            Severity.NORMAL,
+            withRepeatCount(Text.of(title, sender, receiver, kind), group),
             Text.of(why, sender, receiver),
             from,
             to)
-        .in(group);
+        .withGroup(group);
   }
 
   /** A sentence with the number of repetitions. */
-  static Text repeated(Text title, Group group) {
+  static Text withRepeatCount(Text title, FactGroup group) {
     return group.count() == 1 ? title : Text.of(FactsMsg.REPEATED, title, group.count() - 1);
   }
 
@@ -114,24 +118,25 @@ final class MessageEvents {
     InFlightMessage message = f.message();
     EventText event =
         switch (f.action()) {
-          case DROP -> acted(message, FactsMsg.MESSAGE_DROPPED, FactsMsg.MESSAGE_DROPPED_WHY);
-          case HOLD -> acted(message, FactsMsg.MESSAGE_HELD, FactsMsg.MESSAGE_HELD_WHY);
-          case RELEASE -> acted(message, FactsMsg.MESSAGE_RELEASED, FactsMsg.MESSAGE_RELEASED_WHY);
+          case DROP -> actionEvent(message, FactsMsg.MESSAGE_DROPPED, FactsMsg.MESSAGE_DROPPED_WHY);
+          case HOLD -> actionEvent(message, FactsMsg.MESSAGE_HELD, FactsMsg.MESSAGE_HELD_WHY);
+          case RELEASE ->
+              actionEvent(message, FactsMsg.MESSAGE_RELEASED, FactsMsg.MESSAGE_RELEASED_WHY);
           case DUPLICATE ->
-              acted(message, FactsMsg.MESSAGE_DUPLICATED, FactsMsg.MESSAGE_DUPLICATED_WHY);
+              actionEvent(message, FactsMsg.MESSAGE_DUPLICATED, FactsMsg.MESSAGE_DUPLICATED_WHY);
         };
-    return event.because(
+    return event.withCauses(
         context
-            .grounds()
-            .asked()
-            .all(Fact.MessageActedOn.class, a -> a.message().id() == message.id()));
+            .causeFinder()
+            .withCommand()
+            .withAll(Fact.MessageActedOn.class, a -> a.message().id() == message.id()));
   }
 
-  private static EventText acted(InFlightMessage message, FactsMsg title, FactsMsg why) {
+  private static EventText actionEvent(InFlightMessage message, FactsMsg title, FactsMsg why) {
     return EventText.of(
         Category.LINK,
-        Weight.NOTICE,
-        Text.of(title, Long.toString(message.id()), LinkWording.of(message)),
+        Severity.NOTICE,
+        Text.of(title, Long.toString(message.id()), LinkFormatter.of(message)),
         Text.of(why),
         Set.of(message.from(), message.to()));
   }

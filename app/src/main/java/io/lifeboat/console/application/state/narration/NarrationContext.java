@@ -35,17 +35,17 @@ public record NarrationContext(
           .thenComparing(node -> node.role() == Role.LEADER)
           .thenComparing(node -> node.role() == Role.CANDIDATE);
 
-  long at() {
+  long atMicros() {
     return record.atMicros();
   }
 
   /** The open group with this fact added, or a new one. */
-  Group group(Group.Key key) {
-    Group open = story.open(key, at(), eventsDropped);
-    return open == null ? Group.begin(key, at()) : open.again(at());
+  FactGroup group(FactGroup.Key key) {
+    FactGroup open = story.findOpenGroup(key, atMicros(), eventsDropped);
+    return open == null ? FactGroup.start(key, atMicros()) : open.withRepeat(atMicros());
   }
 
-  CauseFinder grounds() {
+  CauseFinder causeFinder() {
     return new CauseFinder(this);
   }
 
@@ -72,14 +72,14 @@ public record NarrationContext(
   }
 
   long msSince(long micros) {
-    return Math.max(0, at() - micros) / 1_000;
+    return Math.max(0, atMicros() - micros) / 1_000;
   }
 
   /**
    * Another node that is in this term or a later one and can reach this node. If there are several,
    * prefers the latest term, then a leader, then a candidate.
    */
-  @Nullable NodeView aheadOf(NodeId node, long term) {
+  @Nullable NodeView nodeAheadOf(NodeId node, long term) {
     NodeView ahead = null;
     for (NodeView other : before.nodes()) {
       if (!other.node().equals(node)

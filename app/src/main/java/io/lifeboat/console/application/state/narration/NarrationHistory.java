@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param heard the latest fact about when each node heard from a leader
  * @param groups the groups that may still grow, with their positions
  */
-public record NarrationHistory(ToldEvents told, NodeMap<FactRecord> heard, OpenGroups groups) {
+public record NarrationHistory(EventLog told, NodeMap<FactRecord> heard, OpenGroups groups) {
   public static final NarrationHistory BLANK =
-      new NarrationHistory(ToldEvents.NONE, NodeMap.empty(), OpenGroups.NONE);
+      new NarrationHistory(EventLog.NONE, NodeMap.empty(), OpenGroups.NONE);
 
   /**
    * An event as it is kept here.
@@ -33,13 +33,14 @@ public record NarrationHistory(ToldEvents told, NodeMap<FactRecord> heard, OpenG
    * @param position its position, counted from the start of the run
    * @param previous the position of the previous event of its kind; negative if there is none
    */
-  record Told(FactRecord record, Text title, Set<Link> links, long position, long previous) {
+  record ReportedEvent(
+      FactRecord record, Text title, Set<Link> links, long position, long previous) {
     Fact fact() {
       return record.fact();
     }
 
     /** Whether it reports that this direction was cut. */
-    boolean cuts(NodeId from, NodeId to) {
+    boolean isCutOf(NodeId from, NodeId to) {
       return fact() instanceof Fact.LinkCut && links.contains(new Link(from, to));
     }
   }
@@ -50,7 +51,7 @@ public record NarrationHistory(ToldEvents told, NodeMap<FactRecord> heard, OpenG
    * @param occurrence its position in the event log
    * @param told its position in this history
    */
-  record Place(Group group, long occurrence, long told) {}
+  record GroupPosition(FactGroup group, long occurrence, long told) {}
 
   /** Returns a copy without open groups, so that each fact is reported separately. */
   public NarrationHistory withoutGroups() {
@@ -58,65 +59,65 @@ public record NarrationHistory(ToldEvents told, NodeMap<FactRecord> heard, OpenG
   }
 
   /** The group with this key, unless it is too old or has left the event log. */
-  @Nullable Group open(Group.Key key, long atMicros, long occurrencesDropped) {
-    Place place = groups.get(key);
+  @Nullable FactGroup findOpenGroup(FactGroup.Key key, long atMicros, long occurrencesDropped) {
+    GroupPosition place = groups.get(key);
     return place != null
             && place.group().isOpenAt(atMicros)
             && place.occurrence() >= occurrencesDropped
-            && place.told() >= told.first()
+            && place.told() >= told.firstPosition()
         ? place.group()
         : null;
   }
 
   /** The latest matching event, or null. */
-  @Nullable Told last(Predicate<Told> fits) {
-    List<Told> found = told.last(1, 0, fits);
+  @Nullable ReportedEvent last(Predicate<ReportedEvent> fits) {
+    List<ReportedEvent> found = told.last(1, 0, fits);
     return found.isEmpty() ? null : found.getFirst();
   }
 
   /** The latest event of this kind, or null. */
-  @Nullable Told last(Class<? extends Fact> kind) {
+  @Nullable ReportedEvent last(Class<? extends Fact> kind) {
     return last(kind, _ -> true);
   }
 
   /** The latest event of this kind whose fact matches, or null. */
-  <F extends Fact> @Nullable Told last(Class<F> kind, Predicate<F> fits) {
-    List<Told> found = told.last(1, kind, each -> fits.test(kind.cast(each.fact())));
+  <F extends Fact> @Nullable ReportedEvent last(Class<F> kind, Predicate<F> fits) {
+    List<ReportedEvent> found = told.last(1, kind, each -> fits.test(kind.cast(each.fact())));
     return found.isEmpty() ? null : found.getFirst();
   }
 
   /** The latest events of this kind whose facts match, as many as an event has evidence. */
-  <F extends Fact> List<Told> all(Class<F> kind, Predicate<F> fits) {
+  <F extends Fact> List<ReportedEvent> all(Class<F> kind, Predicate<F> fits) {
     return told.last(ClusterEvent.EVIDENCE, kind, each -> fits.test(kind.cast(each.fact())));
   }
 
   /** Adds when a node heard from a leader. */
-  public NarrationHistory plusHeard(FactRecord record, Fact.LeaderHeard fact) {
+  public NarrationHistory withLeaderContact(FactRecord record, Fact.LeaderHeard fact) {
     return new NarrationHistory(told, heard.with(fact.node(), record), groups);
   }
 
   /** Both lists after another event. */
-  public record Chapter(NarrationHistory story, Chronicle<ClusterEvent> occurrences) {
+  public record NarrationState(NarrationHistory story, Chronicle<ClusterEvent> occurrences) {
 
     /** Adds an event that follows from several facts. It never becomes the cause of another one. */
-    Chapter plusCallout(FactRecord record, EventText event) {
-      return new Chapter(story, begin(record, event).occurrences());
+    NarrationState plusDerivedEvent(FactRecord record, EventText event) {
+      return new NarrationState(story, appendEvent(record, event).occurrences());
     }
 
-    Chapter plus(FactRecord record, EventText event) {
-      Group group = event.group();
-      Place place = group == null ? null : placeOf(group);
+    NarrationState plus(FactRecord record, EventText event) {
+      FactGroup group = event.group();
+      GroupPosition place = group == null ? null : positionOf(group);
       return place == null || group == null
-          ? begin(record, event)
-          : grow(record, event, group, place);
+          ? appendEvent(record, event)
+          : extendGroup(record, event, group, place);
     }
 
     /** The position of the group that this event continues; null when it starts one. */
-    private @Nullable Place placeOf(Group group) {
+    private @Nullable GroupPosition positionOf(FactGroup group) {
       return group.count() == 1 ? null : story.groups.get(group.key());
     }
 
-    private Chapter begin(FactRecord record, EventText event) {
+    private NarrationState appendEvent(FactRecord record, EventText event) {
       ClusterEvent one =
           new ClusterEvent(
               record.sequence(),
@@ -131,20 +132,23 @@ public record NarrationHistory(ToldEvents told, NodeMap<FactRecord> heard, OpenG
               record.cause(),
               event.evidence());
       Chronicle<ClusterEvent> list = occurrences.plus(one);
-      ToldEvents told = story.told.plus(record, event.title(), linksOf(event));
-      Group group = event.group();
+      EventLog told = story.told.plus(record, event.title(), linksOf(event));
+      FactGroup group = event.group();
       if (group == null) {
-        return new Chapter(new NarrationHistory(told, story.heard, story.groups), list);
+        return new NarrationState(new NarrationHistory(told, story.heard, story.groups), list);
       }
-      long end = list.dropped() + list.size() - 1;
-      return new Chapter(
+      long end = list.droppedCount() + list.size() - 1;
+      return new NarrationState(
           new NarrationHistory(
-              told, story.heard, story.groups.with(new Place(group, end, story.told.end()))),
+              told,
+              story.heard,
+              story.groups.with(new GroupPosition(group, end, story.told.endPosition()))),
           list);
     }
 
-    private Chapter grow(FactRecord record, EventText event, Group group, Place place) {
-      int index = Math.toIntExact(place.occurrence() - occurrences.dropped());
+    private NarrationState extendGroup(
+        FactRecord record, EventText event, FactGroup group, GroupPosition place) {
+      int index = Math.toIntExact(place.occurrence() - occurrences.droppedCount());
       ClusterEvent first = occurrences.get(index);
       ClusterEvent grown =
           new ClusterEvent(
@@ -161,9 +165,9 @@ public record NarrationHistory(ToldEvents told, NodeMap<FactRecord> heard, OpenG
               first.evidence().size() >= event.evidence().size()
                   ? first.evidence()
                   : event.evidence());
-      ToldEvents told = story.told.with(place.told(), event.title(), linksOf(event));
-      Place next = new Place(group, place.occurrence(), place.told());
-      return new Chapter(
+      EventLog told = story.told.with(place.told(), event.title(), linksOf(event));
+      GroupPosition next = new GroupPosition(group, place.occurrence(), place.told());
+      return new NarrationState(
           new NarrationHistory(told, story.heard, story.groups.with(next)),
           occurrences.with(index, grown));
     }

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.state.narration;
 
-import io.lifeboat.console.application.state.narration.NarrationHistory.Place;
+import io.lifeboat.console.application.state.narration.NarrationHistory.GroupPosition;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,26 +14,26 @@ final class OpenGroups {
   private static final int MOST = 256;
 
   private static final int BUCKETS = 64;
-  private static final Place[] EMPTY = {};
+  private static final GroupPosition[] EMPTY = {};
 
   static final OpenGroups NONE = new OpenGroups(emptyBuckets(), 0);
 
-  private final Place[][] buckets;
+  private final GroupPosition[][] buckets;
   private final int size;
 
-  private OpenGroups(Place[][] buckets, int size) {
+  private OpenGroups(GroupPosition[][] buckets, int size) {
     this.buckets = buckets;
     this.size = size;
   }
 
-  private static Place[][] emptyBuckets() {
-    Place[][] buckets = new Place[BUCKETS][];
+  private static GroupPosition[][] emptyBuckets() {
+    GroupPosition[][] buckets = new GroupPosition[BUCKETS][];
     Arrays.fill(buckets, EMPTY);
     return buckets;
   }
 
-  @Nullable Place get(Group.Key key) {
-    for (Place place : buckets[bucket(key)]) {
+  @Nullable GroupPosition get(FactGroup.Key key) {
+    for (GroupPosition place : buckets[bucket(key)]) {
       if (place.group().key().equals(key)) {
         return place;
       }
@@ -42,35 +42,36 @@ final class OpenGroups {
   }
 
   /** Adds a group at its position, and removes groups that can no longer grow. */
-  OpenGroups with(Place place) {
-    Group.Key key = place.group().key();
+  OpenGroups with(GroupPosition place) {
+    FactGroup.Key key = place.group().key();
     int bucket = bucket(key);
     long now = place.group().lastMicros();
-    Place[] before = buckets[bucket];
-    Place[] after = open(before, now, key, 1);
+    GroupPosition[] before = buckets[bucket];
+    GroupPosition[] after = copyOpenGroups(before, now, key, 1);
     after[after.length - 1] = place;
     // The first compiler tier makes clone a call into the virtual machine.
-    Place[][] next = new Place[BUCKETS][];
+    GroupPosition[][] next = new GroupPosition[BUCKETS][];
     System.arraycopy(buckets, 0, next, 0, BUCKETS);
     next[bucket] = after;
     int count = size - before.length + after.length;
-    return count > MOST ? cleared(next, now, place) : new OpenGroups(next, count);
+    return count > MOST ? removeExpired(next, now, place) : new OpenGroups(next, count);
   }
 
-  private static OpenGroups cleared(Place[][] buckets, long now, Place last) {
+  private static OpenGroups removeExpired(GroupPosition[][] buckets, long now, GroupPosition last) {
     int count = 0;
     for (int i = 0; i < BUCKETS; i++) {
-      buckets[i] = open(buckets[i], now, null, 0);
+      buckets[i] = copyOpenGroups(buckets[i], now, null, 0);
       count += buckets[i].length;
     }
     return count > MOST ? NONE.with(last) : new OpenGroups(buckets, count);
   }
 
   /** The open groups, in an array with room for more. */
-  private static Place[] open(Place[] places, long now, Group.@Nullable Key without, int room) {
-    Place[] open = new Place[places.length + room];
+  private static GroupPosition[] copyOpenGroups(
+      GroupPosition[] places, long now, FactGroup.@Nullable Key without, int room) {
+    GroupPosition[] open = new GroupPosition[places.length + room];
     int count = 0;
-    for (Place place : places) {
+    for (GroupPosition place : places) {
       if (place.group().isOpenAt(now) && !Objects.equals(place.group().key(), without)) {
         open[count++] = place;
       }
@@ -78,7 +79,7 @@ final class OpenGroups {
     return count == places.length ? open : Arrays.copyOf(open, count + room);
   }
 
-  private static int bucket(Group.Key key) {
+  private static int bucket(FactGroup.Key key) {
     int hash = key.hashCode();
     return (hash ^ hash >>> 16) & (BUCKETS - 1);
   }

@@ -17,15 +17,15 @@ public final class PaxosEvents {
 
   static EventText takenOver(NarrationContext context, Fact.SlotsTakenOver f) {
     return EventText.election(
-            ClusterEvent.Weight.NORMAL, title(f), Text.of(PaxosMsg.TAKEN_OVER_WHY), f.node())
-        .because(context.grounds().electionOf(f.ballot()));
+            ClusterEvent.Severity.NORMAL, title(f), Text.of(PaxosMsg.TAKEN_OVER_WHY), f.node())
+        .withCauses(context.causeFinder().withElection(f.ballot()));
   }
 
   static EventText overtaken(NarrationContext context, Fact.BallotOvertaken f) {
     boolean duel =
         context.before().node(f.node()).filter(node -> node.role() == Role.CANDIDATE).isPresent();
     return EventText.election(
-        ClusterEvent.Weight.NOTICE,
+        ClusterEvent.Severity.NOTICE,
         Text.of(
             duel ? PaxosMsg.DUEL : PaxosMsg.OVERTAKEN,
             f.node(),

@@ -3,7 +3,7 @@ package io.lifeboat.console.application.state.narration;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
@@ -20,7 +20,7 @@ final class ProcessEvents {
   static EventText starting(Fact.ClusterStarting f) {
     return EventText.of(
         Category.PROCESS,
-        Weight.NORMAL,
+        Severity.NORMAL,
         Text.of(FactsMsg.CLUSTER_STARTING, f.nodes().size()),
         Text.of(
             FactsMsg.CLUSTER_STARTING_WHY,
@@ -35,16 +35,16 @@ final class ProcessEvents {
   static EventText stopped() {
     return EventText.of(
         Category.PROCESS,
-        Weight.NOTICE,
+        Severity.NOTICE,
         Text.of(FactsMsg.CLUSTER_STOPPED),
         Text.of(FactsMsg.CLUSTER_STOPPED_WHY),
         Set.of());
   }
 
-  static EventText missing(long count) {
+  static EventText factsDropped(long count) {
     return EventText.of(
         Category.STATE,
-        Weight.ABNORMAL,
+        Severity.ABNORMAL,
         Text.of(FactsMsg.FACTS_DROPPED, count),
         Text.of(FactsMsg.FACTS_DROPPED_WHY),
         Set.of());
@@ -53,7 +53,7 @@ final class ProcessEvents {
   static EventText paused(Fact.MachinePaused f) {
     return EventText.of(
         Category.PROCESS,
-        Weight.NOTICE,
+        Severity.NOTICE,
         Text.of(FactsMsg.MACHINE_PAUSED, f.pausedMs() / MS_PER_SECOND),
         Text.of(FactsMsg.MACHINE_PAUSED_WHY),
         Set.of());
@@ -62,51 +62,57 @@ final class ProcessEvents {
   static EventText nodeStarting(NarrationContext context, NodeId node) {
     return EventText.process(
             node,
-            Weight.NORMAL,
+            Severity.NORMAL,
             Text.of(FactsMsg.NODE_STARTING, node),
             Text.of(FactsMsg.NODE_STARTING_WHY))
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 
   static EventText nodeStarted(NarrationContext context, Fact.NodeStarted f) {
     return EventText.process(
             f.node(),
-            Weight.NORMAL,
+            Severity.NORMAL,
             Text.of(FactsMsg.NODE_STARTED, f.node(), f.term(), f.lastLogIndex()),
             Text.of(FactsMsg.NODE_STARTED_WHY))
-        .because(context.grounds().asked().last(told -> starts(told, f.node())));
+        .withCauses(
+            context.causeFinder().withCommand().withLast(told -> isStartOf(told, f.node())));
   }
 
   static EventText startRefused(NarrationContext context, Fact.NodeStartRefused f) {
     return EventText.process(
             f.node(),
-            Weight.ABNORMAL,
+            Severity.ABNORMAL,
             Text.of(FactsMsg.NODE_START_REFUSED, f.node()),
             Text.of(FactsMsg.NODE_START_REFUSED_WHY, f.node(), Phrases.toText(f.explanation())))
-        .because(context.grounds().asked().last(told -> starts(told, f.node())));
+        .withCauses(
+            context.causeFinder().withCommand().withLast(told -> isStartOf(told, f.node())));
   }
 
-  private static boolean starts(NarrationHistory.Told told, NodeId node) {
+  private static boolean isStartOf(NarrationHistory.ReportedEvent told, NodeId node) {
     return told.fact() instanceof Fact.NodeStarting s && s.node().equals(node);
   }
 
   static EventText unfrozen(NarrationContext context, NodeId node) {
     return EventText.process(
             node,
-            Weight.NORMAL,
+            Severity.NORMAL,
             Text.of(FactsMsg.NODE_UNFROZEN, node),
             Text.of(FactsMsg.NODE_UNFROZEN_WHY))
-        .because(context.grounds().asked().last(Fact.NodeFrozen.class, f -> f.node().equals(node)));
+        .withCauses(
+            context
+                .causeFinder()
+                .withCommand()
+                .withLast(Fact.NodeFrozen.class, f -> f.node().equals(node)));
   }
 
-  static EventText answering(NarrationContext context, Fact.NodeAnswering f) {
+  static EventText responsivenessChanged(NarrationContext context, Fact.NodeAnswering f) {
     return f.answers()
         ? EventText.process(
             f.node(),
-            Weight.NOTICE,
+            Severity.NOTICE,
             Text.of(FactsMsg.NODE_ANSWERS, f.node()),
             Text.of(FactsMsg.NODE_UNFROZEN_WHY))
-        : lost(
+        : processLost(
             context,
             f.node(),
             FactsMsg.NODE_SILENT,
@@ -115,39 +121,41 @@ final class ProcessEvents {
   }
 
   /** Describes a process that has stopped, permanently or temporarily. */
-  static EventText lost(
+  static EventText processLost(
       NarrationContext context, NodeId node, FactsMsg title, FactsMsg leaderTitle, FactsMsg why) {
     boolean led = node.equals(context.before().service().leader());
     Topology left = context.before().topology().withoutRunning(node);
     return EventText.process(
             node,
-            Weight.ABNORMAL,
+            Severity.ABNORMAL,
             Text.of(led ? leaderTitle : title, node),
             Text.of(why, node, left.running().size(), left.members().size(), left.quorum()))
-        .because(context.grounds().asked());
+        .withCauses(context.causeFinder().withCommand());
   }
 
-  static EventText disk(NarrationContext context, Fact.DiskSpace f) {
+  static EventText diskSpaceChanged(NarrationContext context, Fact.DiskSpace f) {
     long freeKb = f.freeBytes() / BYTES_PER_KB;
     return f.lacksSpace()
         ? EventText.process(
             f.node(),
-            Weight.ABNORMAL,
+            Severity.ABNORMAL,
             Text.of(FactsMsg.DISK_FULL, f.node(), f.disk(), freeKb, f.neededBytes() / BYTES_PER_KB),
             Text.of(FactsMsg.DISK_FULL_WHY, f.node()))
         : EventText.process(
                 f.node(),
-                Weight.NOTICE,
+                Severity.NOTICE,
                 Text.of(FactsMsg.DISK_FREE, f.node(), f.disk(), freeKb),
                 Text.of(FactsMsg.DISK_FREE_WHY, f.node()))
-            .because(
-                context.grounds().last(Fact.DiskSpace.class, full -> full.node().equals(f.node())));
+            .withCauses(
+                context
+                    .causeFinder()
+                    .withLast(Fact.DiskSpace.class, full -> full.node().equals(f.node())));
   }
 
   static EventText died(Fact.NodeDied f) {
     return EventText.process(
         f.node(),
-        Weight.ABNORMAL,
+        Severity.ABNORMAL,
         Text.of(FactsMsg.NODE_DIED, f.node(), Phrases.toText(f.explanation())),
         Text.of(FactsMsg.NODE_DIED_WHY));
   }

@@ -1,13 +1,13 @@
 package io.lifeboat.console.application.state.narration;
 
-import static io.lifeboat.console.application.state.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.SnapshotTransfer;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -27,14 +27,15 @@ final class SnapshotEvents {
 
   static Optional<EventText> of(NarrationContext context) {
     return switch (context.record().fact()) {
-      case Fact.MessageSent f when f.message() == MessageKind.INSTALL -> underWay(context, f.to());
-      case Fact.NodeLevels f -> arrived(context, f.node());
-      case Fact.ClusterStopped _ -> unfinished(context);
+      case Fact.MessageSent f when f.message() == MessageKind.INSTALL ->
+          describeProgress(context, f.to());
+      case Fact.NodeLevels f -> describeArrival(context, f.node());
+      case Fact.ClusterStopped _ -> describeUnfinished(context);
       default -> Optional.empty();
     };
   }
 
-  private static Optional<EventText> underWay(NarrationContext context, NodeId to) {
+  private static Optional<EventText> describeProgress(NarrationContext context, NodeId to) {
     SnapshotTransfer before = context.before().logs().transfers().get(to);
     SnapshotTransfer now = context.after().logs().transfers().get(to);
     if (before == null
@@ -55,13 +56,13 @@ final class SnapshotEvents {
         context.after().links().link(now.from(), to).disturbances().stream()
             .filter(disturbance -> disturbance.touches(MessageKind.INSTALL))
             .findFirst()
-            .map(SnapshotEvents::slowed)
+            .map(SnapshotEvents::describeSlowdown)
             .orElse(null);
-    return Optional.of(event(now, reason == null ? title : sentences(title, reason)));
+    return Optional.of(createEvent(now, reason == null ? title : joinSentences(title, reason)));
   }
 
-  private static Text slowed(LinkDisturbance disturbance) {
-    return Text.of(FactsMsg.SNAPSHOT_SLOWED, LinkWording.of(disturbance));
+  private static Text describeSlowdown(LinkDisturbance disturbance) {
+    return Text.of(FactsMsg.SNAPSHOT_SLOWED, LinkFormatter.of(disturbance));
   }
 
   /** 0 below ten seconds, 1 below twenty, 2 below forty, and so on. */
@@ -69,7 +70,7 @@ final class SnapshotEvents {
     return Long.SIZE - Long.numberOfLeadingZeros(micros / LONG_MICROS);
   }
 
-  private static Optional<EventText> arrived(NarrationContext context, NodeId to) {
+  private static Optional<EventText> describeArrival(NarrationContext context, NodeId to) {
     SnapshotTransfer was = context.before().logs().transfers().get(to);
     if (was == null || context.after().logs().transfers().containsKey(to)) {
       return Optional.empty();
@@ -78,21 +79,21 @@ final class SnapshotEvents {
     return took < WORTH_A_LINE_MICROS
         ? Optional.empty()
         : Optional.of(
-            event(
+            createEvent(
                 was,
                 Text.of(
                     FactsMsg.SNAPSHOT_ARRIVED, was.from(), was.to(), took / MICROS_PER_SECOND)));
   }
 
   /** If several were in progress when the run ended, only the longest is reported. */
-  private static Optional<EventText> unfinished(NarrationContext context) {
+  private static Optional<EventText> describeUnfinished(NarrationContext context) {
     long now = context.record().atMicros();
     return context.before().logs().transfers().values().stream()
         .filter(each -> now - each.sinceMicros() >= LONG_MICROS)
         .min(java.util.Comparator.comparingLong(SnapshotTransfer::sinceMicros))
         .map(
             each ->
-                event(
+                createEvent(
                     each,
                     Text.of(
                         FactsMsg.SNAPSHOT_UNFINISHED,
@@ -101,10 +102,10 @@ final class SnapshotEvents {
                         (now - each.sinceMicros()) / MICROS_PER_SECOND)));
   }
 
-  private static EventText event(SnapshotTransfer transfer, Text title) {
+  private static EventText createEvent(SnapshotTransfer transfer, Text title) {
     return EventText.of(
         Category.STATE,
-        Weight.NOTICE,
+        Severity.NOTICE,
         title,
         Text.of(FactsMsg.SNAPSHOT_WHY, transfer.from(), transfer.to()),
         Set.of(transfer.from(), transfer.to()));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class SurroundingsEvents {
   private SurroundingsEvents() {}
 
-  static EventText refused(Fact.ConnectionRefused f) {
+  static EventText describeRefusal(Fact.ConnectionRefused f) {
     NodeId peer = f.peer();
     SurroundingsMsg reason =
         switch (f.reason()) {
@@ -26,7 +26,7 @@ final class SurroundingsEvents {
         };
     return EventText.of(
         ClusterEvent.Category.LINK,
-        ClusterEvent.Weight.ABNORMAL,
+        ClusterEvent.Severity.ABNORMAL,
         Text.of(
             SurroundingsMsg.REFUSED,
             Wording.of(f.by()),
@@ -37,21 +37,21 @@ final class SurroundingsEvents {
   }
 
   /** An event if a host has fallen silent or is back, otherwise null. */
-  static @Nullable EventText host(NarrationContext context, Fact.HostClock f) {
+  static @Nullable EventText describeHostChange(NarrationContext context, Fact.HostClock f) {
     Fact.HostClock before = context.before().run().surroundings().clocks().get(f.host());
     if (before == null || before.answers() == f.answers()) {
       return null;
     }
     return EventText.of(
         ClusterEvent.Category.LINK,
-        f.answers() ? ClusterEvent.Weight.NOTICE : ClusterEvent.Weight.ABNORMAL,
+        f.answers() ? ClusterEvent.Severity.NOTICE : ClusterEvent.Severity.ABNORMAL,
         Text.of(f.answers() ? SurroundingsMsg.HOST_BACK : SurroundingsMsg.HOST_SILENT, f.host()),
         Text.of(SurroundingsMsg.HOST_WHY),
         List.of());
   }
 
   /** Adds the accuracy of the timestamp if the event was observed on another machine. */
-  static EventText timed(NarrationContext context, EventText event) {
+  static EventText withClockAccuracy(NarrationContext context, EventText event) {
     SurroundingsView around = context.after().run().surroundings();
     if (around.hosts().isEmpty()) {
       return event;
@@ -62,7 +62,7 @@ final class SurroundingsEvents {
         .flatMap(around::clockOf)
         .map(
             clock ->
-                event.explained(
+                event.withExplanation(
                     Text.of(
                         SurroundingsMsg.TIME_UNCERTAIN,
                         event.why(),

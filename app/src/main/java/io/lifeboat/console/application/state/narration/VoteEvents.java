@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.state.narration;
 
-import static io.lifeboat.console.application.state.narration.Wording.sentences;
+import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.MessageKind;
@@ -9,8 +9,8 @@ import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
-import io.lifeboat.console.application.state.ClusterEvent.Weight;
-import io.lifeboat.console.application.state.LeaderHeardView;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
+import io.lifeboat.console.application.state.LeaderContactView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.VoteRoundView;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -29,18 +29,19 @@ final class VoteEvents {
   // Requests
 
   /** All requests of a candidate belong together, even after several failed rounds. */
-  static EventText polled(NarrationContext context, Fact.MessageSent f) {
-    LeaderHeardView heard = context.before().elections().heard().get(f.from());
+  static EventText describePreVoteRequest(NarrationContext context, Fact.MessageSent f) {
+    LeaderContactView heard = context.before().elections().heard().get(f.from());
     long since = heard == null ? 0 : heard.heardAtMicros();
-    Group group =
-        context.group(Group.Key.of(Group.Kind.ASKED, f.message(), f.from(), f.term(), since));
+    FactGroup group =
+        context.group(
+            FactGroup.Key.of(FactGroup.Kind.ASKED, f.message(), f.from(), f.term(), since));
     if (group.count() == 1) {
       group = group.opening(heard == null ? 0 : context.msSince(since));
     }
     group = group.nodes().contains(f.to()) ? group.newRound(f.to()) : group.with(f.to());
-    Set<NodeId> others = others(context, f.from());
+    Set<NodeId> others = otherVoters(context, f.from());
     Set<NodeId> asked = group.rounds() > 1 ? others : group.nodes();
-    Object whom = asked(asked, others);
+    Object whom = describeRecipients(asked, others);
     Text title =
         heard == null
             ? Text.of(FactsMsg.POLL_SENT_LEADERLESS, f.from(), whom, asked.size())
@@ -65,44 +66,47 @@ final class VoteEvents {
             Duration.ofMillis(timeout),
             Duration.ofMillis(2L * timeout));
     CauseFinder grounds =
-        context.grounds().lastHeartbeat(f.from()).lossOf(heard == null ? null : heard.leader());
+        context
+            .causeFinder()
+            .withLastHeartbeat(f.from())
+            .withLeaderLoss(heard == null ? null : heard.leader());
     if (context.before().node(f.from()).map(NodeView::cutOff).orElse(false)) {
-      grounds.last(told -> told.links().stream().anyMatch(link -> link.to().equals(f.from())));
+      grounds.withLast(told -> told.links().stream().anyMatch(link -> link.to().equals(f.from())));
     }
-    return question(f.from(), group, title, why).because(grounds);
+    return createRequestEvent(f.from(), group, title, why).withCauses(grounds);
   }
 
-  static EventText askedForVote(NarrationContext context, Fact.MessageSent f) {
-    Group group =
+  static EventText describeVoteRequest(NarrationContext context, Fact.MessageSent f) {
+    FactGroup group =
         context
-            .group(Group.Key.of(Group.Kind.ASKED, f.message(), f.from(), f.term(), 0L))
+            .group(FactGroup.Key.of(FactGroup.Kind.ASKED, f.message(), f.from(), f.term(), 0L))
             .with(f.to());
-    Object whom = asked(group.nodes(), others(context, f.from()));
+    Object whom = describeRecipients(group.nodes(), otherVoters(context, f.from()));
     int voters = context.before().members().voters().size();
     CauseFinder grounds =
         context
-            .grounds()
-            .last(
+            .causeFinder()
+            .withLast(
                 Fact.RoleChanged.class,
                 r -> r.role() == Role.CANDIDATE && r.node().equals(f.from()));
-    return question(
+    return createRequestEvent(
             f.from(),
             group,
             Text.of(FactsMsg.VOTE_SENT, f.from(), whom, f.term()),
             Text.of(FactsMsg.VOTE_SENT_WHY, Quorum.of(voters), voters))
-        .because(grounds);
+        .withCauses(grounds);
   }
 
-  private static EventText question(NodeId from, Group group, Text title, Text why) {
+  private static EventText createRequestEvent(NodeId from, FactGroup group, Text title, Text why) {
     Set<NodeId> nodes = NodeSet.copyOf(group.nodes()).plus(from);
-    return EventText.of(Category.ELECTION, Weight.NORMAL, title, why, nodes).in(group);
+    return EventText.of(Category.ELECTION, Severity.NORMAL, title, why, nodes).withGroup(group);
   }
 
-  private static Set<NodeId> others(NarrationContext context, NodeId node) {
+  private static Set<NodeId> otherVoters(NarrationContext context, NodeId node) {
     return NodeSet.copyOf(context.before().members().voters()).minus(node);
   }
 
-  private static Object asked(Set<NodeId> asked, Set<NodeId> others) {
+  private static Object describeRecipients(Set<NodeId> asked, Set<NodeId> others) {
     return others.size() > 1 && NodeSet.copyOf(asked).includes(NodeSet.copyOf(others))
         ? Text.of(FactsMsg.OTHERS)
         : Wording.of(asked);
@@ -112,7 +116,7 @@ final class VoteEvents {
    * A node that cannot hear the current leader keeps failing to get pre-votes. This is reported on
    * one line, not for each round.
    */
-  static Optional<EventText> lostPoll(NarrationContext context) {
+  static Optional<EventText> describeFailedPreVote(NarrationContext context) {
     NodeId asks =
         switch (context.record().fact()) {
           case Fact.MessageSent f -> f.from();
@@ -143,13 +147,13 @@ final class VoteEvents {
             && !earlier.refused().isEmpty();
     return round == null || round.canWin() || round.refused().isEmpty() || known
         ? Optional.empty()
-        : Optional.of(lostPoll(context, round));
+        : Optional.of(describeFailedPreVote(context, round));
   }
 
-  private static EventText lostPoll(NarrationContext context, VoteRoundView round) {
+  private static EventText describeFailedPreVote(NarrationContext context, VoteRoundView round) {
     NodeId asks = round.candidate();
-    Set<NodeId> silent = new TreeSet<>(round.silent());
-    silent.addAll(round.awaited());
+    Set<NodeId> silent = new TreeSet<>(round.nodesWithoutResponse());
+    silent.addAll(round.pendingNodes());
     Text title =
         silent.isEmpty()
             ? Text.of(FactsMsg.POLL_LOST, asks, Wording.of(round.refused()))
@@ -157,28 +161,28 @@ final class VoteEvents {
                 FactsMsg.POLL_LOST_SILENT, asks, Wording.of(round.refused()), Wording.of(silent));
     NodeId refused = round.refused().iterator().next();
     Text reason =
-        termOrLog(
+        termOrLogReason(
             context,
             new Fact.MessageAnswered(asks, refused, MessageKind.POLL, round.term(), false));
     Set<NodeId> nodes = new HashSet<>(round.refused());
     nodes.add(asks);
     return EventText.of(
             Category.ELECTION,
-            Weight.NOTICE,
-            reason == null ? title : sentences(title, reason),
+            Severity.NOTICE,
+            reason == null ? title : joinSentences(title, reason),
             Text.of(FactsMsg.POLL_LOST_WHY, asks),
             nodes)
-        .because(
+        .withCauses(
             context
-                .grounds()
-                .last(
+                .causeFinder()
+                .withLast(
                     Fact.MessageAnswered.class,
                     a -> a.message() == MessageKind.POLL && a.from().equals(asks)));
   }
 
   // Responses
 
-  static EventText poll(NarrationContext context, Fact.MessageAnswered f) {
+  static EventText describePreVoteResponse(NarrationContext context, Fact.MessageAnswered f) {
     Text title;
     Text why;
     if (f.granted()) {
@@ -191,26 +195,26 @@ final class VoteEvents {
                   f.from(),
                   f.to(),
                   round.granted().size(),
-                  round.needed())
+                  round.votesNeeded())
               : Text.of(FactsMsg.POLL_GRANTED, f.from(), f.to());
       why = Text.of(FactsMsg.POLL_GRANTED_WHY, f.from(), f.to());
     } else {
       title = Text.of(FactsMsg.POLL_REFUSED, f.from(), f.to());
       NodeView voter = context.before().node(f.to()).orElse(null);
       Text reason =
-          voter != null && voter.role() == Role.LEADER && voter.takesPart()
+          voter != null && voter.role() == Role.LEADER && voter.canParticipate()
               ? Text.of(FactsMsg.REFUSED_LEADS, f.from(), f.to(), voter.term())
-              : termOrLog(context, f);
+              : termOrLogReason(context, f);
       why =
           Text.of(
               FactsMsg.POLL_REFUSED_WHY,
               f.from(),
               reason == null ? Text.of(FactsMsg.REFUSED_POLL_UNKNOWN, f.from(), f.to()) : reason);
     }
-    return answer(context, f, title, why, context.grounds());
+    return createResponseEvent(context, f, title, why, context.causeFinder());
   }
 
-  static EventText vote(NarrationContext context, Fact.MessageAnswered f) {
+  static EventText describeVoteResponse(NarrationContext context, Fact.MessageAnswered f) {
     if (f.granted()) {
       VoteRoundView round = context.after().elections().roundOf(f.from());
       boolean counts =
@@ -223,13 +227,14 @@ final class VoteEvents {
                   f.to(),
                   f.term(),
                   round.granted().size(),
-                  round.needed())
+                  round.votesNeeded())
               : Text.of(FactsMsg.VOTE_GRANTED, f.from(), f.to(), f.term());
-      return answer(context, f, title, Text.of(FactsMsg.VOTE_GRANTED_WHY), context.grounds());
+      return createResponseEvent(
+          context, f, title, Text.of(FactsMsg.VOTE_GRANTED_WHY), context.causeFinder());
     }
-    CauseFinder grounds = context.grounds();
-    Text reason = voteRefusedFor(context, f, grounds);
-    return answer(
+    CauseFinder grounds = context.causeFinder();
+    Text reason = refusalReason(context, f, grounds);
+    return createResponseEvent(
         context,
         f,
         Text.of(FactsMsg.VOTE_REFUSED, f.from(), f.to(), f.term()),
@@ -241,39 +246,45 @@ final class VoteEvents {
    * Why a vote was refused, judging by the voter's state, or a statement that the reason is
    * unknown.
    */
-  private static Text voteRefusedFor(
+  private static Text refusalReason(
       NarrationContext context, Fact.MessageAnswered f, CauseFinder grounds) {
     NarrationHistory story = context.story();
-    NarrationHistory.Told guarded = story.last(Fact.VoteRefused.class, v -> isGuarded(v, f));
+    NarrationHistory.ReportedEvent guarded =
+        story.last(Fact.VoteRefused.class, v -> isRejectedByGuard(v, f));
     if (guarded != null && guarded.fact() instanceof Fact.VoteRefused v) {
-      return votedFor(v.grantedTo(), f, guarded, grounds);
+      return describeEarlierVote(v.grantedTo(), f, guarded, grounds);
     }
-    NarrationHistory.Told given = story.last(Fact.MessageAnswered.class, a -> isGiven(a, f));
+    NarrationHistory.ReportedEvent given =
+        story.last(Fact.MessageAnswered.class, a -> hasVotedForOther(a, f));
     if (given != null && given.fact() instanceof Fact.MessageAnswered a) {
-      return votedFor(a.from(), f, given, grounds);
+      return describeEarlierVote(a.from(), f, given, grounds);
     }
-    NarrationHistory.Told stands = story.last(Fact.RoleChanged.class, r -> stands(r, f));
+    NarrationHistory.ReportedEvent stands =
+        story.last(Fact.RoleChanged.class, r -> isVoterCandidate(r, f));
     if (stands != null) {
       grounds.with(stands);
       return Text.of(FactsMsg.REFUSED_STANDS, f.from(), f.to());
     }
-    Text reason = termOrLog(context, f);
+    Text reason = termOrLogReason(context, f);
     return reason == null ? Text.of(FactsMsg.REFUSED_VOTE_UNKNOWN, f.from(), f.to()) : reason;
   }
 
-  private static Text votedFor(
-      NodeId other, Fact.MessageAnswered f, NarrationHistory.Told because, CauseFinder grounds) {
+  private static Text describeEarlierVote(
+      NodeId other,
+      Fact.MessageAnswered f,
+      NarrationHistory.ReportedEvent because,
+      CauseFinder grounds) {
     grounds.with(because);
     return Text.of(FactsMsg.REFUSED_VOTED, f.from(), f.to(), other);
   }
 
   /** Whether this fact shows that the vote guard rejected the vote. */
-  private static boolean isGuarded(Fact.VoteRefused v, Fact.MessageAnswered f) {
+  private static boolean isRejectedByGuard(Fact.VoteRefused v, Fact.MessageAnswered f) {
     return v.node().equals(f.to()) && v.candidate().equals(f.from()) && v.term() == f.term();
   }
 
   /** Whether this fact shows that the voter voted for another candidate in this term. */
-  private static boolean isGiven(Fact.MessageAnswered a, Fact.MessageAnswered f) {
+  private static boolean hasVotedForOther(Fact.MessageAnswered a, Fact.MessageAnswered f) {
     return a.message() == MessageKind.VOTE
         && a.to().equals(f.to())
         && a.term() == f.term()
@@ -281,12 +292,12 @@ final class VoteEvents {
   }
 
   /** Whether this fact shows that the voter is itself a candidate in this term. */
-  private static boolean stands(Fact.RoleChanged r, Fact.MessageAnswered f) {
+  private static boolean isVoterCandidate(Fact.RoleChanged r, Fact.MessageAnswered f) {
     return r.node().equals(f.to()) && r.role() == Role.CANDIDATE && r.term() == f.term();
   }
 
   /** Explains a refusal by the voter's later term or longer log; null if it reported neither. */
-  private static @Nullable Text termOrLog(NarrationContext context, Fact.MessageAnswered f) {
+  private static @Nullable Text termOrLogReason(NarrationContext context, Fact.MessageAnswered f) {
     NodeView asks = context.before().node(f.from()).orElse(null);
     NodeView voter = context.before().node(f.to()).orElse(null);
     if (asks == null || voter == null) {
@@ -300,49 +311,49 @@ final class VoteEvents {
         : null;
   }
 
-  private static EventText answer(
+  private static EventText createResponseEvent(
       NarrationContext context, Fact.MessageAnswered f, Text title, Text why, CauseFinder grounds) {
-    Group group =
+    FactGroup group =
         context.group(
-            Group.Key.of(
-                Group.Kind.REPEATED, f.message(), f.from(), f.to(), f.term(), f.granted()));
+            FactGroup.Key.of(
+                FactGroup.Kind.REPEATED, f.message(), f.from(), f.to(), f.term(), f.granted()));
     EventText event =
         EventText.election(
-            Weight.NORMAL, MessageEvents.repeated(title, group), why, f.from(), f.to());
+            Severity.NORMAL, MessageEvents.withRepeatCount(title, group), why, f.from(), f.to());
     return event
-        .because(
-            grounds.last(
+        .withCauses(
+            grounds.withLast(
                 Fact.MessageSent.class,
                 s ->
                     s.message() == f.message()
                         && s.from().equals(f.from())
                         && s.term() == f.term()))
-        .in(group);
+        .withGroup(group);
   }
 
   // The guard
 
-  static EventText guarded(NarrationContext context, Fact.VoteRefused f) {
+  static EventText describeGuardRejection(NarrationContext context, Fact.VoteRefused f) {
     CauseFinder grounds =
         context
-            .grounds()
-            .last(
+            .causeFinder()
+            .withLast(
                 Fact.MessageAnswered.class,
                 vote ->
                     ElectionEvents.isVoteFor(vote, f.grantedTo(), f.term())
                         && vote.to().equals(f.node()))
-            .last(
+            .withLast(
                 Fact.MessageSent.class,
                 s ->
                     s.message() == MessageKind.VOTE
                         && s.from().equals(f.candidate())
                         && s.term() == f.term());
     return EventText.election(
-            Weight.NOTICE,
+            Severity.NOTICE,
             Text.of(FactsMsg.GUARD_REFUSED, f.node(), f.candidate(), f.term(), f.grantedTo()),
             Text.of(FactsMsg.GUARD_REFUSED_WHY, f.node(), f.candidate(), f.term(), f.grantedTo()),
             f.node(),
             f.candidate())
-        .because(grounds);
+        .withCauses(grounds);
   }
 }

@@ -20,7 +20,7 @@ import java.util.List;
 /** Names for the things in a cluster, as parts of sentences without a full stop. */
 public final class Wording {
   private static final Comparator<NodeId> CLIENT_LAST =
-      (a, b) -> Integer.compare(place(a), place(b));
+      (a, b) -> Integer.compare(sortKey(a), sortKey(b));
 
   private Wording() {}
 
@@ -30,7 +30,7 @@ public final class Wording {
   }
 
   /** Several sentences in a row. */
-  public static Text sentences(Text first, Text... more) {
+  public static Text joinSentences(Text first, Text... more) {
     Text all = first;
     for (Text next : more) {
       all = Text.of(FactsMsg.SENTENCES, all, next);
@@ -71,7 +71,7 @@ public final class Wording {
     return List.copyOf(names);
   }
 
-  private static int place(NodeId node) {
+  private static int sortKey(NodeId node) {
     return node.isClient() ? Integer.MAX_VALUE : node.number();
   }
 
@@ -92,7 +92,7 @@ public final class Wording {
   }
 
   public static Text of(SwitchName name) {
-    return Text.of(SwitchWords.of(name));
+    return Text.of(SwitchFormatter.of(name));
   }
 
   public static Text of(FailReason reason) {

@@ -5,11 +5,11 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
-import io.lifeboat.console.application.state.alarm.AlarmDesk;
+import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.narration.NarrationContext;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
-import io.lifeboat.console.application.state.narration.NarrationHistory.Chapter;
+import io.lifeboat.console.application.state.narration.NarrationHistory.NarrationState;
 import io.lifeboat.console.application.state.narration.Narrator;
 import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.List;
@@ -21,7 +21,7 @@ final class AlarmsAndEvents {
   /** The latest state. Its alarms and events are replaced by the other fields. */
   private ConsoleReducer core;
 
-  private AlarmDesk desk;
+  private AlarmEngine desk;
   private NarrationHistory story;
   private Chronicle<ClusterEvent> events;
 
@@ -43,13 +43,13 @@ final class AlarmsAndEvents {
   }
 
   /** Lets the time up to this moment pass, so that each alarm changes when it is due. */
-  void until(long micros) {
+  void advanceTo(long micros) {
     long due = desk.nextDueMicros();
     while (due <= micros) {
-      at(due);
+      jumpTo(due);
       long next = desk.nextDueMicros();
       if (next <= due) {
-        at(micros);
+        jumpTo(micros);
         return;
       }
       due = next;
@@ -57,13 +57,13 @@ final class AlarmsAndEvents {
   }
 
   /** Lets the time up to this moment pass in one step. */
-  void at(long micros) {
+  void jumpTo(long micros) {
     if (micros >= desk.nextDueMicros()) {
       apply(desk.next(micros));
     }
   }
 
-  void act(AlarmAction action, long micros) {
+  void applyAction(AlarmAction action, long micros) {
     apply(desk.next(action, micros));
   }
 
@@ -74,7 +74,7 @@ final class AlarmsAndEvents {
    */
   void add(FactRecord record, ConsoleReducer after) {
     ConsoleState before = core.state();
-    at(record.atMicros());
+    jumpTo(record.atMicros());
     Chronicle<ClusterEvent> known = before.record().occurrences();
     Chronicle<ClusterEvent> all = after.state().record().occurrences();
     for (ClusterEvent event : all == known ? List.<ClusterEvent>of() : all.since(known)) {
@@ -82,38 +82,42 @@ final class AlarmsAndEvents {
     }
     core = after;
     narrate(record, before);
-    watch(record, before);
+    updateAlarms(record, before);
   }
 
   private void narrate(FactRecord record, ConsoleState before) {
-    Chapter chapter =
+    NarrationState chapter =
         Narrator.next(
-            new NarrationContext(record, before, core.state(), story, events.dropped()), events);
+            new NarrationContext(record, before, core.state(), story, events.droppedCount()),
+            events);
     story = chapter.story();
     events = chapter.occurrences();
   }
 
-  private void watch(FactRecord record, ConsoleState before) {
-    if (AlarmDesk.isBeside(record.fact()) && isAsSafe(core.state().safety(), before.safety())) {
+  private void updateAlarms(FactRecord record, ConsoleState before) {
+    if (AlarmEngine.isIrrelevant(record.fact())
+        && hasNoNewViolation(core.state().safety(), before.safety())) {
       return;
     }
-    apply(desk.next(record, AlarmFolding.situation(core.state())));
-    AlarmAction action = AlarmFolding.action(record.fact(), desk.view());
+    apply(desk.next(record, AlarmDataExtractor.situation(core.state())));
+    AlarmAction action = AlarmDataExtractor.action(record.fact(), desk.view());
     if (action != null) {
-      act(action, record.atMicros());
+      applyAction(action, record.atMicros());
     }
   }
 
   /** Whether no further Raft property was found to be violated. */
-  private static boolean isAsSafe(SafetyView after, SafetyView before) {
-    return after == before || AlarmFolding.broken(after).equals(AlarmFolding.broken(before));
+  private static boolean hasNoNewViolation(SafetyView after, SafetyView before) {
+    return after == before
+        || AlarmDataExtractor.violatedProperties(after)
+            .equals(AlarmDataExtractor.violatedProperties(before));
   }
 
-  private void apply(AlarmDesk.Step step) {
+  private void apply(AlarmEngine.Step step) {
     desk = step.desk();
     if (!step.transitions().isEmpty()) {
       for (AlarmTransition transition : step.transitions()) {
-        events = events.plus(AlarmFolding.occurrence(transition, core.state().lastSequence()));
+        events = events.plus(AlarmDataExtractor.toEvent(transition, core.state().lastSequence()));
       }
     }
   }

@@ -33,7 +33,7 @@ final class ClientsReducer {
             TrendBuffer.of(TrendBuffer.Merge.MAX, WINDOW_MICROS, POINTS),
             AdmissionBuffers.of(WINDOW_MICROS, POINTS));
 
-    Buffers operations(ClientView client, long at) {
+    Buffers plusOperations(ClientView client, long at) {
       return new Buffers(
           throughput.plus(at, client.acknowledgedPerSecond()),
           p50.plus(at, client.p50Ms()),
@@ -43,7 +43,7 @@ final class ClientsReducer {
           admission);
     }
 
-    Buffers spread(double entries, long at) {
+    Buffers plusSpread(double entries, long at) {
       return new Buffers(
           throughput, p50, p99, commitSpread.plus(at, entries), suspicion, admission);
     }
@@ -63,12 +63,12 @@ final class ClientsReducer {
           admission);
     }
 
-    Buffers figures(Fact.GatewayFigures f, long at) {
+    Buffers plusFigures(Fact.GatewayFigures f, long at) {
       return new Buffers(throughput, p50, p99, commitSpread, suspicion, admission.plus(f, at));
     }
   }
 
-  static ClientView operations(ClientView before, Fact.ClientOperations f) {
+  static ClientView onOperations(ClientView before, Fact.ClientOperations f) {
     double perSecond = f.periodMs() > 0 ? MS_PER_SECOND / f.periodMs() : 0;
     long acknowledged = f.acknowledgedReads() + f.acknowledgedWrites();
     return new ClientView(
@@ -88,7 +88,7 @@ final class ClientsReducer {
   }
 
   /** Updates the trends with these buffers. Other trends stay the same. */
-  static TrendView ofOperations(TrendView before, Buffers buffers) {
+  static TrendView withOperationTrends(TrendView before, Buffers buffers) {
     return new TrendView(
         buffers.throughput().series(),
         buffers.p50().series(),
@@ -98,7 +98,7 @@ final class ClientsReducer {
         before.admission());
   }
 
-  static TrendView ofSpread(TrendView before, Buffers buffers) {
+  static TrendView withSpreadTrend(TrendView before, Buffers buffers) {
     return new TrendView(
         before.throughput(),
         before.p50Ms(),
@@ -108,7 +108,7 @@ final class ClientsReducer {
         before.admission());
   }
 
-  static TrendView ofSuspicion(TrendView before, Buffers buffers) {
+  static TrendView withSuspicionTrend(TrendView before, Buffers buffers) {
     return new TrendView(
         before.throughput(),
         before.p50Ms(),
@@ -118,7 +118,7 @@ final class ClientsReducer {
         before.admission());
   }
 
-  static TrendView ofFigures(TrendView before, Buffers buffers) {
+  static TrendView withAdmissionTrends(TrendView before, Buffers buffers) {
     return new TrendView(
         before.throughput(),
         before.p50Ms(),

@@ -8,7 +8,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.narration.NarrationContext;
 import io.lifeboat.console.application.state.narration.Narrator;
-import io.lifeboat.console.application.state.narration.Narrator.Narrated;
+import io.lifeboat.console.application.state.narration.Narrator.NarratedEvent;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -49,7 +49,7 @@ public final class ConsoleReducer {
   }
 
   /** The state before the first fact. */
-  public static ConsoleReducer blank() {
+  public static ConsoleReducer initial() {
     return BLANK;
   }
 
@@ -74,7 +74,7 @@ public final class ConsoleReducer {
    *
    * @param after the state after the fact; this is the one before it
    */
-  public List<Narrated> eventsOf(FactRecord record, ConsoleReducer after) {
+  public List<NarratedEvent> eventsOf(FactRecord record, ConsoleReducer after) {
     return Narrator.narrate(
         new NarrationContext(record, state, after.state, memory.story().withoutGroups(), 0));
   }
@@ -94,7 +94,7 @@ public final class ConsoleReducer {
       return this;
     }
     AlarmsAndEvents step = new AlarmsAndEvents(this);
-    step.until(micros);
+    step.advanceTo(micros);
     return step.result();
   }
 
@@ -105,7 +105,7 @@ public final class ConsoleReducer {
    */
   public ConsoleReducer next(long nowMicros) {
     AlarmsAndEvents step = new AlarmsAndEvents(this);
-    step.at(nowMicros);
+    step.jumpTo(nowMicros);
     return step.result();
   }
 
@@ -116,7 +116,7 @@ public final class ConsoleReducer {
    */
   public ConsoleReducer next(AlarmAction action, long nowMicros) {
     AlarmsAndEvents step = new AlarmsAndEvents(this);
-    step.act(action, nowMicros);
+    step.applyAction(action, nowMicros);
     return step.result();
   }
 
@@ -131,41 +131,42 @@ public final class ConsoleReducer {
   /** The state after a note of the recording. The event log shows what is missing from here on. */
   public ConsoleReducer next(HistoryNote note) {
     return switch (note.note()) {
-      case FACTS_MISSING -> missing(note.count());
-      case OPERATIONS_LEFT_OUT -> shortOfSpace(FactsMsg.RECORDING_WITHOUT_OPERATIONS);
-      case LEVELS_LEFT_OUT -> shortOfSpace(FactsMsg.RECORDING_WITHOUT_LEVELS);
-      case FULL -> shortOfSpace(FactsMsg.RECORDING_FULL);
+      case FACTS_MISSING -> afterGap(note.count());
+      case OPERATIONS_LEFT_OUT -> withLowSpaceEvent(FactsMsg.RECORDING_WITHOUT_OPERATIONS);
+      case LEVELS_LEFT_OUT -> withLowSpaceEvent(FactsMsg.RECORDING_WITHOUT_LEVELS);
+      case FULL -> withLowSpaceEvent(FactsMsg.RECORDING_FULL);
       case CLOSED -> this;
     };
   }
 
-  private ConsoleReducer shortOfSpace(FactsMsg title) {
+  private ConsoleReducer withLowSpaceEvent(FactsMsg title) {
     ReducerStep step = new ReducerStep(this);
-    step.occurred(loss(Text.of(title), FactsMsg.RECORDING_SHORT_WHY));
+    step.addEvent(createLossEvent(Text.of(title), FactsMsg.RECORDING_SHORT_WHY));
     return step.result();
   }
 
   /** The state after a gap of this many unprocessed facts. The state shows the gap. */
-  public ConsoleReducer missing(long count) {
+  public ConsoleReducer afterGap(long count) {
     ReducerStep step = new ReducerStep(this);
-    step.mark(TimelineMark.Kind.FACTS_MISSING, null);
-    step.check(
+    step.addMark(TimelineMark.Kind.FACTS_MISSING, null);
+    step.checkSafety(
         new FactRecord(
             state.lastSequence(),
             state.nowMicros(),
             FactRecord.CONDUCTOR,
             null,
             new Fact.FactsDropped(count)));
-    step.occurred(loss(Text.of(FactsMsg.FACTS_DROPPED, count), FactsMsg.FACTS_DROPPED_WHY));
+    step.addEvent(
+        createLossEvent(Text.of(FactsMsg.FACTS_DROPPED, count), FactsMsg.FACTS_DROPPED_WHY));
     return step.result();
   }
 
-  private ClusterEvent loss(Text title, FactsMsg why) {
+  private ClusterEvent createLossEvent(Text title, FactsMsg why) {
     return new ClusterEvent(
         state.lastSequence(),
         state.nowMicros(),
         ClusterEvent.Category.STATE,
-        ClusterEvent.Weight.ABNORMAL,
+        ClusterEvent.Severity.ABNORMAL,
         title,
         Text.of(why),
         Set.of(),

@@ -84,7 +84,7 @@ public final class ConsoleStore implements AutoCloseable {
   }
 
   static ConsoleStore of(Cluster cluster, FactClock clock, Consumer<ConsoleState> listener) {
-    return of(cluster, ConsoleReducer.blank(), clock, listener);
+    return of(cluster, ConsoleReducer.initial(), clock, listener);
   }
 
   private static ConsoleStore of(
@@ -130,12 +130,12 @@ public final class ConsoleStore implements AutoCloseable {
       for (FactInbox.Batch batch = take(fold); batch != null; batch = take(fold)) {
         for (FactRecord record : batch.facts()) {
           clock.observe(record.atMicros());
-          recent.take(fold, record);
+          recent.add(fold, record);
           fold = next(fold, record);
         }
         if (batch.dropped() > 0) {
           log.warn("The console fell behind: {} facts are missing", batch.dropped());
-          fold = fold.missing(batch.dropped());
+          fold = fold.afterGap(batch.dropped());
         }
         for (HistoryNote note = notes.poll(); note != null; note = notes.poll()) {
           fold = fold.next(note);
@@ -185,7 +185,7 @@ public final class ConsoleStore implements AutoCloseable {
       return fold.next(record);
     } catch (RuntimeException e) {
       log.error("Fact {} could not be folded in: {}", record.sequence(), record.fact(), e);
-      return fold.missing(1);
+      return fold.afterGap(1);
     }
   }
 

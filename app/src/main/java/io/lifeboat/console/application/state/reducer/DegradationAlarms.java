@@ -3,11 +3,11 @@ package io.lifeboat.console.application.state.reducer;
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.DegradationView;
-import io.lifeboat.console.application.state.DegradationView.FiguresAt;
+import io.lifeboat.console.application.state.DegradationView.GatewaySample;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
-import io.lifeboat.console.application.state.alarm.DegradationKnown;
-import io.lifeboat.console.application.state.alarm.DegradationKnown.End;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.alarm.DegradationConditions;
+import io.lifeboat.console.application.state.alarm.DegradationConditions.OverrideExpiry;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.DegradationMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class DegradationAlarms {
 
   private DegradationAlarms() {}
 
-  static DegradationKnown known(DegradationView view) {
+  static DegradationConditions extract(DegradationView view) {
     LevelView level = view.level();
     boolean low = level != null && level.level() != ServiceLevel.NORMAL;
     boolean emergency =
@@ -36,24 +36,24 @@ final class DegradationAlarms {
             && level.chosen() == null
             && (level.level() == ServiceLevel.EMERGENCY
                 || level.level() == ServiceLevel.MAINTENANCE);
-    return new DegradationKnown(
+    return new DegradationConditions(
         low && !emergency,
         emergency,
         view.policy().trouble() != null,
-        ends(view),
+        expirations(view),
         refusedUntil(view),
-        view.gateway().isOpen());
+        view.gateway().isBreakerOpen());
   }
 
-  private static List<End> ends(DegradationView view) {
-    List<End> ends = new ArrayList<>();
+  private static List<OverrideExpiry> expirations(DegradationView view) {
+    List<OverrideExpiry> ends = new ArrayList<>();
     view.switches()
         .forEach(
             (name, turned) -> {
               Long until = turned.untilMicros();
               if (turned.isForced() && until != null) {
                 String id = name.name().toLowerCase(Locale.ROOT).replace('_', '-');
-                ends.add(new End(id, DegradationWords.of(name), until));
+                ends.add(new OverrideExpiry(id, DegradationFormatter.of(name), until));
               }
             });
     LevelView level = view.level();
@@ -61,15 +61,15 @@ final class DegradationAlarms {
       ServiceLevel chosen = level.chosen();
       Long until = level.untilMicros();
       if (chosen != null && until != null) {
-        Text label = Text.of(DegradationMsg.CHOSEN_LEVEL, DegradationWords.of(chosen));
-        ends.add(new End("level", label, until));
+        Text label = Text.of(DegradationMsg.CHOSEN_LEVEL, DegradationFormatter.of(chosen));
+        ends.add(new OverrideExpiry("level", label, until));
       }
     }
     return ends;
   }
 
   private static @Nullable Long refusedUntil(DegradationView view) {
-    List<FiguresAt> recent = view.gateway().recent();
+    List<GatewaySample> recent = view.gateway().recent();
     if (recent.isEmpty()) {
       return null;
     }
@@ -77,7 +77,7 @@ final class DegradationAlarms {
     long covered = 0;
     long ended = 0;
     long refused = 0;
-    for (FiguresAt period : recent) {
+    for (GatewaySample period : recent) {
       if (period.atMicros() > last - WINDOW_MICROS) {
         covered += period.figures().periodMs();
         for (ClassFigures of : period.figures().classes()) {

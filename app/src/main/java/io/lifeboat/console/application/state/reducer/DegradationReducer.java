@@ -9,15 +9,15 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.DegradationView.Change;
-import io.lifeboat.console.application.state.DegradationView.FiguresAt;
+import io.lifeboat.console.application.state.DegradationView.GatewaySample;
 import io.lifeboat.console.application.state.DegradationView.GatewayView;
-import io.lifeboat.console.application.state.DegradationView.HealthAt;
+import io.lifeboat.console.application.state.DegradationView.HealthSnapshot;
 import io.lifeboat.console.application.state.DegradationView.HealthView;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
+import io.lifeboat.console.application.state.DegradationView.PolicyFaultView;
 import io.lifeboat.console.application.state.DegradationView.PolicyView;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
-import io.lifeboat.console.application.state.DegradationView.TroubleView;
 import io.lifeboat.console.application.state.HealthField;
 import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class DegradationReducer {
    * Changes the tolerance level. If it disables degradation, the gateway's figures are removed,
    * because they are no longer reported.
    */
-  static DegradationView tolerance(DegradationView before, ToleranceLevel level) {
+  static DegradationView withTolerance(DegradationView before, ToleranceLevel level) {
     return with(
         before,
         draft -> {
@@ -48,11 +48,12 @@ final class DegradationReducer {
         });
   }
 
-  static DegradationView turned(DegradationView before, Fact.DegradeSwitchChanged f, long at) {
+  static DegradationView onSwitchChanged(
+      DegradationView before, Fact.DegradeSwitchChanged f, long at) {
     return with(
         before,
         draft -> {
-          draft.notBefore(f.sinceMillis(), at);
+          draft.refineEpoch(f.sinceMillis(), at);
           draft.switches.put(
               f.name(),
               new SwitchView(
@@ -64,11 +65,12 @@ final class DegradationReducer {
                   f.reason(),
                   f.sinceMillis(),
                   f.untilMillis(),
-                  draft.onClock(f.untilMillis())));
+                  draft.toRunMicros(f.untilMillis())));
         });
   }
 
-  static DegradationView level(DegradationView before, Fact.ServiceLevelChanged f, long at) {
+  static DegradationView onServiceLevelChanged(
+      DegradationView before, Fact.ServiceLevelChanged f, long at) {
     LevelView was = before.level();
     long since = was != null && was.level() == f.level() ? was.sinceMicros() : at;
     return with(
@@ -83,11 +85,11 @@ final class DegradationReducer {
                     f.by(),
                     f.reason(),
                     f.untilMillis(),
-                    draft.onClock(f.untilMillis()),
+                    draft.toRunMicros(f.untilMillis()),
                     since));
   }
 
-  static DegradationView treated(
+  static DegradationView onHandlingChanged(
       DegradationView before, Fact.TreatmentsChanged f, long sequence, long at) {
     Health last = before.trace().isEmpty() ? null : before.trace().getLast().health();
     TraceEntry entry =
@@ -97,7 +99,7 @@ final class DegradationReducer {
             changes(before, f.classes()),
             last,
             f.health(),
-            last == null ? List.of() : HealthField.differing(last, f.health()));
+            last == null ? List.of() : HealthField.changedFields(last, f.health()));
     return with(
         before,
         draft -> {
@@ -121,43 +123,47 @@ final class DegradationReducer {
     return changes;
   }
 
-  static DegradationView health(DegradationView before, Health health, long at) {
+  static DegradationView withHealth(DegradationView before, Health health, long at) {
     return with(
         before,
         draft ->
-            draft.health = new HealthView(draft.health.recent().plus(new HealthAt(at, health))));
+            draft.health =
+                new HealthView(draft.health.recent().plus(new HealthSnapshot(at, health))));
   }
 
-  static DegradationView breaker(DegradationView before, BreakerView breaker) {
+  static DegradationView withBreaker(DegradationView before, BreakerView breaker) {
     return with(before, draft -> draft.gateway = new GatewayView(breaker, draft.gateway.recent()));
   }
 
-  static DegradationView figures(DegradationView before, Fact.GatewayFigures f, long at) {
+  static DegradationView onGatewayFigures(DegradationView before, Fact.GatewayFigures f, long at) {
     return with(
         before,
         draft ->
             draft.gateway =
-                new GatewayView(f.breaker(), draft.gateway.recent().plus(new FiguresAt(at, f))));
+                new GatewayView(
+                    f.breaker(), draft.gateway.recent().plus(new GatewaySample(at, f))));
   }
 
-  static DegradationView activated(DegradationView before, Fact.PolicyActivated f, long at) {
+  static DegradationView onPolicyActivated(
+      DegradationView before, Fact.PolicyActivated f, long at) {
     return with(
         before,
         draft -> {
-          draft.notBefore(f.sinceMillis(), at);
+          draft.refineEpoch(f.sinceMillis(), at);
           draft.policy = new PolicyView(f.policy(), f.by(), f.sinceMillis(), null);
         });
   }
 
-  static DegradationView faulted(DegradationView before, Fact.PolicyFaulted f, long at) {
-    return troubled(before, new TroubleView(f.fault(), at));
+  static DegradationView onPolicyFaulted(DegradationView before, Fact.PolicyFaulted f, long at) {
+    return withPolicyFault(before, new PolicyFaultView(f.fault(), at));
   }
 
-  static DegradationView recovered(DegradationView before) {
-    return troubled(before, null);
+  static DegradationView onPolicyRecovered(DegradationView before) {
+    return withPolicyFault(before, null);
   }
 
-  private static DegradationView troubled(DegradationView before, @Nullable TroubleView trouble) {
+  private static DegradationView withPolicyFault(
+      DegradationView before, @Nullable PolicyFaultView trouble) {
     PolicyView was = before.policy();
     PolicyView now = new PolicyView(was.source(), was.by(), was.sinceMillis(), trouble);
     return with(before, draft -> draft.policy = now);
@@ -197,14 +203,14 @@ final class DegradationReducer {
      * Refines the estimate of when the run's clock started. A wall-clock time minus the run time
      * gives a lower bound, and the highest such bound is the most precise.
      */
-    void notBefore(@Nullable Long millis, long at) {
+    void refineEpoch(@Nullable Long millis, long at) {
       if (millis != null) {
         long epoch = millis * MICROS_PER_MS - at;
         epochMicros = epochMicros == null ? epoch : Math.max(epochMicros, epoch);
       }
     }
 
-    @Nullable Long onClock(@Nullable Long millis) {
+    @Nullable Long toRunMicros(@Nullable Long millis) {
       Long epoch = epochMicros;
       return millis == null || epoch == null ? null : (Long) (millis * MICROS_PER_MS - epoch);
     }

@@ -9,8 +9,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.DetectionView.BackupView;
+import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.application.state.DetectionView.RepairView;
-import io.lifeboat.console.application.state.DetectionView.Soundness;
 import io.lifeboat.console.application.state.DetectionView.StateVerdict;
 import io.lifeboat.console.application.state.FilesView;
 import java.util.ArrayList;
@@ -29,43 +29,43 @@ final class DetectionReducer {
 
   // Files
 
-  static DetectionView progress(DetectionView before, Fact.ScrubProgress f) {
-    return files(before, f.node(), view -> view.scanning(f));
+  static DetectionView onScanProgress(DetectionView before, Fact.ScrubProgress f) {
+    return updateFiles(before, f.node(), view -> view.withScanProgress(f));
   }
 
-  static DetectionView scanned(DetectionView before, Fact.NodeScrubbed f, long at) {
-    return files(before, f.node(), view -> view.scanned(f, at));
+  static DetectionView onScanCompleted(DetectionView before, Fact.NodeScrubbed f, long at) {
+    return updateFiles(before, f.node(), view -> view.withScanResult(f, at));
   }
 
-  static DetectionView found(DetectionView before, Fact.DamageFound f, long at) {
+  static DetectionView onDamageFound(DetectionView before, Fact.DamageFound f, long at) {
     Finding first = f.findings().getFirst();
     if (first.part() == FilePart.STATE) {
       Map<NodeId, StateVerdict> states = new HashMap<>(before.states());
-      states.put(f.node(), before.stateOf(f.node()).changed(first.file(), at));
+      states.put(f.node(), before.stateOf(f.node()).withChangedEntry(first.file(), at));
       return with(before, draft -> draft.states = states);
     }
-    return files(before, f.node(), view -> view.found(f, at));
+    return updateFiles(before, f.node(), view -> view.withDamage(f, at));
   }
 
-  static DetectionView quarantined(DetectionView before, NodeId node, @Nullable String reason) {
-    return files(before, node, view -> view.quarantined(reason));
+  static DetectionView withQuarantine(DetectionView before, NodeId node, @Nullable String reason) {
+    return updateFiles(before, node, view -> view.withQuarantine(reason));
   }
 
   /** Called when a node's files were deleted, so that earlier results no longer apply. */
-  static DetectionView removed(DetectionView before, NodeId node) {
+  static DetectionView onNodeRemoved(DetectionView before, NodeId node) {
     Map<NodeId, FilesView> files = new HashMap<>(before.files());
     files.remove(node);
-    return stateForgotten(with(before, draft -> draft.files = files), node);
+    return clearStateVerdict(with(before, draft -> draft.files = files), node);
   }
 
-  private static DetectionView files(
+  private static DetectionView updateFiles(
       DetectionView before, NodeId node, UnaryOperator<FilesView> change) {
     Map<NodeId, FilesView> files = new HashMap<>(before.files());
     files.put(node, change.apply(before.filesOf(node)));
     return with(before, draft -> draft.files = files);
   }
 
-  static DetectionView records(DetectionView v, Fact.JournalRecords f) {
+  static DetectionView onJournalRecords(DetectionView v, Fact.JournalRecords f) {
     Map<NodeId, Fact.JournalRecords> records = new HashMap<>(v.records());
     records.put(f.node(), f);
     return with(v, draft -> draft.records = records);
@@ -73,14 +73,15 @@ final class DetectionReducer {
 
   // States
 
-  static DetectionView agree(DetectionView before, Fact.ReplicasAgree f, long at) {
+  static DetectionView onReplicasAgree(DetectionView before, Fact.ReplicasAgree f, long at) {
     Map<NodeId, StateVerdict> states = new HashMap<>(before.states());
     f.nodes()
         .forEach(
             node ->
-                states.put(node, before.stateOf(node).compared(Soundness.SOUND, f.index(), at)));
+                states.put(
+                    node, before.stateOf(node).withComparison(Integrity.SOUND, f.index(), at)));
     boolean settled =
-        states.values().stream().allMatch(verdict -> verdict.soundness() == Soundness.SOUND);
+        states.values().stream().allMatch(verdict -> verdict.soundness() == Integrity.SOUND);
     return with(
         before,
         draft -> {
@@ -93,15 +94,15 @@ final class DetectionReducer {
   }
 
   /** Without a majority it is not known which replicas are correct. */
-  static DetectionView differ(DetectionView before, Fact.ReplicasDiffer f, long at) {
+  static DetectionView onReplicasDiffer(DetectionView before, Fact.ReplicasDiffer f, long at) {
     Map<NodeId, StateVerdict> states = new HashMap<>(before.states());
     for (DigestGroup group : f.groups()) {
       for (NodeId node : group.nodes()) {
-        Soundness soundness =
+        Integrity soundness =
             f.suspects().isEmpty()
-                ? Soundness.NOT_KNOWN
-                : f.suspects().contains(node) ? Soundness.DAMAGED : Soundness.SOUND;
-        states.put(node, before.stateOf(node).compared(soundness, f.index(), at));
+                ? Integrity.NOT_KNOWN
+                : f.suspects().contains(node) ? Integrity.DAMAGED : Integrity.SOUND;
+        states.put(node, before.stateOf(node).withComparison(soundness, f.index(), at));
       }
     }
     return with(
@@ -113,7 +114,7 @@ final class DetectionReducer {
         });
   }
 
-  static DetectionView keys(DetectionView before, Fact.KeysDiffer f) {
+  static DetectionView onKeysDiffer(DetectionView before, Fact.KeysDiffer f) {
     List<Fact.KeysDiffer> keys = new ArrayList<>(before.keys());
     keys.removeIf(old -> old.node().equals(f.node()));
     keys.add(f);
@@ -121,7 +122,7 @@ final class DetectionReducer {
   }
 
   /** A restarted node rebuilds its state from the log, so earlier results no longer apply. */
-  static DetectionView stateForgotten(DetectionView before, NodeId node) {
+  static DetectionView clearStateVerdict(DetectionView before, NodeId node) {
     if (!before.states().containsKey(node)) {
       return before;
     }
@@ -132,7 +133,7 @@ final class DetectionReducer {
 
   // Recovery
 
-  static DetectionView repair(DetectionView v, Fact.RepairChanged f, long at) {
+  static DetectionView onRepairChanged(DetectionView v, Fact.RepairChanged f, long at) {
     RepairView before = v.repairs().get(f.node());
     Map<NodeId, RepairView> repairs = new HashMap<>(v.repairs());
     repairs.put(
@@ -145,7 +146,7 @@ final class DetectionReducer {
     return with(v, draft -> draft.repairs = repairs);
   }
 
-  static DetectionView backedUp(DetectionView v, Fact.BackupWritten f, long at) {
+  static DetectionView onBackupWritten(DetectionView v, Fact.BackupWritten f, long at) {
     List<BackupView> backups = new ArrayList<>(v.backups());
     backups.add(new BackupView(f.backup(), at, null));
     return with(
@@ -154,7 +155,7 @@ final class DetectionReducer {
             draft.backups = backups.subList(Math.max(0, backups.size() - BACKUPS), backups.size()));
   }
 
-  static DetectionView checked(DetectionView v, Fact.BackupChecked f) {
+  static DetectionView onBackupChecked(DetectionView v, Fact.BackupChecked f) {
     List<BackupView> backups =
         v.backups().stream()
             .map(
@@ -166,7 +167,7 @@ final class DetectionReducer {
     return with(v, draft -> draft.backups = backups);
   }
 
-  static DetectionView suspicions(DetectionView v, Fact.Suspicions f) {
+  static DetectionView onSuspicions(DetectionView v, Fact.Suspicions f) {
     return with(v, draft -> draft.suspicions = f.links());
   }
 

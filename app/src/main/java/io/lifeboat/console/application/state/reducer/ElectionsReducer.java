@@ -6,7 +6,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.console.application.state.ElectionsView;
 import io.lifeboat.console.application.state.ElectionsView.SplitVote;
-import io.lifeboat.console.application.state.LeaderHeardView;
+import io.lifeboat.console.application.state.LeaderContactView;
 import io.lifeboat.console.application.state.VoteRoundView;
 import io.lifeboat.console.application.state.timeline.Chronicle;
 import java.util.ArrayList;
@@ -21,34 +21,36 @@ final class ElectionsReducer {
   private ElectionsReducer() {}
 
   /** Records a request for a vote or pre-vote. Other messages change nothing. */
-  static ElectionsView asked(ElectionsView before, Fact.MessageSent f, int voters, long at) {
+  static ElectionsView onVoteRequested(
+      ElectionsView before, Fact.MessageSent f, int voters, long at) {
     if (f.message() != MessageKind.POLL && f.message() != MessageKind.VOTE) {
       return before;
     }
     VoteRoundView round = before.roundOf(f.from());
     if (round != null && round.continuesWith(f.message(), f.term(), f.to())) {
-      return change(before, round, r -> r.plusAsked(f.to()));
+      return updateRound(before, round, r -> r.withRequest(f.to()));
     }
-    ElectionsView ended = ended(before, f.from(), false, at);
+    ElectionsView ended = endRound(before, f.from(), false, at);
     List<VoteRoundView> running = new ArrayList<>(ended.running());
-    running.add(VoteRoundView.begin(f.from(), f.message(), f.term(), voters, f.to(), at));
+    running.add(VoteRoundView.start(f.from(), f.message(), f.term(), voters, f.to(), at));
     return new ElectionsView(running, ended.ended(), ended.splitVote(), ended.heard());
   }
 
-  static ElectionsView answered(ElectionsView before, Fact.MessageAnswered f) {
+  static ElectionsView onResponse(ElectionsView before, Fact.MessageAnswered f) {
     VoteRoundView round = before.roundOf(f.from());
-    return round != null && round.hasAsked(f.message(), f.term(), f.to())
-        ? change(before, round, r -> r.plusAnswer(f.message(), f.term(), f.to(), f.granted()))
-        : answeredLate(before, f);
+    return round != null && round.hasRequested(f.message(), f.term(), f.to())
+        ? updateRound(
+            before, round, r -> r.withResponse(f.message(), f.term(), f.to(), f.granted()))
+        : onLateResponse(before, f);
   }
 
   /** Records a response that arrived after its round had ended. */
-  private static ElectionsView answeredLate(ElectionsView before, Fact.MessageAnswered f) {
+  private static ElectionsView onLateResponse(ElectionsView before, Fact.MessageAnswered f) {
     Chronicle<VoteRoundView> ended = before.ended();
     for (int i = ended.size() - 1; i >= 0; i--) {
       VoteRoundView round = ended.get(i);
-      if (round.candidate().equals(f.from()) && round.hasAsked(f.message(), f.term(), f.to())) {
-        VoteRoundView next = round.plusLate(f.to(), f.granted());
+      if (round.candidate().equals(f.from()) && round.hasRequested(f.message(), f.term(), f.to())) {
+        VoteRoundView next = round.withLateResponse(f.to(), f.granted());
         return new ElectionsView(
             before.running(), ended.with(i, next), before.splitVote(), before.heard());
       }
@@ -56,13 +58,13 @@ final class ElectionsReducer {
     return before;
   }
 
-  static ElectionsView unanswered(ElectionsView before, Fact.MessageUnanswered f) {
-    return change(
-        before, before.roundOf(f.from()), r -> r.plusUnanswered(f.message(), f.term(), f.to()));
+  static ElectionsView onNoResponse(ElectionsView before, Fact.MessageUnanswered f) {
+    return updateRound(
+        before, before.roundOf(f.from()), r -> r.withUnanswered(f.message(), f.term(), f.to()));
   }
 
   /** Ends the current round of this node, if there is one. */
-  static ElectionsView ended(ElectionsView before, NodeId node, boolean won, long at) {
+  static ElectionsView endRound(ElectionsView before, NodeId node, boolean won, long at) {
     VoteRoundView round = before.roundOf(node);
     if (round == null) {
       return before;
@@ -70,10 +72,13 @@ final class ElectionsReducer {
     List<VoteRoundView> running = new ArrayList<>(before.running());
     running.removeIf(each -> each.candidate().equals(node));
     return new ElectionsView(
-        running, before.ended().plus(round.ended(at, won)), before.splitVote(), before.heard());
+        running,
+        before.ended().plus(round.withResult(at, won)),
+        before.splitVote(),
+        before.heard());
   }
 
-  private static ElectionsView change(
+  private static ElectionsView updateRound(
       ElectionsView before, @Nullable VoteRoundView round, UnaryOperator<VoteRoundView> change) {
     if (round == null) {
       return before;
@@ -84,24 +89,24 @@ final class ElectionsReducer {
     return new ElectionsView(running, before.ended(), before.splitVote(), before.heard());
   }
 
-  static ElectionsView leaderHeard(ElectionsView before, Fact.LeaderHeard f) {
-    Map<NodeId, LeaderHeardView> heard =
+  static ElectionsView onHeartbeat(ElectionsView before, Fact.LeaderHeard f) {
+    Map<NodeId, LeaderContactView> heard =
         NodeMap.copyOf(before.heard())
-            .with(f.node(), new LeaderHeardView(f.leader(), f.heardAtMicros()));
+            .with(f.node(), new LeaderContactView(f.leader(), f.heardAtMicros()));
     return new ElectionsView(before.running(), before.ended(), before.splitVote(), heard);
   }
 
   /** Earlier heartbeats do not count after a start or stop. */
-  static ElectionsView forgotten(ElectionsView before, NodeId node) {
+  static ElectionsView clearHeartbeat(ElectionsView before, NodeId node) {
     if (!before.heard().containsKey(node)) {
       return before;
     }
-    Map<NodeId, LeaderHeardView> heard = NodeMap.copyOf(before.heard()).without(node);
+    Map<NodeId, LeaderContactView> heard = NodeMap.copyOf(before.heard()).without(node);
     return new ElectionsView(before.running(), before.ended(), before.splitVote(), heard);
   }
 
   /** Records that this term has a leader, so its vote was not split. */
-  static ElectionsView elected(ElectionsView before, long term) {
+  static ElectionsView onLeaderElected(ElectionsView before, long term) {
     SplitVote split = before.splitVote();
     return split != null && split.term() == term
         ? new ElectionsView(before.running(), before.ended(), null, before.heard())
@@ -109,7 +114,8 @@ final class ElectionsReducer {
   }
 
   /** Checks whether a term after the last one with a leader has a split vote. */
-  static ElectionsView judged(ElectionsView before, long electedTerm, long at, long sequence) {
+  static ElectionsView detectSplitVote(
+      ElectionsView before, long electedTerm, long at, long sequence) {
     SplitVote known = before.splitVote();
     long after = Math.max(electedTerm, known == null ? 0 : known.term());
     List<VoteRoundView> votes = votesAfter(before, after);

@@ -25,16 +25,16 @@ final class FactClock {
 
   /** Records that a fact with this timestamp has arrived. */
   void observe(long atMicros) {
-    long ahead = atMicros - ownMicros();
+    long ahead = atMicros - localMicros();
     aheadMicros = running ? Math.max(aheadMicros, ahead) : ahead;
     running = true;
   }
 
   long nowMicros() {
-    return running ? ownMicros() + aheadMicros : 0;
+    return running ? localMicros() + aheadMicros : 0;
   }
 
-  private long ownMicros() {
+  private long localMicros() {
     return nanoTime.getAsLong() / NANOS_PER_MICRO;
   }
 }

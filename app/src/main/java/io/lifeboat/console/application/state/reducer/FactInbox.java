@@ -167,7 +167,11 @@ final class FactInbox {
     if (earlier.fact() instanceof Fact.GatewayFigures a
         && later.fact() instanceof Fact.GatewayFigures b) {
       return new FactRecord(
-          later.sequence(), later.atMicros(), later.observer(), later.cause(), FiguresSum.of(a, b));
+          later.sequence(),
+          later.atMicros(),
+          later.observer(),
+          later.cause(),
+          GatewayFiguresMerger.merge(a, b));
     }
     return later;
   }

@@ -24,7 +24,7 @@ final class FaultLedgerReducer {
 
   private FaultLedgerReducer() {}
 
-  static FaultsView changed(
+  static FaultsView onFaultChanged(
       FaultsView before, Fact.FaultChanged f, long at, @Nullable CommandId cause) {
     List<FaultView> next = new ArrayList<>(before.active());
     int place = 0;
@@ -33,14 +33,14 @@ final class FaultLedgerReducer {
     }
     FaultView was = place < next.size() ? next.remove(place) : null;
     if (f.phase().isActive()) {
-      next.add(place, now(was, f, at, cause));
+      next.add(place, updateFault(was, f, at, cause));
     }
     List<InjectedDamage> damage = before.damage();
     // A fault without evidence was reverted before it had an effect.
     boolean acted = f.evidence() != null || (was != null && was.evidence() != null);
     if (f.phase() == FaultPhase.COMPLETED
         && acted
-        && InjectedDamage.isLeftBy(f.fault())
+        && InjectedDamage.isCausedBy(f.fault())
         && !before.hidden()) {
       damage = new ArrayList<>(damage);
       for (NodeId node : f.targets()) {
@@ -51,19 +51,20 @@ final class FaultLedgerReducer {
   }
 
   /** Records the progress of a repair. Only a completed repair removes damage. */
-  static FaultsView repaired(FaultsView before, Fact.RepairChanged f) {
+  static FaultsView onRepairChanged(FaultsView before, Fact.RepairChanged f) {
     return f.phase() != RepairPhase.COMPLETED
         ? before
         : without(
-            before, left -> left.node().equals(f.node()) && !(isRecords(f) && left.isInMemory()));
+            before,
+            left -> left.node().equals(f.node()) && !(isRecordRepair(f) && left.isInMemory()));
   }
 
-  private static boolean isRecords(Fact.RepairChanged f) {
+  private static boolean isRecordRepair(Fact.RepairChanged f) {
     return f.repair() == RepairKind.RECORDS;
   }
 
   /** A scan that started after the damage and found nothing proves that it is repaired. */
-  static FaultsView scanned(FaultsView before, Fact.NodeScrubbed f, long at) {
+  static FaultsView onScanCompleted(FaultsView before, Fact.NodeScrubbed f, long at) {
     boolean sound = f.verdict() == ScanVerdict.SOUND || f.verdict() == ScanVerdict.TORN_TAIL;
     return !sound
         ? before
@@ -76,12 +77,12 @@ final class FaultLedgerReducer {
   }
 
   /** A restarted node rebuilds its state from the log. */
-  static FaultsView restarted(FaultsView before, NodeId node) {
+  static FaultsView onNodeRestarted(FaultsView before, NodeId node) {
     return without(before, left -> left.node().equals(node) && left.isInMemory());
   }
 
   /** Called when a node's files were deleted. */
-  static FaultsView removed(FaultsView before, NodeId node) {
+  static FaultsView onNodeRemoved(FaultsView before, NodeId node) {
     return without(before, left -> left.node().equals(node));
   }
 
@@ -95,7 +96,7 @@ final class FaultLedgerReducer {
             before.hidden());
   }
 
-  private static FaultView now(
+  private static FaultView updateFault(
       @Nullable FaultView was, Fact.FaultChanged f, long at, @Nullable CommandId cause) {
     Long remaining = f.remainingMs();
     return new FaultView(
@@ -109,11 +110,11 @@ final class FaultLedgerReducer {
         was == null ? cause : was.cause());
   }
 
-  static FaultsView blocked(FaultsView before, @Nullable String reason) {
+  static FaultsView withLockReason(FaultsView before, @Nullable String reason) {
     return new FaultsView(before.active(), before.damage(), reason, before.hidden());
   }
 
-  static Chronicle<CommandView> completed(
+  static Chronicle<CommandView> onCommandCompleted(
       Chronicle<CommandView> commands, CommandId id, Outcome outcome) {
     for (int i = commands.size() - 1; i >= 0; i--) {
       CommandView asked = commands.get(i);

@@ -18,7 +18,7 @@ import java.util.Set;
 final class LinksReducer {
   private LinksReducer() {}
 
-  static LinksView cut(LinksView before, Link link, boolean cut) {
+  static LinksView withCut(LinksView before, Link link, boolean cut) {
     Set<Link> links = new HashSet<>(before.cut());
     boolean changed = cut ? links.add(link) : links.remove(link);
     if (!changed) {
@@ -41,7 +41,7 @@ final class LinksReducer {
     return new LinksView(links, known, before.traffic(), before.inFlightTotal(), before.inFlight());
   }
 
-  static LinksView disturbed(LinksView before, Fact.LinkDisturbed fact) {
+  static LinksView onLinkDisturbed(LinksView before, Fact.LinkDisturbed fact) {
     Link link = new Link(fact.from(), fact.to());
     LinkView was = before.link(link.from(), link.to());
     Map<Link, LinkView> known = new HashMap<>(before.known());
@@ -62,7 +62,7 @@ final class LinksReducer {
   }
 
   /** Applies a counting period. Links that it does not list had no messages. */
-  static LinksView traffic(LinksView before, Fact.Traffic fact) {
+  static LinksView onTraffic(LinksView before, Fact.Traffic fact) {
     LinkMap.Builder<LinkView> known = new LinkMap.Builder<>();
     for (LinkTraffic traffic : fact.links()) {
       Link link = new Link(traffic.from(), traffic.to());
@@ -85,7 +85,7 @@ final class LinksReducer {
     LinkMap<LinkView> earlier = LinkMap.copyOf(before.known());
     for (Link link : earlier.links()) {
       if (known.get(link) == null) {
-        known.put(link, silent(Objects.requireNonNull(earlier.get(link))));
+        known.put(link, withoutTraffic(Objects.requireNonNull(earlier.get(link))));
       }
     }
     TrafficView traffic =
@@ -94,7 +94,7 @@ final class LinksReducer {
         before.cut(), known.build(), traffic, before.inFlightTotal(), before.inFlight());
   }
 
-  private static LinkView silent(LinkView view) {
+  private static LinkView withoutTraffic(LinkView view) {
     boolean wasSilent =
         view.last().isEmpty()
             && view.lostLast() == 0
@@ -114,7 +114,7 @@ final class LinksReducer {
             null);
   }
 
-  static LinksView inFlight(LinksView before, Fact.MessagesInFlight fact) {
+  static LinksView onMessagesInFlight(LinksView before, Fact.MessagesInFlight fact) {
     return new LinksView(
         before.cut(), before.known(), before.traffic(), fact.total(), fact.oldest());
   }

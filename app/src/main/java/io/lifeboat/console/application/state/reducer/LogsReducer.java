@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
 final class LogsReducer {
   private LogsReducer() {}
 
-  static LogsView shape(LogsView before, Fact.LogShape f) {
-    return change(
+  static LogsView onLogShape(LogsView before, Fact.LogShape f) {
+    return updateLog(
         before,
         f.node(),
         log ->
@@ -31,7 +31,7 @@ final class LogsReducer {
                 log.fetched()));
   }
 
-  static LogsView disk(LogsView before, Fact.DiskSpace f) {
+  static LogsView onDiskSpace(LogsView before, Fact.DiskSpace f) {
     Map<NodeId, Fact.DiskSpace> next = new HashMap<>(before.disks());
     if (f.lacksSpace()) {
       next.put(f.node(), f);
@@ -43,7 +43,7 @@ final class LogsReducer {
   }
 
   /** Records that part of a snapshot was sent. */
-  static LogsView installing(LogsView before, Fact.MessageSent f, long atMicros) {
+  static LogsView onSnapshotChunkSent(LogsView before, Fact.MessageSent f, long atMicros) {
     SnapshotTransfer was = before.transfers().get(f.to());
     SnapshotTransfer now =
         was != null && was.continuesWith(f.from(), atMicros)
@@ -56,7 +56,7 @@ final class LogsReducer {
   }
 
   /** Ends all snapshot transfers to and from this node. */
-  static LogsView transferOver(LogsView before, NodeId node) {
+  static LogsView endTransfers(LogsView before, NodeId node) {
     Map<NodeId, SnapshotTransfer> next = new HashMap<>(before.transfers());
     boolean changed =
         next.values().removeIf(each -> each.to().equals(node) || each.from().equals(node));
@@ -65,11 +65,11 @@ final class LogsReducer {
         : before;
   }
 
-  static LogsView levels(LogsView view, Fact.NodeLevels f) {
+  static LogsView onNodeLevels(LogsView view, Fact.NodeLevels f) {
     SnapshotTransfer transfer = view.transfers().get(f.node());
     LogsView before =
         transfer != null && f.commitIndex() > transfer.lastIndex()
-            ? transferOver(view, f.node())
+            ? endTransfers(view, f.node())
             : view;
     NodeLog log = before.log(f.node());
     return with(
@@ -85,8 +85,8 @@ final class LogsReducer {
             log.fetched()));
   }
 
-  static LogsView opened(LogsView before, NodeId node, long lastIndex) {
-    return change(
+  static LogsView onLogOpened(LogsView before, NodeId node, long lastIndex) {
+    return updateLog(
         before,
         node,
         log ->
@@ -101,8 +101,8 @@ final class LogsReducer {
                 log.fetched()));
   }
 
-  static LogsView compacted(LogsView before, Fact.LogCompacted f) {
-    return change(
+  static LogsView onLogCompacted(LogsView before, Fact.LogCompacted f) {
+    return updateLog(
         before,
         f.node(),
         log ->
@@ -117,8 +117,8 @@ final class LogsReducer {
                 log.fetched()));
   }
 
-  static LogsView fetched(LogsView before, Fact.LogEntries f) {
-    return change(
+  static LogsView onEntriesFetched(LogsView before, Fact.LogEntries f) {
+    return updateLog(
         before,
         f.node(),
         log ->
@@ -133,7 +133,7 @@ final class LogsReducer {
                 log.fetched().plus(f.entries())));
   }
 
-  static LogsView replication(LogsView before, Fact.Replication f, long atMicros) {
+  static LogsView onReplication(LogsView before, Fact.Replication f, long atMicros) {
     Map<NodeId, ReplicationView> next =
         NodeMap.copyOf(before.replication())
             .with(f.leader(), new ReplicationView(f.leader(), f.term(), f.members(), atMicros));
@@ -141,7 +141,7 @@ final class LogsReducer {
   }
 
   /** Drops a former leader's information about other members, which is out of date. */
-  static LogsView leadsNoMore(LogsView before, NodeId node) {
+  static LogsView onLeadershipLost(LogsView before, NodeId node) {
     if (!before.replication().containsKey(node)) {
       return before;
     }
@@ -150,15 +150,15 @@ final class LogsReducer {
   }
 
   /** Called when a node's files were deleted. */
-  static LogsView removed(LogsView before, NodeId node) {
+  static LogsView onNodeRemoved(LogsView before, NodeId node) {
     Map<NodeId, NodeLog> next = NodeMap.copyOf(before.logs()).without(node);
-    return leadsNoMore(
+    return onLeadershipLost(
         new LogsView(
             next, before.replication(), before.transfers(), before.disks(), before.slots()),
         node);
   }
 
-  private static LogsView change(LogsView before, NodeId node, UnaryOperator<NodeLog> change) {
+  private static LogsView updateLog(LogsView before, NodeId node, UnaryOperator<NodeLog> change) {
     return with(before, change.apply(before.log(node)));
   }
 

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class MembersReducer {
   private MembersReducer() {}
 
-  static MembersView begin(List<NodeId> voters) {
+  static MembersView initialView(List<NodeId> voters) {
     MemberConfiguration initial = MemberConfiguration.initial(voters);
     return new MembersView(initial, null, initial, Map.of(), null);
   }
 
-  static MembersView reported(MembersView before, Fact.ConfigurationChanged f) {
+  static MembersView onConfigurationChanged(MembersView before, Fact.ConfigurationChanged f) {
     Map<NodeId, MemberConfiguration> reported = new HashMap<>(before.reported());
     MemberConfiguration own = new MemberConfiguration(f.index(), f.term(), f.members());
     reported.put(f.node(), own.equals(before.current()) ? before.current() : own);
@@ -32,7 +32,7 @@ final class MembersReducer {
         before.current(), before.currentFrom(), before.committed(), reported, before.change());
   }
 
-  static MembersView removed(MembersView before, NodeId node) {
+  static MembersView onNodeRemoved(MembersView before, NodeId node) {
     if (!before.reported().containsKey(node)) {
       return before;
     }
@@ -43,7 +43,7 @@ final class MembersReducer {
   }
 
   /** Records that this node has committed its log up to this index, including its configuration. */
-  static MembersView committed(MembersView before, NodeId node, long commitIndex) {
+  static MembersView onCommit(MembersView before, NodeId node, long commitIndex) {
     MemberConfiguration own = before.reported().get(node);
     if (own == null || own.index() > commitIndex) {
       return before;
@@ -56,7 +56,7 @@ final class MembersReducer {
   }
 
   /** Uses this leader's configuration, or the committed one if there is no leader. */
-  static MembersView current(MembersView before, @Nullable NodeId leader) {
+  static MembersView updateCurrent(MembersView before, @Nullable NodeId leader) {
     MemberConfiguration own = leader == null ? null : before.reported().get(leader);
     MemberConfiguration current = own == null ? before.committed() : own;
     NodeId from = own == null ? null : leader;
@@ -70,7 +70,8 @@ final class MembersReducer {
    * Records a requested membership change. Only one is possible at a time, so another one will be
    * refused.
    */
-  static MembersView requested(MembersView before, CommandId id, Command command, long at) {
+  static MembersView onCommandRequested(
+      MembersView before, CommandId id, Command command, long at) {
     Change change =
         switch (command) {
           case OperatorCommand.AddNode c -> new Change(id, ChangeKind.ADD, c.node(), null);
@@ -82,7 +83,7 @@ final class MembersReducer {
     return change == null || before.change() != null ? before : withChange(before, change);
   }
 
-  static MembersView completed(MembersView before, CommandId id) {
+  static MembersView onCommandCompleted(MembersView before, CommandId id) {
     Change change = before.change();
     return change != null && change.command().equals(id) ? withChange(before, null) : before;
   }

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.MemberConfiguration;
 import io.lifeboat.console.application.state.VoteRoundView;
-import io.lifeboat.console.application.state.reducer.Leaders.Elected;
+import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import java.util.Objects;
 
@@ -15,7 +15,7 @@ import java.util.Objects;
 final class RaftReducer {
   private RaftReducer() {}
 
-  static void roleChanged(StateBuilder draft, Fact.RoleChanged f) {
+  static void onRoleChanged(StateBuilder draft, Fact.RoleChanged f) {
     VoteRoundView round = draft.elections.roundOf(f.node());
     boolean wasPoll = round != null && round.kind() == MessageKind.POLL;
     boolean stillAsks = f.role() == Role.CANDIDATE && round != null && !wasPoll;
@@ -23,9 +23,9 @@ final class RaftReducer {
       VotesReducer.endRound(draft, f.node(), f.role() == (wasPoll ? Role.CANDIDATE : Role.LEADER));
     }
     if (f.role() != Role.LEADER) {
-      steppedDown(draft, f.node(), f.term());
+      onSteppedDown(draft, f.node(), f.term());
     }
-    draft.nodes.change(
+    draft.nodes.update(
         f.node(),
         card -> {
           card.role = f.role();
@@ -34,12 +34,13 @@ final class RaftReducer {
         });
   }
 
-  static void leaderElected(StateBuilder draft, Fact.LeaderElected f) {
-    draft.elected = Elected.next(draft.elected, f.node(), f.term());
+  static void onLeaderElected(StateBuilder draft, Fact.LeaderElected f) {
+    draft.elected = ElectionWinner.next(draft.elected, f.node(), f.term());
     VotesReducer.endRound(draft, f.node(), true);
     draft.elections =
-        ElectionsReducer.elected(ElectionsReducer.forgotten(draft.elections, f.node()), f.term());
-    draft.nodes.change(
+        ElectionsReducer.onLeaderElected(
+            ElectionsReducer.clearHeartbeat(draft.elections, f.node()), f.term());
+    draft.nodes.update(
         f.node(),
         card -> {
           card.role = Role.LEADER;
@@ -49,11 +50,11 @@ final class RaftReducer {
         });
   }
 
-  static void leaderReady(StateBuilder draft, Fact.LeaderReady f) {
+  static void onLeaderReady(StateBuilder draft, Fact.LeaderReady f) {
     if (draft.run.phase() == Phase.STARTING || draft.run.phase() == Phase.BLANK) {
-      draft.run = draft.run.in(Phase.RUNNING);
+      draft.run = draft.run.withPhase(Phase.RUNNING);
     }
-    draft.nodes.change(
+    draft.nodes.update(
         f.node(),
         card -> {
           card.ready = card.role == Role.LEADER && card.term == f.term();
@@ -61,21 +62,21 @@ final class RaftReducer {
         });
   }
 
-  static void steppedDown(StateBuilder draft, NodeId node, long term) {
-    draft.elected = Elected.over(draft.elected, node, term);
-    draft.logs = LogsReducer.leadsNoMore(draft.logs, node);
-    draft.nodes.change(node, card -> card.ready = false);
+  static void onSteppedDown(StateBuilder draft, NodeId node, long term) {
+    draft.elected = ElectionWinner.over(draft.elected, node, term);
+    draft.logs = LogsReducer.onLeadershipLost(draft.logs, node);
+    draft.nodes.update(node, card -> card.ready = false);
   }
 
-  static void nodeLevels(StateBuilder draft, Fact.NodeLevels f) {
+  static void onNodeLevels(StateBuilder draft, Fact.NodeLevels f) {
     MemberConfiguration committed = draft.members.committed();
-    draft.members = MembersReducer.committed(draft.members, f.node(), f.commitIndex());
-    draft.logs = LogsReducer.levels(draft.logs, f);
+    draft.members = MembersReducer.onCommit(draft.members, f.node(), f.commitIndex());
+    draft.logs = LogsReducer.onNodeLevels(draft.logs, f);
     int known = draft.nodes.size();
     if (f.leader() != null) {
       VotesReducer.endRound(draft, f.node(), false);
     }
-    NodeCard card = draft.nodes.card(f.node());
+    NodeViewBuilder card = draft.nodes.builderFor(f.node());
     draft.structureChanged =
         (card.term != f.term() && draft.nodes.size() == known)
             || !Objects.equals(draft.members.committed(), committed);
@@ -84,19 +85,19 @@ final class RaftReducer {
     card.commitIndex = f.commitIndex();
     card.appliedIndex = f.appliedIndex();
     card.lastLogIndex = f.lastLogIndex();
-    draft.buffers = draft.buffers.spread(draft.nodes.commitSpread(), draft.at);
-    draft.trends = ClientsReducer.ofSpread(draft.trends, draft.buffers);
+    draft.buffers = draft.buffers.plusSpread(draft.nodes.commitSpread(), draft.at);
+    draft.trends = ClientsReducer.withSpreadTrend(draft.trends, draft.buffers);
   }
 
-  static void logCompacted(StateBuilder draft, Fact.LogCompacted f) {
-    draft.logs = LogsReducer.compacted(draft.logs, f);
-    draft.mark(TimelineMark.Kind.COMPACTION, f.node());
+  static void onLogCompacted(StateBuilder draft, Fact.LogCompacted f) {
+    draft.logs = LogsReducer.onLogCompacted(draft.logs, f);
+    draft.addMark(TimelineMark.Kind.COMPACTION, f.node());
   }
 
-  static void configurationChanged(StateBuilder draft, Fact.ConfigurationChanged f) {
-    draft.members = MembersReducer.reported(draft.members, f);
+  static void onConfigurationChanged(StateBuilder draft, Fact.ConfigurationChanged f) {
+    draft.members = MembersReducer.onConfigurationChanged(draft.members, f);
     if (f.index() > 0) {
-      draft.mark(TimelineMark.Kind.CONFIGURATION, f.node());
+      draft.addMark(TimelineMark.Kind.CONFIGURATION, f.node());
     }
   }
 }

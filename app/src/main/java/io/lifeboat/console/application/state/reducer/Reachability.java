@@ -49,7 +49,7 @@ record Reachability(
   }
 
   /** Records that a node sent a report over the management network. */
-  Reachability reportedBy(NodeId node, long at) {
+  Reachability withReportFrom(NodeId node, long at) {
     Long before = spokeMicros.get(node);
     if (before != null && at - before < NOTED_EVERY_MICROS) {
       return this;
@@ -111,7 +111,7 @@ record Reachability(
       }
       return new Reachability(spoke, null, at, Set.of(), lost);
     }
-    Set<NodeId> waiting = waiting(links, running, elected, at);
+    Set<NodeId> waiting = pendingMembers(links, running, elected, at);
     lost.addAll(unheard);
     unreachable.stream().filter(waiting::contains).forEach(lost::add);
     lost.remove(elected);
@@ -122,7 +122,7 @@ record Reachability(
    * The members that the leader has not heard from since its election. Silence before the election
    * does not count.
    */
-  private Set<NodeId> waiting(
+  private Set<NodeId> pendingMembers(
       List<LinkSuspicion> links, Set<NodeId> running, NodeId elected, long at) {
     Set<NodeId> waiting = new HashSet<>(running);
     waiting.remove(elected);

@@ -27,20 +27,20 @@ public final class RecentFacts {
 
   private static final long STRETCH_MICROS = 1_000_000;
 
-  private final Deque<Stretch> stretches = new ArrayDeque<>();
+  private final Deque<Segment> stretches = new ArrayDeque<>();
   private int facts;
   private @Nullable Failover setAside;
-  private List<Stretch> election = List.of();
+  private List<Segment> election = List.of();
 
   /** Successive facts, and the state before the first of them. */
-  private record Stretch(ConsoleReducer before, long fromMicros, List<FactRecord> facts) {}
+  private record Segment(ConsoleReducer before, long fromMicros, List<FactRecord> facts) {}
 
   /** Adds a fact with the state before it. */
-  synchronized void take(ConsoleReducer before, FactRecord fact) {
-    Stretch last = stretches.peekLast();
+  synchronized void add(ConsoleReducer before, FactRecord fact) {
+    Segment last = stretches.peekLast();
     if (last == null || fact.atMicros() - last.fromMicros() >= STRETCH_MICROS) {
-      setAsideElection(before.state());
-      last = new Stretch(before, fact.atMicros(), new ArrayList<>());
+      retainElection(before.state());
+      last = new Segment(before, fact.atMicros(), new ArrayList<>());
       stretches.add(last);
     }
     last.facts().add(fact);
@@ -50,21 +50,21 @@ public final class RecentFacts {
     }
   }
 
-  private static boolean isOld(Stretch stretch, FactRecord latest) {
+  private static boolean isOld(Segment stretch, FactRecord latest) {
     return latest.atMicros() - stretch.fromMicros() > KEPT_MICROS;
   }
 
-  private void setAsideElection(ConsoleState state) {
+  private void retainElection(ConsoleState state) {
     Failover last = lastElection(state).orElse(null);
     if (last != null
-        && !isSetAside(last)
+        && !isRetained(last)
         && state.nowMicros() > electedMicros(last) + AFTERMATH_MICROS) {
       setAside = last;
       election = List.copyOf(stretches);
     }
   }
 
-  private boolean isSetAside(Failover failover) {
+  private boolean isRetained(Failover failover) {
     return setAside != null && setAside.startedAtMicros() == failover.startedAtMicros();
   }
 
@@ -82,19 +82,19 @@ public final class RecentFacts {
   }
 
   /** Whether the election that ended this failover can be replayed. */
-  public synchronized boolean has(Failover failover) {
-    return isSetAside(failover)
+  public synchronized boolean canReplay(Failover failover) {
+    return isRetained(failover)
         || (!stretches.isEmpty() && stretches.element().fromMicros() <= electedMicros(failover));
   }
 
   /** The facts around the election that ended this failover; empty when they are no longer kept. */
-  public synchronized Optional<PastMoment> around(Failover failover) {
-    List<Stretch> kept = isSetAside(failover) ? election : List.copyOf(stretches);
-    if (!has(failover) || kept.isEmpty()) {
+  public synchronized Optional<ReplaySegment> segmentAround(Failover failover) {
+    List<Segment> kept = isRetained(failover) ? election : List.copyOf(stretches);
+    if (!canReplay(failover) || kept.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        new PastMoment(
+        new ReplaySegment(
             kept.getFirst().before(),
             kept.stream().flatMap(each -> each.facts().stream()).toList()));
   }

@@ -2,10 +2,10 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.fact.FailoverTracker;
-import io.lifeboat.console.application.state.alarm.AlarmDesk;
+import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
 import io.lifeboat.console.application.state.reducer.ClientsReducer.Buffers;
-import io.lifeboat.console.application.state.reducer.Leaders.Elected;
+import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 record ReducerMemory(
     FailoverTracker failovers,
-    @Nullable Elected elected,
+    @Nullable ElectionWinner elected,
     @Nullable Long downSinceMicros,
-    DigestBook digests,
+    DigestTracker digests,
     Buffers buffers,
-    AlarmDesk alarms,
+    AlarmEngine alarms,
     SafetyChecker checker,
     Reachability reachability,
     NarrationHistory story) {
@@ -29,16 +29,16 @@ record ReducerMemory(
           FailoverTracker.start(),
           null,
           null,
-          DigestBook.EMPTY,
+          DigestTracker.EMPTY,
           Buffers.BLANK,
-          AlarmDesk.BLANK,
+          AlarmEngine.BLANK,
           SafetyChecker.start(),
           Reachability.NONE,
           NarrationHistory.BLANK);
 
   /** Replaces the data for alarms and events. */
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
-  ReducerMemory with(AlarmDesk desk, NarrationHistory history) {
+  ReducerMemory with(AlarmEngine desk, NarrationHistory history) {
     return desk == alarms && history == story
         ? this
         : new ReducerMemory(

@@ -69,20 +69,20 @@ final class ReducerStep {
     draft.at = record.atMicros();
     draft.cause = record.cause();
     draft.structureChanged = !isMeasurement(record.fact()) && isStructural(record.fact());
-    fold(record);
+    reduce(record);
     draft.tracker = draft.tracker.next(record);
-    check(record);
+    checkSafety(record);
     if (draft.structureChanged) {
-      rejudge();
+      updateDerivedState();
       draft.digestsChanged = true;
     }
   }
 
   /** The state after all facts so far. */
   ConsoleReducer result() {
-    showVerdicts();
+    updateVerdicts();
     if (draft.digestsChanged) {
-      rejudgeDigests();
+      updateDigestMatches();
       draft.digestsChanged = false;
     }
     if (!draft.tracker.hasFailoversOf(shownTracker)) {
@@ -92,156 +92,165 @@ final class ReducerStep {
     return draft.result();
   }
 
-  private void fold(FactRecord record) {
+  private void reduce(FactRecord record) {
     if (draft.ledger.hidden()) {
-      reportedBy(record.observer());
+      recordReportFrom(record.observer());
     }
     // The cases are tested in order, so the frequent ones come first.
     switch (record.fact()) {
-      case Fact.NodeLevels f -> RaftReducer.nodeLevels(draft, f);
-      case Fact.LeaderHeard f -> draft.elections = ElectionsReducer.leaderHeard(draft.elections, f);
+      case Fact.NodeLevels f -> RaftReducer.onNodeLevels(draft, f);
+      case Fact.LeaderHeard f -> draft.elections = ElectionsReducer.onHeartbeat(draft.elections, f);
       case Fact.ReplicaDigest f -> {
         draft.digests = draft.digests.plus(f.node(), f.index(), f.digest());
         draft.digestsChanged = true;
       }
-      case Fact.Replication f -> draft.logs = LogsReducer.replication(draft.logs, f, draft.at);
+      case Fact.Replication f -> draft.logs = LogsReducer.onReplication(draft.logs, f, draft.at);
       case Fact.LogBlock _, Fact.BallotOvertaken _, Fact.NodeDied _, Fact.ConnectionRefused _ -> {}
       case Fact.ClientTally _ -> {}
       case Fact.WritesCounted f -> draft.client = draft.client.with(f);
-      case Fact.Traffic f -> draft.links = LinksReducer.traffic(draft.links, f);
-      case Fact.ClientOperations f -> clientOperations(f);
-      case Fact.LogShape f -> draft.logs = LogsReducer.shape(draft.logs, f);
-      case Fact.Suspicions f -> suspicions(f);
+      case Fact.Traffic f -> draft.links = LinksReducer.onTraffic(draft.links, f);
+      case Fact.ClientOperations f -> onClientOperations(f);
+      case Fact.LogShape f -> draft.logs = LogsReducer.onLogShape(draft.logs, f);
+      case Fact.Suspicions f -> onSuspicions(f);
       case Fact.MessageSent f -> {
         if (f.message() == MessageKind.INSTALL) {
-          draft.logs = LogsReducer.installing(draft.logs, f, draft.at);
+          draft.logs = LogsReducer.onSnapshotChunkSent(draft.logs, f, draft.at);
         }
-        VotesReducer.messageSent(draft, f);
+        VotesReducer.onMessageSent(draft, f);
       }
-      case Fact.MessageAnswered f -> VotesReducer.answered(draft, f);
-      case Fact.ClusterStarting f -> NodeLivesReducer.starting(draft, f);
-      case Fact.ClusterStopped _ -> NodeLivesReducer.stopped(draft);
-      case Fact.FactsDropped _ -> draft.mark(TimelineMark.Kind.FACTS_MISSING, null);
-      case Fact.MachinePaused f -> draft.run = draft.run.paused(draft.at, f);
-      case Fact.NodeStarting f -> NodeLivesReducer.nodeStarting(draft, f.node());
-      case Fact.NodeStarted f -> NodeLivesReducer.nodeStarted(draft, f);
-      case Fact.NodeStartRefused f -> NodeLivesReducer.nodeStartRefused(draft, f);
-      case Fact.NodeStopped f -> NodeLivesReducer.nodeEnded(draft, f.node(), NodeStatus.STOPPED);
-      case Fact.NodeKilled f -> NodeLivesReducer.nodeEnded(draft, f.node(), NodeStatus.KILLED);
-      case Fact.NodeRemoved f -> NodeLivesReducer.nodeRemoved(draft, f.node());
+      case Fact.MessageAnswered f -> VotesReducer.onResponse(draft, f);
+      case Fact.ClusterStarting f -> NodeLifecycleReducer.onClusterStarting(draft, f);
+      case Fact.ClusterStopped _ -> NodeLifecycleReducer.onClusterStopped(draft);
+      case Fact.FactsDropped _ -> draft.addMark(TimelineMark.Kind.FACTS_MISSING, null);
+      case Fact.MachinePaused f -> draft.run = draft.run.withPause(draft.at, f);
+      case Fact.NodeStarting f -> NodeLifecycleReducer.onNodeStarting(draft, f.node());
+      case Fact.NodeStarted f -> NodeLifecycleReducer.onNodeStarted(draft, f);
+      case Fact.NodeStartRefused f -> NodeLifecycleReducer.onNodeStartRefused(draft, f);
+      case Fact.NodeStopped f ->
+          NodeLifecycleReducer.onNodeEnded(draft, f.node(), NodeStatus.STOPPED);
+      case Fact.NodeKilled f ->
+          NodeLifecycleReducer.onNodeEnded(draft, f.node(), NodeStatus.KILLED);
+      case Fact.NodeRemoved f -> NodeLifecycleReducer.onNodeRemoved(draft, f.node());
       case Fact.NodeFrozen f ->
-          draft.nodes.change(f.node(), card -> card.status = NodeStatus.FROZEN);
+          draft.nodes.update(f.node(), card -> card.status = NodeStatus.FROZEN);
       case Fact.NodeUnfrozen f ->
-          draft.nodes.change(f.node(), card -> card.status = NodeStatus.RUNNING);
+          draft.nodes.update(f.node(), card -> card.status = NodeStatus.RUNNING);
       case Fact.NodeAnswering f ->
-          surround(draft.run.surroundings().answering(f.node(), f.answers()));
-      case Fact.RoleChanged f -> RaftReducer.roleChanged(draft, f);
-      case Fact.TermAdvanced f -> draft.nodes.change(f.node(), card -> card.term = f.term());
-      case Fact.LeaderElected f -> RaftReducer.leaderElected(draft, f);
-      case Fact.LeaderReady f -> RaftReducer.leaderReady(draft, f);
-      case Fact.SteppedDown f -> RaftReducer.steppedDown(draft, f.node(), f.term());
-      case Fact.LogCompacted f -> RaftReducer.logCompacted(draft, f);
-      case Fact.NodesHosted f -> surround(draft.run.surroundings().with(f));
-      case Fact.ProcessFigures f -> surround(draft.run.surroundings().with(f));
-      case Fact.HostClock f -> surround(draft.run.surroundings().with(f));
-      case Fact.Certificates f -> surround(draft.run.surroundings().with(f));
+          setSurroundings(draft.run.surroundings().withResponsive(f.node(), f.answers()));
+      case Fact.RoleChanged f -> RaftReducer.onRoleChanged(draft, f);
+      case Fact.TermAdvanced f -> draft.nodes.update(f.node(), card -> card.term = f.term());
+      case Fact.LeaderElected f -> RaftReducer.onLeaderElected(draft, f);
+      case Fact.LeaderReady f -> RaftReducer.onLeaderReady(draft, f);
+      case Fact.SteppedDown f -> RaftReducer.onSteppedDown(draft, f.node(), f.term());
+      case Fact.LogCompacted f -> RaftReducer.onLogCompacted(draft, f);
+      case Fact.NodesHosted f -> setSurroundings(draft.run.surroundings().with(f));
+      case Fact.ProcessFigures f -> setSurroundings(draft.run.surroundings().with(f));
+      case Fact.HostClock f -> setSurroundings(draft.run.surroundings().with(f));
+      case Fact.Certificates f -> setSurroundings(draft.run.surroundings().with(f));
       case Fact.Slots f -> draft.logs = draft.logs.with(draft.logs.slots().with(f.row()));
       case Fact.SlotsTakenOver f -> draft.logs = draft.logs.with(draft.logs.slots().with(f));
-      case Fact.LogEntries f -> draft.logs = LogsReducer.fetched(draft.logs, f);
-      case Fact.DiskSpace f -> draft.logs = LogsReducer.disk(draft.logs, f);
-      case Fact.VoteRefused f -> draft.mark(TimelineMark.Kind.VOTE_REFUSED, f.node());
-      case Fact.RecordWithheld f -> draft.mark(TimelineMark.Kind.DAMAGE, f.node());
-      case Fact.ConfigurationChanged f -> RaftReducer.configurationChanged(draft, f);
-      case Fact.MessageUnanswered f -> VotesReducer.unanswered(draft, f);
-      case Fact.MessagesInFlight f -> draft.links = LinksReducer.inFlight(draft.links, f);
-      case Fact.MessageActedOn f -> draft.mark(TimelineMark.Kind.MESSAGE, f.message().from());
+      case Fact.LogEntries f -> draft.logs = LogsReducer.onEntriesFetched(draft.logs, f);
+      case Fact.DiskSpace f -> draft.logs = LogsReducer.onDiskSpace(draft.logs, f);
+      case Fact.VoteRefused f -> draft.addMark(TimelineMark.Kind.VOTE_REFUSED, f.node());
+      case Fact.RecordWithheld f -> draft.addMark(TimelineMark.Kind.DAMAGE, f.node());
+      case Fact.ConfigurationChanged f -> RaftReducer.onConfigurationChanged(draft, f);
+      case Fact.MessageUnanswered f -> VotesReducer.onNoResponse(draft, f);
+      case Fact.MessagesInFlight f -> draft.links = LinksReducer.onMessagesInFlight(draft.links, f);
+      case Fact.MessageActedOn f -> draft.addMark(TimelineMark.Kind.MESSAGE, f.message().from());
       case Fact.LinkCut f ->
-          draft.links = LinksReducer.cut(draft.links, new Link(f.from(), f.to()), true);
+          draft.links = LinksReducer.withCut(draft.links, new Link(f.from(), f.to()), true);
       case Fact.LinkHealed f ->
-          draft.links = LinksReducer.cut(draft.links, new Link(f.from(), f.to()), false);
-      case Fact.LinkDisturbed f -> draft.links = LinksReducer.disturbed(draft.links, f);
-      case Fact.ScrubProgress f -> draft.detection = DetectionReducer.progress(draft.detection, f);
+          draft.links = LinksReducer.withCut(draft.links, new Link(f.from(), f.to()), false);
+      case Fact.LinkDisturbed f -> draft.links = LinksReducer.onLinkDisturbed(draft.links, f);
+      case Fact.ScrubProgress f ->
+          draft.detection = DetectionReducer.onScanProgress(draft.detection, f);
       case Fact.NodeScrubbed f -> {
-        draft.detection = DetectionReducer.scanned(draft.detection, f, draft.at);
-        draft.ledger = FaultLedgerReducer.scanned(draft.ledger, f, draft.at);
+        draft.detection = DetectionReducer.onScanCompleted(draft.detection, f, draft.at);
+        draft.ledger = FaultLedgerReducer.onScanCompleted(draft.ledger, f, draft.at);
       }
       case Fact.DamageFound f -> {
-        draft.detection = DetectionReducer.found(draft.detection, f, draft.at);
-        draft.mark(TimelineMark.Kind.DAMAGE, f.node());
+        draft.detection = DetectionReducer.onDamageFound(draft.detection, f, draft.at);
+        draft.addMark(TimelineMark.Kind.DAMAGE, f.node());
       }
-      case Fact.NodeQuarantined f -> NodeLivesReducer.quarantined(draft, f);
-      case Fact.JournalRecords f -> draft.detection = DetectionReducer.records(draft.detection, f);
+      case Fact.NodeQuarantined f -> NodeLifecycleReducer.onNodeQuarantined(draft, f);
+      case Fact.JournalRecords f ->
+          draft.detection = DetectionReducer.onJournalRecords(draft.detection, f);
       case Fact.ReplicasAgree f ->
-          draft.detection = DetectionReducer.agree(draft.detection, f, draft.at);
+          draft.detection = DetectionReducer.onReplicasAgree(draft.detection, f, draft.at);
       case Fact.ReplicasDiffer f -> {
-        draft.detection = DetectionReducer.differ(draft.detection, f, draft.at);
-        f.suspects().forEach(node -> draft.mark(TimelineMark.Kind.DAMAGE, node));
+        draft.detection = DetectionReducer.onReplicasDiffer(draft.detection, f, draft.at);
+        f.suspects().forEach(node -> draft.addMark(TimelineMark.Kind.DAMAGE, node));
       }
-      case Fact.KeysDiffer f -> draft.detection = DetectionReducer.keys(draft.detection, f);
+      case Fact.KeysDiffer f -> draft.detection = DetectionReducer.onKeysDiffer(draft.detection, f);
       case Fact.RepairChanged f -> {
-        draft.detection = DetectionReducer.repair(draft.detection, f, draft.at);
-        draft.ledger = FaultLedgerReducer.repaired(draft.ledger, f);
-        draft.mark(TimelineMark.Kind.REPAIR, f.node());
+        draft.detection = DetectionReducer.onRepairChanged(draft.detection, f, draft.at);
+        draft.ledger = FaultLedgerReducer.onRepairChanged(draft.ledger, f);
+        draft.addMark(TimelineMark.Kind.REPAIR, f.node());
       }
       case Fact.BackupWritten f ->
-          draft.detection = DetectionReducer.backedUp(draft.detection, f, draft.at);
-      case Fact.BackupChecked f -> draft.detection = DetectionReducer.checked(draft.detection, f);
+          draft.detection = DetectionReducer.onBackupWritten(draft.detection, f, draft.at);
+      case Fact.BackupChecked f ->
+          draft.detection = DetectionReducer.onBackupChecked(draft.detection, f);
       case Fact.BackupRestored _ -> {}
-      case Fact.CommandRequested f -> commandRequested(f);
+      case Fact.CommandRequested f -> onCommandRequested(f);
       case Fact.CommandCompleted f -> {
-        draft.commands = FaultLedgerReducer.completed(draft.commands, f.id(), f.outcome());
-        draft.members = MembersReducer.completed(draft.members, f.id());
+        draft.commands = FaultLedgerReducer.onCommandCompleted(draft.commands, f.id(), f.outcome());
+        draft.members = MembersReducer.onCommandCompleted(draft.members, f.id());
       }
       case Fact.FaultChanged f -> {
-        draft.ledger = FaultLedgerReducer.changed(draft.ledger, f, draft.at, draft.cause);
+        draft.ledger = FaultLedgerReducer.onFaultChanged(draft.ledger, f, draft.at, draft.cause);
         draft.timeline =
-            TimelineReducer.fault(draft.timeline, f, draft.cause, draft.at, draft.sequence);
+            TimelineReducer.onFaultChanged(
+                draft.timeline, f, draft.cause, draft.at, draft.sequence);
       }
       case Fact.FaultsBlocked f ->
-          draft.ledger = FaultLedgerReducer.blocked(draft.ledger, f.reason());
-      case Fact.FaultsRearmed _ -> draft.ledger = FaultLedgerReducer.blocked(draft.ledger, null);
-      case Fact.SwitchChanged f -> switchChanged(f);
+          draft.ledger = FaultLedgerReducer.withLockReason(draft.ledger, f.reason());
+      case Fact.FaultsRearmed _ ->
+          draft.ledger = FaultLedgerReducer.withLockReason(draft.ledger, null);
+      case Fact.SwitchChanged f -> onSwitchChanged(f);
       case Fact.DegradeSwitchChanged f ->
-          draft.degradation = DegradationReducer.turned(draft.degradation, f, draft.at);
+          draft.degradation = DegradationReducer.onSwitchChanged(draft.degradation, f, draft.at);
       case Fact.ServiceLevelChanged f ->
-          draft.degradation = DegradationReducer.level(draft.degradation, f, draft.at);
+          draft.degradation =
+              DegradationReducer.onServiceLevelChanged(draft.degradation, f, draft.at);
       case Fact.TreatmentsChanged f ->
           draft.degradation =
-              DegradationReducer.treated(draft.degradation, f, draft.sequence, draft.at);
+              DegradationReducer.onHandlingChanged(draft.degradation, f, draft.sequence, draft.at);
       case Fact.HealthMeasured f ->
-          draft.degradation = DegradationReducer.health(draft.degradation, f.health(), draft.at);
+          draft.degradation =
+              DegradationReducer.withHealth(draft.degradation, f.health(), draft.at);
       case Fact.BreakerChanged f ->
-          draft.degradation = DegradationReducer.breaker(draft.degradation, f.breaker());
-      case Fact.GatewayFigures f -> gatewayFigures(f);
+          draft.degradation = DegradationReducer.withBreaker(draft.degradation, f.breaker());
+      case Fact.GatewayFigures f -> onGatewayFigures(f);
       case Fact.PolicyActivated f ->
-          draft.degradation = DegradationReducer.activated(draft.degradation, f, draft.at);
+          draft.degradation = DegradationReducer.onPolicyActivated(draft.degradation, f, draft.at);
       case Fact.PolicyFaulted f ->
-          draft.degradation = DegradationReducer.faulted(draft.degradation, f, draft.at);
+          draft.degradation = DegradationReducer.onPolicyFaulted(draft.degradation, f, draft.at);
       case Fact.PolicyRecovered _ ->
-          draft.degradation = DegradationReducer.recovered(draft.degradation);
+          draft.degradation = DegradationReducer.onPolicyRecovered(draft.degradation);
       case Fact.ToleranceChanged f ->
-          draft.degradation = DegradationReducer.tolerance(draft.degradation, f.level());
+          draft.degradation = DegradationReducer.withTolerance(draft.degradation, f.level());
       case Fact.WorkloadChanged f -> {
         draft.workload = f.settings();
-        draft.run = draft.run.asked(f.settings().enabled());
+        draft.run = draft.run.withClientRequests(f.settings().enabled());
       }
       case Fact.OperationsNotKnown _, Fact.OperationHistory _, Fact.OperationsJudged _ -> {}
-      case Fact.FirstWriteAcknowledged _ -> draft.run = draft.run.served();
+      case Fact.FirstWriteAcknowledged _ -> draft.run = draft.run.withClientsServed();
       case Fact.ServiceUnavailable f -> {
         draft.downSinceMicros = f.sinceMicros();
         draft.timeline =
-            TimelineReducer.unavailable(draft.timeline, f.sinceMicros(), draft.sequence);
+            TimelineReducer.markUnavailable(draft.timeline, f.sinceMicros(), draft.sequence);
       }
       case Fact.ServiceAvailable _ -> {
         draft.downSinceMicros = null;
-        draft.run = draft.run.served();
-        draft.timeline = TimelineReducer.available(draft.timeline, draft.at, draft.sequence);
+        draft.run = draft.run.withClientsServed();
+        draft.timeline = TimelineReducer.markAvailable(draft.timeline, draft.at, draft.sequence);
       }
     }
   }
 
   /** Checks the safety properties with this fact. */
-  void check(FactRecord record) {
+  void checkSafety(FactRecord record) {
     SafetyChecker was = draft.checker;
     draft.checker = was.next(record);
     Fact fact = record.fact();
@@ -250,21 +259,21 @@ final class ReducerStep {
       return;
     }
     SafetyView before = draft.safety;
-    showVerdicts();
+    updateVerdicts();
     if (fact instanceof Fact.ClusterStarting) {
-      draft.safety = OperationsReducer.started(draft.safety);
+      draft.safety = OperationsReducer.onRunStarted(draft.safety);
     } else if (fact instanceof Fact.OperationsJudged judged) {
-      draft.safety = OperationsReducer.judged(draft.safety, judged, record);
+      draft.safety = OperationsReducer.onOperationsChecked(draft.safety, judged, record);
     }
     List<ClusterEvent> broken =
-        SafetyReducer.broken(before, draft.safety, draft.at, draft.sequence);
+        SafetyReducer.violationEvents(before, draft.safety, draft.at, draft.sequence);
     for (ClusterEvent event : broken) {
-      draft.occurred(event);
-      draft.mark(TimelineMark.Kind.SAFETY_BROKEN, null);
+      draft.addEvent(event);
+      draft.addMark(TimelineMark.Kind.SAFETY_BROKEN, null);
     }
   }
 
-  private void showVerdicts() {
+  private void updateVerdicts() {
     if (draft.checker != shownChecker) {
       draft.safety = SafetyReducer.view(draft.safety, shownChecker, draft.checker);
       shownChecker = draft.checker;
@@ -281,35 +290,35 @@ final class ReducerStep {
         || fact instanceof Fact.MessageUnanswered);
   }
 
-  void mark(TimelineMark.Kind kind, @Nullable NodeId node) {
-    draft.mark(kind, node);
+  void addMark(TimelineMark.Kind kind, @Nullable NodeId node) {
+    draft.addMark(kind, node);
   }
 
-  void occurred(ClusterEvent occurrence) {
-    draft.occurred(occurrence);
+  void addEvent(ClusterEvent occurrence) {
+    draft.addEvent(occurrence);
   }
 
-  private void surround(SurroundingsView next) {
+  private void setSurroundings(SurroundingsView next) {
     draft.run = draft.run.with(next);
     draft.structureChanged = true;
   }
 
   // Detection
 
-  private void reportedBy(String observer) {
+  private void recordReportFrom(String observer) {
     for (NodeView node : draft.nodes.views()) {
       if (node.node().value().equals(observer)) {
-        draft.reachability = draft.reachability.reportedBy(node.node(), draft.at);
+        draft.reachability = draft.reachability.withReportFrom(node.node(), draft.at);
       }
     }
   }
 
   /** A trainee does not see cut links or frozen nodes, but can see which nodes do not respond. */
-  private void reachable(Fact.Suspicions f) {
+  private void updateReachability(Fact.Suspicions f) {
     Reachability before = draft.reachability;
     Set<NodeId> running = new HashSet<>();
     for (NodeView node : draft.nodes.views()) {
-      if (node.takesPart()) {
+      if (node.canParticipate()) {
         running.add(node.node());
       }
     }
@@ -319,7 +328,7 @@ final class ReducerStep {
             f.links(),
             running,
             Quorum.of(draft.members.voters().size()),
-            leaderKnown(),
+            knownLeader(),
             draft.run.electionTimeoutMs(),
             draft.at);
     draft.structureChanged |=
@@ -330,36 +339,36 @@ final class ReducerStep {
   /**
    * A newly suspected node gets a mark, for comparison with the time when Raft asks for pre-votes.
    */
-  private void suspicions(Fact.Suspicions f) {
-    Set<NodeId> before = draft.detection.suspected();
-    draft.detection = DetectionReducer.suspicions(draft.detection, f);
-    for (NodeId node : draft.detection.suspected()) {
+  private void onSuspicions(Fact.Suspicions f) {
+    Set<NodeId> before = draft.detection.suspectedNodes();
+    draft.detection = DetectionReducer.onSuspicions(draft.detection, f);
+    for (NodeId node : draft.detection.suspectedNodes()) {
       if (!before.contains(node)) {
-        draft.mark(TimelineMark.Kind.SUSPECTED, node);
+        draft.addMark(TimelineMark.Kind.SUSPECTED, node);
       }
     }
     draft.buffers = draft.buffers.suspicion(f, draft.at);
-    draft.trends = ClientsReducer.ofSuspicion(draft.trends, draft.buffers);
+    draft.trends = ClientsReducer.withSuspicionTrend(draft.trends, draft.buffers);
     if (draft.ledger.hidden()) {
-      reachable(f);
+      updateReachability(f);
     }
   }
 
   // Commands and clients
 
-  private void commandRequested(Fact.CommandRequested f) {
+  private void onCommandRequested(Fact.CommandRequested f) {
     draft.commands = draft.commands.plus(new CommandView(f.id(), f.command(), draft.at, null));
-    draft.members = MembersReducer.requested(draft.members, f.id(), f.command(), draft.at);
+    draft.members = MembersReducer.onCommandRequested(draft.members, f.id(), f.command(), draft.at);
     if (!(f.command() instanceof LogbookCommand)) {
-      draft.mark(TimelineMark.Kind.COMMAND, null);
+      draft.addMark(TimelineMark.Kind.COMMAND, null);
     } else if (f.command() instanceof LogbookCommand.WriteNote) {
-      draft.mark(TimelineMark.Kind.NOTE, null);
+      draft.addMark(TimelineMark.Kind.NOTE, null);
     } else if (f.command() instanceof LogbookCommand.Housekeeping(boolean begins)) {
-      draft.run = draft.run.resting(begins);
+      draft.run = draft.run.withHousekeeping(begins);
     }
   }
 
-  private void switchChanged(Fact.SwitchChanged f) {
+  private void onSwitchChanged(Fact.SwitchChanged f) {
     Set<SwitchName> next = new HashSet<>(draft.switchesOn);
     if (f.on()) {
       next.add(f.name());
@@ -369,37 +378,38 @@ final class ReducerStep {
     draft.switchesOn = Set.copyOf(next);
   }
 
-  private void gatewayFigures(Fact.GatewayFigures f) {
-    draft.degradation = DegradationReducer.figures(draft.degradation, f, draft.at);
-    draft.buffers = draft.buffers.figures(f, draft.at);
-    draft.trends = ClientsReducer.ofFigures(draft.trends, draft.buffers);
+  private void onGatewayFigures(Fact.GatewayFigures f) {
+    draft.degradation = DegradationReducer.onGatewayFigures(draft.degradation, f, draft.at);
+    draft.buffers = draft.buffers.plusFigures(f, draft.at);
+    draft.trends = ClientsReducer.withAdmissionTrends(draft.trends, draft.buffers);
   }
 
-  private void clientOperations(Fact.ClientOperations f) {
-    draft.client = ClientsReducer.operations(draft.client, f);
+  private void onClientOperations(Fact.ClientOperations f) {
+    draft.client = ClientsReducer.onOperations(draft.client, f);
     if (draft.run.unserved() && f.acknowledgedReads() + f.acknowledgedWrites() > 0) {
-      draft.run = draft.run.served();
+      draft.run = draft.run.withClientsServed();
       draft.structureChanged = true;
     }
-    draft.buffers = draft.buffers.operations(draft.client, draft.at);
-    draft.trends = ClientsReducer.ofOperations(draft.trends, draft.buffers);
-    draft.timeline = TimelineReducer.operations(draft.timeline, f, draft.at, draft.sequence);
+    draft.buffers = draft.buffers.plusOperations(draft.client, draft.at);
+    draft.trends = ClientsReducer.withOperationTrends(draft.trends, draft.buffers);
+    draft.timeline = TimelineReducer.onOperations(draft.timeline, f, draft.at, draft.sequence);
   }
 
   // Dependent values
 
-  private void rejudge() {
-    draft.members = MembersReducer.current(draft.members, leaderKnown());
+  private void updateDerivedState() {
+    draft.members = MembersReducer.updateCurrent(draft.members, knownLeader());
     for (NodeView node : draft.nodes.views()) {
       if (node.status() != NodeStatus.RUNNING
           && draft.run.surroundings().silent().contains(node.node())) {
-        surround(draft.run.surroundings().answering(node.node(), true)); // that process has ended
+        setSurroundings(
+            draft.run.surroundings().withResponsive(node.node(), true)); // that process has ended
       }
       boolean unreachable =
           draft.reachability.unreachable().contains(node.node())
-              || draft.run.surroundings().isSilent(node.node());
+              || draft.run.surroundings().isUnresponsive(node.node());
       if (unreachable != node.unreachable()) {
-        draft.nodes.change(node.node(), card -> card.unreachable = unreachable);
+        draft.nodes.update(node.node(), card -> card.unreachable = unreachable);
       }
     }
     Topology topology = topology();
@@ -413,7 +423,7 @@ final class ReducerStep {
           || partlyCut != node.partlyCut()
           || stale != node.staleLeader()
           || (stale && node.ready())) {
-        NodeCard card = draft.nodes.card(node.node());
+        NodeViewBuilder card = draft.nodes.builderFor(node.node());
         card.cutOff = cutOff;
         card.partlyCut = partlyCut;
         card.staleLeader = stale;
@@ -421,7 +431,7 @@ final class ReducerStep {
       }
     }
     draft.service =
-        Leaders.service(
+        LeaderResolver.service(
             draft.nodes.views(),
             topology,
             draft.elected,
@@ -431,28 +441,28 @@ final class ReducerStep {
             draft.downSinceMicros);
     draft.timeline =
         draft.run.phase() == Phase.STOPPED
-            ? TimelineReducer.over(draft.timeline, draft.at, draft.sequence)
-            : TimelineReducer.standing(
+            ? TimelineReducer.onRunEnded(draft.timeline, draft.at, draft.sequence)
+            : TimelineReducer.updateLanes(
                 draft.timeline,
-                Leaders.moments(draft.nodes.views()),
-                Leaders.leadership(draft.service, draft.elected),
+                LeaderResolver.moments(draft.nodes.views()),
+                LeaderResolver.leadership(draft.service, draft.elected),
                 draft.at,
                 draft.sequence);
   }
 
-  private @Nullable NodeId leaderKnown() {
+  private @Nullable NodeId knownLeader() {
     return draft.elected == null || draft.elected.over() ? null : draft.elected.node();
   }
 
-  private void rejudgeDigests() {
+  private void updateDigestMatches() {
     for (NodeView node : draft.nodes.views()) {
-      DigestBook.Judgement judgement = draft.digests.judge(node.node());
+      DigestTracker.MatchResult judgement = draft.digests.evaluate(node.node());
       DigestMatch verdict =
           node.status() == NodeStatus.RUNNING ? judgement.verdict() : DigestMatch.NOT_KNOWN;
       if (node.digestIndex() != judgement.index()
           || node.digestVerdict() != verdict
           || !Objects.equals(node.digest(), judgement.digest())) {
-        NodeCard card = draft.nodes.card(node.node());
+        NodeViewBuilder card = draft.nodes.builderFor(node.node());
         card.digestIndex = judgement.index();
         card.digest = judgement.digest();
         card.digestVerdict = verdict;
@@ -463,9 +473,10 @@ final class ReducerStep {
   private Topology topology() {
     NodeSet running = NodeSet.NONE;
     for (NodeView node : draft.nodes.views()) {
-      running = node.countsWith(draft.run.algorithm()) ? running.plus(node.node()) : running;
+      running =
+          node.canCountTowardQuorum(draft.run.algorithm()) ? running.plus(node.node()) : running;
     }
     return new Topology(
-        draft.members.voters(), running, draft.run.surroundings().unusable(draft.links.cut()));
+        draft.members.voters(), running, draft.run.surroundings().unusableLinks(draft.links.cut()));
   }
 }

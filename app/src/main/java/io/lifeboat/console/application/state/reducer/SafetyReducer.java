@@ -6,8 +6,8 @@ import io.lifeboat.cluster.checker.SafetyFinding;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.SafetyMsg;
 import io.lifeboat.console.application.state.SafetyView;
-import io.lifeboat.console.application.state.SafetyView.Judgement;
 import io.lifeboat.console.application.state.SafetyView.Property;
+import io.lifeboat.console.application.state.SafetyView.PropertyResult;
 import io.lifeboat.console.application.state.SafetyView.Verdict;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class SafetyReducer {
     if (before.judgements().size() == next.size() + 1 && next.equals(old)) {
       return before;
     }
-    List<Judgement> judgements = new ArrayList<>();
+    List<PropertyResult> judgements = new ArrayList<>();
     for (int i = 0; i < next.size(); i++) {
       boolean same =
           old.size() == next.size()
@@ -40,9 +40,10 @@ final class SafetyReducer {
   }
 
   /** The newly violated properties, each as an event. */
-  static List<ClusterEvent> broken(SafetyView before, SafetyView after, long at, long sequence) {
+  static List<ClusterEvent> violationEvents(
+      SafetyView before, SafetyView after, long at, long sequence) {
     List<ClusterEvent> occurrences = new ArrayList<>();
-    for (Judgement judgement : after.judgements()) {
+    for (PropertyResult judgement : after.judgements()) {
       boolean news =
           judgement.verdict() == Verdict.BROKEN
               && before.verdict(judgement.property()) != Verdict.BROKEN;
@@ -52,7 +53,7 @@ final class SafetyReducer {
                 sequence,
                 at,
                 ClusterEvent.Category.STATE,
-                ClusterEvent.Weight.ABNORMAL,
+                ClusterEvent.Severity.ABNORMAL,
                 Text.of(SafetyMsg.BROKEN, name(judgement.property())),
                 Text.of(
                     judgement.property() == Property.LINEARIZABILITY
@@ -79,9 +80,9 @@ final class SafetyReducer {
     };
   }
 
-  private static Judgement judgement(SafetyFinding finding) {
+  private static PropertyResult judgement(SafetyFinding finding) {
     Contradiction contradiction = finding.contradiction();
-    return new Judgement(
+    return new PropertyResult(
         switch (finding.property()) {
           case ELECTION_SAFETY -> Property.ELECTION_SAFETY;
           case LEADER_APPEND_ONLY -> Property.LEADER_APPEND_ONLY;
@@ -96,7 +97,7 @@ final class SafetyReducer {
           case NOT_KNOWN -> Verdict.NOT_KNOWN;
         },
         finding.compared(),
-        contradiction == null ? evidence(finding) : words(contradiction),
+        contradiction == null ? evidence(finding) : describe(contradiction),
         contradiction == null ? List.of() : contradiction.sequences(),
         finding.brokenAtMicros());
   }
@@ -104,14 +105,14 @@ final class SafetyReducer {
   private static Text evidence(SafetyFinding finding) {
     Text seen =
         finding.compared() == 0
-            ? Text.of(nothing(finding))
-            : Text.of(seen(finding), finding.compared(), finding.from(), finding.to());
+            ? Text.of(noEvidenceMessage(finding))
+            : Text.of(evidenceMessage(finding), finding.compared(), finding.from(), finding.to());
     return finding.missing() == 0
         ? seen
         : Text.of(SafetyMsg.FACTS_MISSING, seen, finding.missing());
   }
 
-  private static SafetyMsg nothing(SafetyFinding finding) {
+  private static SafetyMsg noEvidenceMessage(SafetyFinding finding) {
     return switch (finding.property()) {
       case ELECTION_SAFETY -> SafetyMsg.NO_LEADER;
       case LEADER_APPEND_ONLY -> SafetyMsg.NO_LEADERS_LOG;
@@ -122,7 +123,7 @@ final class SafetyReducer {
     };
   }
 
-  private static SafetyMsg seen(SafetyFinding finding) {
+  private static SafetyMsg evidenceMessage(SafetyFinding finding) {
     return switch (finding.property()) {
       case ELECTION_SAFETY -> SafetyMsg.EACH_TERM_ONE_LEADER;
       case LEADER_APPEND_ONLY -> SafetyMsg.LEADERS_ONLY_APPENDED;
@@ -133,7 +134,7 @@ final class SafetyReducer {
     };
   }
 
-  private static Text words(Contradiction contradiction) {
+  private static Text describe(Contradiction contradiction) {
     long first = contradiction.sequences().getFirst();
     long second = contradiction.sequences().getLast();
     return switch (contradiction) {
@@ -179,7 +180,7 @@ final class SafetyReducer {
               first,
               c.other(),
               second);
-      case Contradiction.MissingEntry c -> missing(c, c.found(), first, second);
+      case Contradiction.MissingEntry c -> describeMissingEntry(c, c.found(), first, second);
       case Contradiction.DifferentStates c ->
           Text.of(
               SafetyMsg.DIFFERENT_STATES,
@@ -193,7 +194,7 @@ final class SafetyReducer {
     };
   }
 
-  private static Text missing(
+  private static Text describeMissingEntry(
       Contradiction.MissingEntry c, @Nullable Long found, long first, long second) {
     return found == null
         ? Text.of(

@@ -23,10 +23,10 @@ import io.lifeboat.console.application.state.RunView;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.state.TrendView;
-import io.lifeboat.console.application.state.alarm.AlarmDesk;
+import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
 import io.lifeboat.console.application.state.reducer.ClientsReducer.Buffers;
-import io.lifeboat.console.application.state.reducer.Leaders.Elected;
+import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
 import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import io.lifeboat.console.application.state.timeline.TimelineReducer;
@@ -43,7 +43,7 @@ final class StateBuilder {
   @Nullable CommandId cause;
 
   // The visible state
-  final NodeCards nodes;
+  final NodeViewBuilders nodes;
   RunView run;
   MembersView members;
   ServiceView service;
@@ -65,11 +65,11 @@ final class StateBuilder {
 
   // Internal data
   FailoverTracker tracker;
-  @Nullable Elected elected;
+  @Nullable ElectionWinner elected;
   @Nullable Long downSinceMicros;
-  DigestBook digests;
+  DigestTracker digests;
   Buffers buffers;
-  final AlarmDesk alarms;
+  final AlarmEngine alarms;
   SafetyChecker checker;
   Reachability reachability;
   final NarrationHistory story;
@@ -82,7 +82,7 @@ final class StateBuilder {
   StateBuilder(ConsoleState state, ReducerMemory memory) {
     sequence = state.lastSequence();
     at = state.nowMicros();
-    nodes = new NodeCards(state.nodes());
+    nodes = new NodeViewBuilders(state.nodes());
     run = state.run();
     members = state.members();
     service = state.service();
@@ -112,12 +112,12 @@ final class StateBuilder {
     story = memory.story();
   }
 
-  void occurred(ClusterEvent occurrence) {
+  void addEvent(ClusterEvent occurrence) {
     occurrences = occurrences.plus(occurrence);
   }
 
-  void mark(TimelineMark.Kind kind, @Nullable NodeId node) {
-    timeline = TimelineReducer.mark(timeline, new TimelineMark(at, sequence, kind, node));
+  void addMark(TimelineMark.Kind kind, @Nullable NodeId node) {
+    timeline = TimelineReducer.addMark(timeline, new TimelineMark(at, sequence, kind, node));
   }
 
   ConsoleReducer result() {

@@ -39,7 +39,7 @@ public final class Chronicle<E> extends AbstractList<E> implements RandomAccess 
   }
 
   /** How many elements were dropped. */
-  public long dropped() {
+  public long droppedCount() {
     return dropped;
   }
 

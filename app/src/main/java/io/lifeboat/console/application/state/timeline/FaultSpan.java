@@ -34,7 +34,7 @@ public record FaultSpan(
   }
 
   /** When the current phase started. */
-  public long lastMicros() {
+  public long phaseStartMicros() {
     return phases.getLast().atMicros();
   }
 
@@ -44,10 +44,10 @@ public record FaultSpan(
 
   /** When the fault ended, or null while it is active. */
   public @Nullable Long toMicros() {
-    return phase().isActive() ? null : (Long) lastMicros();
+    return phase().isActive() ? null : (Long) phaseStartMicros();
   }
 
-  FaultSpan entered(PhaseChange change) {
+  FaultSpan withPhase(PhaseChange change) {
     List<PhaseChange> next = new ArrayList<>(phases);
     next.add(change);
     return new FaultSpan(id, kind, targets, cause, next);

@@ -22,7 +22,7 @@ public record Interval<V>(
     return toMicros == null ? Math.max(fromMicros, nowMicros) : toMicros;
   }
 
-  Interval<V> closed(long atMicros, long sequence) {
+  Interval<V> closeAt(long atMicros, long sequence) {
     return new Interval<>(fromMicros, Math.max(fromMicros, atMicros), value, beganBy, sequence);
   }
 }

@@ -26,12 +26,12 @@ public final class Lane<V> {
   }
 
   /** The finished periods, oldest first. */
-  public List<Interval<V>> closed() {
+  public List<Interval<V>> closedIntervals() {
     return closed;
   }
 
   /** The current period, or null. */
-  public @Nullable Interval<V> open() {
+  public @Nullable Interval<V> openInterval() {
     return open;
   }
 
@@ -76,7 +76,7 @@ public final class Lane<V> {
    * moment cannot be before the end of the last period, because facts from different threads may be
    * out of order by microseconds.
    */
-  Lane<V> now(V value, long atMicros, long sequence) {
+  Lane<V> withValue(V value, long atMicros, long sequence) {
     if (open != null && open.value().equals(value)) {
       return this;
     }
@@ -89,13 +89,13 @@ public final class Lane<V> {
    * Sets a value from an earlier moment on. Later periods are removed, and the one at that moment
    * ends there.
    */
-  Lane<V> since(V value, long atMicros, long sequence) {
+  Lane<V> withValueSince(V value, long atMicros, long sequence) {
     if (open != null && open.value().equals(value)) {
       return this;
     }
     boolean takenBack = open != null && open.fromMicros() >= atMicros;
     Lane<V> rest = takenBack ? new Lane<>(closed, null) : this;
-    return rest.now(value, atMicros, sequence);
+    return rest.withValue(value, atMicros, sequence);
   }
 
   /** Ends the current period. */
@@ -103,7 +103,7 @@ public final class Lane<V> {
     if (open == null) {
       return this;
     }
-    Interval<V> last = open.closed(atMicros, sequence);
+    Interval<V> last = open.closeAt(atMicros, sequence);
     boolean instant = Objects.equals(last.toMicros(), last.fromMicros());
     return new Lane<>(instant ? closed : closed.plus(last), null);
   }

@@ -22,7 +22,7 @@ public record NodeLanes(
         Lane.ofCapacity(TimelineView.INTERVALS));
   }
 
-  NodeLanes now(NodeMoment moment, long atMicros, long sequence) {
+  NodeLanes withState(NodeMoment moment, long atMicros, long sequence) {
     NodeStatus status = moment.status() == NodeStatus.NEW ? null : moment.status();
     return with(
         next(roles, moment.role(), atMicros, sequence),
@@ -38,7 +38,7 @@ public record NodeLanes(
   }
 
   private static <V> Lane<V> next(Lane<V> lane, @Nullable V value, long at, long sequence) {
-    return value == null ? lane.end(at, sequence) : lane.now(value, at, sequence);
+    return value == null ? lane.end(at, sequence) : lane.withValue(value, at, sequence);
   }
 
   private NodeLanes with(

@@ -16,17 +16,17 @@ public final class TimelineReducer {
   private TimelineReducer() {}
 
   /** Updates the lanes of the nodes and of the leadership from this moment on. */
-  public static TimelineView standing(
+  public static TimelineView updateLanes(
       TimelineView before,
       List<NodeMoment> nodes,
       @Nullable LeadershipSpan leadership,
       long atMicros,
       long sequence) {
-    List<NodeLanes> lanes = standing(before.nodes(), nodes, atMicros, sequence);
+    List<NodeLanes> lanes = updateLanes(before.nodes(), nodes, atMicros, sequence);
     Lane<LeadershipSpan> leaders =
         leadership == null
             ? before.leadership().end(atMicros, sequence)
-            : before.leadership().now(leadership, atMicros, sequence);
+            : before.leadership().withValue(leadership, atMicros, sequence);
     return lanes.equals(before.nodes()) && leaders == before.leadership()
         ? before
         : new TimelineView(
@@ -38,7 +38,7 @@ public final class TimelineReducer {
             before.marks());
   }
 
-  private static List<NodeLanes> standing(
+  private static List<NodeLanes> updateLanes(
       List<NodeLanes> before, List<NodeMoment> nodes, long at, long sequence) {
     List<NodeLanes> next = new ArrayList<>(nodes.size());
     int place = 0;
@@ -46,7 +46,7 @@ public final class TimelineReducer {
       boolean known = place < before.size() && before.get(place).node().equals(moment.node());
       NodeLanes old = known ? before.get(place) : NodeLanes.empty(moment.node());
       place += known ? 1 : 0;
-      next.add(old.now(moment, at, sequence));
+      next.add(old.withState(moment, at, sequence));
     }
     return next;
   }
@@ -54,46 +54,48 @@ public final class TimelineReducer {
   /**
    * Adds the client operations of a period. Other facts show whether the service was unavailable.
    */
-  public static TimelineView operations(
+  public static TimelineView onOperations(
       TimelineView before, Fact.ClientOperations period, long atMicros, long sequence) {
-    Interval<ClientService> open = before.clients().open();
-    if (open != null && open.value() == ClientService.UNAVAILABLE) {
+    Interval<ClientAvailability> open = before.clients().openInterval();
+    if (open != null && open.value() == ClientAvailability.UNAVAILABLE) {
       return before;
     }
-    ClientService got = got(period);
+    ClientAvailability got = availabilityOf(period);
     if (got == null) {
       return before;
     }
     long from = atMicros - period.periodMs() * MICROS_PER_MS;
-    return withClients(before, before.clients().now(got, from, sequence));
+    return withClients(before, before.clients().withValue(got, from, sequence));
   }
 
   /**
    * Null when the operations were still open or ended without an acknowledgement, because it is too
    * early for a result.
    */
-  private static @Nullable ClientService got(Fact.ClientOperations period) {
+  private static @Nullable ClientAvailability availabilityOf(Fact.ClientOperations period) {
     if (period.acknowledgedReads() + period.acknowledgedWrites() > 0) {
-      return ClientService.SERVED;
+      return ClientAvailability.SERVED;
     }
     if (period.failed() + period.notKnown() + period.inFlight() > 0) {
       return null;
     }
-    return period.refused() > 0 ? ClientService.REFUSED : ClientService.IDLE;
+    return period.refused() > 0 ? ClientAvailability.REFUSED : ClientAvailability.IDLE;
   }
 
   /** Marks the service as unavailable from a time before this fact. */
-  public static TimelineView unavailable(TimelineView before, long sinceMicros, long sequence) {
+  public static TimelineView markUnavailable(TimelineView before, long sinceMicros, long sequence) {
     return withClients(
-        before, before.clients().since(ClientService.UNAVAILABLE, sinceMicros, sequence));
+        before,
+        before.clients().withValueSince(ClientAvailability.UNAVAILABLE, sinceMicros, sequence));
   }
 
   /** Marks the service as available, because a request was acknowledged. */
-  public static TimelineView available(TimelineView before, long atMicros, long sequence) {
-    return withClients(before, before.clients().now(ClientService.SERVED, atMicros, sequence));
+  public static TimelineView markAvailable(TimelineView before, long atMicros, long sequence) {
+    return withClients(
+        before, before.clients().withValue(ClientAvailability.SERVED, atMicros, sequence));
   }
 
-  private static TimelineView withClients(TimelineView before, Lane<ClientService> clients) {
+  private static TimelineView withClients(TimelineView before, Lane<ClientAvailability> clients) {
     return clients == before.clients()
         ? before
         : new TimelineView(
@@ -106,7 +108,7 @@ public final class TimelineReducer {
   }
 
   /** Records that a fault reached another phase. */
-  public static TimelineView fault(
+  public static TimelineView onFaultChanged(
       TimelineView before,
       Fact.FaultChanged fact,
       @Nullable CommandId cause,
@@ -120,7 +122,7 @@ public final class TimelineReducer {
     }
     FaultSpan span =
         place < active.size()
-            ? active.remove(place).entered(change)
+            ? active.remove(place).withPhase(change)
             : new FaultSpan(fact.id(), fact.fault(), fact.targets(), cause, List.of(change));
     Chronicle<FaultSpan> ended = before.endedFaults();
     if (fact.phase().isActive()) {
@@ -133,7 +135,7 @@ public final class TimelineReducer {
   }
 
   /** Adds an event without a duration. */
-  public static TimelineView mark(TimelineView before, TimelineMark mark) {
+  public static TimelineView addMark(TimelineView before, TimelineMark mark) {
     return new TimelineView(
         before.nodes(),
         before.endedFaults(),
@@ -144,7 +146,7 @@ public final class TimelineReducer {
   }
 
   /** Ends all periods at the end of the run. */
-  public static TimelineView over(TimelineView before, long atMicros, long sequence) {
+  public static TimelineView onRunEnded(TimelineView before, long atMicros, long sequence) {
     List<NodeLanes> lanes =
         before.nodes().stream().map(lane -> lane.end(atMicros, sequence)).toList();
     return new TimelineView(

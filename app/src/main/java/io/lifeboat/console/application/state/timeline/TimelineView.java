@@ -21,7 +21,7 @@ public record TimelineView(
     List<NodeLanes> nodes,
     Chronicle<FaultSpan> endedFaults,
     List<FaultSpan> activeFaults,
-    Lane<ClientService> clients,
+    Lane<ClientAvailability> clients,
     Lane<LeadershipSpan> leadership,
     Chronicle<TimelineMark> marks) {
 
@@ -57,7 +57,7 @@ public record TimelineView(
     List<FaultSpan> found = new ArrayList<>();
     for (int i = endedFaults.size() - 1; i >= 0; i--) {
       FaultSpan fault = endedFaults.get(i);
-      if (fault.lastMicros() < fromMicros) {
+      if (fault.phaseStartMicros() < fromMicros) {
         break;
       }
       found.add(fault);

@@ -44,10 +44,10 @@ public final class TrendBuffer {
   public TrendBuffer plus(long at, double value) {
     int size = points.size();
     boolean sameBucket = size > 0 && at / bucketMicros == points.atMicros(size - 1) / bucketMicros;
-    return sameBucket ? merged(value) : appended(at, value);
+    return sameBucket ? mergeIntoLast(value) : appendPoint(at, value);
   }
 
-  private TrendBuffer appended(long at, double value) {
+  private TrendBuffer appendPoint(long at, double value) {
     int dropped = Math.max(firstWithin(at), points.size() + 1 - capacity);
     return copy(points.plus(at, value, dropped), Double.isNaN(value) ? 0 : 1);
   }
@@ -61,7 +61,7 @@ public final class TrendBuffer {
     return first;
   }
 
-  private TrendBuffer merged(double value) {
+  private TrendBuffer mergeIntoLast(double value) {
     if (Double.isNaN(value)) {
       return this;
     }

@@ -30,17 +30,17 @@ public record Demo(String id, Phrase title, int minutes, List<Part> parts, Algor
       Phrase say,
       String show,
       List<StepAction> actions,
-      Until until,
+      Condition until,
       long atMostMs,
       long restMs,
-      @Nullable Again again) {
+      @Nullable ReplayPoint again) {
     public Part {
       actions = List.copyOf(actions);
     }
   }
 
   /** A moment of a failover that can be replayed in slow motion. */
-  public enum Again {
+  public enum ReplayPoint {
     /** The leader is lost, and the others wait for its heartbeats. */
     SILENCE,
     /** The period from the first request for votes to the new leader. */
@@ -52,7 +52,7 @@ public record Demo(String id, Phrase title, int minutes, List<Part> parts, Algor
   }
 
   /** The conditions that a part can wait for. */
-  public enum Until {
+  public enum Condition {
     NOTHING,
     LEADER_LOST,
     LEADER_READY,

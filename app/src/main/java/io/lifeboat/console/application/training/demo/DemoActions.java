@@ -28,9 +28,9 @@ import java.util.Queue;
 final class DemoActions {
   private final long seed;
   private final Queue<StepAction> due = new ArrayDeque<>();
-  private final List<Given> given = new ArrayList<>();
+  private final List<PendingCommand> given = new ArrayList<>();
   private final Map<Object, Command> undoing = new LinkedHashMap<>();
-  private StepExecutor.Memory memory = new StepExecutor.Memory(List.of());
+  private StepExecutor.ResolvedRoles memory = new StepExecutor.ResolvedRoles(List.of());
   private int part;
 
   DemoActions(long seed) {
@@ -38,7 +38,7 @@ final class DemoActions {
   }
 
   /** A command that has not finished yet. */
-  private record Given(Command command, long givenMicros) {
+  private record PendingCommand(Command command, long givenMicros) {
     boolean hasEnded(ConsoleState state) {
       return state.commands().stream()
           .anyMatch(
@@ -50,14 +50,14 @@ final class DemoActions {
   }
 
   /** Appends a part's actions to the queue. */
-  void begin(int number, List<StepAction> actions) {
+  void enqueue(int number, List<StepAction> actions) {
     part = number;
-    memory = new StepExecutor.Memory(List.of());
+    memory = new StepExecutor.ResolvedRoles(List.of());
     due.addAll(actions);
   }
 
   /** Whether all commands have been submitted. */
-  boolean isGiven() {
+  boolean areAllSubmitted() {
     return due.isEmpty();
   }
 
@@ -67,7 +67,7 @@ final class DemoActions {
   }
 
   /** Drops the remaining actions and stops waiting after a timeout. */
-  void giveUp() {
+  void abort() {
     due.clear();
     given.clear();
   }
@@ -77,30 +77,30 @@ final class DemoActions {
     given.removeIf(each -> each.hasEnded(state));
     List<Command> now = new ArrayList<>();
     while (given.isEmpty() && now.isEmpty() && !due.isEmpty()) {
-      StepExecutor doer = doer(state);
+      StepExecutor doer = createExecutor(state);
       if (!doer.isReady(due.element())) {
         break;
       }
-      List<Command> commands = doer.order(due.element(), memory).commands();
-      if (state.faultsBlocked()
+      List<Command> commands = doer.commandsFor(due.element(), memory).commands();
+      if (state.areFaultsLocked()
           && commands.stream().anyMatch(NemesisCommand.Inject.class::isInstance)) {
         break;
       }
       due.remove();
-      commands.stream().filter(each -> !isSo(each, state)).forEach(now::add);
+      commands.stream().filter(each -> !isNoOp(each, state)).forEach(now::add);
     }
     for (Command command : now) {
-      given.add(new Given(command, state.nowMicros()));
-      remember(command, state);
+      given.add(new PendingCommand(command, state.nowMicros()));
+      recordUndo(command, state);
     }
     return now;
   }
 
   /** A command that changes nothing would be refused. */
-  private static boolean isSo(Command command, ConsoleState state) {
+  private static boolean isNoOp(Command command, ConsoleState state) {
     return switch (command) {
       case NemesisCommand.HealAll _ -> state.faults().isEmpty() && state.cutLinks().isEmpty();
-      case NemesisCommand.RearmFaults _ -> !state.faultsBlocked();
+      case NemesisCommand.RearmFaults _ -> !state.areFaultsLocked();
       case SetWorkload c -> c.settings().equals(state.workload());
       case SetSwitch c -> state.switchesOn().contains(c.name()) == c.on();
       case SetTolerance c -> c.level() == state.degradation().tolerance();
@@ -108,7 +108,7 @@ final class DemoActions {
     };
   }
 
-  private void remember(Command command, ConsoleState state) {
+  private void recordUndo(Command command, ConsoleState state) {
     switch (command) {
       case SetWorkload _ -> undoing.putIfAbsent("load", new SetWorkload(state.workload()));
       case SetSwitch c -> undoing.putIfAbsent(c.name(), new SetSwitch(c.name(), !c.on()));
@@ -128,18 +128,18 @@ final class DemoActions {
    * The commands that restore load, switches and tolerance. While a command is running the state
    * may be stale, so all are returned.
    */
-  List<Command> undo(ConsoleState state) {
+  List<Command> undoCommands(ConsoleState state) {
     List<Command> all =
         new ArrayList<>(
             undoing.values().stream()
-                .filter(each -> !given.isEmpty() || !isSo(each, state))
+                .filter(each -> !given.isEmpty() || !isNoOp(each, state))
                 .toList());
     undoing.clear();
     return List.copyOf(all.reversed());
   }
 
   /** Resolves roles from this state. */
-  private StepExecutor doer(ConsoleState state) {
+  private StepExecutor createExecutor(ConsoleState state) {
     StepExecutor doer = new StepExecutor(seed + part);
     List<NodeId> nodes = state.nodes().stream().map(NodeView::node).toList();
     feed(

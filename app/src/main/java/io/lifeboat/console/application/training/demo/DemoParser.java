@@ -8,8 +8,8 @@ import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.console.application.training.demo.Demo.Condition;
 import io.lifeboat.console.application.training.demo.Demo.Part;
-import io.lifeboat.console.application.training.demo.Demo.Until;
 import io.lifeboat.console.application.training.drill.Phrase;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,25 +34,25 @@ final class DemoParser {
   }
 
   static Demo parse(String file, String text) throws BadScenarioException {
-    return new DemoParser(file).demo(Located.parse(file, text));
+    return new DemoParser(file).parseDemo(Located.parse(file, text));
   }
 
-  private Demo demo(Located document) throws BadScenarioException {
+  private Demo parseDemo(Located document) throws BadScenarioException {
     Fields fields = new Fields(file, document, FileError.A_DEMONSTRATION.of(), FIELDS);
     List<Part> parts = new ArrayList<>();
     for (Located part :
         fields.list("parts", FileError.LIST_FROM_TO.of(1, 100, FileError.PARTS.of()), 1, 100)) {
-      parts.add(part(new Fields(file, part, FileError.A_PART.of(), PART)));
+      parts.add(parsePart(new Fields(file, part, FileError.A_PART.of(), PART)));
     }
     return new Demo(
         fields.text("id", FileError.A_NAME.of(), 60),
-        phrase(fields, "title"),
+        parsePhrase(fields, "title"),
         (int) fields.wholeNumber("minutes", 1, 60),
         parts,
         ScenarioParser.algorithm(fields));
   }
 
-  private Part part(Fields part) throws BadScenarioException {
+  private Part parsePart(Fields part) throws BadScenarioException {
     List<StepAction> actions = new ArrayList<>();
     if (part.has("do")) {
       // Accepts any scenario step, without a time.
@@ -63,16 +63,16 @@ final class DemoParser {
       }
     }
     return new Part(
-        phrase(part, "say"),
+        parsePhrase(part, "say"),
         part.has("show") ? part.word("show", PANELS) : "cluster",
         actions,
-        part.has("until") ? part.constant("until", Until.class) : Until.NOTHING,
+        part.has("until") ? part.constant("until", Condition.class) : Condition.NOTHING,
         part.wholeNumber("atMostMs", 0, MOST_MS, 20_000),
         part.wholeNumber("restMs", 1_000, MOST_MS, 15_000),
-        part.has("again") ? part.constant("again", Demo.Again.class) : null);
+        part.has("again") ? part.constant("again", Demo.ReplayPoint.class) : null);
   }
 
-  private Phrase phrase(Fields fields, String name) throws BadScenarioException {
+  private Phrase parsePhrase(Fields fields, String name) throws BadScenarioException {
     var what = Fields.anyOf(List.of(name));
     Located both = fields.value(name, FileError.TEXTS_BY_LANGUAGE.of());
     return Phrase.read(new Fields(file, both, what, Phrase.FIELDS), MOST_CHARS);

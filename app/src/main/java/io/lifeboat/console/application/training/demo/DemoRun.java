@@ -31,7 +31,7 @@ public final class DemoRun {
   private long lastNanos;
 
   /** Null during the initial healing, and after an interruption. */
-  private @Nullable Awaited awaited;
+  private @Nullable WaitCondition awaited;
 
   private boolean seen;
   private boolean missed;
@@ -64,7 +64,7 @@ public final class DemoRun {
   }
 
   /** Whether an earlier part is displayed. */
-  public boolean isBack() {
+  public boolean isShowingEarlierPart() {
     return back > 0;
   }
 
@@ -79,7 +79,7 @@ public final class DemoRun {
   }
 
   /** Whether the condition timed out. */
-  public boolean isMissed() {
+  public boolean hasTimedOut() {
     return missed;
   }
 
@@ -92,12 +92,12 @@ public final class DemoRun {
   }
 
   /** Whether a fault that is not in the script would leave the next captions true. */
-  public boolean mayInterrupt(ConsoleState state) {
+  public boolean canInterrupt(ConsoleState state) {
     return !isWaiting()
-        && !isBack()
+        && !isShowingEarlierPart()
         && part().again() == null
         && state.faults().isEmpty()
-        && Awaited.isWhole(state);
+        && WaitCondition.isHealthy(state);
   }
 
   /** After an interruption, waits until all nodes run again before it goes on. */
@@ -108,7 +108,7 @@ public final class DemoRun {
     sinceNanos = lastNanos;
   }
 
-  public void pause(boolean on) {
+  public void setPaused(boolean on) {
     paused = on;
   }
 
@@ -116,7 +116,7 @@ public final class DemoRun {
    * Skips to the next part once this one's actions have started, because later parts depend on
    * them. From an earlier part, moves forward by one.
    */
-  public void goOn() {
+  public void skipToNext() {
     if (back > 0) {
       back--;
     } else {
@@ -140,26 +140,29 @@ public final class DemoRun {
       begun = true;
       sinceNanos = nowNanos;
       lastNanos = nowNanos;
-      actions.begin(0, mending(state));
+      actions.enqueue(0, healingActions(state));
       return actions.next(state);
     }
     List<Command> commands = actions.next(state);
     checkProgress(state, nowNanos);
-    return back == 0 && commands.isEmpty() && mayGoOn() ? begin(state, nowNanos) : commands;
+    return back == 0 && commands.isEmpty() && canAdvance()
+        ? startNextPart(state, nowNanos)
+        : commands;
   }
 
-  private boolean mayGoOn() {
-    return isWaiting() ? asked && actions.isGiven() : asked || restNanos <= 0;
+  private boolean canAdvance() {
+    return isWaiting() ? asked && actions.areAllSubmitted() : asked || restNanos <= 0;
   }
 
   private void checkProgress(ConsoleState state, long nowNanos) {
     if (isWaiting()) {
       long passedMs = (nowNanos - sinceNanos) / NANOS_PER_MS;
       seen =
-          actions.isDone() && (awaited == null ? Awaited.isWhole(state) : awaited.hasCome(state));
+          actions.isDone()
+              && (awaited == null ? WaitCondition.isHealthy(state) : awaited.isMet(state));
       missed = !seen && passedMs > (at < 0 ? MENDING_MS : current().atMostMs());
       if (missed) {
-        actions.giveUp();
+        actions.abort();
       }
     } else if (!paused && back == 0) {
       restNanos -= nowNanos - lastNanos;
@@ -167,20 +170,20 @@ public final class DemoRun {
     lastNanos = nowNanos;
   }
 
-  private List<Command> begin(ConsoleState state, long nowNanos) {
+  private List<Command> startNextPart(ConsoleState state, long nowNanos) {
     asked = false;
     if (at + 1 >= demo.parts().size()) {
       over = true;
-      return actions.undo(state);
+      return actions.undoCommands(state);
     }
     at++;
     sinceNanos = nowNanos;
     restNanos = current().restMs() * NANOS_PER_MS;
     missed = false;
-    awaited = Awaited.from(state, current().until());
-    actions.begin(at + 1, current().actions());
+    awaited = WaitCondition.from(state, current().until());
+    actions.enqueue(at + 1, current().actions());
     List<Command> commands = actions.next(state);
-    seen = actions.isDone() && current().until() == Demo.Until.NOTHING;
+    seen = actions.isDone() && current().until() == Demo.Condition.NOTHING;
     return commands;
   }
 
@@ -188,13 +191,13 @@ public final class DemoRun {
    * The commands that restore load, switches and tolerance after an early stop. At the regular end,
    * {@link #next} returns them.
    */
-  public List<Command> leave(ConsoleState state) {
+  public List<Command> undoCommands(ConsoleState state) {
     over = true;
-    return actions.undo(state);
+    return actions.undoCommands(state);
   }
 
   /** The actions that heal the cluster first, because the user may have left faults active. */
-  private static List<StepAction> mending(ConsoleState state) {
+  private static List<StepAction> healingActions(ConsoleState state) {
     List<StepAction> actions = new ArrayList<>();
     actions.add(new StepAction.Fixed(new HealAll("demonstration")));
     actions.add(new StepAction.Fixed(new RearmFaults()));

@@ -6,9 +6,9 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.reducer.PastMoment;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
-import io.lifeboat.console.application.training.demo.Demo.Again;
+import io.lifeboat.console.application.state.reducer.ReplaySegment;
+import io.lifeboat.console.application.training.demo.Demo.ReplayPoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -33,11 +33,11 @@ public final class SlowMotion {
   /** Messages must still be seen to move. */
   private static final double SLOWEST_PACE = 0.1;
 
-  private final PastMoment moment;
+  private final ReplaySegment moment;
   private final List<Long> stops;
   private final long playMicros;
 
-  private SlowMotion(PastMoment moment, long from, long to, long playMicros) {
+  private SlowMotion(ReplaySegment moment, long from, long to, long playMicros) {
     this.moment = moment;
     this.playMicros = playMicros;
     long start = Math.clamp(from, moment.startMicros(), moment.endMicros());
@@ -53,33 +53,40 @@ public final class SlowMotion {
    * @param playMicros how long the motion takes
    */
   public static Optional<SlowMotion> of(
-      Again again, ConsoleState state, RecentFacts facts, long playMicros) {
+      ReplayPoint again, ConsoleState state, RecentFacts facts, long playMicros) {
     return RecentFacts.lastElection(state)
-        .flatMap(last -> facts.around(last).map(moment -> of(again, last, moment, playMicros)));
+        .flatMap(
+            last -> facts.segmentAround(last).map(moment -> of(again, last, moment, playMicros)));
   }
 
-  private static SlowMotion of(Again again, Failover failover, PastMoment moment, long playMicros) {
+  private static SlowMotion of(
+      ReplayPoint again, Failover failover, ReplaySegment moment, long playMicros) {
     long won = RecentFacts.electedMicros(failover);
     long lost = Math.max(failover.startedAtMicros(), won - LONGEST_MICROS);
     List<Long> changes = moment.times(fact -> !(fact instanceof Fact.Level));
     long gone =
-        first(changes, lost, won, at -> !failover.lost().equals(moment.at(at).service().leader()))
+        first(
+                changes,
+                lost,
+                won,
+                at -> !failover.lost().equals(moment.stateAt(at).service().leader()))
             .orElse(lost);
     long asked = first(moment.times(SlowMotion::isStep), lost, won, at -> true).orElse(lost);
     return switch (again) {
       case SILENCE -> new SlowMotion(moment, gone, asked - 1, playMicros);
       case VOTES -> new SlowMotion(moment, asked, won, playMicros);
-      case AFTERMATH -> new SlowMotion(moment, won, aftermath(moment, changes, won), playMicros);
+      case AFTERMATH ->
+          new SlowMotion(moment, won, replayEndMicros(moment, changes, won), playMicros);
       case ELECTION ->
           new SlowMotion(moment, lost - BEFORE_MICROS, won + BEFORE_MICROS, playMicros);
     };
   }
 
   /** An old leader that does not know of the new one is worth stopping on. */
-  private static long aftermath(PastMoment moment, List<Long> changes, long won) {
+  private static long replayEndMicros(ReplaySegment moment, List<Long> changes, long won) {
     long end = won + AFTER_MICROS;
     Predicate<Long> hasTwoLeaders =
-        at -> moment.at(at).nodes().stream().anyMatch(NodeView::staleLeader);
+        at -> moment.stateAt(at).nodes().stream().anyMatch(NodeView::staleLeader);
     return hasTwoLeaders.test(won)
         ? first(changes, won, end, hasTwoLeaders.negate()).map(at -> at - 1).orElse(end)
         : end;
@@ -105,17 +112,17 @@ public final class SlowMotion {
   }
 
   /** The state to show after this much playing time. */
-  public ConsoleState at(long ranMicros) {
+  public ConsoleState stateAt(long ranMicros) {
     double left = (double) Math.max(0, ranMicros - STANDS_MICROS) / playMicros;
     for (int i = 1; i < stops.size(); i++) {
       long gap = stops.get(i) - stops.get(i - 1);
       double share = STEPS_SHARE / (stops.size() - 1) + (1 - STEPS_SHARE) * gap / lengthMicros();
       if (left < share) {
-        return moment.at(stops.get(i - 1) + (long) (gap * left / share));
+        return moment.stateAt(stops.get(i - 1) + (long) (gap * left / share));
       }
       left -= share;
     }
-    return moment.at(stops.getLast());
+    return moment.stateAt(stops.getLast());
   }
 
   private long lengthMicros() {
@@ -123,14 +130,14 @@ public final class SlowMotion {
   }
 
   /** How many times slower than the run it is, on average. */
-  public long slowedBy() {
+  public long slowdownFactor() {
     return Math.max(1, Math.round((double) playMicros / lengthMicros()));
   }
 
   /** The speed of messages after this much playing time; 0 while it stands still. */
-  public double pace(long ranMicros) {
+  public double playbackSpeed(long ranMicros) {
     return ranMicros > STANDS_MICROS && !isOver(ranMicros)
-        ? Math.max(SLOWEST_PACE, 1.0 / slowedBy())
+        ? Math.max(SLOWEST_PACE, 1.0 / slowdownFactor())
         : 0;
   }
 

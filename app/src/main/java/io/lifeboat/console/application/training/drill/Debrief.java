@@ -4,13 +4,13 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
-import io.lifeboat.console.application.state.timeline.ClientService;
+import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillReducer.Course;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,25 +86,25 @@ public record Debrief(
   }
 
   /** Creates the debrief of a finished drill. */
-  public static Debrief of(DrillReducer fold, Course course) {
+  public static Debrief of(DrillReducer fold, DrillProgress course) {
     Long ended = course.endMicros();
     long to = ended == null ? course.nowMicros() : ended;
     return new Debrief(
         course.drill(),
-        Scoring.of(course),
+        ScoreCalculator.of(course),
         course.begunMicros(),
         to,
         seen(fold, course, to),
-        truth(fold.truth(), course, to),
+        truth(fold.actualState(), course, to),
         course.tasks(),
-        effects(fold.truth(), course));
+        effects(fold.actualState(), course));
   }
 
   // What the trainee saw
 
-  private static List<Mark> seen(DrillReducer fold, Course course, long to) {
+  private static List<Mark> seen(DrillReducer fold, DrillProgress course, long to) {
     List<Mark> marks = new ArrayList<>();
-    for (AlarmTransition each : fold.seen().alarms().history()) {
+    for (AlarmTransition each : fold.traineeState().alarms().history()) {
       boolean within = each.atMicros() >= course.begunMicros() && each.atMicros() <= to;
       if (within && each.reason() == AlarmTransition.Reason.RAISED) {
         marks.add(new Mark(each.atMicros(), Seen.ALARM, each.title(), null));
@@ -117,7 +117,8 @@ public record Debrief(
             new Mark(
                 given,
                 Seen.CUE,
-                Text.of(DrillMsg.MARK_CUE, DrillWords.number(course.drill(), task.task().id())),
+                Text.of(
+                    DrillMsg.MARK_CUE, DrillFormatter.taskNumber(course.drill(), task.task().id())),
                 task.stage() == Stage.MET));
       }
     }
@@ -141,7 +142,7 @@ public record Debrief(
                         Seen.DIAGNOSIS,
                         Text.of(
                             each.right() ? DrillMsg.MARK_RIGHT : DrillMsg.MARK_WRONG,
-                            DrillWords.malfunction(each.malfunction(), each.nodes())),
+                            DrillFormatter.malfunction(each.malfunction(), each.nodes())),
                         each.right())));
     course
         .actions()
@@ -151,13 +152,13 @@ public record Debrief(
                     new Mark(
                         each.atMicros(),
                         Seen.ACTION,
-                        Text.of(DrillMsg.MARK_ACTION, DrillWords.action(each)),
-                        good(each))));
+                        Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each)),
+                        isBeneficial(each))));
     marks.sort(Comparator.comparingLong(Mark::atMicros));
     return marks;
   }
 
-  private static @Nullable Boolean good(ActionTaken action) {
+  private static @Nullable Boolean isBeneficial(TraineeAction action) {
     if (action.endangered()) {
       return false;
     }
@@ -170,15 +171,15 @@ public record Debrief(
 
   // What really happened
 
-  private static List<Span> truth(ConsoleState truth, Course course, long to) {
+  private static List<Span> truth(ConsoleState truth, DrillProgress course, long to) {
     List<Span> spans = new ArrayList<>();
-    for (BegunMalfunction each : course.malfunctions()) {
+    for (StartedMalfunction each : course.malfunctions()) {
       spans.add(
           new Span(
               each.atMicros(),
-              until(truth, course, each, to),
+              malfunctionEndMicros(truth, course, each, to),
               Lane.BROKEN,
-              DrillWords.malfunction(each.kind().word(), each.nodes()),
+              DrillFormatter.malfunction(each.kind().word(), each.nodes()),
               true));
     }
     for (Interval<LeadershipSpan> each :
@@ -194,9 +195,9 @@ public record Debrief(
                   : Text.of(DrillMsg.SPAN_LEADER, leader, String.valueOf(each.value().term())),
               leader == null));
     }
-    for (Interval<ClientService> each :
+    for (Interval<ClientAvailability> each :
         truth.timeline().clients().within(course.begunMicros(), to)) {
-      boolean bad = each.value() == ClientService.UNAVAILABLE;
+      boolean bad = each.value() == ClientAvailability.UNAVAILABLE;
       spans.add(
           new Span(
               Math.max(course.begunMicros(), each.fromMicros()),
@@ -215,9 +216,10 @@ public record Debrief(
   }
 
   /** The malfunction lasts until the last fault that it started on its nodes has ended. */
-  private static long until(ConsoleState truth, Course course, BegunMalfunction broken, long to) {
+  private static long malfunctionEndMicros(
+      ConsoleState truth, DrillProgress course, StartedMalfunction broken, long to) {
     long next = to;
-    for (BegunMalfunction other : course.malfunctions()) {
+    for (StartedMalfunction other : course.malfunctions()) {
       if (other.atMicros() > broken.atMicros() && other.nodes().equals(broken.nodes())) {
         next = Math.min(next, other.atMicros());
       }
@@ -240,23 +242,23 @@ public record Debrief(
 
   // The effects of actions
 
-  private static List<Effect> effects(ConsoleState truth, Course course) {
+  private static List<Effect> effects(ConsoleState truth, DrillProgress course) {
     List<Effect> effects = new ArrayList<>();
-    for (ActionTaken action : course.actions()) {
+    for (TraineeAction action : course.actions()) {
       List<Text> consequences =
-          truth.occurrences().stream()
+          truth.events().stream()
               .filter(each -> action.id().equals(each.cause()))
               .filter(each -> each.category() != ClusterEvent.Category.COMMAND)
               .map(ClusterEvent::title)
               .distinct()
               .limit(CONSEQUENCES)
               .toList();
-      effects.add(new Effect(DrillWords.action(action), worth(action), consequences));
+      effects.add(new Effect(DrillFormatter.action(action), describeRating(action), consequences));
     }
     return effects;
   }
 
-  private static Text worth(ActionTaken action) {
+  private static Text describeRating(TraineeAction action) {
     if (action.endangered()) {
       return Text.of(DrillMsg.WORTH_ENDANGERED);
     }

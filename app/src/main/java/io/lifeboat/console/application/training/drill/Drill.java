@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 public record Drill(
     String id,
     String text,
-    Grade grade,
+    Difficulty grade,
     Phrase title,
     Phrase story,
-    Beginning beginning,
+    InitialCluster beginning,
     List<Step> preparation,
-    List<Draw> malfunctions,
+    List<MalfunctionPool> malfunctions,
     List<DrillTask> tasks,
-    List<Needed> actions,
+    List<ExpectedAction> actions,
     Limits limits,
     Penalties penalties,
     Rule rule) {
@@ -48,7 +48,7 @@ public record Drill(
    *
    * @param policy the file name of the degradation policy, or null for the built-in one
    */
-  public record Beginning(
+  public record InitialCluster(
       int nodes,
       int electionTimeoutMs,
       int heartbeatMs,
@@ -83,7 +83,7 @@ public record Drill(
    * @param command its name, such as "start"
    * @param anywhere whether it is allowed on any node, not only on those with a malfunction
    */
-  public record Needed(String command, boolean anywhere) {}
+  public record ExpectedAction(String command, boolean anywhere) {}
 
   /**
    * The limits of the drill.
@@ -118,8 +118,8 @@ public record Drill(
   public record Rule(Phrase words, String section) {}
 
   /** The malfunctions for this seed, sorted by time. */
-  public List<Malfunction> drawn(long seed) {
-    return Draw.draw(malfunctions, seed);
+  public List<Malfunction> selectMalfunctions(long seed) {
+    return MalfunctionPool.draw(malfunctions, seed);
   }
 
   /** Whether the seed chooses malfunctions. */
@@ -128,7 +128,7 @@ public record Drill(
   }
 
   /** The sum of all points. */
-  public int points() {
+  public int totalPoints() {
     return tasks.stream().mapToInt(DrillTask::points).sum();
   }
 }

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.console.application.policy.ShippedPolicies;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import java.util.Optional;
 
 /** Creates the configuration of a drill's cluster. */
@@ -14,6 +14,6 @@ public final class DrillCluster {
     String policy = drill.beginning().policy();
     return policy == null
         ? Optional.of(config)
-        : ShippedPolicies.find(policy).map(config::withPolicy);
+        : BuiltInPolicies.find(policy).map(config::withPolicy);
   }
 }

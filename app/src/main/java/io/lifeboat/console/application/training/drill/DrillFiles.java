@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.text.RefusedFile;
+import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.console.application.text.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,20 +30,20 @@ public final class DrillFiles {
   }
 
   /** An error in a text, with its position; line 0 if it has none. */
-  public record Mistake(int line, int column, Object words) {}
+  public record ParseError(int line, int column, Object words) {}
 
   /** The error in the text of a drill; null if the text is valid. */
-  public static @Nullable Mistake check(String text) {
+  public static @Nullable ParseError check(String text) {
     try {
       DrillParser.parse("drill", text);
       return null;
     } catch (BadScenarioException e) {
-      return new Mistake(e.line(), e.column(), Phrases.toText(e.phrase()));
+      return new ParseError(e.line(), e.column(), Phrases.toText(e.phrase()));
     }
   }
 
   /** The drill in this text; empty when it is invalid. */
-  public static Optional<Drill> parsed(String text) {
+  public static Optional<Drill> tryParse(String text) {
     try {
       return Optional.of(DrillParser.parse("drill", text));
     } catch (BadScenarioException e) {
@@ -71,7 +71,7 @@ public final class DrillFiles {
     }
     try (Stream<Path> found = Files.list(folder)) {
       return found
-          .filter(path -> path.toString().endsWith(ShippedDrills.SUFFIX))
+          .filter(path -> path.toString().endsWith(BuiltInDrills.SUFFIX))
           .sorted()
           .limit(MOST_FILES)
           .toList();
@@ -100,7 +100,7 @@ public final class DrillFiles {
     Files.createDirectories(folder);
     Path file = folder.resolve(drill.id() + SUFFIX);
     if (Files.exists(file) && !isDrill(file)) {
-      log.warn("{} holds no drill and is now {}", file, RefusedFile.putAside(file));
+      log.warn("{} holds no drill and is now {}", file, RejectedFile.moveAside(file));
     }
     Path part = folder.resolve(drill.id() + ".part");
     Files.writeString(part, drill.text());

@@ -2,7 +2,7 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.NotTextException;
-import io.lifeboat.cluster.text.RefusedFile;
+import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ public final class DrillHistory {
   private static final Logger log = LoggerFactory.getLogger(DrillHistory.class);
   private static final ObjectReader READER =
       JsonMappers.ONE_LINE
-          .readerFor(Done.class)
+          .readerFor(Attempt.class)
           .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
 
   private final Path file;
@@ -56,7 +56,7 @@ public final class DrillHistory {
    * @param end why it ended, such as "done"
    * @param name the name of the trainee, or null
    */
-  public record Done(
+  public record Attempt(
       String at,
       String drill,
       long seed,
@@ -68,8 +68,8 @@ public final class DrillHistory {
       @Nullable Double restoreSeconds,
       @Nullable String name) {
 
-    static Done of(DrillScore score, Instant at, @Nullable String name) {
-      return new Done(
+    static Attempt of(DrillScore score, Instant at, @Nullable String name) {
+      return new Attempt(
           at.toString(),
           score.drill(),
           score.seed(),
@@ -104,28 +104,28 @@ public final class DrillHistory {
    *
    * @param unreadable how many lines cannot be read
    */
-  public record Loaded(List<Done> done, int unreadable) {
-    public Loaded {
+  public record LoadResult(List<Attempt> done, int unreadable) {
+    public LoadResult {
       done = List.copyOf(done);
     }
   }
 
   /** Reads the file. A missing file is empty. */
-  public synchronized Loaded load() {
-    List<Done> done = new ArrayList<>();
+  public synchronized LoadResult load() {
+    List<Attempt> done = new ArrayList<>();
     int unreadable = 0;
     for (String line : lines()) {
       if (line.isBlank()) {
         continue;
       }
-      Done read = read(line);
+      Attempt read = read(line);
       if (read == null) {
         unreadable++;
       } else {
         done.add(read);
       }
     }
-    return new Loaded(done, unreadable);
+    return new LoadResult(done, unreadable);
   }
 
   /**
@@ -133,21 +133,21 @@ public final class DrillHistory {
    *
    * @throws IOException when the file cannot be written
    */
-  synchronized void add(Done one) throws IOException {
+  synchronized void add(Attempt one) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder != null) {
       Files.createDirectories(folder);
     }
     byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
     if (bytes.length > MOST_BYTES) {
-      log.warn("The history of drills was too large and is now {}", RefusedFile.putAside(file));
+      log.warn("The history of drills was too large and is now {}", RejectedFile.moveAside(file));
       bytes = new byte[0];
     }
     List<String> lines = lines(bytes);
     if (lines.size() >= MOST_LINES) {
-      shorten(lines, isExact(lines));
+      archiveOlderHalf(lines, isValidText(lines));
       bytes = BREAK;
-    } else if (TextFile.utf16(bytes) != null && isExact(lines)) {
+    } else if (TextFile.detectUtf16(bytes) != null && isValidText(lines)) {
       // New lines are in UTF-8, so the whole file must be.
       replace(lines);
       bytes = BREAK;
@@ -161,7 +161,7 @@ public final class DrillHistory {
   }
 
   /** Moves the older half to the second file, after the lines that are already there. */
-  private void shorten(List<String> lines, boolean isExact) throws IOException {
+  private void archiveOlderHalf(List<String> lines, boolean isExact) throws IOException {
     int half = lines.size() / 2;
     if (isExact) {
       Files.write(
@@ -170,7 +170,8 @@ public final class DrillHistory {
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);
     } else {
-      log.warn("The history of drills is not all UTF-8 and is now {}", RefusedFile.putAside(file));
+      log.warn(
+          "The history of drills is not all UTF-8 and is now {}", RejectedFile.moveAside(file));
     }
     replace(lines.subList(half, lines.size()));
   }
@@ -210,16 +211,16 @@ public final class DrillHistory {
   }
 
   /** Whether the whole file is valid text. */
-  private static boolean isExact(List<String> lines) {
+  private static boolean isValidText(List<String> lines) {
     return lines.stream().noneMatch(line -> line.indexOf(UNKNOWN) >= 0);
   }
 
-  private static @Nullable Done read(String line) {
+  private static @Nullable Attempt read(String line) {
     if (line.indexOf(UNKNOWN) >= 0) {
       return null;
     }
     try {
-      Done done = READER.readValue(line);
+      Attempt done = READER.readValue(line);
       boolean sound =
           done != null
               && done.drill() != null

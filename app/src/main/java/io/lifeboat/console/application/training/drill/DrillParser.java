@@ -11,9 +11,9 @@ import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.text.FileError;
-import io.lifeboat.console.application.training.drill.Drill.Beginning;
+import io.lifeboat.console.application.training.drill.Drill.ExpectedAction;
+import io.lifeboat.console.application.training.drill.Drill.InitialCluster;
 import io.lifeboat.console.application.training.drill.Drill.Limits;
-import io.lifeboat.console.application.training.drill.Drill.Needed;
 import io.lifeboat.console.application.training.drill.Drill.Penalties;
 import io.lifeboat.console.application.training.drill.Drill.Rule;
 import java.io.IOException;
@@ -102,24 +102,24 @@ public final class DrillParser {
    * @param file the name in error messages
    */
   public static Drill parse(String file, String text) throws BadScenarioException {
-    return new DrillParser(file, text).drill(Located.parse(file, text));
+    return new DrillParser(file, text).parseDrill(Located.parse(file, text));
   }
 
-  private Drill drill(Located document) throws BadScenarioException {
+  private Drill parseDrill(Located document) throws BadScenarioException {
     Fields fields = new Fields(file, document, FileError.A_DRILL.of(), FIELDS);
     String id = fields.name("id");
-    Grade grade = fields.constant("grade", Grade.class);
-    Phrase title = phrase(fields, "title");
-    Phrase story = phrase(fields, "story");
-    Beginning beginning = beginning(fields);
-    Limits limits = limits(fields);
+    Difficulty grade = fields.constant("grade", Difficulty.class);
+    Phrase title = parsePhraseField(fields, "title");
+    Phrase story = parsePhraseField(fields, "story");
+    InitialCluster beginning = parseInitialCluster(fields);
+    Limits limits = parseLimits(fields);
     List<Step> preparation =
-        steps(
+        parseSteps(
             fields,
             "preparation",
             0,
             new StepKinds.Context(beginning.nodes(), PREPARATION_MS, beginning.workload()));
-    List<Draw> malfunctions = malfunctions(fields, beginning, limits);
+    List<MalfunctionPool> malfunctions = parseMalfunctions(fields, beginning, limits);
     List<DrillTask> tasks = new TaskReader(file, malfunctions, limits).read(fields);
     return new Drill(
         id,
@@ -131,14 +131,14 @@ public final class DrillParser {
         preparation,
         malfunctions,
         tasks,
-        actions(fields),
+        parseActions(fields),
         limits,
-        penalties(fields),
-        rule(fields));
+        parsePenalties(fields),
+        parseRule(fields));
   }
 
-  private Phrase phrase(Fields fields, String field) throws BadScenarioException {
-    return words(
+  private Phrase parsePhraseField(Fields fields, String field) throws BadScenarioException {
+    return parsePhrase(
         new Fields(
             file,
             fields.value(field, FileError.BOTH_LANGUAGES.of()),
@@ -147,18 +147,18 @@ public final class DrillParser {
   }
 
   /** Reads a text in both languages from the fields of an object. */
-  static Phrase words(Fields fields) throws BadScenarioException {
+  static Phrase parsePhrase(Fields fields) throws BadScenarioException {
     return Phrase.read(fields, MAX_WORDS);
   }
 
-  private Beginning beginning(Fields fields) throws BadScenarioException {
+  private InitialCluster parseInitialCluster(Fields fields) throws BadScenarioException {
     Fields cluster = fields.object("cluster", FileError.DRILL_CLUSTER.of(), CLUSTER);
     int election =
         (int)
             cluster.wholeNumber(
                 "electionTimeoutMs", 100, 60_000, ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS);
     WorkloadSettings workload = ScenarioParser.workload(file, cluster);
-    return new Beginning(
+    return new InitialCluster(
         (int) cluster.wholeNumber("nodes", 1, 9, ClusterConfig.DEFAULT_SIZE),
         election,
         (int) cluster.wholeNumber("heartbeatMs", 10, election / 2, election / 5),
@@ -173,7 +173,7 @@ public final class DrillParser {
         ScenarioParser.hosting(cluster));
   }
 
-  private List<Step> steps(Fields fields, String field, int least, StepKinds.Context context)
+  private List<Step> parseSteps(Fields fields, String field, int least, StepKinds.Context context)
       throws BadScenarioException {
     List<Step> steps = new ArrayList<>();
     if (least == 0 && !fields.has(field)) {
@@ -188,9 +188,9 @@ public final class DrillParser {
 
   // Malfunctions
 
-  private List<Draw> malfunctions(Fields fields, Beginning beginning, Limits limits)
-      throws BadScenarioException {
-    List<Draw> draws = new ArrayList<>();
+  private List<MalfunctionPool> parseMalfunctions(
+      Fields fields, InitialCluster beginning, Limits limits) throws BadScenarioException {
+    List<MalfunctionPool> draws = new ArrayList<>();
     var expected = FileError.LIST_FROM_TO.of(1, MAX_MALFUNCTIONS, FileError.MALFUNCTIONS.of());
     for (Located each : fields.list("malfunctions", expected, 1, MAX_MALFUNCTIONS)) {
       if (Fields.open(file, each, FileError.A_MALFUNCTION.of()).has("of")) {
@@ -202,17 +202,17 @@ public final class DrillParser {
                 FileError.LIST_AT_LEAST.of(2, FileError.MALFUNCTIONS.of()),
                 2,
                 MAX_MALFUNCTIONS)) {
-          set.add(malfunction(one, beginning, limits));
+          set.add(parseMalfunction(one, beginning, limits));
         }
-        draws.add(new Draw((int) draw.wholeNumber("draw", 1, set.size(), 1), set));
+        draws.add(new MalfunctionPool((int) draw.wholeNumber("draw", 1, set.size(), 1), set));
       } else {
-        draws.add(Draw.always(malfunction(each, beginning, limits)));
+        draws.add(MalfunctionPool.always(parseMalfunction(each, beginning, limits)));
       }
     }
     return draws;
   }
 
-  private Malfunction malfunction(Located value, Beginning beginning, Limits limits)
+  private Malfunction parseMalfunction(Located value, InitialCluster beginning, Limits limits)
       throws BadScenarioException {
     Fields fields =
         new Fields(
@@ -222,14 +222,14 @@ public final class DrillParser {
         new StepKinds.Context(beginning.nodes(), limits.timeMs(), beginning.workload());
     return new Malfunction(
         kind,
-        steps(fields, "steps", 1, context),
+        parseSteps(fields, "steps", 1, context),
         fields.wholeNumber("repairedAfterMs", 0, limits.timeMs(), 0));
   }
 
   // Scoring
 
-  private List<Needed> actions(Fields fields) throws BadScenarioException {
-    List<Needed> needed = new ArrayList<>();
+  private List<ExpectedAction> parseActions(Fields fields) throws BadScenarioException {
+    List<ExpectedAction> needed = new ArrayList<>();
     if (!fields.has("actions")) {
       return needed;
     }
@@ -237,15 +237,15 @@ public final class DrillParser {
     for (Located each : fields.list("actions", expected, 0, MAX_ACTIONS)) {
       Fields action = new Fields(file, each, FileError.AN_ACTION.of(), List.of("do", "on"));
       needed.add(
-          new Needed(
-              action.word("do", CommandWords.ALL),
+          new ExpectedAction(
+              action.word("do", CommandNames.ALL),
               action.has("on")
                   && action.word("on", List.of("broken", "anywhere")).equals("anywhere")));
     }
     return needed;
   }
 
-  private Limits limits(Fields fields) throws BadScenarioException {
+  private Limits parseLimits(Fields fields) throws BadScenarioException {
     Fields limits =
         fields.object("limits", FileError.LIMITS.of(), List.of("timeMs", "abortWhenDataAtRisk"));
     return new Limits(
@@ -253,7 +253,7 @@ public final class DrillParser {
         limits.yesOrNo("abortWhenDataAtRisk", true));
   }
 
-  private Penalties penalties(Fields fields) throws BadScenarioException {
+  private Penalties parsePenalties(Fields fields) throws BadScenarioException {
     Penalties usual = Drill.USUAL_PENALTIES;
     if (!fields.has("penalties")) {
       return usual;
@@ -270,22 +270,23 @@ public final class DrillParser {
                 "quorumEndangered",
                 "safetyLever"));
     return new Penalties(
-        points(given, "unnecessaryAction", usual.unnecessaryAction()),
-        points(given, "mostForActions", usual.mostForActions()),
-        points(given, "wrongDiagnosis", usual.wrongDiagnosis()),
-        points(given, "mostForDiagnoses", usual.mostForDiagnoses()),
-        points(given, "quorumEndangered", usual.quorumEndangered()),
-        points(given, "safetyLever", usual.safetyLever()));
+        parsePoints(given, "unnecessaryAction", usual.unnecessaryAction()),
+        parsePoints(given, "mostForActions", usual.mostForActions()),
+        parsePoints(given, "wrongDiagnosis", usual.wrongDiagnosis()),
+        parsePoints(given, "mostForDiagnoses", usual.mostForDiagnoses()),
+        parsePoints(given, "quorumEndangered", usual.quorumEndangered()),
+        parsePoints(given, "safetyLever", usual.safetyLever()));
   }
 
-  private static int points(Fields fields, String field, int otherwise)
+  private static int parsePoints(Fields fields, String field, int otherwise)
       throws BadScenarioException {
     return (int) fields.wholeNumber(field, 0, MAX_POINTS, otherwise);
   }
 
-  private Rule rule(Fields fields) throws BadScenarioException {
+  private Rule parseRule(Fields fields) throws BadScenarioException {
     Fields rule = fields.object("rule", FileError.RULE.of(), List.of("en", "zh", "section"));
     return new Rule(
-        words(rule), rule.text("section", FileError.A_SECTION.of("\"Raft §5.2\""), MAX_SECTION));
+        parsePhrase(rule),
+        rule.text("section", FileError.A_SECTION.of("\"Raft §5.2\""), MAX_SECTION));
   }
 }

@@ -18,15 +18,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DrillReducer {
   private static final DrillReducer BLANK =
-      new DrillReducer(ConsoleReducer.blank(), TraineeView.START, ConsoleReducer.ofTrainee(), null);
+      new DrillReducer(
+          ConsoleReducer.initial(), TraineeView.START, ConsoleReducer.ofTrainee(), null);
 
   private final ConsoleReducer truth;
   private final TraineeView filter;
   private final ConsoleReducer seen;
-  private final @Nullable Course course;
+  private final @Nullable DrillProgress course;
 
   private DrillReducer(
-      ConsoleReducer truth, TraineeView filter, ConsoleReducer seen, @Nullable Course course) {
+      ConsoleReducer truth,
+      TraineeView filter,
+      ConsoleReducer seen,
+      @Nullable DrillProgress course) {
     this.truth = truth;
     this.filter = filter;
     this.seen = seen;
@@ -34,7 +38,7 @@ public final class DrillReducer {
   }
 
   /** The state before the first fact. */
-  public static DrillReducer blank() {
+  public static DrillReducer initial() {
     return BLANK;
   }
 
@@ -50,16 +54,16 @@ public final class DrillReducer {
    * @param missing how many facts are missing
    * @param deadlineMicros when the time is up; pauses of the machine postpone it
    */
-  public record Course(
+  public record DrillProgress(
       Drill drill,
       long seed,
       long begunMicros,
       List<TaskState> tasks,
-      List<ActionTaken> actions,
-      List<BegunMalfunction> malfunctions,
+      List<TraineeAction> actions,
+      List<StartedMalfunction> malfunctions,
       List<Diagnosis> diagnoses,
-      List<Acknowledged> acknowledged,
-      SoundCopyCount copies,
+      List<Acknowledgement> acknowledged,
+      IntactReplicaTracker copies,
       long unservedMicros,
       @Nullable Long unservedSinceMicros,
       @Nullable Long riskMicros,
@@ -69,7 +73,7 @@ public final class DrillReducer {
       long nowMicros,
       long deadlineMicros,
       Pauses pauses) {
-    public Course {
+    public DrillProgress {
       tasks = List.copyOf(tasks);
       actions = List.copyOf(actions);
       malfunctions = List.copyOf(malfunctions);
@@ -77,8 +81,8 @@ public final class DrillReducer {
       acknowledged = List.copyOf(acknowledged);
     }
 
-    Course withMissing(long count) {
-      return new Course(
+    DrillProgress withMissing(long count) {
+      return new DrillProgress(
           drill,
           seed,
           begunMicros,
@@ -103,28 +107,28 @@ public final class DrillReducer {
     public long unservedMicros(long nowMicros) {
       Long since = unservedSinceMicros;
       return unservedMicros
-          + (since == null ? 0 : Math.max(0, nowMicros - since - pauses.lostSince(since)));
+          + (since == null ? 0 : Math.max(0, nowMicros - since - pauses.pausedMicrosSince(since)));
     }
   }
 
   /** The trainee acknowledged a raised alarm. */
-  public record Acknowledged(
+  public record Acknowledgement(
       io.lifeboat.console.application.state.alarm.AlarmKey alarm,
       long raisedMicros,
       long atMicros) {}
 
   /** The state from all facts. */
-  public ConsoleState truth() {
+  public ConsoleState actualState() {
     return truth.state();
   }
 
   /** The state that the trainee sees. */
-  public ConsoleState seen() {
+  public ConsoleState traineeState() {
     return seen.state();
   }
 
   /** The drill, or null before its start. */
-  public @Nullable Course course() {
+  public @Nullable DrillProgress course() {
     return course;
   }
 
@@ -135,21 +139,21 @@ public final class DrillReducer {
     ConsoleReducer due = seen.next(record.atMicros());
     FactRecord visible = step.seen();
     ConsoleReducer nextSeen = visible == null ? due : due.next(visible);
-    Moment moment = new Moment(record, truth.state(), nextTruth.state(), due.state());
+    Transition moment = new Transition(record, truth.state(), nextTruth.state(), due.state());
     return new DrillReducer(
-        nextTruth, step.view(), nextSeen, DrillCourseReducer.next(course, moment));
+        nextTruth, step.view(), nextSeen, DrillProgressReducer.next(course, moment));
   }
 
   /**
    * The state after a gap of this many facts. The score may then be wrong, and is flagged
    * accordingly.
    */
-  public DrillReducer missing(long count) {
-    Course so = course;
+  public DrillReducer afterGap(long count) {
+    DrillProgress so = course;
     return new DrillReducer(
-        truth.missing(count),
+        truth.afterGap(count),
         filter,
-        seen.missing(count),
+        seen.afterGap(count),
         so == null || so.end() != null ? so : so.withMissing(so.missing() + count));
   }
 
@@ -158,7 +162,7 @@ public final class DrillReducer {
    *
    * @param nowMicros on the fact clock
    */
-  public DrillReducer at(long nowMicros) {
+  public DrillReducer advanceTo(long nowMicros) {
     return new DrillReducer(truth.next(nowMicros), filter, seen.next(nowMicros), course);
   }
 
@@ -167,7 +171,7 @@ public final class DrillReducer {
    *
    * @param traineeBefore the trainee's state just before it, including alarms that were due
    */
-  record Moment(
+  record Transition(
       FactRecord record, ConsoleState before, ConsoleState after, ConsoleState traineeBefore) {
 
     long at() {

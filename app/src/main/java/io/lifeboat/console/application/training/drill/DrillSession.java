@@ -12,12 +12,12 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
-import io.lifeboat.console.application.scenario.ScenarioFit;
+import io.lifeboat.console.application.scenario.ScenarioCompatibility;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillReducer.Course;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.DrillView.Phase;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>Its queue of facts is bounded. When it is full, new facts are dropped and counted, and the
  * score says so.
  */
-public final class DrillSession implements DrillPlay, AutoCloseable {
+public final class DrillSession implements PlayableDrill, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DrillSession.class);
   private static final int QUEUE = 65_536;
   private static final int BATCH = 2_048;
@@ -66,7 +66,7 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
   private final Drill drill;
   private final long seed;
   private final LongSupplier nanos;
-  private final Director director;
+  private final DrillDirector director;
   private final AutoCloseable subscription;
   private final Thread thread;
   private final BlockingQueue<FactRecord> inbox = new ArrayBlockingQueue<>(QUEUE);
@@ -75,7 +75,7 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
   private volatile boolean closing;
   private volatile Runnable onChange = () -> {};
   private volatile DrillView view;
-  private volatile DrillReducer fold = DrillReducer.blank();
+  private volatile DrillReducer fold = DrillReducer.initial();
 
   // Used on the drill's thread
   private Phase phase = Phase.WAITING;
@@ -94,7 +94,7 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
     this.seed = seed;
     this.nanos = nanos;
     this.view = DrillView.waiting(drill, seed);
-    this.director = new Director(drill, seed, this::submit);
+    this.director = new DrillDirector(drill, seed, this::submit);
     this.openedNanos = nanos.getAsLong();
     this.heardNanos = openedNanos;
     this.thread = Thread.ofPlatform().daemon().name("drill").unstarted(this::run);
@@ -133,7 +133,7 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
   }
 
   /** The complete state, for the debrief. Thread-safe. */
-  public DrillReducer fold() {
+  public DrillReducer reducer() {
     return fold;
   }
 
@@ -150,7 +150,7 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
   /** Shows the next hint for a task, if there is one. */
   @Override
   public void takeHint(String task) {
-    Course course = fold.course();
+    DrillProgress course = fold.course();
     if (course == null) {
       return;
     }
@@ -158,14 +158,15 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
         .filter(each -> each.task().id().equals(task) && each.stage() != Stage.WAITING)
         .filter(each -> each.hints() < each.task().hints().size())
         .findFirst()
-        .ifPresent(each -> say(new LogbookCommand.TakeHint(task, each.hints() + 1)));
+        .ifPresent(each -> submitLogbookEntry(new LogbookCommand.TakeHint(task, each.hints() + 1)));
   }
 
   /** Submits a diagnosis. */
   @Override
   public void diagnose(MalfunctionKind kind, List<NodeId> nodes) {
     if (view.phase() == Phase.RUNNING) {
-      say(new LogbookCommand.Diagnose(kind.word(), kind.isSomewhere() ? nodes : List.of()));
+      submitLogbookEntry(
+          new LogbookCommand.Diagnose(kind.word(), kind.isNodeSpecific() ? nodes : List.of()));
     }
   }
 
@@ -173,11 +174,11 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
   @Override
   public void giveUp() {
     if (view.phase() == Phase.RUNNING) {
-      say(new LogbookCommand.EndDrill(DrillEnd.GIVEN_UP));
+      submitLogbookEntry(new LogbookCommand.EndDrill(DrillEnd.GIVEN_UP));
     }
   }
 
-  private void say(LogbookCommand said) {
+  private void submitLogbookEntry(LogbookCommand said) {
     cluster
         .submit(said, Actor.OPERATOR)
         .outcome()
@@ -208,7 +209,7 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
           batch.add(first);
           inbox.drainTo(batch, BATCH - 1);
         }
-        batch.forEach(this::take);
+        batch.forEach(this::onFact);
         batch.clear();
         tick(nowMicros());
       }
@@ -219,11 +220,11 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
       log.error("LB-007: the drill cannot go on", e);
       obstacle = Text.of(DrillMsg.OBSTACLE_FAULT, e.toString());
       phase = Phase.FAILED;
-      show(fold, nowMicros());
+      updateView(fold, nowMicros());
     }
   }
 
-  private void take(FactRecord record) {
+  private void onFact(FactRecord record) {
     heardMicros = Math.max(heardMicros, record.atMicros());
     heardNanos = nanos.getAsLong();
     written = written || record.fact() instanceof Fact.FirstWriteAcknowledged;
@@ -239,39 +240,39 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
     long lost = dropped.getAndSet(0);
     if (lost > 0) {
       log.warn("The drill fell behind: {} facts are missing", lost);
-      fold = fold.missing(lost);
+      fold = fold.afterGap(lost);
     }
-    DrillReducer due = fold.at(now - LATENESS_MICROS);
+    DrillReducer due = fold.advanceTo(now - LATENESS_MICROS);
     switch (phase) {
-      case WAITING -> await(now);
+      case WAITING -> checkReadiness(now);
       case PREPARING -> prepare(now);
-      case RUNNING -> lead(due, now);
+      case RUNNING -> advanceDrill(due, now);
       case OVER, FAILED -> {}
     }
-    show(due, now);
+    updateView(due, now);
   }
 
-  private void await(long now) {
+  private void checkReadiness(long now) {
     boolean writes = drill.beginning().workload().enabled();
-    boolean served = fold.truth().service().leaderReady() && (written || !writes);
-    obstacle = stepThatCannotRun();
+    boolean served = fold.actualState().service().leaderReady() && (written || !writes);
+    obstacle = unsupportedStepReason();
     if (obstacle != null) {
       phase = Phase.FAILED;
     } else if (served) {
       phase = Phase.PREPARING;
-      director.prepare(now);
+      director.schedulePreparation(now);
       restSince = now;
       answersUntil = Long.MAX_VALUE;
     } else {
-      failIfTooLate();
+      failOnTimeout();
     }
   }
 
   /** A drill is refused before it starts, so that it does not fail half-way. */
-  private @Nullable Text stepThatCannotRun() {
+  private @Nullable Text unsupportedStepReason() {
     List<Step> steps = new ArrayList<>(drill.preparation());
-    drill.drawn(seed).forEach(malfunction -> steps.addAll(malfunction.steps()));
-    return ScenarioFit.problem(
+    drill.selectMalfunctions(seed).forEach(malfunction -> steps.addAll(malfunction.steps()));
+    return ScenarioCompatibility.findProblem(
             steps, cluster.config().algorithm(), cluster.config().hosting().placement())
         .orElse(null);
   }
@@ -280,34 +281,35 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
    * Waits until alarms from the start of the cluster have cleared, because they would look like
    * malfunctions. A drill may start with a node that is down.
    */
-  private static boolean isAnyAlarmUp(ConsoleState state) {
+  private static boolean hasActiveAlarm(ConsoleState state) {
     return state.alarms().active().stream()
         .anyMatch(line -> line.clearedMicros() == null && line.key().kind() != AlarmKind.NODE_DOWN);
   }
 
-  private void failIfTooLate() {
+  private void failOnTimeout() {
     if ((nanos.getAsLong() - openedNanos) / NANOS_PER_MICRO > READY_LIMIT_MICROS) {
       phase = Phase.FAILED;
       obstacle = Text.of(DrillMsg.OBSTACLE_NOT_READY);
       log.warn(
           "The cluster was not ready for a drill in time: {}, alarms {}",
-          fold.truth().service(),
-          fold.truth().alarms().active());
+          fold.actualState().service(),
+          fold.actualState().alarms().active());
     }
   }
 
   private void prepare(long now) {
-    director.run(now);
+    director.runDue(now);
     if (director.stepsLeft() > 0) {
       restSince = now;
       return;
     }
     answersUntil = Math.min(answersUntil, now + ANSWER_LIMIT_MICROS);
     boolean answered = unanswered.get() == 0 || now >= answersUntil;
-    boolean calm = fold.truth().service().leaderReady() && !isAnyAlarmUp(fold.truth());
+    boolean calm =
+        fold.actualState().service().leaderReady() && !hasActiveAlarm(fold.actualState());
     if (!answered || !calm) {
       restSince = now;
-      failIfTooLate();
+      failOnTimeout();
     } else if (now - restSince >= REST_MICROS) {
       phase = Phase.RUNNING;
       submit(new LogbookCommand.ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
@@ -315,27 +317,27 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
     }
   }
 
-  private void lead(DrillReducer due, long now) {
-    Course course = fold.course();
+  private void advanceDrill(DrillReducer due, long now) {
+    DrillProgress course = fold.course();
     if (course == null) {
       return; // The drill is still starting.
     }
     if (!planned) {
       planned = true;
-      director.begin(drill.drawn(seed), course.begunMicros());
+      director.scheduleMalfunctions(drill.selectMalfunctions(seed), course.begunMicros());
     }
     if (course.end() != null) {
       phase = Phase.OVER;
       return;
     }
-    director.run(now);
+    director.runDue(now);
     director.advance(due, now);
   }
 
-  private void show(DrillReducer due, long now) {
-    Course course = fold.course();
+  private void updateView(DrillReducer due, long now) {
+    DrillProgress course = fold.course();
     DrillView next = view;
-    List<NodeId> nodes = due.seen().members().all().stream().sorted().toList();
+    List<NodeId> nodes = due.traineeState().members().all().stream().sorted().toList();
     if (course == null) {
       next =
           new DrillView(
@@ -357,7 +359,7 @@ public final class DrillSession implements DrillPlay, AutoCloseable {
               null);
     } else {
       boolean over = course.end() != null;
-      DrillScore score = Scoring.of(course);
+      DrillScore score = ScoreCalculator.of(course);
       next =
           new DrillView(
               drill.id(),

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record DrillView(
     String id,
     long seed,
-    Grade grade,
+    Difficulty grade,
     Phrase title,
     Phrase story,
     Phase phase,
@@ -74,7 +74,7 @@ public record DrillView(
   }
 
   /** The remaining time; null before the start. */
-  public @Nullable Long leftMicros() {
+  public @Nullable Long remainingMicros() {
     Long until = untilMicros;
     return until == null ? null : (Long) Math.max(0, until - nowMicros);
   }

@@ -24,9 +24,9 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
   public static List<Lesson> of(Debrief debrief) {
     Stream<Lesson> costly =
         debrief.score().lines().stream()
-            .filter(line -> line.kind() != DrillScore.Kind.FLOOR && cost(line) > 0)
-            .sorted(Comparator.comparingInt(line -> -cost(line)))
-            .flatMap(line -> missed(line, debrief).stream());
+            .filter(line -> line.kind() != DrillScore.Kind.FLOOR && pointsLost(line) > 0)
+            .sorted(Comparator.comparingInt(line -> -pointsLost(line)))
+            .flatMap(line -> ofMissedPoints(line, debrief).stream());
     Stream<Lesson> done =
         debrief.tasks().stream()
             .filter(task -> task.stage() == TaskState.Stage.MET)
@@ -45,13 +45,13 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
     return language -> Text.of(DrillMsg.TASK_LINE, phrase.in(language));
   }
 
-  private static int cost(DrillScore.Line line) {
+  private static int pointsLost(DrillScore.Line line) {
     return line.of() - line.points();
   }
 
   /** A task that never started teaches nothing. */
-  private static Optional<Lesson> missed(DrillScore.Line line, Debrief debrief) {
-    Text heading = Text.of(DrillMsg.LESSON_MISSED, cost(line));
+  private static Optional<Lesson> ofMissedPoints(DrillScore.Line line, Debrief debrief) {
+    Text heading = Text.of(DrillMsg.LESSON_MISSED, pointsLost(line));
     if (line.kind() != DrillScore.Kind.TASK) {
       return Optional.of(
           new Lesson(
@@ -60,7 +60,7 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
               language ->
                   Text.of(
                       DrillMsg.LESSON_LINE,
-                      DrillWords.subject(line, debrief.drill()),
+                      DrillFormatter.lineTitle(line, debrief.drill()),
                       line.why())));
     }
     return debrief.tasks().stream()

@@ -51,7 +51,7 @@ public enum MalfunctionKind {
   }
 
   /** Whether it affects specific nodes, which the diagnosis must name. */
-  public boolean isSomewhere() {
+  public boolean isNodeSpecific() {
     return somewhere;
   }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param thinned whether facts were left out for lack of space, up to the drill's end
  */
 public record RecordedScore(
-    DrillReducer.@Nullable Course course,
+    DrillReducer.@Nullable DrillProgress course,
     History.End end,
     HistoryDamagedException.@Nullable Damage damage,
     long noted,
@@ -38,11 +38,11 @@ public record RecordedScore(
    */
   public static RecordedScore of(Path file) throws IOException {
     try (HistoryTape tape = HistoryTape.open(file)) {
-      Reading reading = new Reading(new HistoryOrder(tape));
+      Accumulator reading = new Accumulator(new HistoryOrder(tape));
       HistoryDamagedException.Damage damage = null;
       History.End end;
       try {
-        end = reading.order.end(ParsedAhead.read(tape, reading::take));
+        end = reading.order.end(ParsedAhead.read(tape, reading::accept));
       } catch (HistoryDamagedException e) {
         damage = e.damage();
         end = History.End.DAMAGED;
@@ -64,18 +64,18 @@ public record RecordedScore(
   }
 
   /** The result so far. Notes count up to the end of the drill. */
-  private static final class Reading {
+  private static final class Accumulator {
     private final HistoryOrder order;
     private final List<HistoryNote> notes = new ArrayList<>();
-    private DrillReducer drill = DrillReducer.blank();
+    private DrillReducer drill = DrillReducer.initial();
 
-    Reading(HistoryOrder order) {
+    Accumulator(HistoryOrder order) {
       this.order = order;
     }
 
-    void take(HistoryLine read, long line) throws HistoryDamagedException {
+    void accept(HistoryLine read, long line) throws HistoryDamagedException {
       order.check(read, line);
-      DrillReducer.Course course = drill.course();
+      DrillReducer.DrillProgress course = drill.course();
       if (course != null && course.end() != null) {
         return;
       }
@@ -88,6 +88,6 @@ public record RecordedScore(
 
   /** The score; empty when there was no drill. */
   public Optional<DrillScore> score() {
-    return Optional.ofNullable(course).map(Scoring::of);
+    return Optional.ofNullable(course).map(ScoreCalculator::of);
   }
 }

@@ -25,7 +25,7 @@ public sealed interface Standard {
       alarms = Set.copyOf(alarms);
     }
 
-    boolean asksFor(AlarmKind alarm) {
+    boolean matches(AlarmKind alarm) {
       return alarms.isEmpty() || alarms.contains(alarm);
     }
   }

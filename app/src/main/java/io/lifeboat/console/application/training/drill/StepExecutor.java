@@ -50,17 +50,17 @@ public final class StepExecutor {
    *
    * @param at the nodes concerned, for a diagnosis
    */
-  public record Order(List<NodeId> at, List<Command> commands) {
-    static final Order NOTHING = new Order(List.of(), List.of());
+  public record ResolvedStep(List<NodeId> at, List<Command> commands) {
+    static final ResolvedStep NOTHING = new ResolvedStep(List.of(), List.of());
 
-    public Order {
+    public ResolvedStep {
       at = List.copyOf(at);
       commands = List.copyOf(commands);
     }
   }
 
   /** The nodes that roles resolved to earlier in the same malfunction. */
-  public static final class Memory {
+  public static final class ResolvedRoles {
     private final Map<Target, List<NodeId>> meant = new LinkedHashMap<>();
     private final Set<NodeId> taken;
 
@@ -69,7 +69,7 @@ public final class StepExecutor {
      *
      * @param taken nodes to avoid while there are others
      */
-    public Memory(Collection<NodeId> taken) {
+    public ResolvedRoles(Collection<NodeId> taken) {
       this.taken = Set.copyOf(taken);
     }
   }
@@ -93,16 +93,18 @@ public final class StepExecutor {
   }
 
   /** The commands of a step; empty when no node is found. */
-  public Order order(StepAction action, Memory memory) {
+  public ResolvedStep commandsFor(StepAction action, ResolvedRoles memory) {
     StepOrder order = StepOrder.of(action, (target, gone) -> resolve(target, gone, memory));
-    return order.nobody() == null ? new Order(at(action, order), order.commands()) : Order.NOTHING;
+    return order.nobody() == null
+        ? new ResolvedStep(affectedNodes(action, order), order.commands())
+        : ResolvedStep.NOTHING;
   }
 
-  private static List<NodeId> at(StepAction action, StepOrder order) {
+  private static List<NodeId> affectedNodes(StepAction action, StepOrder order) {
     return switch (action) {
       case StepAction.Partition _ -> smallerSide(order);
       case StepAction.OnLinks on ->
-          withoutClient(hasCertainEnd(on) ? bothSides(order) : order.from());
+          withoutClient(hasExplicitTarget(on) ? bothSides(order) : order.from());
       case StepAction.OnPair _ -> withoutClient(bothSides(order));
       case StepAction.OnNodes _,
           StepAction.OnEach _,
@@ -121,7 +123,7 @@ public final class StepExecutor {
     return other.size() < one.size() ? other : one;
   }
 
-  private static boolean hasCertainEnd(StepAction.OnLinks on) {
+  private static boolean hasExplicitTarget(StepAction.OnLinks on) {
     Target to = on.to();
     return to != null && !to.isTheRest() && !to.selectors().contains(Target.ByRole.ALL);
   }
@@ -137,21 +139,21 @@ public final class StepExecutor {
   }
 
   /** Prefers the node that last had this role, then an unaffected node, then any node. */
-  private List<NodeId> resolve(Target target, Set<NodeId> gone, Memory memory) {
+  private List<NodeId> resolve(Target target, Set<NodeId> gone, ResolvedRoles memory) {
     List<NodeId> before = memory.meant.get(target);
     if (before != null) {
       return before;
     }
     Set<NodeId> passed = new HashSet<>(gone);
-    if (isAChoice(target)) {
+    if (selectsRandomly(target)) {
       passed.addAll(memory.taken);
     }
     List<NodeId> found = targets.resolve(target, passed);
     if (found.isEmpty()) {
       found = targets.resolve(target, gone);
     }
-    if (isAState(target)) {
-      return ownOf(found, memory);
+    if (selectsByState(target)) {
+      return nodesDownedBy(found, memory);
     }
     if (!found.isEmpty()) {
       memory.meant.put(target, found);
@@ -160,17 +162,17 @@ public final class StepExecutor {
   }
 
   /** The nodes that this malfunction, rather than another one, killed, stopped or froze. */
-  private static List<NodeId> ownOf(List<NodeId> found, Memory memory) {
+  private static List<NodeId> nodesDownedBy(List<NodeId> found, ResolvedRoles memory) {
     Set<NodeId> own = new HashSet<>();
     memory.meant.values().forEach(own::addAll);
     return own.isEmpty() ? found : found.stream().filter(own::contains).toList();
   }
 
-  private static boolean isAState(Target target) {
+  private static boolean selectsByState(Target target) {
     return target.selectors().stream().allMatch(STATES::contains);
   }
 
-  private static boolean isAChoice(Target target) {
+  private static boolean selectsRandomly(Target target) {
     return target.selectors().stream()
         .allMatch(each -> each == Target.ByRole.FOLLOWER || each == Target.ByRole.RANDOM);
   }

@@ -31,11 +31,11 @@ final class TaskReader {
   private static final Map<String, List<String>> STANDARDS = standards();
 
   private final String file;
-  private final List<Draw> malfunctions;
+  private final List<MalfunctionPool> malfunctions;
   private final Limits limits;
   private final Set<String> known = new LinkedHashSet<>();
 
-  TaskReader(String file, List<Draw> malfunctions, Limits limits) {
+  TaskReader(String file, List<MalfunctionPool> malfunctions, Limits limits) {
     this.file = file;
     this.malfunctions = malfunctions;
     this.limits = limits;
@@ -61,7 +61,7 @@ final class TaskReader {
     List<DrillTask> tasks = new ArrayList<>();
     var expected = FileError.LIST_FROM_TO.of(1, MAX_TASKS, FileError.TASKS.of());
     for (Located value : drill.list("tasks", expected, 1, MAX_TASKS)) {
-      tasks.add(task(value));
+      tasks.add(readTask(value));
     }
     if (tasks.stream().allMatch(task -> task.points() == 0)) {
       throw drill.problem(drill.place("tasks"), FileError.NO_POINTS.of(), FileError.SOME.of());
@@ -69,7 +69,7 @@ final class TaskReader {
     return tasks;
   }
 
-  private DrillTask task(Located value) throws BadScenarioException {
+  private DrillTask readTask(Located value) throws BadScenarioException {
     Fields fields =
         new Fields(
             file,
@@ -77,7 +77,7 @@ final class TaskReader {
             FileError.A_TASK.of(),
             List.of("id", "cue", "standard", "points", "met", "notMet", "hints"));
     String id = fields.name("id");
-    Cue cue = cue(fields);
+    Cue cue = readCue(fields);
     if (!known.add(id)) {
       throw fields.problem(
           fields.place("id"), FileError.TASK_TWICE.of(id), FileError.EACH_ONCE.of());
@@ -88,20 +88,20 @@ final class TaskReader {
     List<String> allowed = new ArrayList<>(List.of(DO));
     allowed.addAll(Objects.requireNonNull(STANDARDS.get(word)));
     Fields standard = new Fields(file, given, FileError.THE_STANDARD.of(word), allowed);
-    Standard asked = standard(word, standard);
+    Standard asked = readRequirement(word, standard);
     return new DrillTask(
         id,
         cue,
         asked,
         asked instanceof Standard.Timed ? standard.wholeNumber(WITHIN, 1_000, limits.timeMs()) : 0,
-        phrase(fields, "met"),
-        phrase(fields, "notMet"),
-        hints(fields),
+        readPhrase(fields, "met"),
+        readPhrase(fields, "notMet"),
+        readHints(fields),
         (int) fields.wholeNumber("points", 0, DrillParser.MAX_POINTS));
   }
 
-  private Phrase phrase(Fields fields, String field) throws BadScenarioException {
-    return DrillParser.words(
+  private Phrase readPhrase(Fields fields, String field) throws BadScenarioException {
+    return DrillParser.parsePhrase(
         new Fields(
             file,
             fields.value(field, FileError.BOTH_LANGUAGES.of()),
@@ -109,7 +109,7 @@ final class TaskReader {
             List.of("en", "zh")));
   }
 
-  private List<DrillTask.Hint> hints(Fields fields) throws BadScenarioException {
+  private List<DrillTask.Hint> readHints(Fields fields) throws BadScenarioException {
     List<DrillTask.Hint> hints = new ArrayList<>();
     if (fields.has("hints")) {
       var expected = FileError.LIST_AT_MOST.of(MAX_HINTS, FileError.HINTS.of());
@@ -118,7 +118,7 @@ final class TaskReader {
         hints.add(
             new DrillTask.Hint(
                 (int) hint.wholeNumber("cost", 0, DrillParser.MAX_POINTS),
-                DrillParser.words(hint)));
+                DrillParser.parsePhrase(hint)));
       }
     }
     return hints;
@@ -126,7 +126,7 @@ final class TaskReader {
 
   // Cues
 
-  private Cue cue(Fields task) throws BadScenarioException {
+  private Cue readCue(Fields task) throws BadScenarioException {
     Fields fields =
         task.object(
             "cue", FileError.A_CUE.of(), List.of("atMs", "brokenMs", ALARMS, "after", "en", "zh"));
@@ -135,10 +135,10 @@ final class TaskReader {
     if (given != 1) {
       throw fields.problem(fields.place(), FileError.ONE_OF_CUE.of(Fields.anyOf(times), given));
     }
-    return new Cue(when(fields), DrillParser.words(fields));
+    return new Cue(readTrigger(fields), DrillParser.parsePhrase(fields));
   }
 
-  private Cue.When when(Fields fields) throws BadScenarioException {
+  private Cue.When readTrigger(Fields fields) throws BadScenarioException {
     if (fields.has("atMs")) {
       return new Cue.At(fields.wholeNumber("atMs", 0, limits.timeMs()));
     }
@@ -146,7 +146,7 @@ final class TaskReader {
       return new Cue.Broken(fields.wholeNumber("brokenMs", 0, limits.timeMs()));
     }
     if (fields.has(ALARMS)) {
-      return new Cue.Raised(constants(fields, ALARMS, AlarmKind.class));
+      return new Cue.Raised(readConstants(fields, ALARMS, AlarmKind.class));
     }
     if (known.isEmpty()) {
       throw fields.problem(fields.place("after"), FileError.NO_TASK_BEFORE.of());
@@ -156,19 +156,20 @@ final class TaskReader {
 
   // Standards
 
-  private Standard standard(String word, Fields fields) throws BadScenarioException {
+  private Standard readRequirement(String word, Fields fields) throws BadScenarioException {
     return switch (word) {
       case "acknowledge" ->
           new Standard.Acknowledge(
-              fields.has(ALARMS) ? constants(fields, ALARMS, AlarmKind.class) : Set.of());
-      case "diagnose" -> diagnose(fields);
-      case "act" -> new Standard.Act(words(fields, "commands", CommandWords.ALL));
-      case "level" -> new Standard.Level(constants(fields, "levels", ServiceLevel.class));
-      case "restore-service" -> new Standard.Restore(held(fields));
-      case "nodes-running" -> new Standard.NodesRunning(held(fields));
-      case "margin" -> new Standard.Margin((int) fields.wholeNumber("least", 0, 4), held(fields));
+              fields.has(ALARMS) ? readConstants(fields, ALARMS, AlarmKind.class) : Set.of());
+      case "diagnose" -> readDiagnosis(fields);
+      case "act" -> new Standard.Act(readNames(fields, "commands", CommandNames.ALL));
+      case "level" -> new Standard.Level(readConstants(fields, "levels", ServiceLevel.class));
+      case "restore-service" -> new Standard.Restore(readHoldMs(fields));
+      case "nodes-running" -> new Standard.NodesRunning(readHoldMs(fields));
+      case "margin" ->
+          new Standard.Margin((int) fields.wholeNumber("least", 0, 4), readHoldMs(fields));
       case "replicas-agree" -> new Standard.ReplicasAgree();
-      case "nothing-broken" -> new Standard.NothingBroken(held(fields));
+      case "nothing-broken" -> new Standard.NothingBroken(readHoldMs(fields));
       case "keep-serving" ->
           new Standard.KeepServing(fields.wholeNumber("mostMs", 0, limits.timeMs()));
       case "keep-data" -> new Standard.KeepData();
@@ -176,7 +177,7 @@ final class TaskReader {
     };
   }
 
-  private Standard diagnose(Fields fields) throws BadScenarioException {
+  private Standard readDiagnosis(Fields fields) throws BadScenarioException {
     if (!fields.has("malfunction")) {
       return new Standard.Diagnose(null);
     }
@@ -196,24 +197,24 @@ final class TaskReader {
     return new Standard.Diagnose(kind);
   }
 
-  private static long held(Fields fields) throws BadScenarioException {
+  private static long readHoldMs(Fields fields) throws BadScenarioException {
     return fields.wholeNumber(HELD, 0, MAX_HELD_MS, 2_000);
   }
 
-  private static <E extends Enum<E>> Set<E> constants(Fields fields, String field, Class<E> type)
-      throws BadScenarioException {
+  private static <E extends Enum<E>> Set<E> readConstants(
+      Fields fields, String field, Class<E> type) throws BadScenarioException {
     Set<E> found = EnumSet.noneOf(type);
     List<String> names = new ArrayList<>();
     for (E constant : type.getEnumConstants()) {
       names.add(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
-    for (String word : words(fields, field, names)) {
+    for (String word : readNames(fields, field, names)) {
       found.add(Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_')));
     }
     return found;
   }
 
-  private static List<String> words(Fields fields, String field, Collection<String> names)
+  private static List<String> readNames(Fields fields, String field, Collection<String> names)
       throws BadScenarioException {
     return fields.words(field, names, typed -> FileError.UNKNOWN_WORD.of(typed, field));
   }

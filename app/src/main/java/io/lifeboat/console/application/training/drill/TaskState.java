@@ -52,36 +52,36 @@ public record TaskState(
   }
 
   /** How long it took, or null. */
-  public @Nullable Long tookMicros() {
+  public @Nullable Long durationMicros() {
     return givenMicros == null || endedMicros == null
         ? null
         : (Long) Math.max(0, endedMicros - givenMicros - pausedMicros);
   }
 
-  TaskState given(long atMicros) {
+  TaskState markAssigned(long atMicros) {
     return stage != Stage.WAITING
         ? this
         : new TaskState(task, Stage.OPEN, atMicros, heldSinceMicros, null, hints, pausedMicros);
   }
 
   /** Marks the requirement as met at this time. */
-  TaskState done(long atMicros) {
+  TaskState markMet(long atMicros) {
     Long due = dueMicros();
     Stage next = due == null || atMicros <= due ? Stage.MET : Stage.LATE;
     return new TaskState(task, next, givenMicros, heldSinceMicros, atMicros, hints, pausedMicros);
   }
 
-  TaskState missed(long atMicros) {
+  TaskState markMissed(long atMicros) {
     return new TaskState(task, Stage.MISSED, givenMicros, null, atMicros, hints, pausedMicros);
   }
 
-  TaskState held(@Nullable Long sinceMicros) {
+  TaskState withHeldSince(@Nullable Long sinceMicros) {
     return Objects.equals(sinceMicros, heldSinceMicros)
         ? this
         : new TaskState(task, stage, givenMicros, sinceMicros, endedMicros, hints, pausedMicros);
   }
 
-  TaskState paused(long fromMicros, long untilMicros) {
+  TaskState withPause(long fromMicros, long untilMicros) {
     if (stage != Stage.OPEN || givenMicros == null) {
       return this;
     }
@@ -90,14 +90,14 @@ public record TaskState(
         task, stage, givenMicros, heldSinceMicros, endedMicros, hints, pausedMicros + lost);
   }
 
-  TaskState hinted(int number) {
+  TaskState withHintsRead(int number) {
     int read = Math.max(hints, Math.min(number, task.hints().size()));
     return new TaskState(
         task, stage, givenMicros, heldSinceMicros, endedMicros, read, pausedMicros);
   }
 
   /** When the task fails, which is after twice its time limit. */
-  long closedMicros() {
+  long expiryMicros() {
     Long given = givenMicros;
     return given == null
         ? Long.MAX_VALUE

@@ -44,14 +44,14 @@ public final class TraineeCluster implements Cluster {
   public ClusterReport report() {
     ClusterReport all = cluster.report();
     return new ClusterReport(
-        all.nodes().stream().map(TraineeCluster::seen).toList(),
+        all.nodes().stream().map(TraineeCluster::maskFrozen).toList(),
         Set.of(),
         all.switchesOn(),
         all.faultsBlocked(),
         all.workload());
   }
 
-  private static NodeReport seen(NodeReport node) {
+  private static NodeReport maskFrozen(NodeReport node) {
     return node.status() != NodeStatus.FROZEN
         ? node
         : new NodeReport(

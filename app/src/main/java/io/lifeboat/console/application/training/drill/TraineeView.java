@@ -50,7 +50,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
 
   public Step next(FactRecord record) {
     TraineeView after = after(record);
-    Fact fact = after.seen(record);
+    Fact fact = after.redact(record);
     if (fact == null) {
       return new Step(after, null);
     }
@@ -68,10 +68,10 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
   private TraineeView after(FactRecord record) {
     return switch (record.fact()) {
       case Fact.NodeFrozen f -> new TraineeView(with(frozen, f.node()), own, ownFaults);
-      case Fact.NodeUnfrozen f -> awake(f.node());
-      case Fact.NodeKilled f -> awake(f.node());
-      case Fact.NodeStopped f -> awake(f.node());
-      case Fact.NodeStarting f -> awake(f.node());
+      case Fact.NodeUnfrozen f -> withoutFrozen(f.node());
+      case Fact.NodeKilled f -> withoutFrozen(f.node());
+      case Fact.NodeStopped f -> withoutFrozen(f.node());
+      case Fact.NodeStarting f -> withoutFrozen(f.node());
       case Fact.CommandRequested f ->
           f.actor() == Actor.OPERATOR
               ? new TraineeView(frozen, with(own, f.id()), ownFaults)
@@ -84,7 +84,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
     };
   }
 
-  private TraineeView awake(NodeId node) {
+  private TraineeView withoutFrozen(NodeId node) {
     if (!frozen.contains(node)) {
       return this;
     }
@@ -103,7 +103,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
     return cause != null && own.contains(cause);
   }
 
-  private @Nullable Fact seen(FactRecord record) {
+  private @Nullable Fact redact(FactRecord record) {
     Fact fact = record.fact();
     return switch (fact) {
       // Commands of others, and their names
@@ -112,35 +112,35 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
       case Fact.LinkCut _, Fact.LinkHealed _, Fact.LinkDisturbed _ -> null;
       case Fact.MessagesInFlight _, Fact.MessageActedOn _ -> null;
       case Fact.FaultChanged f -> ownFaults.contains(f.id()) ? f : null;
-      case Fact.CommandRequested f -> isSeen(f) ? f : null;
+      case Fact.CommandRequested f -> isVisible(f) ? f : null;
       case Fact.CommandCompleted f ->
-          own.contains(f.id()) ? new Fact.CommandCompleted(f.id(), seen(f.outcome())) : null;
+          own.contains(f.id()) ? new Fact.CommandCompleted(f.id(), redact(f.outcome())) : null;
       case Fact.FaultsBlocked f -> isOwn(record.cause()) ? f : null;
       case Fact.FaultsRearmed f -> isOwn(record.cause()) ? f : null;
       case Fact.WorkloadChanged f -> record.cause() == null || isOwn(record.cause()) ? f : null;
 
       // Reports of nodes
-      case Fact.RoleChanged f -> by(f.node(), f);
-      case Fact.TermAdvanced f -> by(f.node(), f);
-      case Fact.LeaderElected f -> by(f.node(), f);
-      case Fact.LeaderReady f -> by(f.node(), f);
-      case Fact.SteppedDown f -> by(f.node(), f);
-      case Fact.NodeLevels f -> by(f.node(), f);
-      case Fact.LogCompacted f -> by(f.node(), f);
-      case Fact.LogShape f -> by(f.node(), f);
-      case Fact.LogBlock f -> by(f.node(), f);
-      case Fact.LogEntries f -> by(f.node(), f);
-      case Fact.Replication f -> by(f.leader(), f);
-      case Fact.LeaderHeard f -> by(f.node(), f);
-      case Fact.VoteRefused f -> by(f.node(), f);
+      case Fact.RoleChanged f -> unlessFrozen(f.node(), f);
+      case Fact.TermAdvanced f -> unlessFrozen(f.node(), f);
+      case Fact.LeaderElected f -> unlessFrozen(f.node(), f);
+      case Fact.LeaderReady f -> unlessFrozen(f.node(), f);
+      case Fact.SteppedDown f -> unlessFrozen(f.node(), f);
+      case Fact.NodeLevels f -> unlessFrozen(f.node(), f);
+      case Fact.LogCompacted f -> unlessFrozen(f.node(), f);
+      case Fact.LogShape f -> unlessFrozen(f.node(), f);
+      case Fact.LogBlock f -> unlessFrozen(f.node(), f);
+      case Fact.LogEntries f -> unlessFrozen(f.node(), f);
+      case Fact.Replication f -> unlessFrozen(f.leader(), f);
+      case Fact.LeaderHeard f -> unlessFrozen(f.node(), f);
+      case Fact.VoteRefused f -> unlessFrozen(f.node(), f);
       case Fact.DiskSpace f -> f;
-      case Fact.ConfigurationChanged f -> by(f.node(), f);
-      case Fact.MessageSent f -> by(f.from(), f);
-      case Fact.MessageAnswered f -> by(f.from(), f);
-      case Fact.MessageUnanswered f -> by(f.from(), f);
-      case Fact.ReplicaDigest f -> by(f.node(), f);
-      case Fact.Traffic f -> traffic(f);
-      case Fact.Suspicions f -> suspicions(f);
+      case Fact.ConfigurationChanged f -> unlessFrozen(f.node(), f);
+      case Fact.MessageSent f -> unlessFrozen(f.from(), f);
+      case Fact.MessageAnswered f -> unlessFrozen(f.from(), f);
+      case Fact.MessageUnanswered f -> unlessFrozen(f.from(), f);
+      case Fact.ReplicaDigest f -> unlessFrozen(f.node(), f);
+      case Fact.Traffic f -> filterTraffic(f);
+      case Fact.Suspicions f -> filterSuspicions(f);
 
       // Observations and actions from outside
       case Fact.ClusterStarting _,
@@ -204,7 +204,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
    * are. Automatic responses to alarms are hidden. So is the start of the drill, which names the
    * drill and contains its malfunctions.
    */
-  private boolean isSeen(Fact.CommandRequested asked) {
+  private boolean isVisible(Fact.CommandRequested asked) {
     return asked.actor() == Actor.OPERATOR
         || asked.command() instanceof LogbookCommand.GiveCue
         || asked.command() instanceof LogbookCommand.Housekeeping
@@ -217,15 +217,15 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
    * A refusal must not reveal why a node does not respond: from outside, a frozen process and a cut
    * link look the same.
    */
-  private Outcome seen(Outcome outcome) {
+  private Outcome redact(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Ok ok -> ok;
-      case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), seen(fail.explanation()));
-      case Outcome.Info info -> new Outcome.Info(seen(info.explanation()));
+      case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), redact(fail.explanation()));
+      case Outcome.Info info -> new Outcome.Info(redact(info.explanation()));
     };
   }
 
-  private Phrase seen(Phrase phrase) {
+  private Phrase redact(Phrase phrase) {
     if (phrase.is(Explanation.ALL_MUST_BE_LINKED)) {
       return Explanation.ALL_MUST_ANSWER.of();
     }
@@ -237,22 +237,22 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
     return new Phrase(
         phrase.template(),
         phrase.arguments().stream()
-            .map(each -> each instanceof Phrase inner ? seen(inner) : each)
+            .map(each -> each instanceof Phrase inner ? redact(inner) : each)
             .toList());
   }
 
-  private @Nullable Fact by(NodeId node, Fact fact) {
+  private @Nullable Fact unlessFrozen(NodeId node, Fact fact) {
     return frozen.contains(node) ? null : fact;
   }
 
   /** The sending node counts the messages of a link. */
-  private Fact traffic(Fact.Traffic f) {
+  private Fact filterTraffic(Fact.Traffic f) {
     List<LinkTraffic> told =
         f.links().stream().filter(link -> !frozen.contains(link.from())).toList();
     return new Fact.Traffic(f.periodMs(), told);
   }
 
-  private Fact suspicions(Fact.Suspicions f) {
+  private Fact filterSuspicions(Fact.Suspicions f) {
     List<LinkSuspicion> told =
         f.links().stream().filter(link -> !frozen.contains(link.by())).toList();
     return new Fact.Suspicions(told);

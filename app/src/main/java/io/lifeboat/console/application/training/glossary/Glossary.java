@@ -58,7 +58,7 @@ public final class Glossary {
   }
 
   /** All terms, sorted by name. */
-  public List<Term> inOrder() {
+  public List<Term> sortedTerms() {
     return Arrays.stream(Term.values())
         .sorted(Comparator.comparing(this::name, java.text.Collator.getInstance(language.locale())))
         .toList();
@@ -68,7 +68,7 @@ public final class Glossary {
    * The terms in a text. A longer name hides shorter ones within it ("commit index" does not also
    * match "index").
    */
-  public Set<Term> in(String text) {
+  public Set<Term> findTerms(String text) {
     Set<Term> found = EnumSet.noneOf(Term.class);
     StringBuilder left = new StringBuilder(text);
     for (Name name : byLength) {
@@ -89,7 +89,7 @@ public final class Glossary {
     String wanted = letters.strip().toLowerCase(language.locale());
     List<Term> byName = new ArrayList<>();
     List<Term> byMeaning = new ArrayList<>();
-    for (Term term : inOrder()) {
+    for (Term term : sortedTerms()) {
       if (messages.get(term.names()).toLowerCase(language.locale()).contains(wanted)) {
         byName.add(term);
       } else if (meaning(term).toLowerCase(language.locale()).contains(wanted)) {

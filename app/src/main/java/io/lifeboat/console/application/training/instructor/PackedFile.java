@@ -19,14 +19,14 @@ import java.util.zip.GZIPOutputStream;
 final class PackedFile {
   private PackedFile() {}
 
-  static InitialCondition.Copied pack(Path file, Path to) throws IOException {
+  static ClusterCheckpoint.CopiedFile pack(Path file, Path to) throws IOException {
     MessageDigest digest = sha256();
     long bytes;
     try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest);
         OutputStream out = new GZIPOutputStream(Files.newOutputStream(to), 1 << 16)) {
       bytes = in.transferTo(out);
     }
-    return new InitialCondition.Copied(bytes, HexFormat.of().formatHex(digest.digest()));
+    return new ClusterCheckpoint.CopiedFile(bytes, HexFormat.of().formatHex(digest.digest()));
   }
 
   /**
@@ -34,37 +34,37 @@ final class PackedFile {
    *
    * @param name the name in an error message
    */
-  static void unpack(String name, Path packed, InitialCondition.Copied expected, Path file)
+  static void unpack(String name, Path packed, ClusterCheckpoint.CopiedFile expected, Path file)
       throws IOException {
     MessageDigest digest = sha256();
     try (InputStream in = new GZIPInputStream(Files.newInputStream(packed), 1 << 16);
         OutputStream out =
-            new Bounded(
+            new BoundedOutput(
                 new DigestOutputStream(Files.newOutputStream(file), digest), expected.bytes())) {
       in.transferTo(out);
     } catch (NoSuchFileException e) {
-      throw damaged(name, "it is missing", e);
+      throw damagedException(name, "it is missing", e);
     } catch (IOException e) {
-      throw damaged(name, String.valueOf(e.getMessage()), e);
+      throw damagedException(name, String.valueOf(e.getMessage()), e);
     }
     if (!HexFormat.of().formatHex(digest.digest()).equals(expected.sha256())) {
-      throw new InitialConditions.DamagedException(
+      throw new CheckpointStore.DamagedException(
           name, "its SHA-256 is not that of the file that was copied");
     }
   }
 
-  private static InitialConditions.DamagedException damaged(
+  private static CheckpointStore.DamagedException damagedException(
       String name, String why, IOException cause) {
-    InitialConditions.DamagedException damaged = new InitialConditions.DamagedException(name, why);
+    CheckpointStore.DamagedException damaged = new CheckpointStore.DamagedException(name, why);
     damaged.initCause(cause);
     return damaged;
   }
 
   /** Limits the output, because a small untrusted file could expand to a very large one. */
-  private static final class Bounded extends FilterOutputStream {
+  private static final class BoundedOutput extends FilterOutputStream {
     private long left;
 
-    Bounded(OutputStream out, long most) {
+    BoundedOutput(OutputStream out, long most) {
       super(out);
       left = most;
     }

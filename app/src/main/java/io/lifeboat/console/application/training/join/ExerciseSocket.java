@@ -8,11 +8,11 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.process.Lines;
+import io.lifeboat.cluster.process.LineChannel;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.DrillSession;
 import io.lifeboat.console.application.training.drill.DrillView;
-import io.lifeboat.console.application.training.instructor.LedExercise;
+import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -45,27 +45,27 @@ public final class ExerciseSocket implements AutoCloseable {
   private static final long STANDING_MS = 250;
   private final Path file;
   private final ServerSocketChannel server;
-  private final LedExercise exercise;
+  private final InstructorLedExercise exercise;
   private final Cluster cluster;
   private final @Nullable DrillSession drill;
   private final FactBacklog backlog = new FactBacklog();
-  private final List<Lines> trainees = new ArrayList<>();
+  private final List<LineChannel> trainees = new ArrayList<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("exercise-standing").factory());
   private @Nullable String debrief;
 
   /** The socket file in a user's data folder. */
-  public static Path in(Path data) {
+  public static Path pathIn(Path data) {
     return data.resolve("exercise").resolve("socket");
   }
 
   /** Opens the socket. Call this before the cluster starts. */
-  public ExerciseSocket(Path file, LedExercise exercise, @Nullable DrillSession drill)
+  public ExerciseSocket(Path file, InstructorLedExercise exercise, @Nullable DrillSession drill)
       throws IOException {
     this.file = file;
     this.exercise = exercise;
-    this.cluster = exercise.trainees();
+    this.cluster = exercise.traineeCluster();
     this.drill = drill;
     Path folder = Files.createDirectories(Objects.requireNonNull(file.getParent()));
     if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -80,9 +80,9 @@ public final class ExerciseSocket implements AutoCloseable {
     server =
         ServerSocketChannel.open(StandardProtocolFamily.UNIX)
             .bind(UnixDomainSocketAddress.of(file));
-    cluster.subscribe(this::seen);
+    cluster.subscribe(this::onFact);
     timer.scheduleWithFixedDelay(
-        this::sendStanding, STANDING_MS, STANDING_MS, TimeUnit.MILLISECONDS);
+        this::broadcastStatus, STANDING_MS, STANDING_MS, TimeUnit.MILLISECONDS);
     Thread.ofPlatform().daemon().name("exercise-socket").start(this::accept);
   }
 
@@ -90,14 +90,14 @@ public final class ExerciseSocket implements AutoCloseable {
     try {
       while (true) {
         SocketChannel channel = server.accept();
-        Lines out = new Lines("trainee", Channels.newOutputStream(channel));
+        LineChannel out = new LineChannel("trainee", Channels.newOutputStream(channel));
         if (admit(out)) {
           Thread.ofPlatform()
               .daemon()
               .name("trainee-in")
               .start(
                   () -> {
-                    Lines.read(Channels.newInputStream(channel), line -> receive(line, out));
+                    LineChannel.read(Channels.newInputStream(channel), line -> receive(line, out));
                     out.close();
                   });
         } else {
@@ -109,7 +109,7 @@ public final class ExerciseSocket implements AutoCloseable {
     }
   }
 
-  private synchronized boolean admit(Lines out) {
+  private synchronized boolean admit(LineChannel out) {
     if (trainees.size() >= MOST_TRAINEES) {
       return false;
     }
@@ -121,16 +121,16 @@ public final class ExerciseSocket implements AutoCloseable {
     return trainees.add(out);
   }
 
-  private synchronized void seen(FactRecord fact) {
+  private synchronized void onFact(FactRecord fact) {
     backlog.add(fact);
     if (!trainees.isEmpty()) {
-      sendAll(JoinJson.write(new JoinMessage.Seen(fact)));
+      broadcast(JoinJson.write(new JoinMessage.Seen(fact)));
     }
   }
 
   /** A trainee who cannot keep up is disconnected and rejoins. */
-  private void sendAll(String line) {
-    for (Lines each : List.copyOf(trainees)) {
+  private void broadcast(String line) {
+    for (LineChannel each : List.copyOf(trainees)) {
       if (!each.send(line)) {
         trainees.remove(each);
         each.close();
@@ -138,23 +138,26 @@ public final class ExerciseSocket implements AutoCloseable {
     }
   }
 
-  private synchronized void sendStanding() {
+  private synchronized void broadcastStatus() {
     if (trainees.isEmpty()) {
       return;
     }
-    DrillView view = drill == null ? null : HiddenAnswers.of(drill.view());
-    sendAll(JoinJson.write(new JoinMessage.Standing(exercise.isHeld(), cluster.report(), view)));
+    DrillView view = drill == null ? null : AnswerRedactor.redact(drill.view());
+    broadcast(
+        JoinJson.write(
+            new JoinMessage.Standing(exercise.isTraineePaused(), cluster.report(), view)));
     if (drill != null && view != null && view.phase() == DrillView.Phase.OVER && debrief == null) {
-      var course = drill.fold().course();
+      var course = drill.reducer().course();
       if (course != null) {
-        debrief = JoinJson.write(new JoinMessage.Debriefed(Debrief.of(drill.fold(), course)));
-        sendAll(debrief);
+        debrief = JoinJson.write(new JoinMessage.Debriefed(Debrief.of(drill.reducer(), course)));
+        broadcast(debrief);
       }
     }
   }
 
-  private void receive(String line, Lines out) {
-    Optional<DrillSession> playing = Optional.ofNullable(drill).filter(any -> !exercise.isHeld());
+  private void receive(String line, LineChannel out) {
+    Optional<DrillSession> playing =
+        Optional.ofNullable(drill).filter(any -> !exercise.isTraineePaused());
     switch (JoinJson.read(line, JoinMessage.Up.class)) {
       case JoinMessage.Submit(long id, Command command) ->
           submit(command)
@@ -189,7 +192,7 @@ public final class ExerciseSocket implements AutoCloseable {
     } catch (IOException e) {
       log.warn("{} was not removed", file, e);
     }
-    trainees.forEach(Lines::close);
+    trainees.forEach(LineChannel::close);
     trainees.clear();
   }
 }

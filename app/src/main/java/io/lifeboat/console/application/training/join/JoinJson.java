@@ -28,10 +28,10 @@ final class JoinJson {
       FactJson.with(JoinMessage.class, Standard.class, Cue.When.class)
           .rebuild()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .addMixIn(Standard.class, Named.class)
-          .addMixIn(Cue.When.class, Named.class)
-          .addMixIn(Text.class, AsPhrase.class)
-          .addMixIn(Drill.class, AsFile.class)
+          .addMixIn(Standard.class, TypeNameMixin.class)
+          .addMixIn(Cue.When.class, TypeNameMixin.class)
+          .addMixIn(Text.class, PhraseMixin.class)
+          .addMixIn(Drill.class, FileMixin.class)
           .build();
 
   private JoinJson() {}
@@ -45,15 +45,15 @@ final class JoinJson {
   }
 
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
-  interface Named {}
+  interface TypeNameMixin {}
 
   @JsonSerialize(converter = ToPhrase.class)
   @JsonDeserialize(converter = FromPhrase.class)
-  interface AsPhrase {}
+  interface PhraseMixin {}
 
   @JsonSerialize(converter = ToFile.class)
   @JsonDeserialize(converter = FromFile.class)
-  interface AsFile {}
+  interface FileMixin {}
 
   static final class ToPhrase extends StdConverter<Text, Phrase> {
     @Override

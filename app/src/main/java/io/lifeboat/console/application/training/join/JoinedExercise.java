@@ -17,9 +17,9 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.process.ChildProcess;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.console.application.training.drill.Debrief;
-import io.lifeboat.console.application.training.drill.DrillPlay;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.MalfunctionKind;
+import io.lifeboat.console.application.training.drill.PlayableDrill;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster and the drill of an exercise on another machine. */
-public final class JoinedExercise implements Cluster, DrillPlay {
+public final class JoinedExercise implements Cluster, PlayableDrill {
   private static final long ANSWER_MINUTES = 2;
 
   /** The exit code of the relay when it finds no socket. */
@@ -65,7 +65,7 @@ public final class JoinedExercise implements Cluster, DrillPlay {
     this.target = target;
   }
 
-  public void setOnHeld(Consumer<Boolean> listener) {
+  public void setOnPaused(Consumer<Boolean> listener) {
     onHeld = listener;
   }
 
@@ -74,7 +74,7 @@ public final class JoinedExercise implements Cluster, DrillPlay {
   }
 
   /** Completes when a working connection ends without {@link #close}. */
-  public CompletionStage<Void> lost() {
+  public CompletionStage<Void> connectionLost() {
     return lost;
   }
 
@@ -84,15 +84,15 @@ public final class JoinedExercise implements Cluster, DrillPlay {
       ChildProcess started = new ChildProcess("instructor", target.command(), this::receive);
       relay = started;
       started
-          .exit()
+          .onExit()
           .thenAccept(
               exit -> {
                 welcomed.completeExceptionally(
                     new ExplainedIOException(
                         exit.code() == NO_EXERCISE
                             ? Explanation.HOST_WITHOUT_EXERCISE.of(target.host())
-                            : exit.ofSsh(target.host())));
-                asked.values().forEach(open -> open.complete(notKnown()));
+                            : exit.describeSshFailure(target.host())));
+                asked.values().forEach(open -> open.complete(unknownOutcome()));
                 if (!closed && !welcomed.isCompletedExceptionally()) {
                   lost.complete(null);
                 }
@@ -105,7 +105,7 @@ public final class JoinedExercise implements Cluster, DrillPlay {
     return welcomed;
   }
 
-  private Outcome notKnown() {
+  private Outcome unknownOutcome() {
     return new Outcome.Info(Explanation.HOST_CONNECTION_ENDED.of(target.host()));
   }
 
@@ -148,7 +148,7 @@ public final class JoinedExercise implements Cluster, DrillPlay {
     return new Submission(
         new CommandId("j" + id),
         outcome
-            .completeOnTimeout(notKnown(), ANSWER_MINUTES, TimeUnit.MINUTES)
+            .completeOnTimeout(unknownOutcome(), ANSWER_MINUTES, TimeUnit.MINUTES)
             .whenComplete((result, error) -> asked.remove(id)));
   }
 

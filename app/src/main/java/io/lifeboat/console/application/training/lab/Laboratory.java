@@ -3,7 +3,7 @@ package io.lifeboat.console.application.training.lab;
 import io.lifeboat.cluster.checksum.ChecksumAlgorithm;
 import io.lifeboat.cluster.checksum.ChecksumLab;
 import io.lifeboat.cluster.checksum.LabReport;
-import io.lifeboat.cluster.checksum.Theory;
+import io.lifeboat.cluster.checksum.TheoreticalMissRate;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.HexFormat;
@@ -28,7 +28,7 @@ public final class Laboratory {
   }
 
   /** Creates a laboratory that uses a daemon thread for each run. */
-  public static Laboratory onItsOwnThread() {
+  public static Laboratory withDaemonThreads() {
     return new Laboratory(task -> Thread.ofPlatform().daemon().name("laboratory").start(task));
   }
 
@@ -37,33 +37,33 @@ public final class Laboratory {
    *
    * @throws IllegalArgumentException with fewer than two bytes, or too many trials
    */
-  public void run(LabQuestion question, Consumer<LabAnswer> then) {
+  public void run(ExperimentSettings question, Consumer<ExperimentResult> then) {
     byte[] bytes = HexFormat.of().parseHex(question.bytes());
     if (bytes.length < 2 || question.trials() < 1 || question.trials() > MOST_TRIALS) {
       throw new IllegalArgumentException(bytes.length + " bytes, " + question.trials() + " trials");
     }
     ChecksumLab lab =
         new ChecksumLab(bytes, question.others().stream().map(HexFormat.of()::parseHex).toList());
-    executor.execute(() -> then.accept(answer(question, lab)));
+    executor.execute(() -> then.accept(runExperiment(question, lab)));
   }
 
-  private static LabAnswer answer(LabQuestion question, ChecksumLab lab) {
+  private static ExperimentResult runExperiment(ExperimentSettings question, ChecksumLab lab) {
     LabReport report =
         lab.run(question.error().kind(), question.burstBits(), question.trials(), question.seed());
-    return new LabAnswer(
+    return new ExperimentResult(
         report.inputBytes(),
         report.counted(),
         report.rows().stream()
             .map(
                 row ->
-                    new LabAnswer.Row(
+                    new ExperimentResult.Row(
                         row.algorithm().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                         name(row.algorithm()),
                         row.bits(),
                         row.missed(),
                         row.measuredRate(),
                         row.theory().rate(),
-                        ground(row.theory().ground()),
+                        describeBasis(row.theory().ground()),
                         row.gbPerSecond()))
             .toList());
   }
@@ -78,7 +78,7 @@ public final class Laboratory {
     };
   }
 
-  private static Text ground(Theory.Ground ground) {
+  private static Text describeBasis(TheoreticalMissRate.Basis ground) {
     return Text.of(
         switch (ground) {
           case CONSTRUCTION -> DetectionMsg.LAB_CONSTRUCTION;

@@ -35,26 +35,28 @@ public record Tour(Step step, @Nullable NodeId killed, long sinceMicros) {
     }
 
     /** Whether the step ends when the user has read it. All others end after an action. */
-    public boolean isToRead() {
+    public boolean isReadingStep() {
       return read;
     }
   }
 
   /** The state before the first step. */
-  public static Tour begin(ConsoleState state) {
+  public static Tour start(ConsoleState state) {
     return new Tour(Step.WELCOME, null, state.nowMicros());
   }
 
   /** The next step, after the user has read the text. */
-  public Tour read() {
-    return step.isToRead() && step != Step.DONE ? at(Step.values()[step.ordinal() + 1]) : this;
+  public Tour markRead() {
+    return step.isReadingStep() && step != Step.DONE
+        ? withStep(Step.values()[step.ordinal() + 1])
+        : this;
   }
 
   /** The previous step, so that the user can read it again. */
   public Tour back() {
     return switch (step) {
-      case WELCOME, QUESTIONS -> at(Step.WELCOME);
-      case SELECT_LEADER, KILL -> at(Step.QUESTIONS);
+      case WELCOME, QUESTIONS -> withStep(Step.WELCOME);
+      case SELECT_LEADER, KILL -> withStep(Step.QUESTIONS);
       case WATCH, WHY, RESTORE, DONE -> this;
     };
   }
@@ -68,20 +70,23 @@ public record Tour(Step step, @Nullable NodeId killed, long sinceMicros) {
     NodeId leader = state.service().leader();
     return switch (step) {
       case WELCOME, QUESTIONS, WATCH, WHY, DONE -> this;
-      case SELECT_LEADER -> leader != null && leader.equals(selected) ? at(Step.KILL) : lost(state);
+      case SELECT_LEADER ->
+          leader != null && leader.equals(selected)
+              ? withStep(Step.KILL)
+              : advanceIfLeaderKilled(state);
       case KILL -> {
         if (leader != null && !leader.equals(selected)) {
-          yield at(Step.SELECT_LEADER);
+          yield withStep(Step.SELECT_LEADER);
         }
-        yield lost(state);
+        yield advanceIfLeaderKilled(state);
       }
 
-      case RESTORE -> isWhole(state) ? at(Step.DONE) : this;
+      case RESTORE -> areAllNodesActive(state) ? withStep(Step.DONE) : this;
     };
   }
 
   /** Continues when the leader has been killed, in whatever way. */
-  private Tour lost(ConsoleState state) {
+  private Tour advanceIfLeaderKilled(ConsoleState state) {
     return state.failovers().reversed().stream()
         .filter(failover -> failover.startedAtMicros() > sinceMicros)
         .filter(failover -> failover.cause() == FailoverCause.KILL)
@@ -100,11 +105,11 @@ public record Tour(Step step, @Nullable NodeId killed, long sinceMicros) {
   }
 
   /** Whether every node takes part again. */
-  private static boolean isWhole(ConsoleState state) {
-    return state.nodes().stream().allMatch(NodeView::takesPart);
+  private static boolean areAllNodesActive(ConsoleState state) {
+    return state.nodes().stream().allMatch(NodeView::canParticipate);
   }
 
-  private Tour at(Step next) {
+  private Tour withStep(Step next) {
     return new Tour(next, killed, sinceMicros);
   }
 }

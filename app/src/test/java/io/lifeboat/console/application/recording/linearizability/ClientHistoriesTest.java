@@ -23,22 +23,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientHistoriesTest {
 
-  private static ClientHistory parse(String text) throws HistoryMistakeException {
+  private static ClientHistory parse(String text) throws HistoryFormatException {
     return HistoryFile.parse(text.getBytes(StandardCharsets.UTF_8), HistoryOptions.JEPSEN);
   }
 
-  private static Verdict verdict(String text) throws HistoryMistakeException {
-    return JudgedHistory.of("h", parse(text)).result().verdict();
+  private static Verdict verdict(String text) throws HistoryFormatException {
+    return CheckedHistory.of("h", parse(text)).result().verdict();
   }
 
   private static Verdict verdict(String text, HistoryOptions options)
-      throws HistoryMistakeException {
+      throws HistoryFormatException {
     ClientHistory history = HistoryFile.parse(text.getBytes(StandardCharsets.UTF_8), options);
-    return JudgedHistory.of("h", history).result().verdict();
+    return CheckedHistory.of("h", history).result().verdict();
   }
 
   @Test
-  void failedCasProvesNothingUnlessStrict() throws HistoryMistakeException {
+  void failedCasProvesNothingUnlessStrict() throws HistoryFormatException {
     String history =
         """
         0 :invoke :write 1
@@ -66,7 +66,7 @@ class ClientHistoriesTest {
         "#{1 2}|#{2 1}|HOLDS",
       })
   void valueComparisonIsTypeSensitive(String written, String read, Verdict expected)
-      throws HistoryMistakeException {
+      throws HistoryFormatException {
     String history =
         "0 :invoke :write %s\n0 :ok :write %s\n1 :invoke :read nil\n1 :ok :read %s\n"
             .formatted(written, written, read);
@@ -75,7 +75,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void distinguishesStringKeyFromNumericKey() throws HistoryMistakeException {
+  void distinguishesStringKeyFromNumericKey() throws HistoryFormatException {
     assertThat(
             verdict(
                 """
@@ -88,7 +88,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void initialValueIsReadBeforeFirstWrite() throws HistoryMistakeException {
+  void initialValueIsReadBeforeFirstWrite() throws HistoryFormatException {
     String history = "0 :invoke :read nil\n0 :ok :read 0\n";
 
     assertThat(verdict(history)).isEqualTo(Verdict.BROKEN);
@@ -99,7 +99,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void jsonAndEdnParseToSameOperations() throws HistoryMistakeException {
+  void jsonAndEdnParseToSameOperations() throws HistoryFormatException {
     String lines =
         """
         {"process":0,"type":"invoke","f":"cas","value":[null,1]}
@@ -115,7 +115,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void extractsOnlyOperationsFromFullLog() throws HistoryMistakeException {
+  void extractsOnlyOperationsFromFullLog() throws HistoryFormatException {
     String log =
         """
         [main] INFO jepsen.core: Running test:
@@ -139,7 +139,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void parsesAllEdnMapNotations() throws HistoryMistakeException {
+  void parsesAllEdnMapNotations() throws HistoryFormatException {
     String plain =
         """
         ; a comment
@@ -168,7 +168,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void parsesKeyEmbeddedInValue() throws HistoryMistakeException {
+  void parsesKeyEmbeddedInValue() throws HistoryFormatException {
     List<ClientOperation> operations =
         HistoryFile.parse(
                 """
@@ -191,7 +191,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void indeterminateOperationMayHaveTakenEffect() throws HistoryMistakeException {
+  void indeterminateOperationMayHaveTakenEffect() throws HistoryFormatException {
     String lost =
         """
         2026-12-24 10:00:00 INFO  jepsen.core - Running test
@@ -214,7 +214,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void decodesStringEscapes() throws HistoryMistakeException {
+  void decodesStringEscapes() throws HistoryFormatException {
     ClientOperation append =
         parse("{:process 0 :type :invoke :f :append :key \"a\\\"b\" :value \"x\\n\\u0041\"}")
             .operations()
@@ -247,7 +247,7 @@ class ClientHistoriesTest {
       String text, long line, int column, LinearizabilityMsg what) {
     assertThatThrownBy(() -> parse(text))
         .isInstanceOfSatisfying(
-            HistoryMistakeException.class,
+            HistoryFormatException.class,
             e -> {
               assertThat(e.text().key()).isEqualTo(what);
               assertThat(List.of(e.line(), (long) e.column())).containsExactly(line, (long) column);
@@ -270,7 +270,7 @@ class ClientHistoriesTest {
   }
 
   @Test
-  void diagramShowsOrderCulpritAndFaults() throws HistoryMistakeException {
+  void diagramShowsOrderCulpritAndFaults() throws HistoryFormatException {
     String text =
         """
         0 :invoke :write 17
@@ -282,13 +282,13 @@ class ClientHistoriesTest {
         2 :invoke :read nil
         2 :ok :read 17
         """;
-    JudgedHistory judged = JudgedHistory.of("<b>h</b>", parse(text));
+    CheckedHistory judged = CheckedHistory.of("<b>h</b>", parse(text));
     Messages english = Messages.of(Language.ENGLISH);
     ConflictLayout layout =
         ConflictLayout.of(
             Objects.requireNonNull(judged.result().conflict()),
             judged.history().faults(),
-            judged.words(),
+            judged.formatter(),
             english);
     assertThat(String.join("\n", ConflictText.lines(layout, english)))
         .isEqualTo(
@@ -312,7 +312,7 @@ class ClientHistoriesTest {
 
   @Test
   void toleratesEditorEncodingsAndLineEndings(@TempDir Path folder)
-      throws IOException, HistoryMistakeException {
+      throws IOException, HistoryFormatException {
     String log =
         "INFO starts\nINFO jepsen.util - 0 :invoke :read nil\nINFO jepsen.util - 0 :ok :read 1\n";
     assertThat(verdict(log.replace('\n', '\r'))).isEqualTo(Verdict.BROKEN);

@@ -47,7 +47,7 @@ class PublicHistoriesTest {
   }
 
   private static Verdict verdict(Path file, HistoryOptions options)
-      throws IOException, HistoryMistakeException {
-    return JudgedHistory.of("", HistoryFile.read(file, options)).result().verdict();
+      throws IOException, HistoryFormatException {
+    return CheckedHistory.of("", HistoryFile.read(file, options)).result().verdict();
   }
 }

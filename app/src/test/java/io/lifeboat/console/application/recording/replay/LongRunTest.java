@@ -43,7 +43,7 @@ class LongRunTest {
     int saturated = 13_000;
     List<FactRecord> facts = failovers(2 * saturated);
     List<FactRecord> first = facts.subList(0, facts.size() / 2);
-    ConsoleReducer half = fold(ConsoleReducer.blank(), first);
+    ConsoleReducer half = fold(ConsoleReducer.initial(), first);
     ConsoleReducer whole = fold(half, facts.subList(first.size(), facts.size()));
 
     assertThat(whole.state().failovers().getLast().number()).isEqualTo(2 * saturated);
@@ -68,7 +68,7 @@ class LongRunTest {
         .isEqualTo(IntStream.rangeClosed(1, count).boxed().toList());
     assertThat(report.failovers()).allMatch(one -> one.firstClientSuccessMs() != null);
     assertThat(report.occurrencesLeftOut()).isPositive();
-    List<ClusterEvent> latest = report.last().occurrences();
+    List<ClusterEvent> latest = report.last().events();
     assertThat(report.occurrences().subList(RunReader.MOST - latest.size(), RunReader.MOST))
         .isEqualTo(latest);
     assertThat(report.occurrences().getFirst().sequence()).isEqualTo(1);
@@ -97,11 +97,11 @@ class LongRunTest {
     facts.fault("f1", FaultKind.KILL, 1, FaultPhase.INJECTING, null);
     Landmarks landmarks = new Landmarks();
     for (FactRecord fact : facts.records()) {
-      landmarks.passed(new HistoryLine.OfFact(fact), Chronicle.ofCapacity(1), fact.atMicros());
+      landmarks.onLine(new HistoryLine.OfFact(fact), Chronicle.ofCapacity(1), fact.atMicros());
     }
 
-    assertThat(landmarks.found()).hasSize(Landmarks.MOST_OF_A_KIND + 1);
-    assertThat(landmarks.found().getLast().kind()).isEqualTo(Landmark.Kind.FAULT);
+    assertThat(landmarks.list()).hasSize(Landmarks.MOST_OF_A_KIND + 1);
+    assertThat(landmarks.list().getLast().kind()).isEqualTo(Landmark.Kind.FAULT);
   }
 
   private static ConsoleReducer fold(ConsoleReducer start, List<FactRecord> facts) {

@@ -36,7 +36,7 @@ class RecordingIndexTest {
     List<FactRecord> facts = RecordedRuns.killed(700);
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
     List<ConsoleState> expected = new ArrayList<>();
-    ConsoleReducer fold = ConsoleReducer.blank();
+    ConsoleReducer fold = ConsoleReducer.initial();
     expected.add(fold.state());
     for (FactRecord fact : facts) {
       fold = ReplayReducer.next(fold, new HistoryLine.OfFact(fact));
@@ -117,13 +117,13 @@ class RecordingIndexTest {
           .extracting(Landmark::kind)
           .contains(Kind.FAULT, Kind.ALARM, Kind.LEADER_CHANGE, Kind.NOTE, Kind.BOOKMARK);
       List<Long> told =
-          index.reached().fold().state().occurrences().stream()
+          index.snapshot().fold().state().events().stream()
               .map(ClusterEvent::atMicros)
               .distinct()
               .toList();
       List<Long> found = new ArrayList<>();
-      for (int i = 0; i < index.occurrences().size(); i++) {
-        found.add(index.occurrences().get(i));
+      for (int i = 0; i < index.eventTimes().size(); i++) {
+        found.add(index.eventTimes().get(i));
       }
       assertThat(found).isEqualTo(told).isSorted();
     }
@@ -192,7 +192,7 @@ class RecordingIndexTest {
     Path file = RecordedRuns.write(folder.resolve("a.lifeboat"), facts);
     assertThat(Files.readString(file)).contains("facts-missing");
     try (RecordingIndex index = opened(file)) {
-      assertThat(index.reached().fold().state().timeline().marks())
+      assertThat(index.snapshot().fold().state().timeline().marks())
           .anyMatch(mark -> mark.kind().name().equals("FACTS_MISSING"));
     }
   }

@@ -17,15 +17,15 @@ import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
+import io.lifeboat.console.application.recording.linearizability.CheckedHistory;
 import io.lifeboat.console.application.recording.linearizability.HistoryFile;
 import io.lifeboat.console.application.recording.linearizability.HistoryOptions;
-import io.lifeboat.console.application.recording.linearizability.JudgedHistory;
 import io.lifeboat.console.application.recording.report.RunReader;
 import io.lifeboat.console.application.recording.report.RunReport;
-import io.lifeboat.console.application.scenario.ShippedScenarios;
+import io.lifeboat.console.application.scenario.BuiltInScenarios;
+import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.RecordedScore;
-import io.lifeboat.console.application.training.drill.ShippedDrills;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ class ReplayCostTest {
         "check-history",
         () ->
             assertThat(
-                    JudgedHistory.of("day", HistoryFile.read(file, HistoryOptions.JEPSEN))
+                    CheckedHistory.of("day", HistoryFile.read(file, HistoryOptions.JEPSEN))
                         .result()
                         .verdict())
                 .isEqualTo(Verdict.HOLDS));
@@ -125,7 +125,7 @@ class ReplayCostTest {
           whole / 1_000_000,
           facts * 1_000_000_000L / whole,
           index.checkpointCount(),
-          index.checkpointDistance(),
+          index.checkpointInterval(),
           memory >> 20,
           seeks[SEEKS / 2],
           seeks[SEEKS * 99 / 100],
@@ -162,7 +162,7 @@ class ReplayCostTest {
 
   /** The same recording with a drill that starts with the first leader and does not end. */
   private Path withDrill(Path real) throws Exception {
-    Drill drill = ShippedDrills.shipped("the-leader-dies");
+    Drill drill = BuiltInDrills.load("the-leader-dies");
     List<String> lines = new ArrayList<>(Files.readAllLines(real));
     int ready = 0;
     while (!lines.get(ready).contains("\"leader-ready\"")) {
@@ -198,7 +198,7 @@ class ReplayCostTest {
   }
 
   private Path real() throws Exception {
-    return real(ShippedScenarios.shipped("flapping-leader"));
+    return real(BuiltInScenarios.load("flapping-leader"));
   }
 
   private Path real(Scenario scenario) throws Exception {

@@ -83,31 +83,31 @@ class ReplayPlayerTest {
     player.pause();
     nanos.addAndGet(1_000_000_000L);
     player.setSpeed(ReplaySpeed.SIXTY);
-    assertThat(player.standing().atMicros()).isEqualTo(2_500_000);
+    assertThat(player.status().atMicros()).isEqualTo(2_500_000);
 
     player.toggle();
     nanos.addAndGet(3_600_000_000_000L);
     at(facts.getLast().atMicros());
-    await().atMost(LIMIT).until(() -> !player.standing().playing());
+    await().atMost(LIMIT).until(() -> !player.status().playing());
 
     player.toggle();
     at(0);
-    assertThat(player.standing().playing()).isTrue();
+    assertThat(player.status().playing()).isTrue();
   }
 
   @Test
   void stepsBetweenEvents() {
-    LongColumn all = player.index().occurrences();
+    LongColumn all = player.index().eventTimes();
     assertThat(all.size()).isGreaterThan(5);
     for (int i = 0; i < 4; i++) {
-      assertThat(player.nextOccurrence()).isTrue();
+      assertThat(player.nextEvent()).isTrue();
       at(all.get(i));
     }
-    assertThat(player.previousOccurrence()).isTrue();
+    assertThat(player.previousEvent()).isTrue();
     at(all.get(2));
-    player.toEnd();
+    player.seekToEnd();
     at(facts.getLast().atMicros());
-    assertThat(player.nextOccurrence()).isFalse();
+    assertThat(player.nextEvent()).isFalse();
   }
 
   @Test
@@ -123,7 +123,7 @@ class ReplayPlayerTest {
               .orElseThrow()
               .atMicros();
       at(found);
-      player.toEnd();
+      player.seekToEnd();
       assertThat(player.previous(kind)).isTrue();
     }
     player.seek(0);
@@ -136,7 +136,7 @@ class ReplayPlayerTest {
     byte[] before = Files.readAllBytes(file);
     player.seek(1_234_000);
     at(1_234_000);
-    player.write(" look here ", true);
+    player.addNote(" look here ", true);
 
     await().atMost(LIMIT).until(() -> !SideNotes.of(file).notes().isEmpty());
     assertThat(SideNotes.of(file).notes())
@@ -148,13 +148,13 @@ class ReplayPlayerTest {
     assertThat(player.next(Kind.BOOKMARK)).isTrue();
     at(1_234_000);
 
-    player.remove(player.notes().notes().getFirst());
-    await().atMost(LIMIT).until(() -> Files.notExists(SideNotes.beside(file)));
+    player.removeNote(player.notes().notes().getFirst());
+    await().atMost(LIMIT).until(() -> Files.notExists(SideNotes.fileFor(file)));
   }
 
   @Test
   void recordedClusterRejectsCommands() throws Exception {
-    player.toEnd();
+    player.seekToEnd();
     at(facts.getLast().atMicros());
     try (RecordedCluster cluster = new RecordedCluster(player::latest)) {
       assertThat(cluster.config().size()).isEqualTo(3);
@@ -174,6 +174,6 @@ class ReplayPlayerTest {
   private void at(long micros) {
     await()
         .atMost(LIMIT)
-        .untilAsserted(() -> assertThat(player.standing().atMicros()).isEqualTo(micros));
+        .untilAsserted(() -> assertThat(player.status().atMicros()).isEqualTo(micros));
   }
 }

@@ -70,7 +70,7 @@ class ReplayReducerTest {
   }
 
   private static ConsoleState fold(Facts facts) {
-    ConsoleReducer fold = ConsoleReducer.blank();
+    ConsoleReducer fold = ConsoleReducer.initial();
     for (FactRecord record : facts.records()) {
       fold = ReplayReducer.next(fold, new HistoryLine.OfFact(record));
     }

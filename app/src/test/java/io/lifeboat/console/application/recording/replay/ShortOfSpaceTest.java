@@ -13,9 +13,9 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.console.application.FakeCluster;
 import io.lifeboat.console.application.recording.Recordings;
+import io.lifeboat.console.application.recording.linearizability.CheckedHistory;
 import io.lifeboat.console.application.recording.linearizability.HistoryFile;
 import io.lifeboat.console.application.recording.linearizability.HistoryOptions;
-import io.lifeboat.console.application.recording.linearizability.JudgedHistory;
 import io.lifeboat.console.application.recording.report.HtmlReport;
 import io.lifeboat.console.application.recording.report.RunReader;
 import io.lifeboat.console.application.state.ClusterEvent;
@@ -52,8 +52,7 @@ class ShortOfSpaceTest {
 
       await()
           .atMost(LIMIT)
-          .untilAsserted(
-              () -> assertThat(keys(store.latest().occurrences())).isEqualTo(ANNOUNCEMENTS));
+          .untilAsserted(() -> assertThat(keys(store.latest().events())).isEqualTo(ANNOUNCEMENTS));
     }
   }
 
@@ -63,9 +62,8 @@ class ShortOfSpaceTest {
       await().atMost(LIMIT).until(() -> index.progress().complete());
 
       assertThat(index.landmarks()).extracting(Landmark::kind).contains(Landmark.Kind.FAULT);
-      assertThat(index.progress().endWords().key()).isEqualTo(ReplayMsg.STATUS_SHORT_OF_SPACE);
-      assertThat(keys(index.reached().fold().state().occurrences()))
-          .containsSubsequence(ANNOUNCEMENTS);
+      assertThat(index.progress().describeEnd().key()).isEqualTo(ReplayMsg.STATUS_SHORT_OF_SPACE);
+      assertThat(keys(index.snapshot().fold().state().events())).containsSubsequence(ANNOUNCEMENTS);
     }
   }
 
@@ -89,7 +87,7 @@ class ShortOfSpaceTest {
   }
 
   private static Verdict verdict(Path file) throws Exception {
-    return JudgedHistory.of("a", HistoryFile.read(file, HistoryOptions.JEPSEN)).result().verdict();
+    return CheckedHistory.of("a", HistoryFile.read(file, HistoryOptions.JEPSEN)).result().verdict();
   }
 
   private static List<MessageKey> keys(List<ClusterEvent> events) {

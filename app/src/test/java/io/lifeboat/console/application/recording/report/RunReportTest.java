@@ -103,8 +103,9 @@ class RunReportTest {
   void jsonAndCsvMatchGoldenFiles() throws IOException {
     RunReport report = RunReader.read(file);
     Golden.compare(
-        "reports", "night-shift.json", DataReport.json(report, ENGLISH).lines().toList());
-    Golden.compare("reports", "night-shift.csv", DataReport.csv(report, ENGLISH).lines().toList());
+        "reports", "night-shift.json", DataReport.toJson(report, ENGLISH).lines().toList());
+    Golden.compare(
+        "reports", "night-shift.csv", DataReport.toCsv(report, ENGLISH).lines().toList());
   }
 
   @Test
@@ -116,11 +117,13 @@ class RunReportTest {
     assertThat(report.last().failovers()).hasSize(1);
     assertThat(report.alarms()).isNotEmpty();
     assertThat(report.alarms().getFirst().responseMs()).isBetween(3_000.0, 5_500.0);
-    assertThat(report.deeds()).extracting(RunReport.Deed::id).containsExactly("c1", "c2", "c3");
+    assertThat(report.deeds())
+        .extracting(RunReport.SubmittedCommand::id)
+        .containsExactly("c1", "c2", "c3");
     assertThat(report.repairs()).hasSize(1);
     assertThat(report.service().unavailable()).isEqualTo(1);
     assertThat(report.service().availability()).isBetween(0.1, 0.9);
-    JsonNode json = JsonMapper.builder().build().readTree(DataReport.json(report, ENGLISH));
+    JsonNode json = JsonMapper.builder().build().readTree(DataReport.toJson(report, ENGLISH));
     assertThat(
             json.path("repairs").get(0).path("endedMs").asDouble()
                 - json.path("repairs").get(0).path("startedMs").asDouble())
@@ -138,12 +141,12 @@ class RunReportTest {
     SideNotes.NONE
         .withTitle(EVIL)
         .plus(new SideNote(1, "\"><img src=x onerror=alert(1)>", false))
-        .keep(file);
+        .save(file);
 
     RunReport report = RunReader.read(file);
     String page = HtmlReport.of(report, ENGLISH);
     assertThat(page).doesNotContain("<script", "<img", "\u202E").contains("&lt;script&gt;");
-    assertThat(DataReport.csv(report, ENGLISH).lines())
+    assertThat(DataReport.toCsv(report, ENGLISH).lines())
         .allMatch(line -> line.matches("(\"at_ms\"|[0-9.]+).*"))
         .noneMatch(line -> line.contains(",\"="));
     String svg =
@@ -209,9 +212,10 @@ class RunReportTest {
 
   @Test
   void listsServedRequestPercentageFirst() {
-    RunReport.Service service = new RunReport.Service(9_397, 603, 0, 603, 1, 82_547, 195_007, 0, 0);
+    RunReport.ServiceStatistics service =
+        new RunReport.ServiceStatistics(9_397, 603, 0, 603, 1, 82_547, 195_007, 0, 0);
 
-    assertThat(new ReportWords(ENGLISH).service(service).getFirst())
+    assertThat(new ReportFormatter(ENGLISH).service(service).getFirst())
         .isEqualTo("29.74 % of the requests were served: 82,547 of 277,554.");
   }
 }

@@ -471,7 +471,7 @@ class AlarmConditionsTest {
     assertThat(left).containsExactlyInAnyOrder("no-leader/cluster", "quorum-margin-zero/cluster");
     ConsoleReducer acknowledged =
         fold.next(new AlarmAction.AcknowledgeAll(), last(facts) + 9_000_000);
-    assertThat(acknowledged.state().alarms().unacknowledged()).isZero();
+    assertThat(acknowledged.state().alarms().unacknowledgedCount()).isZero();
     assertThat(ids(acknowledged.state().alarms().active())).isEqualTo(left);
   }
 
@@ -479,18 +479,20 @@ class AlarmConditionsTest {
   void appliesLoggedAlarmActions() {
     Facts facts = Facts.healthy(5).isolated(4, 5).pause(5_000).levels(1, 1, 1, 10);
     AlarmKey alarm = facts.fold().state().alarms().active().getFirst().key();
-    int before = facts.fold().state().alarms().unacknowledged();
+    int before = facts.fold().state().alarms().unacknowledgedCount();
     facts.add(
         new Fact.CommandRequested(
-            new CommandId("c1"), new AlarmAction.Acknowledge(alarm).logged()));
-    assertThat(facts.fold().state().alarms().unacknowledged()).isEqualTo(before - 1);
+            new CommandId("c1"), new AlarmAction.Acknowledge(alarm).toLogbookCommand()));
+    assertThat(facts.fold().state().alarms().unacknowledgedCount()).isEqualTo(before - 1);
     facts.add(
         new Fact.CommandRequested(
-            new CommandId("c2"), new AlarmAction.Shelve(alarm, ShelfTime.FIVE_MINUTES).logged()));
+            new CommandId("c2"),
+            new AlarmAction.Shelve(alarm, ShelvingPeriod.FIVE_MINUTES).toLogbookCommand()));
     assertThat(ids(facts.fold().state().alarms().shelved())).contains(alarm.id());
     facts.add(
-        new Fact.CommandRequested(new CommandId("c3"), new AlarmAction.AcknowledgeAll().logged()));
-    assertThat(facts.fold().state().alarms().unacknowledged()).isZero();
+        new Fact.CommandRequested(
+            new CommandId("c3"), new AlarmAction.AcknowledgeAll().toLogbookCommand()));
+    assertThat(facts.fold().state().alarms().unacknowledgedCount()).isZero();
   }
 
   @Test
@@ -501,12 +503,12 @@ class AlarmConditionsTest {
     long now = last(facts);
     fold =
         fold.next(new AlarmAction.Acknowledge(alarm), now)
-            .next(new AlarmAction.Shelve(alarm, ShelfTime.FIVE_MINUTES), now + 1)
+            .next(new AlarmAction.Shelve(alarm, ShelvingPeriod.FIVE_MINUTES), now + 1)
             .next(new AlarmAction.Unshelve(alarm), now + 2)
-            .next(new AlarmAction.Shelve(alarm, ShelfTime.FIVE_MINUTES), now + 3)
+            .next(new AlarmAction.Shelve(alarm, ShelvingPeriod.FIVE_MINUTES), now + 3)
             .next(now + 300_000_003);
     List<ClusterEvent> told =
-        fold.state().occurrences().stream()
+        fold.state().events().stream()
             .filter(o -> o.category() == ClusterEvent.Category.ALARM)
             .toList();
     assertThat(told)

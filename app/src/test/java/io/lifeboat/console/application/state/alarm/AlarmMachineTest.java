@@ -52,7 +52,7 @@ class AlarmMachineTest {
       return give(new AlarmInput.Acknowledged());
     }
 
-    Bench shelved(ShelfTime time) {
+    Bench shelved(ShelvingPeriod time) {
       return give(new AlarmInput.Shelved(time));
     }
 
@@ -67,15 +67,15 @@ class AlarmMachineTest {
         case "unacknowledged" -> holds().later(ON);
         case "acknowledged" -> holds().later(ON).acknowledged();
         case "returned" -> holds().later(ON).gone().later(OFF);
-        case "shelved, holds" -> holds().later(ON).shelved(ShelfTime.AN_HOUR);
+        case "shelved, holds" -> holds().later(ON).shelved(ShelvingPeriod.AN_HOUR);
         case "shelved, seen and gone" ->
-            holds().later(ON).acknowledged().shelved(ShelfTime.AN_HOUR).gone().later(OFF);
+            holds().later(ON).acknowledged().shelved(ShelvingPeriod.AN_HOUR).gone().later(OFF);
         case "shelved, unseen and gone" ->
-            holds().later(ON).gone().later(OFF).shelved(ShelfTime.AN_HOUR);
-        case "shelved, never raised" -> shelved(ShelfTime.AN_HOUR);
-        case "shelved, raised there" -> shelved(ShelfTime.AN_HOUR).holds().later(ON);
+            holds().later(ON).gone().later(OFF).shelved(ShelvingPeriod.AN_HOUR);
+        case "shelved, never raised" -> shelved(ShelvingPeriod.AN_HOUR);
+        case "shelved, raised there" -> shelved(ShelvingPeriod.AN_HOUR).holds().later(ON);
         case "shelved, came and went" ->
-            shelved(ShelfTime.AN_HOUR).holds().later(ON).gone().later(OFF);
+            shelved(ShelvingPeriod.AN_HOUR).holds().later(ON).gone().later(OFF);
         default -> throw new IllegalArgumentException(state);
       };
     }
@@ -85,7 +85,7 @@ class AlarmMachineTest {
         case "raised" -> holds().later(ON);
         case "cleared" -> gone().later(OFF);
         case "acknowledged" -> acknowledged();
-        case "shelved" -> shelved(ShelfTime.FIVE_MINUTES);
+        case "shelved" -> shelved(ShelvingPeriod.FIVE_MINUTES);
         case "unshelved" -> give(new AlarmInput.Unshelved());
         case "time over" -> later(60L * 60_000);
         default -> throw new IllegalArgumentException(event);
@@ -171,7 +171,7 @@ class AlarmMachineTest {
   void ignoresConditionShorterThanOnDelay() {
     Bench bench = new Bench().holds().later(ON - 1).gone().later(1_000_000);
     assertThat(bench.told).isEmpty();
-    assertThat(bench.alarm.isAtRest()).isTrue();
+    assertThat(bench.alarm.isIdle()).isTrue();
   }
 
   @Test
@@ -246,7 +246,7 @@ class AlarmMachineTest {
 
   @ParameterizedTest
   @CsvSource({"FIVE_MINUTES, 5", "A_QUARTER, 15", "AN_HOUR, 60"})
-  void unshelvesWhenShelfTimeExpires(ShelfTime time, int minutes) {
+  void unshelvesWhenShelfTimeExpires(ShelvingPeriod time, int minutes) {
     assertThat(time.minutes()).isEqualTo(minutes);
     Bench bench = new Bench().in("unacknowledged");
     long from = bench.nowMs;
@@ -259,7 +259,7 @@ class AlarmMachineTest {
   @Test
   void reshelvingRestartsTimer() {
     Bench bench = new Bench().in("unacknowledged");
-    bench.shelved(ShelfTime.FIVE_MINUTES).later(4 * 60_000L).shelved(ShelfTime.A_QUARTER);
+    bench.shelved(ShelvingPeriod.FIVE_MINUTES).later(4 * 60_000L).shelved(ShelvingPeriod.A_QUARTER);
     bench.later(14 * 60_000L);
     assertThat(bench.alarm.state()).isEqualTo(AlarmState.SHELVED);
     bench.later(60_000L);

@@ -66,7 +66,7 @@ class AlarmPropertiesTest {
 
   /** Alarms on trial beside their plain doubles. */
   private static final class Trial {
-    private AlarmBook book = AlarmBook.EMPTY;
+    private AlarmRegistry book = AlarmRegistry.EMPTY;
     private final Map<AlarmKey, Signal> holding = new HashMap<>();
     private final Map<AlarmKey, PlainAlarm> plain = new HashMap<>();
     private long step;
@@ -112,8 +112,8 @@ class AlarmPropertiesTest {
           plain.values().forEach(PlainAlarm::acknowledge);
         }
         case SHELVE -> {
-          book = book.next(new AlarmAction.Shelve(key, ShelfTime.FIVE_MINUTES), now).book();
-          plain.get(key).shelve(step, steps(ShelfTime.FIVE_MINUTES.micros()));
+          book = book.next(new AlarmAction.Shelve(key, ShelvingPeriod.FIVE_MINUTES), now).book();
+          plain.get(key).shelve(step, steps(ShelvingPeriod.FIVE_MINUTES.micros()));
         }
         case UNSHELVE -> {
           book = book.next(new AlarmAction.Unshelve(key), now).book();
@@ -167,8 +167,9 @@ class AlarmPropertiesTest {
                   assertThat(line.shelvedUntilMicros())
                       .isBetween(
                           trial.step * STEP_MICROS,
-                          trial.step * STEP_MICROS + ShelfTime.AN_HOUR.micros()));
-      assertThat(view.listed().size() + view.summedUp().size()).isEqualTo(view.active().size());
+                          trial.step * STEP_MICROS + ShelvingPeriod.AN_HOUR.micros()));
+      assertThat(view.listedAlarms().size() + view.summarizedAlarms().size())
+          .isEqualTo(view.active().size());
     }
   }
 

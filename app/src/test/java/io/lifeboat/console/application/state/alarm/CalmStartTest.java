@@ -93,7 +93,7 @@ class CalmStartTest {
   }
 
   private static ConsoleReducer fold(List<FactRecord> records) {
-    ConsoleReducer fold = ConsoleReducer.blank();
+    ConsoleReducer fold = ConsoleReducer.initial();
     for (FactRecord record : records) {
       fold = fold.until(record.atMicros() - 1).next(record);
     }
@@ -111,11 +111,11 @@ class CalmStartTest {
   @Test
   void serviceStatusIsUnknownUntilFirstClientIsServed() {
     Facts facts = start(1);
-    ConsoleReducer fold = ConsoleReducer.blank();
+    ConsoleReducer fold = ConsoleReducer.initial();
     for (FactRecord record : facts.records()) {
       fold = fold.next(record);
       boolean served =
-          fold.state().run().phase().name().equals("RUNNING") && !fold.state().run().isComingUp();
+          fold.state().run().phase().name().equals("RUNNING") && !fold.state().run().isStarting();
       if (!served) {
         assertThat(fold.state().service().status()).isEqualTo(ServiceStatus.UNKNOWN);
       }

@@ -176,7 +176,7 @@ class CausesAndAlarmsTest {
 
   private static List<String> shown(ConsoleReducer fold) {
     Messages english = Messages.strict(Language.ENGLISH);
-    return fold.state().shownAlarms().active().stream()
+    return fold.state().visibleAlarms().active().stream()
         .map(line -> english.format(line.title()))
         .toList();
   }
@@ -232,20 +232,20 @@ class CausesAndAlarmsTest {
   void acknowledgingCauseAcknowledgesConsequences() {
     ConsoleReducer fold = after(Row.MAJORITY.happen(), 2_000);
     long now = fold.state().nowMicros() + 3_000_000;
-    AlarmsView seen = fold.state().shownAlarms();
+    AlarmsView seen = fold.state().visibleAlarms();
     AlarmKey cause = seen.active().getFirst().key();
     ConsoleReducer answered = fold;
     for (AlarmAction each : seen.withConsequences(new AlarmAction.Acknowledge(cause))) {
       answered = answered.next(each, now);
     }
-    assertThat(answered.state().alarms().unacknowledged()).isZero();
-    assertThat(answered.state().shownAlarms().active()).hasSize(1);
+    assertThat(answered.state().alarms().unacknowledgedCount()).isZero();
+    assertThat(answered.state().visibleAlarms().active()).hasSize(1);
   }
 
   @Test
   void causeInheritsHighestActiveConsequencePriority() {
     Facts facts = Facts.healthy(3).pause(5_000).killed(3);
-    AlarmLine line = after(facts, 2_000).state().shownAlarms().active().getFirst();
+    AlarmLine line = after(facts, 2_000).state().visibleAlarms().active().getFirst();
     assertThat(line.key().kind()).isEqualTo(AlarmKind.NODE_DOWN);
     assertThat(line.priority()).isEqualTo(AlarmPriority.HIGH);
   }
@@ -255,10 +255,10 @@ class CausesAndAlarmsTest {
     Facts facts = Facts.healthy(5).pause(5_000).killed(5);
     long now = facts.records().getLast().atMicros() + 1_000_000;
     ConsoleReducer known = after(facts, 1_000).next(new AlarmAction.AcknowledgeAll(), now);
-    assertThat(known.state().shownAlarms().unacknowledged()).isZero();
+    assertThat(known.state().visibleAlarms().unacknowledgedCount()).isZero();
     facts.pause(5_000).add(new Fact.ServiceUnavailable(now));
     ConsoleReducer worse = known.next(facts.records().getLast());
-    assertThat(worse.state().shownAlarms().banner())
+    assertThat(worse.state().visibleAlarms().banner())
         .hasValueSatisfying(
             line -> assertThat(line.key().kind()).isEqualTo(AlarmKind.SERVICE_UNAVAILABLE));
   }
@@ -273,8 +273,8 @@ class CausesAndAlarmsTest {
     ConsoleReducer fold = after(facts, 3_000);
     assertThat(fold.state().alarms().active()).isNotEmpty();
     assertThat(shown(fold)).isEmpty();
-    assertThat(fold.state().shownAlarms().history()).isNotEmpty();
-    assertThat(fold.state().alarms().folded(true).active())
+    assertThat(fold.state().visibleAlarms().history()).isNotEmpty();
+    assertThat(fold.state().alarms().groupedByCause(true).active())
         .as("a trainee answers each one")
         .isNotEmpty();
   }
@@ -285,7 +285,7 @@ class CausesAndAlarmsTest {
     facts.add(new Fact.NodeStarting(NodeId.of(4))).add(new Fact.NodeStarted(NodeId.of(4), 1, 10));
     facts.add(new Fact.NodeStarting(NodeId.of(5))).add(new Fact.NodeStarted(NodeId.of(5), 1, 10));
     facts.pause(20_000).cut(N1, N2);
-    List<AlarmLine> lines = after(facts, 2_000).state().shownAlarms().active();
+    List<AlarmLine> lines = after(facts, 2_000).state().visibleAlarms().active();
     assertThat(lines)
         .extracting(line -> line.key().kind())
         .containsExactly(AlarmKind.LINK_DEGRADED, AlarmKind.QUORUM_MARGIN_ZERO);
@@ -324,8 +324,8 @@ class CausesAndAlarmsTest {
     ConsoleState state = after(facts, 0).state();
 
     assertThat(state.alarms().flood()).as("if every alarm counted").isTrue();
-    assertThat(state.shownAlarms().flood()).isFalse();
-    assertThat(state.shownAlarms().recent()).isEqualTo(4);
+    assertThat(state.visibleAlarms().flood()).isFalse();
+    assertThat(state.visibleAlarms().recent()).isEqualTo(4);
   }
 
   @Test

@@ -7,9 +7,9 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.failover.Reading.Known;
-import io.lifeboat.console.application.state.failover.Reading.SoFar;
+import io.lifeboat.console.application.state.failover.Reading.Pending;
 import io.lifeboat.console.application.state.failover.Reading.Unknown;
-import io.lifeboat.console.application.state.failover.Reading.Why;
+import io.lifeboat.console.application.state.failover.Reading.UnknownReason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +35,7 @@ class FailoverTableTest {
     assertThat(row.readings())
         .containsExactly(new Known(601), new Known(603), new Known(604), new Known(605));
     assertThat(row.running()).isFalse();
-    assertThat(row.lengthMs()).isEqualTo(605);
+    assertThat(row.durationMs()).isEqualTo(605);
   }
 
   @Test
@@ -45,8 +45,8 @@ class FailoverTableTest {
     FailoverRow row = table(facts).rows().getFirst();
     assertThat(row.running()).isTrue();
     assertThat(row.readings())
-        .containsExactly(new Known(200), new SoFar(200), new SoFar(200), new SoFar(200));
-    assertThat(row.lengthMs()).isEqualTo(200);
+        .containsExactly(new Known(200), new Pending(200), new Pending(200), new Pending(200));
+    assertThat(row.durationMs()).isEqualTo(200);
   }
 
   @Test
@@ -54,12 +54,12 @@ class FailoverTableTest {
     Facts facts = killed(Facts.healthy(3), 1, 2, 2, 600);
     FailoverRow row = table(facts).rows().getFirst();
     assertThat(row.running()).isFalse();
-    assertThat(row.reading(Milestone.FIRST_CLIENT)).isInstanceOf(SoFar.class);
-    assertThat(row.lengthMs()).as("waiting for a client is no part of the length").isEqualTo(604);
+    assertThat(row.reading(Milestone.FIRST_CLIENT)).isInstanceOf(Pending.class);
+    assertThat(row.durationMs()).as("waiting for a client is no part of the length").isEqualTo(604);
 
     facts.add(new Fact.WorkloadChanged(facts.state().workload().withEnabled(false)));
     assertThat(table(facts).rows().getFirst().reading(Milestone.FIRST_CLIENT))
-        .isEqualTo(new Unknown(Why.NOBODY_WROTE));
+        .isEqualTo(new Unknown(UnknownReason.NOBODY_WROTE));
   }
 
   @Test
@@ -71,17 +71,18 @@ class FailoverTableTest {
     FailoverTable table = table(facts);
     assertThat(table.rows()).hasSize(2);
     assertThat(table.rows().getLast().reading(Milestone.FIRST_CLIENT))
-        .isEqualTo(new Unknown(Why.OVERTAKEN));
+        .isEqualTo(new Unknown(UnknownReason.OVERTAKEN));
     facts.add(new Fact.ClusterStopped());
     assertThat(table(facts).rows().getFirst().reading(Milestone.ELECTED))
-        .isEqualTo(new Unknown(Why.RUN_ENDED));
+        .isEqualTo(new Unknown(UnknownReason.RUN_ENDED));
   }
 
   @Test
   void unreportedMilestoneDoesNotHideLaterOne() {
     Facts facts = Facts.healthy(3).killed(1).pause(600).ready(2, 2);
     FailoverRow row = table(facts).rows().getFirst();
-    assertThat(row.reading(Milestone.DETECTED)).isIn(new Unknown(Why.NOT_TOLD), new Known(601));
+    assertThat(row.reading(Milestone.DETECTED))
+        .isIn(new Unknown(UnknownReason.NOT_TOLD), new Known(601));
     assertThat(row.reading(Milestone.ELECTED)).isInstanceOf(Known.class);
   }
 
@@ -95,13 +96,13 @@ class FailoverTableTest {
       facts.add(new Fact.NodeStarting(NodeId.of(leader)));
       facts.add(new Fact.NodeStarted(NodeId.of(leader), i + 2, 1));
       if (i == 1) {
-        assertThat(table(facts).hasSpread()).as("two are too few").isFalse();
+        assertThat(table(facts).hasDistribution()).as("two are too few").isFalse();
       }
     }
     FailoverTable table = table(facts);
-    assertThat(table.hasSpread()).isTrue();
+    assertThat(table.hasDistribution()).isTrue();
     assertThat(table.spreads().get(1).figures())
-        .isEqualTo(new FailoverTable.Figures(603, 60_003, 60_003));
+        .isEqualTo(new FailoverTable.Percentiles(603, 60_003, 60_003));
     assertThat(table.spreads().get(3).figures()).as("no client wrote").isNull();
     assertThat(table.scaleMs()).isLessThan(10_000);
     assertThat(table.rows().getFirst().failover().number()).as("newest first").isEqualTo(4);
@@ -110,6 +111,6 @@ class FailoverTableTest {
   @ParameterizedTest
   @CsvSource({"1000, 1000", "1001, 2000", "640, 1000", "2100, 5000", "5100, 10000"})
   void roundsAxisScale(double ms, double rounded) {
-    assertThat(FailoverTable.round(ms)).isEqualTo(rounded);
+    assertThat(FailoverTable.roundUpToScale(ms)).isEqualTo(rounded);
   }
 }

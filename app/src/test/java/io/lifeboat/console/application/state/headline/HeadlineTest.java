@@ -199,7 +199,7 @@ class HeadlineTest {
     assertThat(said(facts))
         .isEqualTo(
             "n2 is not responding. The cluster keeps working, but no further node may fail.");
-    assertThat(QuorumForecast.of(new KillNode(NodeId.of(3), 0), facts.state()).quorumHolds())
+    assertThat(QuorumForecast.of(new KillNode(NodeId.of(3), 0), facts.state()).hasQuorum())
         .isFalse();
     assertThat(facts.add(new Fact.NodeAnswering(N2, true)).state().service().margin()).isOne();
   }

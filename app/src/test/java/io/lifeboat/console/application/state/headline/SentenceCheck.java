@@ -41,7 +41,7 @@ public final class SentenceCheck {
   private final Truth truth = new Truth();
   private final Map<String, String> untrue = new LinkedHashMap<>();
   private final Set<Text> read = new HashSet<>();
-  private ConsoleReducer reducer = ConsoleReducer.blank();
+  private ConsoleReducer reducer = ConsoleReducer.initial();
   private @Nullable Promise promise;
 
   /** The margin that the preview of a command has promised. */
@@ -73,7 +73,7 @@ public final class SentenceCheck {
     headline(Headline.of(state));
     status(state.service());
     preview(record, before);
-    for (ClusterEvent event : state.occurrences().reversed().stream().limit(8).toList()) {
+    for (ClusterEvent event : state.events().reversed().stream().limit(8).toList()) {
       words(event.title());
       words(event.explanation());
     }
@@ -104,7 +104,7 @@ public final class SentenceCheck {
       case GOES_ON, GOES_ON_DEGRADED -> first.equals(truth.margin());
       case GOES_ON_NO_MARGIN -> Objects.equals(truth.margin(), 0);
       case NO_QUORUM -> Objects.requireNonNullElse(truth.margin(), -1) < 0;
-      case WRITES_KEPT -> !reducer.state().safety().isBroken();
+      case WRITES_KEPT -> !reducer.state().safety().hasViolation();
       case LOST_KILL -> wasLost(first, Fact.NodeKilled.class, atMicros);
       case LOST_FREEZE -> wasLost(first, Fact.NodeFrozen.class, atMicros);
       case LOST_STOP ->
@@ -188,7 +188,9 @@ public final class SentenceCheck {
   }
 
   private String english(Text text) {
-    return Messages.of(Language.ENGLISH).about(reducer.state().run().algorithm()).format(text);
+    return Messages.of(Language.ENGLISH)
+        .forAlgorithm(reducer.state().run().algorithm())
+        .format(text);
   }
 
   private void require(boolean holds, String claim) {

@@ -26,14 +26,14 @@ class MembershipEventsTest {
             .add(new Fact.ConfigurationChanged(FIRST.node(), 10, 1, List.of(FIRST, SECOND)))
             .pause(60_000)
             .add(new Fact.ConfigurationChanged(FIRST.node(), 50, 1, joined));
-    int before = facts.state().occurrences().size();
+    int before = facts.state().events().size();
 
     facts
         .add(new Fact.ConfigurationChanged(THIRD.node(), 0, 0, List.of(FIRST)))
         .add(new Fact.ConfigurationChanged(THIRD.node(), 10, 1, List.of(FIRST, SECOND)))
         .add(new Fact.ConfigurationChanged(THIRD.node(), 50, 1, joined));
 
-    List<ClusterEvent> events = facts.state().occurrences();
+    List<ClusterEvent> events = facts.state().events();
     assertThat(events).hasSize(before);
     assertThat(Messages.strict(Language.ENGLISH).format(events.getLast().title()))
         .isEqualTo("n1 and n3 adopt a membership change: n3 joins as a learner (index 50).");

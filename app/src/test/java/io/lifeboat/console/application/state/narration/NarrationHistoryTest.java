@@ -61,13 +61,13 @@ class NarrationHistoryTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void narratesRandomFactSequences(long seed) {
     RandomRun run = new RandomRun(seed);
-    ConsoleReducer fold = ConsoleReducer.blank();
+    ConsoleReducer fold = ConsoleReducer.initial();
     List<Messages> languages =
         List.of(Messages.strict(Language.ENGLISH), Messages.strict(Language.CHINESE));
     for (int i = 0; i < 400; i++) {
       FactRecord record = run.next();
       ConsoleReducer next = fold.next(record);
-      for (Narrator.Narrated told : fold.eventsOf(record, next)) {
+      for (Narrator.NarratedEvent told : fold.eventsOf(record, next)) {
         for (Messages messages : languages) {
           assertThat(messages.format(told.occurrence().title())).isNotBlank();
           assertThat(messages.format(told.occurrence().explanation())).isNotBlank();
@@ -75,7 +75,7 @@ class NarrationHistoryTest {
       }
       fold = next;
     }
-    for (ClusterEvent o : fold.state().occurrences()) {
+    for (ClusterEvent o : fold.state().events()) {
       assertThat(o.evidence()).hasSizeLessThanOrEqualTo(ClusterEvent.EVIDENCE);
       assertThat(o.untilMicros()).isGreaterThanOrEqualTo(o.atMicros());
       Set<Long> sequences = new HashSet<>();
@@ -113,13 +113,13 @@ class NarrationHistoryTest {
   @Test
   void groupsRepeatedUnansweredRequestsIntoOneEvent() {
     Facts facts = Facts.healthy(3);
-    int before = facts.state().occurrences().size();
+    int before = facts.state().events().size();
     for (int i = 0; i < 500; i++) {
       facts.silent(1, 2, MessageKind.CONFIGURE, 1).pause(50);
     }
     facts.pause(120_000).silent(1, 2, MessageKind.CONFIGURE, 1);
     List<ClusterEvent> told =
-        facts.state().occurrences().stream()
+        facts.state().events().stream()
             .filter(o -> o.category() != ClusterEvent.Category.ALARM)
             .skip(before)
             .toList();
@@ -136,12 +136,12 @@ class NarrationHistoryTest {
       facts.add(new Fact.TermAdvanced(N3, i + 2L));
     }
     facts.silent(1, 2, MessageKind.CONFIGURE, 1);
-    ClusterEvent last = facts.state().occurrences().getLast();
+    ClusterEvent last = facts.state().events().getLast();
     assertThat(last.count()).isEqualTo(1);
   }
 
   private static List<Integer> counts(Facts facts, ClusterEvent.Category category) {
-    return facts.state().occurrences().stream()
+    return facts.state().events().stream()
         .filter(o -> o.category() == category)
         .map(ClusterEvent::count)
         .toList();

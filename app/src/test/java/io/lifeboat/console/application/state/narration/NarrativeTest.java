@@ -287,7 +287,7 @@ class NarrativeTest {
     Path recording =
         Released.unpack("34639ca", folder)
             .resolve("data-paxos/history/run-20261226-111145-425.jsonl");
-    ConsoleReducer reducer = ConsoleReducer.blank();
+    ConsoleReducer reducer = ConsoleReducer.initial();
     for (FactRecord fact : HistoryReader.read(recording).facts()) {
       reducer = reducer.next(fact);
     }
@@ -338,7 +338,7 @@ class NarrativeTest {
       FactRecord record = new FactRecord(100, 1_000_000, "n1", null, fact);
       ConsoleReducer next = fold.next(record);
       assertThat(fold.eventsOf(record, next)).as(fact.toString()).isEmpty();
-      assertThat(next.state().occurrences()).isEqualTo(fold.state().occurrences());
+      assertThat(next.state().events()).isEqualTo(fold.state().events());
     }
   }
 }

@@ -24,9 +24,9 @@ final class Narratives {
   }
 
   static List<String> of(ConsoleState state, int fromSequence, Language language) {
-    Messages messages = Messages.strict(language).about(state.run().algorithm());
+    Messages messages = Messages.strict(language).forAlgorithm(state.run().algorithm());
     List<String> lines = new ArrayList<>();
-    for (ClusterEvent o : state.occurrences()) {
+    for (ClusterEvent o : state.events()) {
       boolean ofAnotherBundle = o.category() == ClusterEvent.Category.ALARM;
       if (o.sequence() < fromSequence || ofAnotherBundle) {
         continue;

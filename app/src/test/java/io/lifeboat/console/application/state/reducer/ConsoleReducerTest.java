@@ -291,8 +291,8 @@ class ConsoleReducerTest {
   @Test
   void tracksFaultBlockingAndRearming() {
     Facts facts = Facts.healthy(3).add(new Fact.FaultsBlocked("lunch"));
-    assertThat(facts.state().blockedReason()).isEqualTo("lunch");
-    assertThat(facts.add(new Fact.FaultsRearmed()).state().faultsBlocked()).isFalse();
+    assertThat(facts.state().lockReason()).isEqualTo("lunch");
+    assertThat(facts.add(new Fact.FaultsRearmed()).state().areFaultsLocked()).isFalse();
   }
 
   @Test
@@ -310,15 +310,15 @@ class ConsoleReducerTest {
   @Test
   void boundsEventAndCommandHistory() {
     Facts facts = Facts.healthy(3);
-    long before = facts.state().occurrences().size();
+    long before = facts.state().events().size();
     for (int i = 0; i < RecordView.OCCURRENCES; i++) {
       facts.requested("c" + i, new OperatorCommand.ClientRead("k"));
     }
     ConsoleState state = facts.state();
-    assertThat(state.occurrences()).hasSize(RecordView.OCCURRENCES);
-    assertThat(state.occurrencesDropped()).isEqualTo(before);
+    assertThat(state.events()).hasSize(RecordView.OCCURRENCES);
+    assertThat(state.droppedEventCount()).isEqualTo(before);
     assertThat(state.commands()).hasSize(RecordView.COMMANDS);
-    assertThat(state.occurrences().getLast().sequence()).isEqualTo(state.lastSequence());
+    assertThat(state.events().getLast().sequence()).isEqualTo(state.lastSequence());
   }
 
   @Test
@@ -383,10 +383,10 @@ class ConsoleReducerTest {
     Facts facts = Facts.healthy(3);
     ConsoleReducer fold = facts.fold();
     ConsoleState before = fold.state();
-    int occurrences = before.occurrences().size();
+    int occurrences = before.events().size();
     ConsoleReducer after =
         fold.next(new FactRecord(99, 99_000, "n1", null, new Fact.NodeKilled(N1)));
-    assertThat(before.occurrences()).hasSize(occurrences);
+    assertThat(before.events()).hasSize(occurrences);
     assertThat(before.service().leader()).isEqualTo(N1);
     assertThat(after.state().service().leader()).isNull();
     assertThat(after.state().lastSequence()).isEqualTo(99);
@@ -394,8 +394,8 @@ class ConsoleReducerTest {
 
   @Test
   void reportsMissingFactsAsAbnormalEvent() {
-    ConsoleState state = Facts.healthy(3).fold().missing(7).state();
-    assertThat(state.occurrences().getLast().weight()).isEqualTo(ClusterEvent.Weight.ABNORMAL);
+    ConsoleState state = Facts.healthy(3).fold().afterGap(7).state();
+    assertThat(state.events().getLast().weight()).isEqualTo(ClusterEvent.Severity.ABNORMAL);
   }
 
   private static NodeView node(Facts facts, int number) {

@@ -59,8 +59,8 @@ class ConsoleStoreTest {
       cluster.tell(List.of(new FactRecord(99, 0, "test", null, new Fact.NodeKilled(nobody()))));
       cluster.tell(List.of(new FactRecord(100, 0, "test", null, broken)));
       await().atMost(LIMIT).until(() -> store.latest().lastSequence() == 100);
-      assertThat(store.latest().occurrences().getLast().weight())
-          .isEqualTo(ClusterEvent.Weight.ABNORMAL);
+      assertThat(store.latest().events().getLast().weight())
+          .isEqualTo(ClusterEvent.Severity.ABNORMAL);
     }
   }
 
@@ -69,13 +69,13 @@ class ConsoleStoreTest {
     FakeCluster cluster = new FakeCluster();
     try (ConsoleStore store = ConsoleStore.of(cluster)) {
       cluster.tell(Facts.healthy(5).pause(5_000).add(new Fact.NodeFrozen(NodeId.of(1))).records());
-      await().atMost(LIMIT).until(() -> store.latest().alarms().unacknowledged() == 1);
+      await().atMost(LIMIT).until(() -> store.latest().alarms().unacknowledgedCount() == 1);
       AlarmKey alarm = store.latest().alarms().active().getFirst().key();
       assertThat(alarm.kind()).isEqualTo(AlarmKind.NO_LEADER);
       assertThat(store.submit(new AlarmAction.Acknowledge(alarm))).isTrue();
-      await().atMost(LIMIT).until(() -> store.latest().alarms().unacknowledged() == 0);
+      await().atMost(LIMIT).until(() -> store.latest().alarms().unacknowledgedCount() == 0);
       assertThat(store.latest().alarms().active()).hasSize(1);
-      assertThat(store.latest().occurrences().getLast().category())
+      assertThat(store.latest().events().getLast().category())
           .isEqualTo(ClusterEvent.Category.ALARM);
     }
   }

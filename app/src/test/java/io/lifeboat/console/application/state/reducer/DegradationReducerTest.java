@@ -22,7 +22,7 @@ import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.HealthField;
 import io.lifeboat.console.application.state.ServiceStatus;
-import io.lifeboat.console.application.state.narration.DegradationWords;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.util.List;
@@ -187,7 +187,7 @@ class DegradationReducerTest {
             .add(new Fact.ToleranceChanged(ToleranceLevel.MEDIUM))
             .add(Degradations.figures(10, 0))
             .add(new Fact.BreakerChanged(Degradations.breaker(BreakerState.OPEN)));
-    assertThat(of(facts).gateway().isOpen()).isTrue();
+    assertThat(of(facts).gateway().isBreakerOpen()).isTrue();
     assertThat(of(facts).gateway().latest()).isPresent();
     facts.add(new Fact.ToleranceChanged(ToleranceLevel.LOW));
     assertThat(of(facts).gateway().breaker()).isNull();
@@ -197,7 +197,7 @@ class DegradationReducerTest {
   @Test
   void sumsMetricsOfMergedPeriods() {
     Fact.GatewayFigures sum =
-        FiguresSum.of(Degradations.figures(10, 2), Degradations.figures(30, 1));
+        GatewayFiguresMerger.merge(Degradations.figures(10, 2), Degradations.figures(30, 1));
     assertThat(sum.periodMs()).isEqualTo(500);
     assertThat(sum.classes()).hasSize(1);
     assertThat(sum.classes().getFirst().full()).isEqualTo(40);
@@ -229,7 +229,7 @@ class DegradationReducerTest {
 
   private static List<String> changes(Facts facts) {
     Messages english = Messages.strict(Language.ENGLISH);
-    return DegradationWords.changes(of(facts).trace().getLast().changes()).stream()
+    return DegradationFormatter.changes(of(facts).trace().getLast().changes()).stream()
         .map(english::format)
         .toList();
   }

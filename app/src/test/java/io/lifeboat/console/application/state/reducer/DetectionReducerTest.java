@@ -14,7 +14,7 @@ import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageRun;
 import io.lifeboat.console.application.state.DetectionView;
-import io.lifeboat.console.application.state.DetectionView.Soundness;
+import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.Language;
@@ -41,7 +41,7 @@ class DetectionReducerTest {
     DetectionView view = after();
 
     for (FilePart part : FilePart.values()) {
-      assertThat(view.soundness(N2, part)).isEqualTo(Soundness.NOT_KNOWN);
+      assertThat(view.integrity(N2, part)).isEqualTo(Integrity.NOT_KNOWN);
     }
     assertThat(view.isDamaged(N2)).isFalse();
   }
@@ -53,9 +53,9 @@ class DetectionReducerTest {
             DamageRun.damage(ScanOccasion.ON_DEMAND),
             DamageRun.scrubbed(2, ScanOccasion.ON_DEMAND, 1));
 
-    assertThat(view.soundness(N2, FilePart.JOURNAL)).isEqualTo(Soundness.DAMAGED);
-    assertThat(view.soundness(N2, FilePart.VOTE)).isEqualTo(Soundness.SOUND);
-    assertThat(view.soundAmong(List.of(N1, N2, N3), N1)).isEqualTo(1);
+    assertThat(view.integrity(N2, FilePart.JOURNAL)).isEqualTo(Integrity.DAMAGED);
+    assertThat(view.integrity(N2, FilePart.VOTE)).isEqualTo(Integrity.SOUND);
+    assertThat(view.intactCountWithout(List.of(N1, N2, N3), N1)).isEqualTo(1);
     assertThat(view.filesOf(N2).foundMicros()).isNotNull();
   }
 
@@ -83,9 +83,9 @@ class DetectionReducerTest {
     DetectionView majority = after(DamageRun.differ(600, List.of(N3)));
     DetectionView none = after(DamageRun.differ(700, List.of()));
 
-    assertThat(majority.soundness(N3, FilePart.STATE)).isEqualTo(Soundness.DAMAGED);
-    assertThat(majority.soundness(N1, FilePart.STATE)).isEqualTo(Soundness.SOUND);
-    assertThat(none.soundness(N1, FilePart.STATE)).isEqualTo(Soundness.NOT_KNOWN);
+    assertThat(majority.integrity(N3, FilePart.STATE)).isEqualTo(Integrity.DAMAGED);
+    assertThat(majority.integrity(N1, FilePart.STATE)).isEqualTo(Integrity.SOUND);
+    assertThat(none.integrity(N1, FilePart.STATE)).isEqualTo(Integrity.NOT_KNOWN);
     assertThat(none.isDamaged(N1)).isFalse();
   }
 
@@ -106,7 +106,7 @@ class DetectionReducerTest {
     Fact.DamageFound changed = changedValue();
     DetectionView view = after(changed, new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)));
 
-    assertThat(view.soundness(N3, FilePart.STATE)).isEqualTo(Soundness.DAMAGED);
+    assertThat(view.integrity(N3, FilePart.STATE)).isEqualTo(Integrity.DAMAGED);
     assertThat(view.stateOf(N3).changedKey()).isEqualTo("k7");
     assertThat(view.filesOf(N3).findings()).as("its files are sound").isEmpty();
     assertThat(after(changed, new Fact.NodeStarting(N3)).isDamaged(N3)).isFalse();
@@ -117,7 +117,7 @@ class DetectionReducerTest {
     Facts all = Facts.healthy(3);
     all.add(changedValue());
 
-    assertThat(all.state().occurrences())
+    assertThat(all.state().events())
         .extracting(each -> Messages.strict(Language.ENGLISH).format(each.title()))
         .anyMatch(title -> title.startsWith("In n3’s memory, the value of k7 "));
   }

@@ -6,7 +6,7 @@ import io.lifeboat.console.application.state.Facts;
 /** Takes made-up facts as the console's store does: into the picture, and into what is kept. */
 public final class RecentFactsFixture {
   private final RecentFacts facts = new RecentFacts();
-  private ConsoleReducer reached = ConsoleReducer.blank();
+  private ConsoleReducer reached = ConsoleReducer.initial();
   private int taken;
 
   public RecentFacts facts() {
@@ -16,7 +16,7 @@ public final class RecentFactsFixture {
   /** The picture after all of them; those that were taken before are not taken again. */
   public ConsoleReducer fold(Facts run) {
     for (FactRecord record : run.records().subList(taken, run.records().size())) {
-      facts.take(reached, record);
+      facts.add(reached, record);
       reached = reached.next(record);
       taken++;
     }

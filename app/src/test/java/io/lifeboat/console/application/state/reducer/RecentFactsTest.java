@@ -16,18 +16,19 @@ class RecentFactsTest {
     Facts facts = Facts.healthy(3).pause(1_200).killed(1).pause(1_200).ready(2, 2).pause(900);
     recent.fold(facts);
     FactRecord middle = facts.records().get(facts.records().size() - 4);
-    PastMoment moment = recent.facts().around(facts.state().failovers().getLast()).orElseThrow();
-    ConsoleReducer again = ConsoleReducer.blank();
+    ReplaySegment moment =
+        recent.facts().segmentAround(facts.state().failovers().getLast()).orElseThrow();
+    ConsoleReducer again = ConsoleReducer.initial();
     for (FactRecord each : facts.records()) {
       again = again.next(each);
       if (each.atMicros() >= middle.atMicros()) {
-        ConsoleState shown = moment.at(each.atMicros());
+        ConsoleState shown = moment.stateAt(each.atMicros());
         assertThat(shown.nodes()).isEqualTo(again.state().nodes());
         assertThat(shown.service()).isEqualTo(again.state().service());
       }
     }
     assertThat(moment.endMicros()).isEqualTo(again.state().nowMicros());
-    assertThat(moment.at(middle.atMicros()).nowMicros()).isEqualTo(middle.atMicros());
+    assertThat(moment.stateAt(middle.atMicros()).nowMicros()).isEqualTo(middle.atMicros());
   }
 
   @Test
@@ -36,13 +37,13 @@ class RecentFactsTest {
     Failover first = facts.state().failovers().getLast();
     passAnHour(facts);
 
-    PastMoment moment = recent.facts().around(first).orElseThrow();
-    assertThat(moment.at(first.startedAtMicros()).service().leader()).isNull();
+    ReplaySegment moment = recent.facts().segmentAround(first).orElseThrow();
+    assertThat(moment.stateAt(first.startedAtMicros()).service().leader()).isNull();
     assertThat(moment.endMicros() - moment.startMicros()).isLessThan(2 * RecentFacts.KEPT_MICROS);
 
     passAnHour(facts.killed(2).pause(600).ready(3, 3));
-    assertThat(recent.facts().around(first)).as("only the last one").isEmpty();
-    assertThat(recent.facts().has(facts.state().failovers().getLast())).isTrue();
+    assertThat(recent.facts().segmentAround(first)).as("only the last one").isEmpty();
+    assertThat(recent.facts().canReplay(facts.state().failovers().getLast())).isTrue();
   }
 
   private void passAnHour(Facts facts) {

@@ -23,7 +23,7 @@ class ChronicleTest {
       all.add(i);
       int dropped = Math.max(0, all.size() - capacity);
       assertThat(chronicle).isEqualTo(all.subList(dropped, all.size()));
-      assertThat(chronicle.dropped()).isEqualTo(dropped);
+      assertThat(chronicle.droppedCount()).isEqualTo(dropped);
       assertThat(before).isEqualTo(copy);
     }
   }

@@ -40,10 +40,10 @@ class DemoTest {
   @Test
   void shippedDemosMatchDeclaredDuration() {
     List<Integer> minutes =
-        ShippedDemos.NAMES.stream().map(ShippedDemos::demo).map(Demo::minutes).toList();
+        BuiltInDemos.NAMES.stream().map(BuiltInDemos::load).map(Demo::minutes).toList();
     assertThat(minutes).containsExactly(3, 5, 5, 5);
-    for (String name : ShippedDemos.NAMES) {
-      Demo demo = ShippedDemos.demo(name);
+    for (String name : BuiltInDemos.NAMES) {
+      Demo demo = BuiltInDemos.load(name);
       long restMs = demo.parts().stream().mapToLong(Demo.Part::restMs).sum();
       assertThat(restMs / 60_000.0).as(name).isBetween(demo.minutes() * 0.9, demo.minutes() * 1.05);
       assertThat(demo.id()).isEqualTo(name);
@@ -52,8 +52,8 @@ class DemoTest {
 
   @Test
   void killsLeaderWithinFifteenSecondsAndReplaysKill() {
-    for (String name : ShippedDemos.NAMES) {
-      List<Demo.Part> parts = ShippedDemos.demo(name).parts();
+    for (String name : BuiltInDemos.NAMES) {
+      List<Demo.Part> parts = BuiltInDemos.load(name).parts();
       int kill = 0;
       long beforeMs = 0;
       while (parts.get(kill).actions().isEmpty()) {
@@ -61,52 +61,53 @@ class DemoTest {
         kill++;
       }
       assertThat(beforeMs).as(name).isLessThan(15_000);
-      assertThat(parts.get(kill).until()).isEqualTo(Demo.Until.NEW_LEADER);
+      assertThat(parts.get(kill).until()).isEqualTo(Demo.Condition.NEW_LEADER);
       assertThat(parts.subList(kill, kill + 5).stream().map(Demo.Part::again))
-          .containsSequence(Demo.Again.SILENCE, Demo.Again.VOTES, Demo.Again.AFTERMATH);
+          .containsSequence(
+              Demo.ReplayPoint.SILENCE, Demo.ReplayPoint.VOTES, Demo.ReplayPoint.AFTERMATH);
     }
   }
 
   @Test
   void goingBackOnePartRepeatsNoActions() {
-    DemoRun run = new DemoRun(ShippedDemos.demo("a-leader-dies"), 7);
+    DemoRun run = new DemoRun(BuiltInDemos.load("a-leader-dies"), 7);
     ConsoleState healthy = picture(Facts.healthy(5));
     after(run, healthy, 0);
     after(run, healthy, 0.1);
     run.goBack();
     assertThat(run.number()).as("there is none before the first").isEqualTo(1);
-    run.goOn();
+    run.skipToNext();
     assertThat(after(run, healthy, 0.1)).containsExactly(new KillNode(N1, 0));
     run.goBack();
     assertThat(run.number()).isEqualTo(1);
-    assertThat(run.isBack()).isTrue();
+    assertThat(run.isShowingEarlierPart()).isTrue();
     assertThat(after(run, healthy, 600)).as("it stands still meanwhile").isEmpty();
     assertThat(run.number()).isEqualTo(1);
-    run.goOn();
+    run.skipToNext();
     assertThat(run.number()).isEqualTo(2);
-    assertThat(run.isBack()).isFalse();
+    assertThat(run.isShowingEarlierPart()).isFalse();
     assertThat(after(run, healthy, 0.1)).isEmpty();
     assertThat(run.number()).isEqualTo(2);
   }
 
   @Test
   void autoAdvancesWaitsForFactsAndReportsTimeouts() {
-    DemoRun run = new DemoRun(ShippedDemos.demo("a-leader-dies"), 7);
+    DemoRun run = new DemoRun(BuiltInDemos.load("a-leader-dies"), 7);
     ConsoleState healthy = picture(Facts.healthy(5));
     assertThat(after(run, healthy, 0)).isEmpty();
     after(run, healthy, 0.1);
     assertThat(run.number()).isEqualTo(1);
     after(run, healthy, 1);
-    run.pause(true);
+    run.setPaused(true);
     after(run, healthy, 600);
     assertThat(run.number()).as("held").isEqualTo(1);
-    run.pause(false);
+    run.setPaused(false);
     after(run, healthy, run.part().restMs() / 1_000.0);
     assertThat(run.number()).isEqualTo(2);
     after(run, healthy, 0.1);
     assertThat(run.isWaiting()).as("nothing tells that it acted").isTrue();
     after(run, healthy, 30);
-    assertThat(run.isMissed()).isTrue();
+    assertThat(run.hasTimedOut()).isTrue();
   }
 
   /** The same picture, in which this command has been carried out. */
@@ -117,20 +118,20 @@ class DemoTest {
 
   @Test
   void resolvesRolesAtPartStartAndRunsActionsInOrder() {
-    DemoRun run = new DemoRun(ShippedDemos.demo("a-leader-dies"), 7);
+    DemoRun run = new DemoRun(BuiltInDemos.load("a-leader-dies"), 7);
     Facts facts = Facts.healthy(5).killed(1).pause(300).ready(2, 2);
     assertThat(after(run, picture(facts), 0)).containsExactly(new StartNode(N1));
     carriedOut(facts, new StartNode(N1)).add(new Fact.NodeStarted(N1, 1, 0));
     after(run, picture(facts), 0.1);
     assertThat(run.number()).isEqualTo(1);
-    run.goOn();
+    run.skipToNext();
     assertThat(after(run, picture(facts), 0.1)).containsExactly(new KillNode(NodeId.of(2), 0));
     for (int part = 3; part <= 7; part++) {
-      run.goOn();
+      run.skipToNext();
       assertThat(after(run, picture(facts), 0.1)).as("the kill is under way").isEmpty();
     }
     assertThat(run.number()).isEqualTo(7);
-    run.goOn();
+    run.skipToNext();
     after(run, picture(facts), 0.1);
     assertThat(run.number()).as("the start is not given yet").isEqualTo(7);
 
@@ -143,7 +144,7 @@ class DemoTest {
 
   @Test
   void rearmsFaultsOnlyAfterBlockIsConfirmed() {
-    DemoRun run = new DemoRun(ShippedDemos.demo("a-leader-dies"), 7);
+    DemoRun run = new DemoRun(BuiltInDemos.load("a-leader-dies"), 7);
     Facts facts = Facts.healthy(5).killed(1).pause(300).ready(2, 2);
     facts.add(
         new Fact.FaultChanged("f1", FaultKind.KILL, List.of(N1), FaultPhase.RUNNING, null, null));
@@ -163,30 +164,30 @@ class DemoTest {
 
   @Test
   void detectsLeaderChangeBetweenPolls() {
-    DemoRun run = new DemoRun(ShippedDemos.demo("a-leader-dies"), 7);
+    DemoRun run = new DemoRun(BuiltInDemos.load("a-leader-dies"), 7);
     Facts facts = Facts.healthy(5);
     after(run, picture(facts), 0);
     while (run.number() < 2) {
-      run.goOn();
+      run.skipToNext();
       after(run, picture(facts), 0.1);
     }
     facts.killed(1);
     carriedOut(facts, new KillNode(N1, 0)).ready(2, 2);
     after(run, picture(facts), 0.1);
     assertThat(run.isWaiting()).isFalse();
-    assertThat(run.isMissed()).isFalse();
+    assertThat(run.hasTimedOut()).isFalse();
   }
 
   @Test
   void restoresUserSettingsOnFinishOrExit() {
-    Demo demo = ShippedDemos.demo("doing-less-on-purpose");
+    Demo demo = BuiltInDemos.load("doing-less-on-purpose");
     DemoRun run = new DemoRun(demo, 7);
     Facts facts = Facts.healthy(5);
     ConsoleState before = picture(facts);
     after(run, before, 0);
     SetWorkload set = null;
     while (run.number() < 8) {
-      run.goOn();
+      run.skipToNext();
       for (Command command : after(run, picture(facts), 0.1)) {
         if (command instanceof SetWorkload load) {
           set = load;
@@ -196,9 +197,9 @@ class DemoTest {
       }
     }
     assertThat(set).isNotNull();
-    assertThat(run.leave(picture(facts))).contains(new SetWorkload(before.workload()));
+    assertThat(run.undoCommands(picture(facts))).contains(new SetWorkload(before.workload()));
     assertThat(run.isOver()).isTrue();
-    assertThat(run.leave(picture(facts))).as("once").isEmpty();
+    assertThat(run.undoCommands(picture(facts))).as("once").isEmpty();
   }
 
   @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class EveryDemoPlayedTest {
-  static final List<String> NAMES = ShippedDemos.NAMES;
+  static final List<String> NAMES = BuiltInDemos.NAMES;
 
   private static final boolean NATURAL = Boolean.getBoolean("demo.natural");
   private static final long SEED = 7;
@@ -40,7 +40,7 @@ class EveryDemoPlayedTest {
   @FieldSource("NAMES")
   @Timeout(1_800)
   void playsEveryPartToCompletion(String name) throws Exception {
-    Demo demo = ShippedDemos.demo(name);
+    Demo demo = BuiltInDemos.load(name);
     try (PlayedDemo played = PlayedDemo.on(demo, SEED)) {
       ConsoleState before = played.state();
       played.play(LIMIT, run -> !NATURAL && run.number() > 0 && !run.isWaiting());
@@ -63,7 +63,7 @@ class EveryDemoPlayedTest {
   @ValueSource(strings = {"a-leader-dies", "a-network-breaks"})
   @Timeout(600)
   void repeatedContinueSkipsNoActions(String name) throws Exception {
-    try (PlayedDemo played = PlayedDemo.on(ShippedDemos.demo(name), SEED)) {
+    try (PlayedDemo played = PlayedDemo.on(BuiltInDemos.load(name), SEED)) {
       ConsoleState before = played.state();
       played.play(LIMIT, run -> run.number() > 0);
       assertEverythingWasDone(played);
@@ -106,7 +106,7 @@ class EveryDemoPlayedTest {
                 && state.degradation().level().level() == ServiceLevel.NORMAL);
     ConsoleState after = played.state();
     assertThat(after.faults()).isEmpty();
-    assertThat(after.faultsBlocked()).isFalse();
+    assertThat(after.areFaultsLocked()).isFalse();
     assertThat(after.cutLinks()).isEmpty();
     assertThat(after.nodes()).noneMatch(node -> after.detection().isDamaged(node.node()));
     assertThat(after.workload()).isEqualTo(before.workload());

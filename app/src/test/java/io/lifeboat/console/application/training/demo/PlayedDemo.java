@@ -15,7 +15,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.console.application.command.CommandService;
-import io.lifeboat.console.application.policy.ShippedPolicies;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import java.time.Duration;
@@ -93,7 +93,7 @@ final class PlayedDemo implements AutoCloseable {
                 .withAlgorithm(demo.algorithm())
                 .withTolerance(ToleranceLevel.MEDIUM)
                 .withPolicy(
-                    ShippedPolicies.source(ShippedPolicies.NAMES.getFirst(), PolicyLanguage.LUA)));
+                    BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA)));
     PlayedDemo played = new PlayedDemo(new DemoRun(demo, seed), cluster);
     cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
     played.await("a leader", Duration.ofMinutes(1), state -> state.service().leaderReady());
@@ -113,7 +113,7 @@ final class PlayedDemo implements AutoCloseable {
             () -> {
               tick();
               if (presses.test(run)) {
-                run.goOn();
+                run.skipToNext();
               }
               return run.isOver();
             });
@@ -134,7 +134,7 @@ final class PlayedDemo implements AutoCloseable {
     if (run.isWaiting()) {
       waitedMs = (now - sinceNanos) / NANOS_PER_MS;
     }
-    missed |= run.isMissed();
+    missed |= run.hasTimedOut();
     for (Command command : next) {
       Submission submission = commands.submit(command, Actor.OPERATOR);
       given.add(

@@ -20,7 +20,7 @@ class SlowMotionTest {
 
   private final RecentFactsFixture recent = new RecentFactsFixture();
 
-  private SlowMotion motion(Demo.Again again, Facts facts) {
+  private SlowMotion motion(Demo.ReplayPoint again, Facts facts) {
     return SlowMotion.of(again, recent.fold(facts).state(), recent.facts(), PLAY_MICROS)
         .orElseThrow();
   }
@@ -32,17 +32,18 @@ class SlowMotionTest {
     for (int voter = 3; voter <= 5; voter++) {
       facts.asks(2, voter, MessageKind.VOTE, 2).answers(2, voter, MessageKind.VOTE, 2, true);
     }
-    SlowMotion votes = motion(Demo.Again.VOTES, facts.ready(2, 2));
+    SlowMotion votes = motion(Demo.ReplayPoint.VOTES, facts.ready(2, 2));
 
     Map<Long, Long> framesOfEachPicture =
         LongStream.iterate(0, ran -> !votes.isOver(ran), ran -> ran + FRAME_MICROS)
             .boxed()
             .collect(
-                Collectors.groupingBy(ran -> votes.at(ran).lastSequence(), Collectors.counting()));
+                Collectors.groupingBy(
+                    ran -> votes.stateAt(ran).lastSequence(), Collectors.counting()));
 
     assertThat(framesOfEachPicture.values().stream().filter(frames -> frames >= 5))
         .hasSizeGreaterThanOrEqualTo(6);
-    assertThat(votes.at(2 * PLAY_MICROS).service().leader()).isEqualTo(NodeId.of(2));
+    assertThat(votes.stateAt(2 * PLAY_MICROS).service().leader()).isEqualTo(NodeId.of(2));
   }
 
   @Test
@@ -56,7 +57,7 @@ class SlowMotionTest {
             .pause(400);
     facts.add(new Fact.RoleChanged(NodeId.of(1), Role.FOLLOWER, 1)).pause(900).digest(2, 1, "3fa9");
 
-    ConsoleState last = motion(Demo.Again.AFTERMATH, facts).at(2 * PLAY_MICROS);
+    ConsoleState last = motion(Demo.ReplayPoint.AFTERMATH, facts).stateAt(2 * PLAY_MICROS);
 
     assertThat(last.nodes().getFirst().staleLeader()).isTrue();
   }

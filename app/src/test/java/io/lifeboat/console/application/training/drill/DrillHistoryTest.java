@@ -23,8 +23,8 @@ class DrillHistoryTest {
     return directory.resolve("new").resolve("drills.jsonl");
   }
 
-  private static DrillHistory.Done done(String name) {
-    return DrillHistory.Done.of(DrillRun.model().score(), Instant.ofEpochSecond(7), name);
+  private static DrillHistory.Attempt done(String name) {
+    return DrillHistory.Attempt.of(DrillRun.model().score(), Instant.ofEpochSecond(7), name);
   }
 
   @Test
@@ -34,7 +34,7 @@ class DrillHistoryTest {
     history.add(done(null));
     history.add(done("  Ada  "));
     assertThat(history.load())
-        .isEqualTo(new DrillHistory.Loaded(List.of(done(null), done("Ada")), 0));
+        .isEqualTo(new DrillHistory.LoadResult(List.of(done(null), done("Ada")), 0));
     assertThat(history.load().done().getFirst().percent()).isEqualTo(100);
     assertThat(history.load().done().getFirst().at()).isEqualTo("1970-01-01T00:00:07Z");
   }
@@ -47,7 +47,7 @@ class DrillHistoryTest {
     String odd = sound.strip().replace("\"points\":70", "\"points\":71");
     Files.writeString(file(), sound + "oops\n" + odd + "\n" + sound.strip() + "tail");
     history.add(done("Ada"));
-    DrillHistory.Loaded loaded = history.load();
+    DrillHistory.LoadResult loaded = history.load();
     assertThat(loaded.unreadable()).isEqualTo(3);
     assertThat(loaded.done()).containsExactly(done(null), done("Ada"));
     assertThat(Files.readString(file())).startsWith(sound + "oops\n" + odd + "\n");
@@ -62,7 +62,7 @@ class DrillHistoryTest {
       Files.write(file(), text.getBytes(saved));
       history.add(done("张"));
       assertThat(history.load())
-          .isEqualTo(new DrillHistory.Loaded(List.of(done("Ada"), done("张")), 0));
+          .isEqualTo(new DrillHistory.LoadResult(List.of(done("Ada"), done("张")), 0));
     }
   }
 
@@ -74,7 +74,7 @@ class DrillHistoryTest {
     Files.write(file(), foreign);
     history.add(done("Ada"));
 
-    assertThat(history.load()).isEqualTo(new DrillHistory.Loaded(List.of(done("Ada")), 1));
+    assertThat(history.load()).isEqualTo(new DrillHistory.LoadResult(List.of(done("Ada")), 1));
     assertThat(Files.readAllBytes(file())).startsWith(foreign);
   }
 
@@ -99,7 +99,7 @@ class DrillHistoryTest {
     Files.writeString(directory.resolve("own").resolve("broken.json"), "{");
     assertThat(files.all()).extracting(Drill::id).containsExactly("mine");
     assertThat(DrillFiles.check(text)).isNull();
-    DrillFiles.Mistake mistake = DrillFiles.check(text.replace("\"basic\"", "\"easy\""));
+    DrillFiles.ParseError mistake = DrillFiles.check(text.replace("\"basic\"", "\"easy\""));
     assertThat(List.of(mistake.line(), mistake.column())).containsExactly(3, 12);
     assertThat(Messages.strict(Language.ENGLISH).format((Text) mistake.words()))
         .isEqualTo(

@@ -17,7 +17,7 @@ class DrillOnRealClusterTest {
   void modelTraineeScoresSameLiveAndFromRecording() throws Exception {
     PlayedDrill played =
         PlayedDrill.play(
-            ShippedDrills.shipped("the-leader-dies"), 7, directory.resolve("drill.jsonl"));
+            BuiltInDrills.load("the-leader-dies"), 7, directory.resolve("drill.jsonl"));
     assertThat(played.view().obstacle()).isNull();
     assertThat(played.live().end()).isEqualTo(DrillEnd.DONE);
     assertThat(played.fold().course().diagnoses()).anyMatch(Diagnosis::right);

@@ -49,17 +49,18 @@ class DrillParserTest {
     Drill drill = DrillParser.parse("mine.json", SOUND);
     assertThat(drill.id()).isEqualTo("mine");
     assertThat(drill.text()).isEqualTo(SOUND);
-    assertThat(drill.grade()).isEqualTo(Grade.BASIC);
+    assertThat(drill.grade()).isEqualTo(Difficulty.BASIC);
     assertThat(drill.title().in(Language.CHINESE)).isEqualTo("我的");
     assertThat(drill.beginning().nodes()).isEqualTo(3);
-    assertThat(drill.points()).isEqualTo(7);
+    assertThat(drill.totalPoints()).isEqualTo(7);
     assertThat(drill.isDrawn()).isTrue();
     assertThat(drill.tasks().getFirst().standard())
         .isEqualTo(new Standard.Acknowledge(Set.of(AlarmKind.NO_LEADER)));
     assertThat(drill.tasks().getLast().cue().when()).isEqualTo(new Cue.After("seen"));
     assertThat(drill.actions())
         .containsExactly(
-            new Drill.Needed("start", false), new Drill.Needed("transfer-leadership", true));
+            new Drill.ExpectedAction("start", false),
+            new Drill.ExpectedAction("transfer-leadership", true));
     assertThat(drill.penalties()).isEqualTo(Drill.USUAL_PENALTIES);
     assertThat(drill.limits().abortWhenDataAtRisk()).isTrue();
   }
@@ -67,14 +68,14 @@ class DrillParserTest {
   @Test
   void sameSeedDrawsSameMalfunctions() throws BadScenarioException {
     Drill drill = DrillParser.parse("mine.json", SOUND);
-    assertThat(drill.drawn(5)).isEqualTo(drill.drawn(5)).hasSize(2);
+    assertThat(drill.selectMalfunctions(5)).isEqualTo(drill.selectMalfunctions(5)).hasSize(2);
     Set<MalfunctionKind> drawn = new TreeSet<>();
     LongStream.range(0, 50)
-        .forEach(seed -> drill.drawn(seed).forEach(each -> drawn.add(each.kind())));
+        .forEach(seed -> drill.selectMalfunctions(seed).forEach(each -> drawn.add(each.kind())));
     assertThat(drawn)
         .containsExactly(
             MalfunctionKind.LEADER_KILLED, MalfunctionKind.NODE_FROZEN, MalfunctionKind.OVERLOAD);
-    assertThat(drill.drawn(5).getFirst().kind()).isEqualTo(MalfunctionKind.OVERLOAD);
+    assertThat(drill.selectMalfunctions(5).getFirst().kind()).isEqualTo(MalfunctionKind.OVERLOAD);
   }
 
   @ParameterizedTest

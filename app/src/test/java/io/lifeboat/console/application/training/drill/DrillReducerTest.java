@@ -59,13 +59,13 @@ class DrillReducerTest {
 
   @Test
   void clockTicksBetweenFactsDoNotChangeScore() {
-    DrillReducer fold = DrillReducer.blank();
+    DrillReducer fold = DrillReducer.initial();
     for (FactRecord record : DrillRun.model().records()) {
       // As a view does it that looks while no fact comes.
-      assertThat(fold.at(record.atMicros() - 1).course()).isEqualTo(fold.course());
+      assertThat(fold.advanceTo(record.atMicros() - 1).course()).isEqualTo(fold.course());
       fold = fold.next(record);
     }
-    assertThat(Scoring.of(fold.course())).isEqualTo(DrillRun.model().score());
+    assertThat(ScoreCalculator.of(fold.course())).isEqualTo(DrillRun.model().score());
   }
 
   @Test
@@ -89,7 +89,7 @@ class DrillReducerTest {
   @Test
   void machinePauseDoesNotCountAgainstTrainee() {
     DrillRun run = DrillRun.begun().leaderDies().cue("diagnose");
-    DrillReducer.Course before = run.course();
+    DrillReducer.DrillProgress before = run.course();
 
     run.tell(new Fact.ServiceUnavailable(before.nowMicros()))
         .tell(new Fact.MachinePaused(61_000))
@@ -111,7 +111,7 @@ class DrillReducerTest {
   @Test
   void abandonedDrillIsScoredOutOfFullPoints() {
     DrillRun run = DrillRun.begun().end(DrillEnd.GIVEN_UP);
-    assertThat(run.score().of()).isEqualTo(run.course().drill().points()).isEqualTo(70);
+    assertThat(run.score().of()).isEqualTo(run.course().drill().totalPoints()).isEqualTo(70);
     assertThat(run.score().points()).isEqualTo(20);
   }
 
@@ -153,7 +153,7 @@ class DrillReducerTest {
     run.calm(3);
     TaskState restored = run.course().tasks().get(2);
     assertThat(restored.stage()).isEqualTo(Stage.MET);
-    assertThat(restored.tookMicros()).isLessThan(100_000);
+    assertThat(restored.durationMicros()).isLessThan(100_000);
   }
 
   @Test
@@ -184,14 +184,14 @@ class DrillReducerTest {
     String refused = run.give(new OperatorCommand.StopNode(N2), Actor.OPERATOR);
     run.done(refused, new Outcome.Fail(FailReason.WRONG_STATE, ""));
     assertThat(run.course().actions())
-        .extracting(ActionTaken::worth)
+        .extracting(TraineeAction::worth)
         .containsExactly(
-            ActionTaken.Worth.UNNECESSARY,
-            ActionTaken.Worth.NEEDED,
-            ActionTaken.Worth.UNNECESSARY,
-            ActionTaken.Worth.LOOKED,
-            ActionTaken.Worth.LOOKED,
-            ActionTaken.Worth.REFUSED);
+            TraineeAction.Rating.UNNECESSARY,
+            TraineeAction.Rating.NEEDED,
+            TraineeAction.Rating.UNNECESSARY,
+            TraineeAction.Rating.LOOKED,
+            TraineeAction.Rating.LOOKED,
+            TraineeAction.Rating.REFUSED);
     assertThat(points(run, Kind.UNNECESSARY_ACTIONS, "")).isEqualTo(-4);
   }
 
@@ -260,7 +260,7 @@ class DrillReducerTest {
   void scoreReportsMissingFacts() {
     DrillRun run = DrillRun.begun().tell(new Fact.FactsDropped(3));
     assertThat(run.score().missing()).isEqualTo(3);
-    assertThat(run.fold().missing(2).course().missing()).isEqualTo(5);
+    assertThat(run.fold().afterGap(2).course().missing()).isEqualTo(5);
   }
 
   @Test

@@ -28,7 +28,7 @@ public final class DrillRun {
 
   /** A drill that asks for everything once. */
   public static String text() {
-    return ShippedDrills.shipped("the-leader-dies").text();
+    return BuiltInDrills.load("the-leader-dies").text();
   }
 
   /** It has begun. */
@@ -131,19 +131,19 @@ public final class DrillRun {
   }
 
   public DrillReducer fold() {
-    DrillReducer fold = DrillReducer.blank();
+    DrillReducer fold = DrillReducer.initial();
     for (FactRecord record : records()) {
       fold = fold.next(record);
     }
     return fold;
   }
 
-  DrillReducer.Course course() {
+  DrillReducer.DrillProgress course() {
     return java.util.Objects.requireNonNull(fold().course());
   }
 
   public DrillScore score() {
-    return Scoring.of(course());
+    return ScoreCalculator.of(course());
   }
 
   /** As a trainee does it who knows his trade. */

@@ -38,7 +38,7 @@ class DrillSessionTest {
   @BeforeEach
   void open() {
     cluster = new PlayedCluster(() -> nanos.get() / 1_000);
-    session = DrillSession.of(cluster, ShippedDrills.shipped("the-leader-dies"), 7, nanos::get);
+    session = DrillSession.of(cluster, BuiltInDrills.load("the-leader-dies"), 7, nanos::get);
   }
 
   @AfterEach
@@ -104,7 +104,7 @@ class DrillSessionTest {
   @Test
   void runsDrillFromStartToScore() throws Exception {
     begin();
-    assertThat(session.view().leftMicros()).isBetween(179_000_000L, 180_000_000L);
+    assertThat(session.view().remainingMicros()).isBetween(179_000_000L, 180_000_000L);
     breakIt();
     until("alarm and diagnosis are asked for", () -> openTasks() == 4);
     cluster.submit(new ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
@@ -120,11 +120,11 @@ class DrillSessionTest {
     assertThat(session.view().end()).isEqualTo(DrillEnd.DONE);
     DrillScore live = Objects.requireNonNull(session.view().score());
     assertThat(live.points()).isEqualTo(67);
-    DrillReducer fold = DrillReducer.blank();
+    DrillReducer fold = DrillReducer.initial();
     for (FactRecord record : cluster.told()) {
       fold = fold.next(record);
     }
-    assertThat(Scoring.of(fold.course())).isEqualTo(live);
+    assertThat(ScoreCalculator.of(fold.course())).isEqualTo(live);
   }
 
   @Test

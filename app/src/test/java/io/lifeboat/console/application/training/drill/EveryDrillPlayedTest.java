@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 @Tag("slow")
 class EveryDrillPlayedTest {
   static final List<String> NAMES =
-      ShippedDrills.NAMES.stream()
+      BuiltInDrills.NAMES.stream()
           .filter(name -> name.matches(System.getProperty("drill.names", ".*")))
           .toList();
 
@@ -50,7 +50,7 @@ class EveryDrillPlayedTest {
   @FieldSource("NAMES")
   @Timeout(600)
   void modelTraineePassesDrill(String name) throws Exception {
-    PlayedDrill played = play(ShippedDrills.shipped(name), 7);
+    PlayedDrill played = play(BuiltInDrills.load(name), 7);
     assertThat(played.live().percent()).isGreaterThanOrEqualTo(LEAST_PERCENT);
   }
 
@@ -61,7 +61,7 @@ class EveryDrillPlayedTest {
     Map<String, Future<PlayedDrill>> plays = new TreeMap<>();
     try (ExecutorService pool = Executors.newFixedThreadPool(3)) {
       for (String name : NAMES) {
-        Drill drill = ShippedDrills.shipped(name);
+        Drill drill = BuiltInDrills.load(name);
         Path recording = directory.resolve(name + ".jsonl");
         plays.put(
             name,
@@ -109,7 +109,7 @@ class EveryDrillPlayedTest {
     Drill drill =
         DrillParser.parse(
             name,
-            ShippedDrills.shipped(name)
+            BuiltInDrills.load(name)
                 .text()
                 .replace("\"cluster\": {", "\"cluster\": {\"processes\": true,"));
     assertThat(drill.beginning().hosting()).isEqualTo(Hosting.PROCESSES);
@@ -130,7 +130,7 @@ class EveryDrillPlayedTest {
     assertThat(played.live().end()).as(String.join("\n", played.notes())).isEqualTo(DrillEnd.DONE);
     assertThat(played.fold().course().malfunctions())
         .as(String.join("\n", played.notes()))
-        .hasSize(drill.drawn(seed).size())
+        .hasSize(drill.selectMalfunctions(seed).size())
         .allMatch(each -> each.diagnosedMicros() != null);
     assertThat(played.recorded().score()).contains(played.live());
     return played;

@@ -150,7 +150,7 @@ final class ModelTrainee implements FactListener {
     if (view.phase() != DrillView.Phase.RUNNING) {
       return;
     }
-    ConsoleState seen = session.fold().seen();
+    ConsoleState seen = session.reducer().traineeState();
     SortedMap<Long, Runnable> due = postponed.headMap(nowMicros);
     due.values().forEach(Runnable::run);
     due.clear();
@@ -164,8 +164,8 @@ final class ModelTrainee implements FactListener {
 
   private void acknowledge(ConsoleState seen) {
     for (AlarmLine line : seen.alarms().active()) {
-      if (line.state().wantsAcknowledgement() && once("ack " + line.key().id(), 2)) {
-        cluster.submit(new AlarmAction.Acknowledge(line.key()).logged(), Actor.OPERATOR);
+      if (line.state().needsAcknowledgement() && once("ack " + line.key().id(), 2)) {
+        cluster.submit(new AlarmAction.Acknowledge(line.key()).toLogbookCommand(), Actor.OPERATOR);
       }
     }
   }
@@ -204,8 +204,8 @@ final class ModelTrainee implements FactListener {
       if (node.status() == NodeStatus.QUARANTINED) {
         say(MalfunctionKind.FILE_DAMAGE, List.of(id));
       } else if (node.status() == NodeStatus.KILLED
-          && !session.fold().course().actions().stream()
-              .anyMatch(each -> CommandWords.targets(each.command()).contains(id))) {
+          && !session.reducer().course().actions().stream()
+              .anyMatch(each -> CommandNames.targets(each.command()).contains(id))) {
         say(
             ledBeforeItEnded.getOrDefault(id, false)
                 ? MalfunctionKind.LEADER_KILLED

@@ -46,7 +46,7 @@ record PlayedDrill(
                   return phase == DrillView.Phase.OVER || phase == DrillView.Phase.FAILED;
                 });
         DrillView view = session.view();
-        DrillReducer fold = session.fold();
+        DrillReducer fold = session.reducer();
         writer.close();
         return new PlayedDrill(
             session.view().score(), RecordedScore.of(recording), fold, view, trainee.notes());

@@ -185,8 +185,8 @@ class TraineeViewTest {
   void occurrencesDoNotLeakOtherActorsCommands() {
     DrillRun run = DrillRun.begun();
     List<io.lifeboat.cluster.command.Command> breaking =
-        ShippedDrills.NAMES.stream()
-            .map(ShippedDrills::shipped)
+        BuiltInDrills.NAMES.stream()
+            .map(BuiltInDrills::load)
             .flatMap(drill -> drill.malfunctions().stream())
             .flatMap(draw -> draw.of().stream())
             .flatMap(each -> each.steps().stream())
@@ -210,8 +210,8 @@ class TraineeViewTest {
     ConsoleState before = picture(seen(DrillRun.begun().records()));
     ConsoleState picture = picture(seen(run.records()));
     Messages words = Messages.strict(Language.ENGLISH);
-    assertThat(picture.occurrences().stream().map(each -> words.format(each.title())))
-        .isEqualTo(before.occurrences().stream().map(each -> words.format(each.title())).toList());
+    assertThat(picture.events().stream().map(each -> words.format(each.title())))
+        .isEqualTo(before.events().stream().map(each -> words.format(each.title())).toList());
     assertThat(picture.commands()).isEmpty();
   }
 
@@ -219,7 +219,7 @@ class TraineeViewTest {
       io.lifeboat.cluster.scenario.Step step, DrillRun run) {
     StepExecutor doer = new StepExecutor(1);
     run.records().forEach(doer::accept);
-    return doer.order(step.action(), new StepExecutor.Memory(List.of())).commands();
+    return doer.commandsFor(step.action(), new StepExecutor.ResolvedRoles(List.of())).commands();
   }
 
   @Test
@@ -231,7 +231,7 @@ class TraineeViewTest {
     assertThat(seen(run.records()))
         .filteredOn(record -> record.fact() instanceof Fact.NodeKilled)
         .allMatch(record -> record.cause() == null);
-    assertThat(CommandWords.of(new OperatorCommand.StartNode(N1))).isEqualTo("start");
+    assertThat(CommandNames.of(new OperatorCommand.StartNode(N1))).isEqualTo("start");
   }
 
   @Test

@@ -13,12 +13,12 @@ class GlossaryTest {
   @Test
   void longestMatchHidesContainedTerms() {
     Glossary english = Glossary.of(Language.ENGLISH);
-    assertThat(english.in("The commit index grows.")).containsExactly(Term.COMMIT_INDEX);
-    assertThat(english.in("A stale leader cannot harm")).containsExactly(Term.STALE_LEADER);
-    assertThat(english.in("Pre-votes are no votes"))
+    assertThat(english.findTerms("The commit index grows.")).containsExactly(Term.COMMIT_INDEX);
+    assertThat(english.findTerms("A stale leader cannot harm")).containsExactly(Term.STALE_LEADER);
+    assertThat(english.findTerms("Pre-votes are no votes"))
         .containsExactlyInAnyOrder(Term.PRE_VOTE, Term.VOTE);
-    assertThat(english.in("determine, leadership, catalogue")).isEmpty();
-    assertThat(Glossary.of(Language.CHINESE).in("过期领导者处于旧任期"))
+    assertThat(english.findTerms("determine, leadership, catalogue")).isEmpty();
+    assertThat(Glossary.of(Language.CHINESE).findTerms("过期领导者处于旧任期"))
         .containsExactlyInAnyOrder(Term.STALE_LEADER, Term.TERM);
   }
 
@@ -38,7 +38,7 @@ class GlossaryTest {
     Set<String> names = new HashSet<>();
     for (Term term : Term.values()) {
       assertThat(names.add(glossary.name(term))).as(glossary.name(term)).isTrue();
-      assertThat(glossary.in(glossary.name(term))).as(glossary.name(term)).contains(term);
+      assertThat(glossary.findTerms(glossary.name(term))).as(glossary.name(term)).contains(term);
       assertThat(glossary.meaning(term)).isNotBlank();
       assertThat(term.source()).isNotBlank();
     }

@@ -8,15 +8,15 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.process.Lines;
+import io.lifeboat.cluster.process.LineChannel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.drill.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillSession;
 import io.lifeboat.console.application.training.drill.DrillView;
-import io.lifeboat.console.application.training.drill.ShippedDrills;
-import io.lifeboat.console.application.training.instructor.LedExercise;
+import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -38,19 +38,19 @@ class JoinTest {
 
   @Test
   void traineePlaysWithoutSeeingAnswers() throws Exception {
-    Drill drill = ShippedDrills.shipped("the-leader-dies");
-    Path file = ExerciseSocket.in(data);
+    Drill drill = BuiltInDrills.load("the-leader-dies");
+    Path file = ExerciseSocket.pathIn(data);
     try (EmbeddedCluster cluster = new EmbeddedCluster(drill.beginning().config(7));
         DrillSession session = DrillSession.of(cluster, drill, 7);
-        var _ = new ExerciseSocket(file, new LedExercise(cluster), session)) {
+        var _ = new ExerciseSocket(file, new InstructorLedExercise(cluster), session)) {
       cluster.start().toCompletableFuture().join();
       try (SocketChannel channel = Relay.connect(file)) {
-        Lines out = new Lines("test", Channels.newOutputStream(channel));
+        LineChannel out = new LineChannel("test", Channels.newOutputStream(channel));
         Thread.ofPlatform()
             .daemon()
             .start(
                 () ->
-                    Lines.read(
+                    LineChannel.read(
                         Channels.newInputStream(channel),
                         line -> {
                           wire.add(line);

@@ -11,28 +11,28 @@ import org.junit.jupiter.api.Test;
 class LaboratoryTest {
   private static final String BYTES = "00112233445566778899aabbccddeeff";
 
-  private static LabQuestion question(String bytes, LabError error, long trials) {
-    return new LabQuestion(bytes, List.of(), error, 33, trials, 7);
+  private static ExperimentSettings question(String bytes, LabError error, long trials) {
+    return new ExperimentSettings(bytes, List.of(), error, 33, trials, 7);
   }
 
-  private static long missed(LabAnswer answer, String id) {
+  private static long missed(ExperimentResult answer, String id) {
     return answer.rows().stream()
         .filter(row -> row.id().equals(id))
-        .mapToLong(LabAnswer.Row::missed)
+        .mapToLong(ExperimentResult.Row::missed)
         .findFirst()
         .orElseThrow();
   }
 
-  private static LabAnswer run(LabQuestion question) {
-    List<LabAnswer> answers = new ArrayList<>();
+  private static ExperimentResult run(ExperimentSettings question) {
+    List<ExperimentResult> answers = new ArrayList<>();
     new Laboratory(Runnable::run).run(question, answers::add);
     return answers.getFirst();
   }
 
   @Test
   void parityMissesDoubleFlipsAndByteSumMissesSwaps() {
-    LabAnswer twoBits = run(question(BYTES, LabError.TWO_BITS, 2_000));
-    LabAnswer swaps = run(question(BYTES, LabError.SWAPPED_BYTES, 2_000));
+    ExperimentResult twoBits = run(question(BYTES, LabError.TWO_BITS, 2_000));
+    ExperimentResult swaps = run(question(BYTES, LabError.SWAPPED_BYTES, 2_000));
 
     assertThat(missed(twoBits, "parity")).isEqualTo(twoBits.counted());
     assertThat(missed(twoBits, "crc-32")).isZero();
@@ -43,7 +43,7 @@ class LaboratoryTest {
   @Test
   void supportsEveryErrorType() {
     for (LabError error : LabError.values()) {
-      LabAnswer answer = run(question(BYTES.repeat(8), error, 50));
+      ExperimentResult answer = run(question(BYTES.repeat(8), error, 50));
 
       assertThat(answer.counted()).as(error.toString()).isPositive();
       assertThat(missed(answer, "sha-256")).isZero();

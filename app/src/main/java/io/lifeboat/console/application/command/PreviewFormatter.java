@@ -1,0 +1,328 @@
+package io.lifeboat.console.application.command;
+
+import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.DelayShape;
+import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkShapes;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.FaultView;
+import io.lifeboat.console.application.state.Topology;
+import io.lifeboat.console.application.state.narration.CommandText;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.state.narration.HazardTexts;
+import io.lifeboat.console.application.state.narration.LinkFormatter;
+import io.lifeboat.console.application.state.narration.LogbookEvents;
+import io.lifeboat.console.application.state.narration.SwitchFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.Text;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes what a command does, without its effect on the quorum. A command without a description
+ * is shown by its name.
+ */
+final class PreviewFormatter {
+  private PreviewFormatter() {}
+
+  /** The target of a single-node command, or null for any other command. */
+  static @Nullable NodeId nodeOf(Command command) {
+    return switch (command) {
+      case OperatorCommand.StartNode c -> c.node();
+      case OperatorCommand.StopNode c -> c.node();
+      case OperatorCommand.CompactLog c -> c.node();
+      case NemesisCommand.KillNode c -> c.node();
+      case NemesisCommand.FreezeNode c -> c.node();
+      case NemesisCommand.UnfreezeNode c -> c.node();
+      case NemesisCommand.IsolateNode c -> c.node();
+      case NemesisCommand.RejoinNode c -> c.node();
+      case NemesisCommand.StepDown c -> c.node();
+      default -> null;
+    };
+  }
+
+  /** One or two sentences for commands that do the same to different nodes. */
+  static Text describe(List<Command> alike, ConsoleState state) {
+    List<NodeId> nodes = new ArrayList<>();
+    for (Command command : alike) {
+      NodeId node = nodeOf(command);
+      if (node != null) {
+        nodes.add(node);
+      }
+    }
+    return describe(alike.getFirst(), nodes, state);
+  }
+
+  private static Text describe(Command command, List<NodeId> nodes, ConsoleState state) {
+    return switch (command) {
+      case OperatorCommand c -> describeOperatorCommand(c, nodes, state);
+      case NemesisCommand c -> describeNemesisCommand(c, nodes, state);
+      case SwitchCommand.SetSwitch c -> Text.of(SwitchFormatter.effect(c.name(), c.on()));
+      case SwitchCommand c -> DegradationPreview.of(c, state);
+      case LogbookCommand c -> LogbookEvents.summarize(c);
+    };
+  }
+
+  private static Text describeOperatorCommand(
+      OperatorCommand command, List<NodeId> nodes, ConsoleState state) {
+    return switch (command) {
+      case OperatorCommand.StartNode _ -> Text.of(CommandMsg.PREVIEW_START, Wording.of(nodes));
+      case OperatorCommand.StopNode _ ->
+          withLeader(
+              Text.of(CommandMsg.PREVIEW_STOP, nodeNames(nodes, state)),
+              CommandMsg.PREVIEW_HANDS_OVER,
+              nodes,
+              state);
+      case OperatorCommand.RestartNode c ->
+          withLeader(
+              Text.of(
+                  CommandMsg.PREVIEW_RESTART,
+                  nodeNames(List.of(c.node()), state),
+                  Duration.ofMillis(c.pauseMs())),
+              CommandMsg.PREVIEW_HANDS_OVER,
+              List.of(c.node()),
+              state);
+      case OperatorCommand.RollingRestart _ ->
+          Text.of(CommandMsg.PREVIEW_ROLLING_RESTART, Wording.of(state.topology().running()));
+      case OperatorCommand.RenewCertificates _ -> Text.of(SurroundingsMsg.PREVIEW_RENEW);
+      case OperatorCommand.AddNode c -> Text.of(CommandMsg.PREVIEW_ADD, Wording.of(c.node()));
+      case OperatorCommand.RemoveNode c ->
+          withLeader(
+              Text.of(CommandMsg.PREVIEW_REMOVE, c.node()),
+              CommandMsg.PREVIEW_LEADER_LEAVES,
+              List.of(c.node()),
+              state);
+      case OperatorCommand.ReplaceNode c ->
+          withLeader(
+              Text.of(CommandMsg.PREVIEW_REPLACE, c.node(), Wording.of(c.with())),
+              CommandMsg.PREVIEW_LEADER_LEAVES,
+              List.of(c.node()),
+              state);
+      case OperatorCommand.TransferLeadership c -> describeTransfer(c.node(), state);
+      case OperatorCommand.CompactLog _ -> Text.of(CommandMsg.PREVIEW_COMPACT, Wording.of(nodes));
+      case OperatorCommand.InspectLog c ->
+          Text.of(CommandMsg.PREVIEW_INSPECT, c.node(), c.count(), c.fromIndex());
+      case OperatorCommand.SetWorkload(WorkloadSettings to) ->
+          to.enabled()
+              ? Text.of(CommandMsg.PREVIEW_WORKLOAD_ON, to.operationsPerSecond(), to.writePercent())
+              : Text.of(CommandMsg.PREVIEW_WORKLOAD_OFF);
+      case OperatorCommand.ClientWrite c -> Text.of(CommandMsg.PREVIEW_CLIENT_WRITE, c.key());
+      case OperatorCommand.ClientRead c -> Text.of(CommandMsg.PREVIEW_CLIENT_READ, c.key());
+      case OperatorCommand.LocalRead c -> Text.of(CommandMsg.PREVIEW_LOCAL_READ, c.key(), c.node());
+      case OperatorCommand.ScrubNode _,
+          OperatorCommand.CompareReplicas _,
+          OperatorCommand.InspectRecords _,
+          OperatorCommand.RebuildNode _,
+          OperatorCommand.RepairRecords _,
+          OperatorCommand.BackUp _,
+          OperatorCommand.VerifyBackup _,
+          OperatorCommand.RestoreBackup _ ->
+          RecoveryPreview.of(command);
+      default -> CommandText.of(command).name();
+    };
+  }
+
+  private static Text describeNemesisCommand(
+      NemesisCommand command, List<NodeId> nodes, ConsoleState state) {
+    Topology now = state.topology();
+    return switch (command) {
+      case NemesisCommand.KillNode _ -> Text.of(CommandMsg.PREVIEW_KILL, nodeNames(nodes, state));
+      case NemesisCommand.FreezeNode _ ->
+          Text.of(CommandMsg.PREVIEW_FREEZE, nodeNames(nodes, state));
+      case NemesisCommand.UnfreezeNode _ ->
+          Text.of(
+              state.ledger().hidden()
+                  ? CommandMsg.PREVIEW_UNFREEZE_UNSEEN
+                  : CommandMsg.PREVIEW_UNFREEZE,
+              Wording.of(nodes));
+      case NemesisCommand.IsolateNode _ ->
+          Text.of(CommandMsg.PREVIEW_ISOLATE, nodeNames(nodes, state));
+      case NemesisCommand.RejoinNode _ -> Text.of(CommandMsg.PREVIEW_REJOIN, Wording.of(nodes));
+      case NemesisCommand.PartitionNodes c ->
+          Text.of(CommandMsg.PREVIEW_PARTITION, Wording.of(c.groupA()), Wording.of(c.groupB()));
+      case NemesisCommand.BridgeNodes c ->
+          Text.of(
+              CommandMsg.PREVIEW_BRIDGE,
+              Wording.of(LinkShapes.lowerHalf(state.members().all(), c.bridge())),
+              Wording.of(LinkShapes.upperHalf(state.members().all(), c.bridge())),
+              c.bridge());
+      case NemesisCommand.MajoritiesRing _ ->
+          Text.of(
+              CommandMsg.PREVIEW_RING,
+              LinkShapes.seenInRing(state.members().all().size()),
+              state.members().all().size());
+      case NemesisCommand.DisturbLinks c ->
+          withConsequence(
+              Text.of(
+                  CommandMsg.PREVIEW_DISTURB,
+                  LinkFormatter.of(c.links()),
+                  LinkFormatter.messages(c.kinds()),
+                  LinkFormatter.of(c.effect())),
+              LinkPreview.consequence(c.links(), c.kinds(), c.effect(), state));
+      case NemesisCommand.HoldMessages c ->
+          withConsequence(
+              Text.of(
+                  CommandMsg.PREVIEW_HOLD,
+                  LinkFormatter.of(c.links()),
+                  LinkFormatter.messages(c.kinds())),
+              LinkPreview.consequence(c.links(), c.kinds(), LinkEffect.CUT, state));
+      case NemesisCommand.CatchMessage c ->
+          Text.of(
+              switch (c.action()) {
+                case DROP -> CommandMsg.PREVIEW_CATCH_DROP;
+                case HOLD, RELEASE -> CommandMsg.PREVIEW_CATCH_HOLD;
+                case DUPLICATE -> CommandMsg.PREVIEW_CATCH_DUPLICATE;
+              },
+              Wording.of(c.kind()),
+              Wording.of(c.from()),
+              Wording.of(c.to()));
+      case NemesisCommand.ActOnMessage c -> describeMessageAction(c, state);
+      case NemesisCommand.StepDown _ -> Text.of(CommandMsg.PREVIEW_STEP_DOWN, Wording.of(nodes));
+      case NemesisCommand.ForceElection c -> describeForcedElection(c.node(), state);
+      case NemesisCommand.SplitVote _ -> describeSplitVote(now, state.service().leader());
+      case NemesisCommand.FlapLeader c ->
+          Text.of(
+              CommandMsg.PREVIEW_FLAP,
+              Duration.ofMillis(c.periodMs()),
+              Duration.ofMillis(state.electionTimeoutMs()),
+              Duration.ofMillis(2L * state.electionTimeoutMs()));
+      case NemesisCommand.LoadBurst c ->
+          state.workload().enabled()
+              ? Text.of(
+                  CommandMsg.PREVIEW_BURST,
+                  c.operationsPerSecond(),
+                  state.workload().operationsPerSecond())
+              : Text.of(CommandMsg.PREVIEW_BURST_ALONE, c.operationsPerSecond());
+      case NemesisCommand.SlowClient c ->
+          Text.of(
+              CommandMsg.PREVIEW_SLOW_CLIENT,
+              LinkFormatter.of(
+                  LinkEffect.NONE.withDelay(c.delayMs(), c.jitterMs(), DelayShape.UNIFORM)));
+      case NemesisCommand.HotKey c ->
+          Text.of(CommandMsg.PREVIEW_HOT_KEY, c.percent(), state.workload().keys());
+      case NemesisCommand.DamageFiles c -> RecoveryPreview.describeDamage(c, state);
+      case NemesisCommand.ChangeState c -> RecoveryPreview.describeStateChange(c.node(), state);
+      case NemesisCommand.CauseHazard c ->
+          Text.of(HazardTexts.of(c.hazard()).preview(), c.node(), c.seconds());
+      case NemesisCommand.ApplyWrongly c -> RecoveryPreview.describeWrongApply(c.node(), state);
+      case NemesisCommand.RevertFault c -> describeRevert(c.fault(), state);
+      case NemesisCommand.HealAll _ -> Text.of(CommandMsg.PREVIEW_HEAL_ALL, state.faults().size());
+      case NemesisCommand.RearmFaults _ -> Text.of(CommandMsg.PREVIEW_REARM);
+      default -> CommandText.of(command).name();
+    };
+  }
+
+  /** The names of the nodes, with the leader marked. */
+  private static Object nodeNames(List<NodeId> nodes, ConsoleState state) {
+    NodeId leader = state.service().leader();
+    CommandMsg key =
+        nodes.size() == 1 ? CommandMsg.PREVIEW_LEADER : CommandMsg.PREVIEW_LEADER_AMONG;
+    return nodes.stream()
+        .sorted()
+        .map(node -> node.equals(leader) ? Text.of(key, node) : node)
+        .toList();
+  }
+
+  private static Text withLeader(
+      Text what, CommandMsg ofLeader, List<NodeId> nodes, ConsoleState state) {
+    NodeId leader = state.service().leader();
+    return leader != null && nodes.contains(leader)
+        ? joinSentences(what, Text.of(ofLeader, leader))
+        : what;
+  }
+
+  private static Text withConsequence(Text what, @Nullable Text consequence) {
+    return consequence == null ? what : joinSentences(what, consequence);
+  }
+
+  private static Text describeTransfer(NodeId to, ConsoleState state) {
+    NodeId leader = state.service().leader();
+    return leader == null
+        ? Text.of(FactsMsg.CANNOT_NO_LEADER)
+        : Text.of(CommandMsg.PREVIEW_TRANSFER, leader, to);
+  }
+
+  private static Text describeMessageAction(
+      NemesisCommand.ActOnMessage command, ConsoleState state) {
+    CommandMsg key =
+        switch (command.action()) {
+          case DROP -> CommandMsg.PREVIEW_ACT_DROP;
+          case HOLD -> CommandMsg.PREVIEW_ACT_HOLD;
+          case RELEASE -> CommandMsg.PREVIEW_ACT_RELEASE;
+          case DUPLICATE -> CommandMsg.PREVIEW_ACT_DUPLICATE;
+        };
+    String id = Long.toString(command.message());
+    Object named =
+        state
+            .links()
+            .message(command.message())
+            .<Object>map(
+                message -> Text.of(CommandMsg.PREVIEW_MESSAGE, id, LinkFormatter.of(message)))
+            .orElse(id);
+    return Text.of(key, named);
+  }
+
+  private static Text describeSplitVote(Topology now, @Nullable NodeId leader) {
+    return leader == null
+        ? Text.of(CommandMsg.PREVIEW_SPLIT_VOTE_LEADERLESS, now.quorum())
+        : LinkShapes.splitVoteGroups(now.members(), leader).stream()
+            .<Object>map(Wording::of)
+            .reduce((said, next) -> Text.of(CommandMsg.PREVIEW_VOTE_GROUPS, said, next))
+            .map(groups -> Text.of(CommandMsg.PREVIEW_SPLIT_VOTE, groups, now.quorum()))
+            .orElseThrow();
+  }
+
+  /**
+   * Describes which node becomes a candidate, whether it can win according to the last reports, and
+   * which leader it would depose.
+   */
+  private static Text describeForcedElection(NodeId node, ConsoleState state) {
+    Text what = Text.of(CommandMsg.PREVIEW_FORCE_ELECTION, node);
+    Set<NodeId> voters = state.topology().members();
+    long last = state.node(node).map(view -> view.lastLogIndex()).orElse(0L);
+    long ahead =
+        state.nodes().stream()
+            .filter(other -> voters.contains(other.node()) && other.lastLogIndex() > last)
+            .count();
+    if (ahead > voters.size() - state.topology().quorum()) {
+      what = joinSentences(what, Text.of(CommandMsg.PREVIEW_BEHIND, node, last));
+      if (state.run().algorithm() == Algorithm.RAFT) {
+        return what;
+      }
+    }
+    NodeId leader = state.service().leader();
+    return leader == null || leader.equals(node)
+        ? what
+        : joinSentences(what, Text.of(CommandMsg.PREVIEW_DEPOSES, leader));
+  }
+
+  private static Text describeRevert(String fault, ConsoleState state) {
+    return state.faults().stream()
+        .filter(active -> active.id().equals(fault))
+        .findFirst()
+        .map(PreviewFormatter::describeRevert)
+        .orElseGet(() -> Text.of(CommandMsg.PREVIEW_REVERT, fault));
+  }
+
+  private static Text describeRevert(FaultView fault) {
+    return Text.of(
+        CommandMsg.PREVIEW_REVERT_OF,
+        fault.id(),
+        FaultKindNames.noun(fault.kind(), fault.targets()));
+  }
+}

@@ -1,0 +1,220 @@
+package io.lifeboat.console.application.policy;
+
+import io.lifeboat.cluster.degradation.policy.PolicyEngine;
+import io.lifeboat.cluster.degradation.script.PythonRuntime;
+import io.lifeboat.cluster.degradation.script.ScriptEngines;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The policy editor with its dry run, activation and versions. It starts no engine before the panel
+ * is opened.
+ */
+public final class PolicyController {
+  private static final Logger log = LoggerFactory.getLogger(PolicyController.class);
+  private static final int MOST_UNDER_WAY = 16;
+  private static final long MOST_ENDING_SECONDS = 5;
+
+  private final Supplier<Optional<ActivePolicyInfo>> active;
+  private final PolicyEditor editor;
+  private final PolicyFileController files;
+  private final DryRunController dryRun;
+  private final ActivationController activation;
+  private final PolicyVersions versions;
+  private final DraftAutosaver keeper;
+  private final Runnable whenClosed;
+  private boolean following;
+  private boolean opened;
+
+  /**
+   * Creates the desk before its panel is opened.
+   *
+   * @param warmUp starts Python, and reports when it is ready
+   * @param active the active policy according to the facts
+   * @param target activates policies; null where that is not possible
+   * @param whenClosed ends the thread of the engines
+   */
+  PolicyController(
+      PolicyEngine engine,
+      Supplier<CompletableFuture<Boolean>> warmUp,
+      PolicyThreads threads,
+      PolicyHistoryStore store,
+      DraftStore drafts,
+      Measurements measurements,
+      Supplier<Optional<ActivePolicyInfo>> active,
+      @Nullable PolicyActivation target,
+      Consumer<PolicyEvaluator> whenClosed) {
+    this.active = active;
+    PolicyEvaluator bench = new PolicyEvaluator(engine, threads.nanos());
+    Supplier<Optional<Draft>> activeDraft = () -> active.get().map(it -> Draft.of(it.source()));
+    Draft first = Draft.builtIn(BuiltInPolicies.NAMES.getFirst(), ScriptLanguage.LUA);
+    editor = new PolicyEditor(first, bench, threads, new PythonStarter(warmUp, threads.home()));
+    files = new PolicyFileController(editor, threads);
+    dryRun = new DryRunController(editor, bench, threads, measurements, activeDraft);
+    activation = new ActivationController(bench, threads, measurements, activeDraft, target);
+    versions = new PolicyVersions(store, threads);
+    keeper = new DraftAutosaver(editor, drafts, threads);
+    editor.setOnChecked(this::onTextChanged);
+    this.whenClosed = () -> whenClosed.accept(bench);
+  }
+
+  /**
+   * A desk with the engines of this process, on a separate thread.
+   *
+   * @param home runs tasks on the window's thread
+   * @param file the file for versions; unsaved text is stored next to it
+   */
+  public static PolicyController of(
+      Executor home,
+      Path file,
+      Measurements measurements,
+      Supplier<Optional<ActivePolicyInfo>> active,
+      @Nullable PolicyActivation target) {
+    return of(
+        home,
+        new PolicyHistoryStore(file),
+        new DraftStore(draftFile(file)),
+        measurements,
+        active,
+        target);
+  }
+
+  /**
+   * A desk for a recording, whose policies are read from its facts and not stored.
+   *
+   * @param unsaved the file for unsaved text
+   */
+  public static PolicyController ofRecording(
+      Executor home,
+      Path unsaved,
+      Measurements measurements,
+      Supplier<Optional<ActivePolicyInfo>> active) {
+    return of(
+        home,
+        PolicyHistoryStore.withoutFile(),
+        new DraftStore(unsaved),
+        measurements,
+        active,
+        null);
+  }
+
+  private static PolicyController of(
+      Executor home,
+      PolicyHistoryStore store,
+      DraftStore drafts,
+      Measurements measurements,
+      Supplier<Optional<ActivePolicyInfo>> active,
+      @Nullable PolicyActivation target) {
+    // Only one request of each kind is in progress, so the queue is never full.
+    ExecutorService away =
+        new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.MILLISECONDS,
+            new ArrayBlockingQueue<>(MOST_UNDER_WAY),
+            Thread.ofPlatform().daemon().name("policy-desk").factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
+    return new PolicyController(
+        new ScriptEngines(),
+        PythonRuntime.shared()::warmUp,
+        PolicyThreads.of(away, home),
+        store,
+        drafts,
+        measurements,
+        active,
+        target,
+        bench -> {
+          away.execute(bench::close);
+          away.shutdown();
+          awaitTermination(away);
+        });
+  }
+
+  /**
+   * Each file of versions has its own file for unsaved text: "policies.json",
+   * "policy-unsaved.json".
+   */
+  private static Path draftFile(Path file) {
+    String name = String.valueOf(file.getFileName()).replaceFirst("^policies", "policy");
+    return file.resolveSibling(name.replaceFirst("\\.json$", "-unsaved.json"));
+  }
+
+  private static void awaitTermination(ExecutorService away) {
+    try {
+      if (!away.awaitTermination(MOST_ENDING_SECONDS, TimeUnit.SECONDS)) {
+        log.warn("A policy was still being tried when the console ended");
+      }
+    } catch (InterruptedException e) {
+      log.debug("Not waited for", e);
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  public PolicyEditor editor() {
+    return editor;
+  }
+
+  public PolicyFileController files() {
+    return files;
+  }
+
+  public DryRunController dryRun() {
+    return dryRun;
+  }
+
+  public ActivationController activation() {
+    return activation;
+  }
+
+  public PolicyVersions versions() {
+    return versions;
+  }
+
+  /**
+   * Stores the active policy according to the facts. Called a few times a second, whether the panel
+   * is open or not.
+   */
+  public void recordActivePolicy() {
+    if (!following) {
+      following = true;
+      versions.load();
+    }
+    active.get().ifPresent(versions::recordActive);
+  }
+
+  /** Updates the results. Called a few times a second while the panel is open. */
+  public void refresh() {
+    if (!opened) {
+      opened = true;
+      keeper.restore(files::showError, editor::checkNow);
+    }
+    dryRun.refresh();
+  }
+
+  private void onTextChanged() {
+    keeper.touch();
+    dryRun.refresh();
+  }
+
+  /** Stores unsaved text. This must be the last call on the window's thread. */
+  public void saveDraft() {
+    keeper.saveNow();
+  }
+
+  /** Stops the engines' thread after the current task. */
+  public void close() {
+    whenClosed.run();
+  }
+}

@@ -1,0 +1,45 @@
+package io.lifeboat.console.application.policy;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts Python for the first text in it, without blocking. If Python cannot start, it still counts
+ * as ready, and the engine reports the problem.
+ */
+final class PythonStarter {
+  private final Supplier<CompletableFuture<Boolean>> warmUp;
+  private final Executor home;
+  private boolean asked;
+  private boolean ready;
+  private @Nullable Runnable then;
+
+  PythonStarter(Supplier<CompletableFuture<Boolean>> warmUp, Executor home) {
+    this.warmUp = warmUp;
+    this.home = home;
+  }
+
+  boolean isReadyFor(ScriptLanguage language) {
+    return language != ScriptLanguage.PYTHON || ready;
+  }
+
+  /** Runs this task when Python is ready, replacing any task that is already waiting. */
+  void whenReady(Runnable next) {
+    then = next;
+    if (!asked) {
+      asked = true;
+      warmUp.get().whenComplete((ok, error) -> home.execute(this::onStarted));
+    }
+  }
+
+  private void onStarted() {
+    ready = true;
+    Runnable next = then;
+    then = null;
+    if (next != null) {
+      next.run();
+    }
+  }
+}

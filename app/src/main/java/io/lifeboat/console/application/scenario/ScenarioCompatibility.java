@@ -1,0 +1,36 @@
+package io.lifeboat.console.application.scenario;
+
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.scenario.Scenario;
+import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.console.application.text.PaxosMsg;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks before a run that the scenario's cluster can carry out all its steps. */
+public final class ScenarioCompatibility {
+  private ScenarioCompatibility() {}
+
+  /** The first step that cannot run, with the reason; empty when all can. */
+  public static Optional<Text> findProblem(Scenario scenario) {
+    return findProblem(scenario.steps(), scenario.algorithm(), scenario.hosting().placement());
+  }
+
+  /** The first of these steps that such a cluster cannot run on this system, with the reason. */
+  public static Optional<Text> findProblem(
+      List<Step> steps, Algorithm algorithm, Placement placement) {
+    for (int i = 0; i < steps.size(); i++) {
+      Step step = steps.get(i);
+      Optional<Explanation> missing = step.notOfferedBy(algorithm, placement);
+      if (missing.isPresent()) {
+        return Optional.of(
+            Text.of(PaxosMsg.STEP_NOT_OFFERED, i + 1, step.word(), new Phrases.Key(missing.get())));
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,97 @@
+package io.lifeboat.console.application.scenario.comparison;
+
+import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.scenario.ComparedRun;
+import io.lifeboat.cluster.scenario.RingMoment;
+import io.lifeboat.cluster.scenario.ScenarioReport;
+import io.lifeboat.console.application.text.ComparisonMsg;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The figures of each run, in the order of the table. */
+public enum ComparisonMetric {
+  NODES(ComparisonMsg.FIGURE_NODES),
+  ACKNOWLEDGED(ComparisonMsg.FIGURE_ACKNOWLEDGED),
+  STALE(ComparisonMsg.FIGURE_STALE),
+  REFUSED(ComparisonMsg.FIGURE_REFUSED),
+  FAILED(ComparisonMsg.FIGURE_FAILED),
+  NOT_KNOWN(ComparisonMsg.FIGURE_NOT_KNOWN),
+  LOST(ComparisonMsg.FIGURE_LOST),
+  WRONG(ComparisonMsg.FIGURE_WRONG),
+  UNAVAILABLE(ComparisonMsg.FIGURE_UNAVAILABLE),
+  P99(ComparisonMsg.FIGURE_P99),
+  DETECTED(ComparisonMsg.FIGURE_DETECTED),
+  RECOVERED(ComparisonMsg.FIGURE_RECOVERED),
+  STARTUP(ComparisonMsg.FIGURE_STARTUP),
+  CONNECTIONS_REFUSED(ComparisonMsg.FIGURE_CONNECTIONS_REFUSED),
+  ELECTED(ComparisonMsg.FIGURE_ELECTED),
+  READY(ComparisonMsg.FIGURE_READY),
+  FIRST_WRITE(ComparisonMsg.FIGURE_FIRST_WRITE),
+  BEHIND(ComparisonMsg.FIGURE_BEHIND),
+  UNANSWERED_APPLIED(ComparisonMsg.FIGURE_UNANSWERED_APPLIED),
+  UNANSWERED_NOT_APPLIED(ComparisonMsg.FIGURE_UNANSWERED_NOT_APPLIED);
+
+  private final ComparisonMsg message;
+
+  ComparisonMetric(ComparisonMsg message) {
+    this.message = message;
+  }
+
+  public ComparisonMsg message() {
+    return message;
+  }
+
+  /** Whether it is shown only when algorithms are compared. */
+  public boolean isAlgorithmSpecific() {
+    return compareTo(ELECTED) >= 0;
+  }
+
+  /** Whether any value above zero is a violation. */
+  public boolean isViolationCount() {
+    return this == LOST || this == WRONG;
+  }
+
+  /** The value, or null when it was not measured or the event did not happen. */
+  public @Nullable Number of(ComparedRun run) {
+    ScenarioReport.UnansweredWrites unanswered = run.report().unansweredWrites();
+    List<RingMoment> nodes = run.nodes();
+    return switch (this) {
+      case NODES -> run.report().nodes();
+      case ACKNOWLEDGED -> run.report().operations().acknowledged();
+      case STALE -> run.staleReads();
+      case REFUSED -> run.report().operations().refused();
+      case FAILED -> run.report().operations().failed();
+      case NOT_KNOWN -> run.report().operations().notKnown();
+      case LOST -> run.report().operations().lostAcknowledged();
+      case WRONG -> run.wrongReads();
+      case UNAVAILABLE -> run.report().unavailableMs();
+      case P99 -> run.p99Ms();
+      case DETECTED -> run.report().reaction().detectedMs();
+      case RECOVERED -> run.report().reaction().recoveredMs();
+      case STARTUP -> run.report().startupMs();
+      case CONNECTIONS_REFUSED -> run.connectionsRefused();
+      case ELECTED -> longest(run, Failover::electedMs);
+      case READY -> longest(run, Failover::firstCommitMs);
+      case FIRST_WRITE -> longest(run, Failover::firstClientSuccessMs);
+      case BEHIND ->
+          nodes == null
+              ? null
+              : Long.valueOf(nodes.stream().mapToLong(RingMoment::behind).max().orElse(0));
+      case UNANSWERED_APPLIED -> unanswered == null ? null : Long.valueOf(unanswered.applied());
+      case UNANSWERED_NOT_APPLIED ->
+          unanswered == null ? null : Long.valueOf(unanswered.notApplied());
+    };
+  }
+
+  private static @Nullable Double longest(
+      ComparedRun run, Function<Failover, @Nullable Double> phase) {
+    return run.report().failovers().stream()
+        .map(phase)
+        .filter(Objects::nonNull)
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+}

@@ -1,0 +1,111 @@
+package io.lifeboat.console.application.state.alarm;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.console.application.state.alarm.AlarmContext.Phase;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The alarms of one run: their conditions, their state machines, and the responses of operators.
+ * Immutable and pure. Time is an argument, on the fact clock, so a recording produces the same
+ * alarms as the run itself. Once the run has ended, its alarms are frozen, because their conditions
+ * can no longer be observed.
+ */
+public final class AlarmEngine {
+  /** The state before the first fact. */
+  public static final AlarmEngine BLANK =
+      new AlarmEngine(AlarmConditionMonitor.START, AlarmRegistry.EMPTY, false);
+
+  private final AlarmConditionMonitor watch;
+  private final AlarmRegistry book;
+  private final boolean over;
+
+  private AlarmEngine(AlarmConditionMonitor watch, AlarmRegistry book, boolean over) {
+    this.watch = watch;
+    this.book = book;
+    this.over = over;
+  }
+
+  /** The state after a step, and the transitions, oldest first. */
+  public record Step(AlarmEngine desk, List<AlarmTransition> transitions) {}
+
+  public AlarmsView view() {
+    return book.view();
+  }
+
+  /**
+   * Whether the fact is irrelevant to all conditions, unless it violates one of Raft's properties.
+   */
+  public static boolean isIrrelevant(Fact fact) {
+    return AlarmConditionMonitor.isIrrelevant(fact);
+  }
+
+  /**
+   * The state after another fact.
+   *
+   * @param after the state of the console including this fact
+   */
+  public Step next(FactRecord record, AlarmContext after) {
+    if (over) {
+      return new Step(this, List.of());
+    }
+    if (isDue(record.atMicros())) {
+      return advanceThenApply(desk -> desk.next(record, after));
+    }
+    if (after.phase() == Phase.OVER) {
+      AlarmRegistry.Step last = book.next(record.atMicros());
+      return new Step(new AlarmEngine(watch, last.book(), true), last.transitions());
+    }
+    AlarmConditionMonitor nextWatch = watch.next(record, after);
+    return step(nextWatch, book.next(nextWatch.signals(), record.atMicros()));
+  }
+
+  /** The state after some time without a fact. */
+  public Step next(long nowMicros) {
+    if (over) {
+      return new Step(this, List.of());
+    }
+    return isDue(nowMicros)
+        ? advanceThenApply(desk -> desk.next(nowMicros))
+        : step(watch, book.next(nowMicros));
+  }
+
+  /** The state after an operator's response, which is also possible after the run has ended. */
+  public Step next(AlarmAction action, long nowMicros) {
+    return isDue(nowMicros)
+        ? advanceThenApply(desk -> desk.next(action, nowMicros))
+        : step(watch, book.next(action, over ? Long.MIN_VALUE : nowMicros));
+  }
+
+  /**
+   * The time of the next change without further facts; {@link Long#MAX_VALUE} for never. The caller
+   * need not advance the time before then.
+   */
+  public long nextDueMicros() {
+    return over ? Long.MAX_VALUE : Math.min(book.nextDueMicros(), watch.progress().dueMicros());
+  }
+
+  private boolean isDue(long nowMicros) {
+    long due = watch.progress().dueMicros();
+    return !over && due != Long.MAX_VALUE && due <= nowMicros;
+  }
+
+  /** Starts the next condition on a replica's progress at its own time, then takes a step. */
+  private Step advanceThenApply(Function<AlarmEngine, Step> then) {
+    AlarmConditionMonitor due = watch.advanceToDueTime();
+    Step first = step(due, book.next(due.signals(), due.progress().atMicros()));
+    Step second = then.apply(first.desk());
+    return new Step(
+        second.desk(),
+        Stream.concat(first.transitions().stream(), second.transitions().stream()).toList());
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Returns the same object if nothing changed.
+  private Step step(AlarmConditionMonitor nextWatch, AlarmRegistry.Step step) {
+    boolean same = nextWatch == watch && step.book() == book;
+    return new Step(
+        same ? this : new AlarmEngine(nextWatch, step.book(), over), step.transitions());
+  }
+}

@@ -1,0 +1,54 @@
+package io.lifeboat.console.application.state.alarm;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeMap;
+import io.lifeboat.cluster.model.NodeSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The known damage at one moment, for alarms.
+ *
+ * @param files nodes with damaged files
+ * @param quarantined nodes that are not started because of damage
+ * @param differing nodes whose state differs from the majority's
+ * @param cannotTell whether states differ without a majority
+ * @param repairFailed nodes whose last repair failed
+ * @param scannedMicros when the files of each running node were last scanned, while background
+ *     scans are on; on the fact clock
+ */
+public record DamageConditions(
+    Set<NodeId> files,
+    Set<NodeId> quarantined,
+    Set<NodeId> differing,
+    boolean cannotTell,
+    Set<NodeId> repairFailed,
+    Map<NodeId, Long> scannedMicros) {
+
+  /** No damage is known. */
+  public static final DamageConditions NONE =
+      new DamageConditions(Set.of(), Set.of(), Set.of(), false, Set.of(), Map.of());
+
+  /** An older scan is overdue. */
+  static final long OVERDUE_MICROS = 10L * 60 * 1_000_000;
+
+  public DamageConditions {
+    files = NodeSet.copyOf(files);
+    quarantined = NodeSet.copyOf(quarantined);
+    differing = NodeSet.copyOf(differing);
+    repairFailed = NodeSet.copyOf(repairFailed);
+    scannedMicros = NodeMap.copyOf(scannedMicros);
+  }
+
+  void addSignalsTo(SignalCollector found) {
+    files.forEach(node -> found.addNodeCondition(AlarmKind.CORRUPTION_FOUND, node, true));
+    quarantined.forEach(node -> found.addNodeCondition(AlarmKind.QUARANTINED, node, true));
+    differing.forEach(node -> found.addNodeCondition(AlarmKind.REPLICA_DIFFERS, node, true));
+    repairFailed.forEach(node -> found.addNodeCondition(AlarmKind.REPAIR_FAILED, node, true));
+    found.addClusterCondition(AlarmKind.CANNOT_TELL, cannotTell);
+    scannedMicros.forEach(
+        (node, at) ->
+            found.addNodeCondition(
+                AlarmKind.SCRUB_OVERDUE, node, Long.valueOf(at + OVERDUE_MICROS)));
+  }
+}

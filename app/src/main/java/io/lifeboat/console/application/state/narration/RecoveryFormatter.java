@@ -1,0 +1,88 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.model.FileDamage;
+import io.lifeboat.cluster.model.FilePart;
+import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.console.application.text.DetectionMsg;
+import io.lifeboat.console.application.text.Text;
+import org.jspecify.annotations.Nullable;
+
+/** Names for damage, its detection and its repair. */
+public final class RecoveryFormatter {
+  private RecoveryFormatter() {}
+
+  public static Text of(FilePart part) {
+    return Text.of(
+        switch (part) {
+          case JOURNAL -> DetectionMsg.PART_JOURNAL;
+          case SNAPSHOT -> DetectionMsg.PART_SNAPSHOT;
+          case VOTE -> DetectionMsg.PART_VOTE;
+          case CONFIGURATION -> DetectionMsg.PART_CONFIGURATION;
+          case STATE -> DetectionMsg.PART_STATE;
+          case SEALS -> DetectionMsg.PART_SEALS;
+        });
+  }
+
+  /** A kind of damage, as part of a sentence. */
+  public static Text of(Finding finding) {
+    String file = finding.file();
+    long index = finding.index() == null ? 0 : finding.index();
+    return switch (finding.kind()) {
+      case CORRUPT_RECORD ->
+          Text.of(
+              DetectionMsg.FOUND_CORRUPT_RECORD,
+              index,
+              file,
+              finding.offset(),
+              finding.length(),
+              orDash(finding.stored()),
+              orDash(finding.computed()),
+              finding.hidden());
+      case TORN_TAIL -> Text.of(DetectionMsg.FOUND_TORN_TAIL, file, finding.offset());
+      case BAD_SEGMENT_HEADER -> Text.of(DetectionMsg.FOUND_BAD_HEADER, file);
+      case MISSING_SEGMENT -> Text.of(DetectionMsg.FOUND_MISSING_SEGMENT, file);
+      case MISSING_PREFIX -> Text.of(DetectionMsg.FOUND_MISSING_PREFIX, index);
+      case MISSING_TAIL -> Text.of(DetectionMsg.FOUND_MISSING_TAIL, index);
+      case INCOMPLETE_SNAPSHOT -> Text.of(DetectionMsg.FOUND_INCOMPLETE_SNAPSHOT, file);
+      case CHANGED_SINCE_SEALED -> Text.of(DetectionMsg.FOUND_CHANGED, file, finding.offset());
+      case BAD_SNAPSHOT -> Text.of(DetectionMsg.FOUND_BAD_SNAPSHOT, file);
+      case BAD_VOTE -> Text.of(DetectionMsg.FOUND_BAD_VOTE, file);
+      case LOST_VOTE -> Text.of(DetectionMsg.FOUND_LOST_VOTE, file);
+      case BAD_CONFIGURATION -> Text.of(DetectionMsg.FOUND_BAD_CONFIGURATION, file);
+      case BAD_SEALS -> Text.of(DetectionMsg.FOUND_BAD_SEALS, file);
+      case CHANGED_VALUE ->
+          Text.of(
+              DetectionMsg.FOUND_CHANGED_VALUE,
+              file,
+              orDash(finding.stored()),
+              orDash(finding.computed()));
+    };
+  }
+
+  private static String orDash(@Nullable String checksum) {
+    return checksum == null ? "–" : checksum;
+  }
+
+  /** A kind of injected file damage, as a noun. */
+  public static Text of(FileDamage damage) {
+    return Text.of(
+        switch (damage) {
+          case FLIP_BITS -> DetectionMsg.DAMAGE_FLIP_BITS;
+          case TRUNCATE_TAIL -> DetectionMsg.DAMAGE_TRUNCATE_TAIL;
+          case ZERO_PAGE -> DetectionMsg.DAMAGE_ZERO_PAGE;
+          case MISDIRECT_RECORD -> DetectionMsg.DAMAGE_MISDIRECT_RECORD;
+          case CORRUPT_SNAPSHOT -> DetectionMsg.DAMAGE_CORRUPT_SNAPSHOT;
+          case CORRUPT_HEADER -> DetectionMsg.DAMAGE_CORRUPT_HEADER;
+          case CORRUPT_VOTE -> DetectionMsg.DAMAGE_CORRUPT_VOTE;
+        });
+  }
+
+  public static Text of(RepairKind repair) {
+    return Text.of(
+        switch (repair) {
+          case REBUILD -> DetectionMsg.REPAIR_REBUILD;
+          case RECORDS -> DetectionMsg.REPAIR_RECORDS;
+        });
+  }
+}

@@ -1,0 +1,257 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeMap;
+import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ClusterEvent.Category;
+import io.lifeboat.console.application.state.ClusterEvent.Severity;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DetectionView;
+import io.lifeboat.console.application.state.DetectionView.Integrity;
+import io.lifeboat.console.application.state.FilesView;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.SafetyView;
+import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.state.alarm.AlarmContext;
+import io.lifeboat.console.application.state.alarm.AlarmContext.Replica;
+import io.lifeboat.console.application.state.alarm.AlarmContext.ViolatedProperty;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.state.alarm.AlarmMsg;
+import io.lifeboat.console.application.state.alarm.AlarmState;
+import io.lifeboat.console.application.state.alarm.AlarmSubject;
+import io.lifeboat.console.application.state.alarm.AlarmTransition;
+import io.lifeboat.console.application.state.alarm.AlarmsView;
+import io.lifeboat.console.application.state.alarm.DamageConditions;
+import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
+import io.lifeboat.console.application.state.narration.EventText;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Extracts the data for alarms from the state, and adds alarm transitions to the event log. */
+final class AlarmDataExtractor {
+  private AlarmDataExtractor() {}
+
+  static AlarmContext situation(ConsoleState state) {
+    ServiceView service = state.service();
+    // All nodes are stopped on purpose, so no response is needed.
+    boolean rests = state.run().housekeeping();
+    return new AlarmContext(
+        switch (state.phase()) {
+          case BLANK -> AlarmContext.Phase.BLANK;
+          case STARTING -> AlarmContext.Phase.STARTING;
+          case RUNNING ->
+              state.run().isStarting() ? AlarmContext.Phase.STARTING : AlarmContext.Phase.RUNNING;
+          case STOPPED -> AlarmContext.Phase.OVER;
+        },
+        state.electionTimeoutMs(),
+        state.heartbeatMs(),
+        rests || service.leader() != null,
+        service.voters(),
+        rests ? service.voters() : service.available(),
+        rests ? Quorum.margin(service.voters(), service.voters()) : service.margin(),
+        rests ? null : service.downSinceMicros(),
+        replicas(state),
+        rests ? Set.of() : downNodes(state),
+        state.cutLinks(),
+        violatedProperties(state.safety()),
+        damage(state),
+        DegradationAlarms.extract(state.degradation()),
+        fullDisks(state),
+        state.run().surroundings().certificates(),
+        nodes(
+            state,
+            node ->
+                node.canParticipate() && state.run().surroundings().isUnresponsive(node.node())));
+  }
+
+  /** Members whose processes have ended, except quarantined ones, which have their own alarm. */
+  private static Set<NodeId> downNodes(ConsoleState state) {
+    Set<NodeId> voters = state.members().voters();
+    return nodes(
+        state,
+        node ->
+            voters.contains(node.node())
+                && (node.status() == NodeStatus.KILLED
+                    || node.status() == NodeStatus.STOPPED
+                    || state.run().surroundings().isUnresponsive(node.node())));
+  }
+
+  static List<ViolatedProperty> violatedProperties(SafetyView safety) {
+    if (!safety.hasViolation()) {
+      return List.of();
+    }
+    return safety.judgements().stream()
+        .filter(judgement -> judgement.verdict() == SafetyView.Verdict.BROKEN)
+        .map(
+            judgement ->
+                new ViolatedProperty(
+                    judgement.property().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                    Text.of(SafetyReducer.name(judgement.property())),
+                    judgement.evidence()))
+        .toList();
+  }
+
+  private static DamageConditions damage(ConsoleState state) {
+    DetectionView view = state.detection();
+    Fact.ReplicasDiffer difference = view.difference();
+    return new DamageConditions(
+        nodes(state, node -> view.filesOf(node.node()).isDamaged()),
+        nodes(state, node -> node.status() == NodeStatus.QUARANTINED),
+        nodes(state, node -> view.stateOf(node.node()).soundness() == Integrity.DAMAGED),
+        difference != null && difference.suspects().isEmpty(),
+        nodes(state, node -> hasRepairFailed(view.repairs().get(node.node()))),
+        state.switchesOn().contains(SwitchName.SCRUBBING) ? scannedMicros(state) : NodeMap.empty());
+  }
+
+  private static NodeMap<Long> scannedMicros(ConsoleState state) {
+    NodeMap<Long> scanned = NodeMap.empty();
+    for (NodeView node : state.nodes()) {
+      FilesView files = state.detection().filesOf(node.node());
+      if (node.canParticipate() && files.scan() != null) {
+        scanned = scanned.with(node.node(), files.scannedMicros());
+      }
+    }
+    return scanned;
+  }
+
+  private static Set<AlarmSubject.Disk> fullDisks(ConsoleState state) {
+    return state.logs().disks().isEmpty()
+        ? Set.of()
+        : state.logs().disks().values().stream()
+            .map(full -> new AlarmSubject.Disk(full.node(), full.disk()))
+            .collect(Collectors.toSet());
+  }
+
+  private static boolean hasRepairFailed(DetectionView.@Nullable RepairView repair) {
+    return repair != null && repair.last().phase() == RepairPhase.FAILED;
+  }
+
+  private static Set<NodeId> nodes(ConsoleState state, Predicate<NodeView> which) {
+    NodeSet found = NodeSet.NONE;
+    for (NodeView node : state.nodes()) {
+      found = which.test(node) ? found.plus(node.node()) : found;
+    }
+    return found;
+  }
+
+  private static List<Replica> replicas(ConsoleState state) {
+    Set<NodeId> silent = state.run().surroundings().silent();
+    Replica[] replicas = new Replica[state.nodes().size()];
+    for (int i = 0; i < replicas.length; i++) {
+      NodeView node = state.nodes().get(i);
+      replicas[i] =
+          new Replica(
+              node.node(),
+              node.canParticipate() && !silent.contains(node.node()),
+              node.staleLeader());
+    }
+    return List.of(replicas);
+  }
+
+  /** The operator's response to alarms in a fact, or null. */
+  static @Nullable AlarmAction action(Fact fact, AlarmsView alarms) {
+    if (!(fact instanceof Fact.CommandRequested asked)
+        || !(asked.command() instanceof LogbookCommand.ActOnAlarm act)) {
+      return null;
+    }
+    if (act.alarm() == null) {
+      return act.act() == LogbookCommand.AlarmAct.ACKNOWLEDGE
+          ? new AlarmAction.AcknowledgeAll()
+          : null;
+    }
+    return alarms
+        .find(act.alarm())
+        .map(
+            key ->
+                switch (act.act()) {
+                  case ACKNOWLEDGE -> new AlarmAction.Acknowledge(key);
+                  case DISMISS -> new AlarmAction.Dismiss(key);
+                  case SHELVE ->
+                      new AlarmAction.Shelve(key, ShelvingPeriod.ofMinutes(act.shelveMinutes()));
+                  case UNSHELVE -> new AlarmAction.Unshelve(key);
+                })
+        .orElse(null);
+  }
+
+  /**
+   * One sentence about the transition of an alarm, with the sequence number of the last fact before
+   * it.
+   */
+  static ClusterEvent toEvent(AlarmTransition happened, long sequence) {
+    EventText text = text(happened);
+    return new ClusterEvent(
+        sequence,
+        happened.atMicros(),
+        Category.ALARM,
+        text.weight,
+        text.title,
+        text.explanation,
+        happened.alarm().subject().nodes(),
+        null);
+  }
+
+  private record EventText(Severity weight, Text title, Text explanation) {}
+
+  private static EventText text(AlarmTransition happened) {
+    Text title = happened.title();
+    // The event log already contains the end of the process.
+    boolean isKnown = happened.alarm().kind() == AlarmKind.NODE_DOWN;
+    return switch (happened.reason()) {
+      case RAISED ->
+          new EventText(
+              isKnown ? Severity.NORMAL : Severity.ABNORMAL,
+              Text.of(AlarmMsg.ALARM_RAISED, title),
+              Text.of(
+                  AlarmMsg.ALARM_RAISED_WHY,
+                  happened.alarm().kind().condition(),
+                  happened.alarm().kind().consequence(),
+                  happened.alarm().kind().guidance()));
+      case CLEARED ->
+          new EventText(
+              isKnown ? Severity.NORMAL : Severity.NOTICE,
+              Text.of(AlarmMsg.ALARM_CLEARED, title),
+              Text.of(
+                  happened.to() == AlarmState.RETURNED
+                      ? AlarmMsg.ALARM_CLEARED_WHY
+                      : AlarmMsg.ALARM_CLEARED_KNOWN_WHY));
+      case ACKNOWLEDGED ->
+          new EventText(
+              Severity.NORMAL,
+              Text.of(AlarmMsg.ALARM_ACKNOWLEDGED, title),
+              Text.of(AlarmMsg.ALARM_ACKNOWLEDGED_WHY));
+      case DISMISSED ->
+          new EventText(
+              Severity.NORMAL,
+              Text.of(AlarmMsg.ALARM_DISMISSED, title),
+              Text.of(AlarmMsg.ALARM_DISMISSED_WHY));
+      case SHELVED ->
+          new EventText(
+              Severity.NORMAL,
+              Text.of(AlarmMsg.ALARM_SHELVED, title),
+              Text.of(AlarmMsg.ALARM_SHELVED_WHY));
+      case UNSHELVED ->
+          new EventText(
+              Severity.NORMAL,
+              Text.of(AlarmMsg.ALARM_UNSHELVED, title),
+              Text.of(AlarmMsg.ALARM_BACK_WHY, happened.to().label()));
+      case SHELF_TIME_OVER ->
+          new EventText(
+              happened.to() == AlarmState.NORMAL ? Severity.NORMAL : Severity.NOTICE,
+              Text.of(AlarmMsg.ALARM_SHELF_TIME_OVER, title),
+              Text.of(AlarmMsg.ALARM_BACK_WHY, happened.to().label()));
+    };
+  }
+}

@@ -1,0 +1,131 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.ServiceView;
+import io.lifeboat.console.application.state.Topology;
+import io.lifeboat.console.application.state.timeline.IsolationSpan;
+import io.lifeboat.console.application.state.timeline.LeadershipSpan;
+import io.lifeboat.console.application.state.timeline.NodeMoment;
+import io.lifeboat.console.application.state.timeline.RoleBand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Determines the leader and the status of the service. */
+public final class LeaderResolver {
+  private LeaderResolver() {}
+
+  /**
+   * The winner of the highest term so far. {@code over} means that it certainly no longer leads.
+   */
+  record ElectionWinner(NodeId node, long term, boolean over) {
+
+    static ElectionWinner next(@Nullable ElectionWinner before, NodeId node, long term) {
+      return before == null || term > before.term()
+          ? new ElectionWinner(node, term, false)
+          : before;
+    }
+
+    /** Records that this node no longer leads any term up to this one. */
+    static @Nullable ElectionWinner over(@Nullable ElectionWinner before, NodeId node, long term) {
+      return before != null && before.node().equals(node) && term >= before.term()
+          ? new ElectionWinner(node, before.term(), true)
+          : before;
+    }
+  }
+
+  static ServiceView service(
+      List<NodeView> nodes,
+      Topology topology,
+      @Nullable ElectionWinner elected,
+      boolean served,
+      boolean givenUp,
+      boolean complete,
+      @Nullable Long downSinceMicros) {
+    NodeView leader = currentLeader(nodes, topology, elected);
+    NodeId leaderId = leader == null ? null : leader.node();
+    boolean ready = leader != null && leader.ready();
+    int voters = topology.members().size();
+    int available = voters == 0 ? 0 : topology.availableCount(leaderId);
+    int quorum = voters == 0 ? 0 : topology.quorum();
+    int margin = available - quorum;
+    boolean bare = margin == 0 && available < voters;
+    boolean degraded = bare || givenUp;
+    boolean down = downSinceMicros != null || margin < 0 || !ready;
+    return new ServiceView(
+        !served
+            ? ServiceStatus.UNKNOWN
+            : down ? ServiceStatus.DOWN : degraded ? ServiceStatus.DEGRADED : ServiceStatus.UP,
+        leaderId,
+        leader != null && elected != null
+            ? elected.term()
+            : highestTermOf(nodes, topology, elected),
+        ready,
+        voters,
+        available,
+        quorum,
+        margin,
+        complete || margin < 0,
+        downSinceMicros);
+  }
+
+  private static @Nullable NodeView currentLeader(
+      List<NodeView> nodes, Topology topology, @Nullable ElectionWinner elected) {
+    if (elected == null || elected.over() || !topology.canReachQuorum(elected.node())) {
+      return null;
+    }
+    for (NodeView node : nodes) {
+      if (node.node().equals(elected.node())) {
+        return node;
+      }
+    }
+    return null;
+  }
+
+  /** Without a leader, the term of the members that could elect one. */
+  private static long highestTermOf(
+      List<NodeView> nodes, Topology topology, @Nullable ElectionWinner elected) {
+    Set<NodeId> group = topology.largestGroup(null);
+    long highest = elected == null ? 0 : elected.term();
+    for (NodeView node : nodes) {
+      highest = group.contains(node.node()) ? Math.max(highest, node.term()) : highest;
+    }
+    return highest;
+  }
+
+  /** The leader for the timeline; null before the first one. */
+  static @Nullable LeadershipSpan leadership(
+      ServiceView service, @Nullable ElectionWinner elected) {
+    return elected == null
+        ? null
+        : new LeadershipSpan(service.leader(), service.term(), service.leaderReady());
+  }
+
+  /** The nodes for the timeline. */
+  static List<NodeMoment> moments(List<NodeView> nodes) {
+    List<NodeMoment> moments = new ArrayList<>(nodes.size());
+    for (NodeView node : nodes) {
+      moments.add(moment(node));
+    }
+    return moments;
+  }
+
+  private static NodeMoment moment(NodeView node) {
+    boolean takesPart =
+        switch (node.status()) {
+          case STARTING, RUNNING, FROZEN -> node.role() != Role.INACTIVE;
+          case NEW, STOPPED, KILLED, QUARANTINED, REMOVED -> false;
+        };
+    IsolationSpan cut =
+        node.cutOff() ? IsolationSpan.FULLY : node.partlyCut() ? IsolationSpan.PARTLY : null;
+    return new NodeMoment(
+        node.node(),
+        node.status(),
+        takesPart ? new RoleBand(node.role(), node.term(), node.ready(), node.staleLeader()) : null,
+        cut);
+  }
+}

@@ -1,0 +1,121 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.state.ConsoleState.Phase;
+import io.lifeboat.console.application.state.RunView;
+import io.lifeboat.console.application.state.SurroundingsView;
+import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
+
+/** Updates the state of a node's process, from its start to its end. */
+final class NodeLifecycleReducer {
+  private NodeLifecycleReducer() {}
+
+  static void onClusterStarting(StateBuilder draft, Fact.ClusterStarting f) {
+    draft.run =
+        new RunView(
+            Phase.STARTING,
+            f.electionTimeoutMs(),
+            f.heartbeatMs(),
+            f.flushOnCommit(),
+            f.seed(),
+            false,
+            false,
+            null,
+            f.consensus(),
+            SurroundingsView.NONE);
+    draft.nodes.reset(f.nodes());
+    draft.members = MembersReducer.initialView(f.nodes());
+  }
+
+  static void onClusterStopped(StateBuilder draft) {
+    draft.run = draft.run.withPhase(Phase.STOPPED);
+  }
+
+  static void onNodeStarting(StateBuilder draft, NodeId node) {
+    draft.digests = draft.digests.without(node);
+    draft.detection = DetectionReducer.clearStateVerdict(draft.detection, node);
+    draft.ledger = FaultLedgerReducer.onNodeRestarted(draft.ledger, node);
+    clearProcessState(draft, node);
+    draft.nodes.update(
+        node,
+        card -> {
+          card.status = NodeStatus.STARTING;
+          card.role = Role.INACTIVE;
+          card.leaderBelief = null;
+          card.ready = false;
+          card.statusReason = null;
+        });
+  }
+
+  static void onNodeStarted(StateBuilder draft, Fact.NodeStarted f) {
+    draft.detection = DetectionReducer.withQuarantine(draft.detection, f.node(), null);
+    draft.logs = LogsReducer.onLogOpened(draft.logs, f.node(), f.lastLogIndex());
+    draft.nodes.update(
+        f.node(),
+        card -> {
+          card.status = NodeStatus.RUNNING;
+          card.term = Math.max(card.term, f.term());
+          card.lastLogIndex = f.lastLogIndex();
+          card.statusReason = null;
+        });
+  }
+
+  static void onNodeStartRefused(StateBuilder draft, Fact.NodeStartRefused f) {
+    draft.nodes.update(
+        f.node(),
+        card -> {
+          card.status = NodeStatus.STOPPED;
+          card.statusReason = f.reason();
+        });
+  }
+
+  static void onNodeQuarantined(StateBuilder draft, Fact.NodeQuarantined f) {
+    draft.detection = DetectionReducer.withQuarantine(draft.detection, f.node(), f.reason());
+    draft.nodes.update(
+        f.node(),
+        card -> {
+          card.status = NodeStatus.QUARANTINED;
+          card.statusReason = f.reason();
+        });
+  }
+
+  static void onNodeEnded(StateBuilder draft, NodeId node, NodeStatus how) {
+    clearProcessState(draft, node);
+    draft.elected = ElectionWinner.over(draft.elected, node, Long.MAX_VALUE);
+    draft.nodes.update(
+        node,
+        card -> {
+          card.status = how;
+          card.ready = false;
+          card.leaderBelief = null;
+        });
+  }
+
+  static void onNodeRemoved(StateBuilder draft, NodeId node) {
+    onNodeEnded(draft, node, NodeStatus.REMOVED);
+    draft.digests = draft.digests.without(node);
+    draft.members = MembersReducer.onNodeRemoved(draft.members, node);
+    draft.detection = DetectionReducer.onNodeRemoved(draft.detection, node);
+    draft.ledger = FaultLedgerReducer.onNodeRemoved(draft.ledger, node);
+    draft.logs = LogsReducer.onNodeRemoved(draft.logs, node);
+    draft.nodes.update(
+        node,
+        card -> {
+          card.role = Role.INACTIVE;
+          card.commitIndex = 0;
+          card.appliedIndex = 0;
+          card.lastLogIndex = 0;
+        });
+  }
+
+  /** Clears the role and heartbeats of a node whose process has ended. */
+  private static void clearProcessState(StateBuilder draft, NodeId node) {
+    VotesReducer.endRound(draft, node, false);
+    draft.elections = ElectionsReducer.clearHeartbeat(draft.elections, node);
+    draft.logs = LogsReducer.endTransfers(LogsReducer.onLeadershipLost(draft.logs, node), node);
+    draft.reachability = draft.reachability.without(node);
+  }
+}

@@ -1,0 +1,104 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.console.application.state.NodeView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes while facts are processed, ordered by number. Their views are made on demand. */
+final class NodeViewBuilders {
+  private static final int NUMBERS = 10;
+
+  private List<NodeView> nodes;
+
+  /** The nodes whose views are out of date, by number; null if there are none. */
+  private @Nullable NodeViewBuilder @Nullable [] changed;
+
+  NodeViewBuilders(List<NodeView> nodes) {
+    this.nodes = nodes;
+  }
+
+  int size() {
+    return nodes.size();
+  }
+
+  List<NodeView> views() {
+    if (changed != null) {
+      NodeView[] next = new NodeView[nodes.size()];
+      for (int i = 0; i < next.length; i++) {
+        NodeViewBuilder card = existingBuilder(nodes.get(i).node());
+        next[i] = card == null ? nodes.get(i) : card.view();
+      }
+      nodes = List.of(next);
+      changed = null;
+    }
+    return nodes;
+  }
+
+  Optional<NodeView> find(NodeId node) {
+    for (NodeView view : views()) {
+      if (view.node().equals(node)) {
+        return Optional.of(view);
+      }
+    }
+    return Optional.empty();
+  }
+
+  void reset(List<NodeId> ids) {
+    nodes = ids.stream().sorted().map(node -> new NodeViewBuilder(node).view()).toList();
+    changed = null;
+  }
+
+  /** Changes one node, and adds it if it is new. */
+  void update(NodeId node, Consumer<NodeViewBuilder> change) {
+    change.accept(builderFor(node));
+  }
+
+  /** The card of a node, which is added if it is new. It is valid until a view is requested. */
+  NodeViewBuilder builderFor(NodeId node) {
+    NodeViewBuilder card = existingBuilder(node);
+    if (card == null) {
+      card = NodeViewBuilder.of(viewOrNew(node));
+      changed = changed == null ? new NodeViewBuilder[NUMBERS] : changed;
+      changed[node.number()] = card;
+    }
+    return card;
+  }
+
+  private @Nullable NodeViewBuilder existingBuilder(NodeId node) {
+    return changed == null ? null : changed[node.number()];
+  }
+
+  private NodeView viewOrNew(NodeId node) {
+    int place = 0;
+    while (place < nodes.size() && nodes.get(place).node().number() < node.number()) {
+      place++;
+    }
+    if (place == nodes.size() || !nodes.get(place).node().equals(node)) {
+      List<NodeView> more = new ArrayList<>(nodes);
+      more.add(place, new NodeViewBuilder(node).view());
+      nodes = List.copyOf(more);
+    }
+    return nodes.get(place);
+  }
+
+  /** The difference between the highest and the lowest commit index of running nodes, or NaN. */
+  double commitSpread() {
+    long least = Long.MAX_VALUE;
+    long most = Long.MIN_VALUE;
+    for (int i = nodes.size() - 1; i >= 0; i--) {
+      NodeView view = nodes.get(i);
+      NodeViewBuilder card = existingBuilder(view.node());
+      if ((card == null ? view.status() : card.status) == NodeStatus.RUNNING) {
+        long index = card == null ? view.commitIndex() : card.commitIndex;
+        least = Math.min(least, index);
+        most = Math.max(most, index);
+      }
+    }
+    return least > most ? Double.NaN : most - least;
+  }
+}

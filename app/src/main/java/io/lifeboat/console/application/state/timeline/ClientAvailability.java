@@ -1,0 +1,13 @@
+package io.lifeboat.console.application.state.timeline;
+
+/** The status of the service for clients. A gap in the lane means that it is not known. */
+public enum ClientAvailability {
+  /** Operations were acknowledged. */
+  SERVED,
+  /** All requests were refused with a reason. */
+  REFUSED,
+  /** There were requests, but none was acknowledged. */
+  UNAVAILABLE,
+  /** There were no requests, so the status is not defined. */
+  IDLE
+}

@@ -1,0 +1,93 @@
+package io.lifeboat.console.application.training.demo;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationView.LevelView;
+import io.lifeboat.console.application.state.DetectionView;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.training.demo.Demo.Condition;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The condition that a part waits for, and the state at its start.
+ *
+ * @param led the leader at the start, or null
+ * @param term that leader's term
+ * @param committed the highest commit index at the start
+ */
+record WaitCondition(Condition what, @Nullable NodeId led, long term, long committed) {
+
+  static WaitCondition from(ConsoleState state, Condition what) {
+    long committed = state.nodes().stream().mapToLong(NodeView::commitIndex).max().orElse(0);
+    return new WaitCondition(what, state.service().leader(), state.service().term(), committed);
+  }
+
+  /** Whether the condition holds. */
+  boolean isMet(ConsoleState state) {
+    return switch (what) {
+      case NOTHING -> true;
+      case LEADER_LOST ->
+          led == null
+              || !Objects.equals(led, state.service().leader())
+              || term != state.service().term();
+      case LEADER_READY -> hasReadyLeader(state);
+      case NEW_LEADER -> hasReadyLeader(state) && state.service().term() > term;
+      case ONE_LEADER ->
+          hasReadyLeader(state)
+              && state.nodes().stream().filter(node -> node.role() == Role.LEADER).count() == 1;
+      case SERVICE_DOWN -> state.service().status() == ServiceStatus.DOWN;
+      case SERVICE_UP ->
+          state.service().status() == ServiceStatus.UP
+              || state.service().status() == ServiceStatus.DEGRADED;
+      case ALL_RUNNING -> areAllNodesRunning(state);
+      case CAUGHT_UP ->
+          areAllNodesRunning(state)
+              && state.nodes().stream().allMatch(node -> node.commitIndex() >= committed);
+      case DIFFERENT -> state.detection().difference() != null;
+      case REPAIRED -> areAllNodesRunning(state) && isIntact(state);
+      case AGREE -> isIntact(state) && areReplicasConsistent(state);
+      case DEGRADED -> !isNormal(state);
+      case NORMAL -> isNormal(state);
+    };
+  }
+
+  /** Whether the cluster is healthy enough to start. */
+  static boolean isHealthy(ConsoleState state) {
+    return areAllNodesRunning(state) && hasReadyLeader(state) && !state.areFaultsLocked();
+  }
+
+  private static boolean hasReadyLeader(ConsoleState state) {
+    return state.service().leader() != null && state.service().leaderReady();
+  }
+
+  private static boolean areAllNodesRunning(ConsoleState state) {
+    return state.nodes().stream().allMatch(NodeView::canParticipate);
+  }
+
+  /** Whether no damage is known and no repair is in progress. */
+  private static boolean isIntact(ConsoleState state) {
+    DetectionView known = state.detection();
+    return state.nodes().stream().noneMatch(node -> known.isDamaged(node.node()))
+        && known.repairs().values().stream()
+            .noneMatch(repair -> repair.last().phase() == RepairPhase.STARTED);
+  }
+
+  private static boolean areReplicasConsistent(ConsoleState state) {
+    return state.detection().difference() == null
+        && state.nodes().stream()
+            .allMatch(
+                node ->
+                    state.detection().stateOf(node.node()).soundness()
+                        == DetectionView.Integrity.SOUND);
+  }
+
+  private static boolean isNormal(ConsoleState state) {
+    LevelView level = state.degradation().level();
+    return level == null || level.level() == ServiceLevel.NORMAL;
+  }
+}

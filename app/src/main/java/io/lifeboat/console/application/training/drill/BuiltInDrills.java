@@ -1,0 +1,52 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+
+/** The built-in drills. */
+public final class BuiltInDrills {
+  /** Their names, in the recommended order. */
+  public static final List<String> NAMES =
+      List.of(
+          "the-leader-dies",
+          "all-processes-run",
+          "after-the-power-failure",
+          "the-campaign",
+          "work-on-the-switches",
+          "now-and-then",
+          "holes-in-the-log",
+          "not-what-he-wrote",
+          "a-new-agent",
+          "thunderstorm",
+          "whatever-it-is",
+          "the-article",
+          "since-yesterday",
+          "before-the-holiday",
+          "one-year-later",
+          "after-the-renewal",
+          "a-reinstalled-node",
+          "the-storm");
+
+  /** The extension of their file names. */
+  public static final String SUFFIX = ".json";
+
+  private static final String FOLDER = "/io/lifeboat/assets/drills/";
+
+  private BuiltInDrills() {}
+
+  /** Loads a built-in drill. */
+  public static Drill load(String name) {
+    String file = name + SUFFIX;
+    try (InputStream in = BuiltInDrills.class.getResourceAsStream(FOLDER + file)) {
+      return DrillParser.read(file, Objects.requireNonNull(in, file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(file, e);
+    } catch (BadScenarioException e) {
+      throw new IllegalStateException(file, e);
+    }
+  }
+}

@@ -1,0 +1,372 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts drills, shows their progress and their debriefs. All methods are for the window's thread;
+ * events of the drill's own thread are passed to it.
+ */
+public final class DrillController {
+  private static final Logger log = LoggerFactory.getLogger(DrillController.class);
+
+  /** Keeps seeds short enough to type. */
+  private static final int SEEDS = 1_000_000;
+
+  private final Opener opener;
+  private final DrillFiles files;
+  private final DrillHistory history;
+  private final Executor work;
+  private final Executor home;
+  private final InstantSource clock;
+  private List<ListEntry> offers = List.of();
+  private DrillHistory.LoadResult done = new DrillHistory.LoadResult(List.of(), 0);
+  private @Nullable DrillSession session;
+  private @Nullable Debrief debrief;
+  private @Nullable PlayableDrill remote;
+  private @Nullable Text note;
+  private String name = "";
+  private boolean looked;
+  private Runnable onChange = () -> {};
+  private @Nullable Runnable onLead;
+
+  /** Replaces the current cluster with a drill's cluster. */
+  public interface Opener {
+    void open(Drill drill, long seed);
+
+    /** Replaces the drill's cluster with the user's own. */
+    default void leave() {}
+  }
+
+  /**
+   * Creates a desk that has not read any files yet.
+   *
+   * @param work runs tasks with files
+   * @param home runs tasks on the window's thread
+   */
+  public DrillController(
+      Opener opener, DrillFiles files, DrillHistory history, Executor work, Executor home) {
+    this(opener, files, history, work, home, InstantSource.system());
+  }
+
+  DrillController(
+      Opener opener,
+      DrillFiles files,
+      DrillHistory history,
+      Executor work,
+      Executor home,
+      InstantSource clock) {
+    this.opener = opener;
+    this.files = files;
+    this.history = history;
+    this.work = work;
+    this.home = home;
+    this.clock = clock;
+  }
+
+  /** A desk with a daemon thread for each task. */
+  public static DrillController of(
+      Opener opener, DrillFiles files, DrillHistory history, Executor home) {
+    return new DrillController(
+        opener,
+        files,
+        history,
+        task -> Thread.ofPlatform().daemon().name("drill-desk").start(task),
+        home);
+  }
+
+  /**
+   * A drill in the list.
+   *
+   * @param own whether the user wrote it
+   * @param best the user's best score, from 0 to 100; null without one
+   * @param times how often the user has completed it
+   */
+  public record ListEntry(Drill drill, boolean own, @Nullable Integer best, int times) {}
+
+  public void setOnChange(Runnable listener) {
+    onChange = listener;
+  }
+
+  /** Starts an exercise with an instructor; null when that is not possible. */
+  public void setOnLead(@Nullable Runnable begin) {
+    onLead = begin;
+  }
+
+  public boolean canLead() {
+    return onLead != null;
+  }
+
+  /** Starts an exercise with an instructor, in two windows. */
+  public void startExercise() {
+    Runnable begin = onLead;
+    if (begin != null) {
+      begin.run();
+    }
+  }
+
+  // Choosing
+
+  /** Loads the list if necessary. Called when the panel is visible. */
+  public void refresh() {
+    if (!looked) {
+      looked = true;
+      reload();
+    }
+  }
+
+  /** Reads the list again. */
+  public void reload() {
+    work.execute(
+        () -> {
+          DrillHistory.LoadResult read = history.load();
+          List<ListEntry> found = new ArrayList<>();
+          BuiltInDrills.NAMES.forEach(
+              each -> found.add(createEntry(BuiltInDrills.load(each), false, read)));
+          files.all().forEach(each -> found.add(createEntry(each, true, read)));
+          home.execute(
+              () -> {
+                done = read;
+                offers = List.copyOf(found);
+                onChange.run();
+              });
+        });
+  }
+
+  private static ListEntry createEntry(Drill drill, boolean own, DrillHistory.LoadResult read) {
+    List<DrillHistory.Attempt> attempts =
+        read.done().stream()
+            .filter(each -> each.drill().equals(drill.id()) && each.wasCompleted())
+            .toList();
+    return new ListEntry(
+        drill,
+        own,
+        attempts.stream().map(DrillHistory.Attempt::percent).max(Integer::compare).orElse(null),
+        attempts.size());
+  }
+
+  /** The drills, once they were read. */
+  public List<ListEntry> entries() {
+    return offers;
+  }
+
+  /** The results so far, oldest first. */
+  public DrillHistory.LoadResult results() {
+    return done;
+  }
+
+  /** The message for the last request; null when there is none. */
+  public @Nullable Text statusMessage() {
+    return note;
+  }
+
+  /** Creates a desk that uses a daemon thread for each task. */
+  public void setName(String trainee) {
+    name = trainee;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /** A new random seed. */
+  public static long randomSeed() {
+    return RandomGenerator.getDefault().nextInt(1, SEEDS);
+  }
+
+  /** Starts a drill in place of the current cluster. Refused when its policy does not exist. */
+  public void start(Drill drill, long seed) {
+    if (DrillCluster.config(drill, seed).isEmpty()) {
+      showStatus(Text.of(DrillMsg.NOTE_NO_POLICY, String.valueOf(drill.beginning().policy())));
+    } else {
+      opener.open(drill, seed);
+    }
+  }
+
+  /** Starts a drill without the previous debrief, because another person will do it. */
+  public void clear() {
+    debrief = null;
+    detach();
+  }
+
+  /** Called when the current cluster no longer has a drill. */
+  public void detach() {
+    session = null;
+    onChange.run();
+  }
+
+  /** Leaves the drill, finished or not, and returns to the user's own cluster. */
+  public void leave() {
+    session = null;
+    opener.leave();
+  }
+
+  /** Starts a drill with random malfunctions of all kinds. Its seed is its name. */
+  public void startBlind(long seed) {
+    start(BlindDrill.drill(), seed);
+  }
+
+  /** Repeats the drill, with the same or different malfunctions. */
+  public void repeat(boolean sameSeed) {
+    DrillSession last = session;
+    if (last != null) {
+      start(last.drill(), sameSeed ? last.seed() : randomSeed());
+    }
+  }
+
+  /** The next drill in the recommended order; empty after the last. */
+  public Optional<Drill> next() {
+    DrillSession last = session;
+    int place = last == null ? -1 : BuiltInDrills.NAMES.indexOf(last.drill().id());
+    return last == null || place < 0 || place + 1 >= BuiltInDrills.NAMES.size()
+        ? Optional.empty()
+        : Optional.of(BuiltInDrills.load(BuiltInDrills.NAMES.get(place + 1)));
+  }
+
+  // During a drill
+
+  /** Attaches a newly started drill. Its result is stored and shown when it ends. */
+  public void attach(DrillSession opened) {
+    session = opened;
+    debrief = null;
+    note = null;
+    opened.setOnChange(new CompletionListener(opened));
+    onChange.run();
+  }
+
+  /** The current drill as the trainee may see it; null when there is none. */
+  public @Nullable DrillView view() {
+    PlayableDrill open = activeDrill();
+    return open == null ? null : open.view();
+  }
+
+  public void takeHint(String task) {
+    PlayableDrill open = activeDrill();
+    if (open != null) {
+      open.takeHint(task);
+    }
+  }
+
+  public void diagnose(MalfunctionKind kind, List<NodeId> nodes) {
+    PlayableDrill open = activeDrill();
+    if (open != null) {
+      open.diagnose(kind, nodes);
+    }
+  }
+
+  public void giveUp() {
+    PlayableDrill open = activeDrill();
+    if (open != null) {
+      open.giveUp();
+    }
+  }
+
+  private @Nullable PlayableDrill activeDrill() {
+    return remote == null ? session : remote;
+  }
+
+  /** Plays the drill of another console. */
+  public void follow(PlayableDrill other) {
+    remote = other;
+    clear();
+  }
+
+  /** Shows the debrief that the other console has sent. */
+  public void show(Debrief sent) {
+    debrief = sent;
+    onChange.run();
+  }
+
+  // After a drill
+
+  /** The debrief of the last drill; null when there is none. */
+  public @Nullable Debrief debrief() {
+    return debrief;
+  }
+
+  /** Called on the drill's thread after every change. Handles the end of the drill only once. */
+  private final class CompletionListener implements Runnable {
+    private final DrillSession mine;
+    private boolean over;
+
+    CompletionListener(DrillSession mine) {
+      this.mine = mine;
+    }
+
+    @Override
+    public void run() {
+      DrillView view = mine.view();
+      DrillProgress course = mine.reducer().course();
+      if (over || view.phase() != DrillView.Phase.OVER || course == null) {
+        return;
+      }
+      over = true;
+      Debrief looked = Debrief.of(mine.reducer(), course);
+      home.execute(() -> onEnded(mine, looked));
+    }
+  }
+
+  private void onEnded(DrillSession whose, Debrief looked) {
+    if (!whose.equals(session)) {
+      return;
+    }
+    debrief = looked;
+    onChange.run();
+    DrillHistory.Attempt one = DrillHistory.Attempt.of(looked.score(), clock.instant(), name);
+    work.execute(
+        () -> {
+          try {
+            history.add(one);
+          } catch (IOException e) {
+            log.warn("LB-008: the score could not be kept", e);
+            home.execute(() -> showStatus(Text.of(DrillMsg.NOTE_NOT_KEPT)));
+          }
+          home.execute(this::reload);
+        });
+  }
+
+  // Writing
+
+  /** Saves a text as a drill of the user, if it is valid. */
+  public void save(String text) {
+    work.execute(
+        () -> {
+          try {
+            Drill drill = DrillParser.parse("drill", text);
+            String file = String.valueOf(files.save(drill).getFileName());
+            home.execute(() -> showStatus(Text.of(DrillMsg.NOTE_SAVED, file)));
+          } catch (BadScenarioException e) {
+            home.execute(() -> showStatus(Text.of(DrillMsg.NOTE_MISTAKE, e.line(), e.column())));
+          } catch (IOException e) {
+            log.warn("LB-008: the drill could not be saved", e);
+            home.execute(() -> showStatus(Text.of(DrillMsg.NOTE_NOT_SAVED)));
+          }
+          home.execute(this::reload);
+        });
+  }
+
+  private void showStatus(Text words) {
+    note = words;
+    onChange.run();
+  }
+
+  /** Converts an instructor's commands in a run into the text of a new drill. */
+  public static Optional<String> fromRecording(List<FactRecord> facts, String id) {
+    return RecordingToDrillConverter.createDrill(facts, id, Actor.INSTRUCTOR);
+  }
+}

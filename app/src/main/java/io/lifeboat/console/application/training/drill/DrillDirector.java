@@ -1,0 +1,275 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.state.alarm.AlarmTransition;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.TaskState.Stage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Controls the events of a drill: malfunctions, tasks, repairs by others, and the end. It uses the
+ * fact clock and runs on the drill's thread. Its decisions are entries in the logbook, so that a
+ * recording can be scored without repeating them.
+ */
+final class DrillDirector {
+  private static final long MICROS_PER_MS = 1_000;
+  private static final long RETRY_MICROS = 20_000;
+
+  /** How long a step waits for a leader. */
+  private static final long PATIENCE_MICROS = 8_000_000;
+
+  /** A task whose cue has not occurred this long after everything else has ended is never given. */
+  static final long UNCUED_MICROS = 15_000_000;
+
+  private final Drill drill;
+  private final StepExecutor doer;
+  private final CommandSubmitter script;
+  private final PriorityQueue<ScheduledAction> agenda = new PriorityQueue<>();
+  private final List<RunningMalfunction> running = new ArrayList<>();
+  private final Set<String> given = new HashSet<>();
+  private final Set<NodeId> broken = new HashSet<>();
+  private long order;
+  private int stepsLeft;
+  private @Nullable Long quietSince;
+  private boolean ended;
+
+  /**
+   * Creates a director with no events planned yet.
+   *
+   * @param script submits commands
+   */
+  DrillDirector(Drill drill, long seed, CommandSubmitter script) {
+    this.drill = drill;
+    this.script = script;
+    this.doer = new StepExecutor(seed);
+  }
+
+  /** Submits a command on behalf of the drill. */
+  interface CommandSubmitter {
+    CommandId submit(Command command);
+  }
+
+  private record ScheduledAction(long atMicros, long order, Runnable action)
+      implements Comparable<ScheduledAction> {
+    @Override
+    public int compareTo(ScheduledAction other) {
+      int byTime = Long.compare(atMicros, other.atMicros);
+      return byTime != 0 ? byTime : Long.compare(order, other.order);
+    }
+  }
+
+  /** A malfunction that is starting. */
+  private static final class RunningMalfunction {
+    private final Malfunction malfunction;
+    private final Set<CommandId> commands = new HashSet<>();
+    private StepExecutor.@Nullable ResolvedRoles memory;
+    private List<NodeId> at = List.of();
+    private boolean begun;
+    private boolean repaired;
+
+    RunningMalfunction(Malfunction malfunction) {
+      this.malfunction = malfunction;
+    }
+  }
+
+  void accept(FactRecord record) {
+    doer.accept(record);
+  }
+
+  /** Carries out everything that is due. */
+  void runDue(long nowMicros) {
+    for (ScheduledAction due = agenda.peek();
+        due != null && due.atMicros <= nowMicros;
+        due = agenda.peek()) {
+      agenda.remove(due);
+      due.action.run();
+    }
+  }
+
+  /** The number of remaining steps. */
+  int stepsLeft() {
+    return stepsLeft;
+  }
+
+  private void schedule(long atMicros, Runnable action) {
+    agenda.add(new ScheduledAction(atMicros, ++order, action));
+  }
+
+  // Steps
+
+  /** Plans the preparation. */
+  void schedulePreparation(long fromMicros) {
+    StepExecutor.ResolvedRoles memory = new StepExecutor.ResolvedRoles(Set.of());
+    for (Step step : drill.preparation()) {
+      scheduleStep(
+          fromMicros + step.atMs() * MICROS_PER_MS,
+          step,
+          () -> doer.commandsFor(step.action(), memory).commands().forEach(script::submit));
+    }
+  }
+
+  /** Plans the malfunctions. */
+  void scheduleMalfunctions(List<Malfunction> drawn, long fromMicros) {
+    for (Malfunction malfunction : drawn) {
+      RunningMalfunction one = new RunningMalfunction(malfunction);
+      running.add(one);
+      for (Step step : malfunction.steps()) {
+        scheduleStep(fromMicros + step.atMs() * MICROS_PER_MS, step, () -> injectFault(one, step));
+      }
+    }
+  }
+
+  private void scheduleStep(long atMicros, Step step, Runnable deed) {
+    stepsLeft++;
+    schedule(atMicros, () -> executeStep(atMicros, atMicros + PATIENCE_MICROS, step, deed));
+  }
+
+  /**
+   * Carries out a step. If it must wait for a leader or an earlier command, it is tried again soon.
+   */
+  private void executeStep(long nowMicros, long deadline, Step step, Runnable deed) {
+    if (!doer.isReady(step.action()) && nowMicros < deadline) {
+      long again = nowMicros + RETRY_MICROS;
+      schedule(again, () -> executeStep(again, deadline, step, deed));
+      return;
+    }
+    stepsLeft--;
+    deed.run();
+  }
+
+  private void injectFault(RunningMalfunction one, Step step) {
+    if (one.repaired) {
+      return;
+    }
+    StepExecutor.ResolvedRoles memory = one.memory;
+    if (memory == null) {
+      memory = new StepExecutor.ResolvedRoles(broken);
+      one.memory = memory;
+    }
+    StepExecutor.ResolvedStep ordered = doer.commandsFor(step.action(), memory);
+    if (ordered.commands().isEmpty()) {
+      return;
+    }
+    if (!one.begun) {
+      one.begun = true;
+      one.at = ordered.at();
+      broken.addAll(one.at);
+      script.submit(new LogbookCommand.BeginMalfunction(one.malfunction.kind().word(), one.at));
+    }
+    ordered.commands().forEach(command -> one.commands.add(script.submit(command)));
+  }
+
+  // Tasks, repairs and the end
+
+  /**
+   * Gives the tasks that are due, repairs correctly diagnosed malfunctions, and ends the drill.
+   *
+   * @param fold the current state, including alarms
+   */
+  void advance(DrillReducer fold, long nowMicros) {
+    DrillProgress course = fold.course();
+    if (course == null || ended) {
+      return;
+    }
+    for (TaskState task : course.tasks()) {
+      if (task.stage() == Stage.WAITING
+          && !given.contains(task.task().id())
+          && isDue(task.task().cue().when(), course, fold, nowMicros)) {
+        given.add(task.task().id());
+        script.submit(new LogbookCommand.GiveCue(task.task().id()));
+      }
+    }
+    course.malfunctions().forEach(each -> repair(each));
+    DrillEnd end = endReason(course, nowMicros);
+    if (end != null) {
+      ended = true;
+      script.submit(new LogbookCommand.EndDrill(end));
+    }
+  }
+
+  private static boolean isDue(Cue.When when, DrillProgress course, DrillReducer fold, long now) {
+    Long broke =
+        course.malfunctions().isEmpty() ? null : course.malfunctions().getFirst().atMicros();
+    return switch (when) {
+      case Cue.At(long ms) -> now >= course.begunMicros() + ms * MICROS_PER_MS;
+      case Cue.Broken(long ms) -> broke != null && now >= broke + ms * MICROS_PER_MS;
+      case Cue.After after ->
+          course.tasks().stream()
+              .anyMatch(task -> task.task().id().equals(after.task()) && task.stage().isOver());
+      case Cue.Raised raised -> broke != null && isRaised(raised.alarms(), fold, broke);
+    };
+  }
+
+  private static boolean isRaised(Set<AlarmKind> alarms, DrillReducer fold, long since) {
+    return fold.traineeState().alarms().history().stream()
+        .filter(each -> each.reason() == AlarmTransition.Reason.RAISED)
+        .anyMatch(each -> each.atMicros() >= since && alarms.contains(each.alarm().kind()));
+  }
+
+  private void repair(StartedMalfunction begun) {
+    Long diagnosed = begun.diagnosedMicros();
+    if (diagnosed == null) {
+      return;
+    }
+    for (RunningMalfunction one : running) {
+      long after = one.malfunction.repairedAfterMs();
+      if (after > 0
+          && one.begun
+          && !one.repaired
+          && begun.matches(one.malfunction.kind(), one.at)) {
+        one.repaired = true;
+        schedule(
+            diagnosed + after * MICROS_PER_MS,
+            () ->
+                doer.faultsOf(one.commands)
+                    .forEach(fault -> script.submit(new NemesisCommand.RevertFault(fault))));
+      }
+    }
+  }
+
+  private @Nullable DrillEnd endReason(DrillProgress course, long now) {
+    if (course.riskMicros() != null && drill.limits().abortWhenDataAtRisk()) {
+      return DrillEnd.DATA_AT_RISK;
+    }
+    if (now >= course.deadlineMicros()) {
+      return DrillEnd.TIME_OVER;
+    }
+    return isDone(course, now) ? DrillEnd.DONE : null;
+  }
+
+  private boolean isDone(DrillProgress course, long now) {
+    List<TaskState> asked =
+        course.tasks().stream()
+            .filter(task -> task.task().standard() instanceof Standard.Timed)
+            .toList();
+    boolean quiet =
+        stepsLeft == 0
+            && !asked.isEmpty()
+            && asked.stream()
+                .allMatch(task -> task.stage() == Stage.WAITING || task.stage().isOver());
+    if (!quiet) {
+      quietSince = null;
+      return false;
+    }
+    Long since = quietSince;
+    if (since == null) {
+      since = now;
+      quietSince = since;
+    }
+    boolean allOver = asked.stream().allMatch(task -> task.stage().isOver());
+    return allOver || now - since >= UNCUED_MICROS;
+  }
+}

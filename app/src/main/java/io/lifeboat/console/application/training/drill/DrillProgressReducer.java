@@ -1,0 +1,335 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.LogbookCommand.ActOnAlarm;
+import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
+import io.lifeboat.cluster.command.LogbookCommand.BeginDrill;
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.state.SafetyView;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.Pauses;
+import io.lifeboat.console.application.training.drill.DrillReducer.Acknowledgement;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
+import io.lifeboat.console.application.training.drill.TraineeAction.Rating;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Updates the course of a drill with one fact. */
+final class DrillProgressReducer {
+  private static final Logger log = LoggerFactory.getLogger(DrillProgressReducer.class);
+
+  /**
+   * The properties whose violation counts against the trainee, who is not responsible for the
+   * effects of an injected software bug.
+   */
+  private static final Set<SafetyView.Property> CHARGED_TO_TRAINEE =
+      Set.of(
+          SafetyView.Property.ELECTION_SAFETY,
+          SafetyView.Property.LEADER_APPEND_ONLY,
+          SafetyView.Property.LOG_MATCHING,
+          SafetyView.Property.ONE_DECREE_PER_SLOT,
+          SafetyView.Property.LEADER_COMPLETENESS);
+
+  private final Transition moment;
+  private final DrillProgress was;
+
+  private List<TaskState> tasks;
+  private List<TraineeAction> actions;
+  private List<StartedMalfunction> malfunctions;
+  private List<Diagnosis> diagnoses;
+  private List<Acknowledgement> acknowledged;
+  private IntactReplicaTracker copies;
+  private long unservedMicros;
+  private @Nullable Long unservedSinceMicros;
+  private @Nullable Long riskMicros;
+  private long missing;
+  private long deadlineMicros;
+  private final Pauses pauses;
+  private @Nullable DrillEnd end;
+
+  private DrillProgressReducer(DrillProgress was, Transition moment) {
+    this.was = was;
+    this.moment = moment;
+    tasks = was.tasks();
+    actions = was.actions();
+    malfunctions = was.malfunctions();
+    diagnoses = was.diagnoses();
+    acknowledged = was.acknowledged();
+    copies = was.copies();
+    unservedMicros = was.unservedMicros();
+    unservedSinceMicros = was.unservedSinceMicros();
+    riskMicros = was.riskMicros();
+    missing = was.missing();
+    deadlineMicros = was.deadlineMicros();
+    pauses = was.pauses().next(moment.record());
+  }
+
+  /** The first drill of a recording counts. */
+  static @Nullable DrillProgress next(@Nullable DrillProgress course, Transition moment) {
+    if (course == null) {
+      return startDrill(moment);
+    }
+    return course.end() != null ? course : new DrillProgressReducer(course, moment).next();
+  }
+
+  private static @Nullable DrillProgress startDrill(Transition moment) {
+    if (!(moment.record().fact() instanceof Fact.CommandRequested asked)
+        || !(asked.command() instanceof BeginDrill begin)) {
+      return null;
+    }
+    try {
+      Drill drill = DrillParser.parse(begin.drill(), begin.definition());
+      Long downSince = moment.after().service().downSinceMicros();
+      return new DrillProgress(
+          drill,
+          begin.seed(),
+          moment.at(),
+          drill.tasks().stream().map(TaskState::waiting).toList(),
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          IntactReplicaTracker.SOUND,
+          0,
+          downSince == null ? null : (Long) moment.at(),
+          null,
+          0,
+          null,
+          null,
+          moment.at(),
+          moment.at() + drill.limits().timeMs() * 1_000,
+          Pauses.NONE);
+    } catch (BadScenarioException e) {
+      log.warn("A drill of an unknown form cannot be scored: {}", e.getMessage());
+      return null;
+    }
+  }
+
+  private DrillProgress next() {
+    Fact fact = moment.record().fact();
+    copies = copies.next(fact);
+    switch (fact) {
+      case Fact.CommandRequested f -> onCommandRequested(f);
+      case Fact.CommandCompleted f -> onCommandCompleted(f);
+      case Fact.ServiceUnavailable f -> {
+        if (unservedSinceMicros == null) {
+          unservedSinceMicros = Math.max(was.begunMicros(), f.sinceMicros());
+        }
+      }
+      case Fact.ServiceAvailable _ -> {
+        unservedMicros = was.unservedMicros(moment.at());
+        unservedSinceMicros = null;
+      }
+      case Fact.MachinePaused f -> {
+        long lost = f.pausedMs() * 1_000;
+        deadlineMicros += lost;
+        tasks =
+            tasks.stream().map(task -> task.withPause(moment.at(), moment.at() + lost)).toList();
+      }
+      case Fact.FactsDropped f -> missing += f.count();
+      default -> {
+        // This fact only matters through the states of the cluster.
+      }
+    }
+    flagRiskyAction();
+    updateDataRisk();
+    DrillProgress so = course();
+    evaluate(so);
+    if (end != null) {
+      tasks = tasks.stream().map(task -> TaskEvaluator.finish(task, moment.at())).toList();
+    }
+    return course();
+  }
+
+  /** Returns the same list if no task changed, which is true for most facts. */
+  @SuppressWarnings("ReferenceEquality")
+  private void evaluate(DrillProgress so) {
+    List<TaskState> next = null;
+    for (int i = 0; i < tasks.size(); i++) {
+      TaskState task = tasks.get(i);
+      TaskState after = TaskEvaluator.next(task, so, moment);
+      if (after != task) {
+        next = next == null ? new ArrayList<>(tasks) : next;
+        next.set(i, after);
+      }
+    }
+    tasks = next == null ? tasks : next;
+  }
+
+  private DrillProgress course() {
+    return new DrillProgress(
+        was.drill(),
+        was.seed(),
+        was.begunMicros(),
+        tasks,
+        actions,
+        malfunctions,
+        diagnoses,
+        acknowledged,
+        copies,
+        unservedMicros,
+        unservedSinceMicros,
+        riskMicros,
+        missing,
+        end,
+        end == null ? null : (Long) moment.at(),
+        moment.at(),
+        deadlineMicros,
+        pauses);
+  }
+
+  // Commands
+
+  private void onCommandRequested(Fact.CommandRequested asked) {
+    if (asked.command() instanceof LogbookCommand said) {
+      onLogbookEntry(said, asked.actor());
+    } else if (asked.actor() == Actor.OPERATOR) {
+      actions = plus(actions, action(asked.id(), asked.command()));
+    } else if (asked.actor() == Actor.INSTRUCTOR) {
+      MalfunctionKind.of(asked.command(), moment.before().service().leader())
+          .ifPresent(kind -> onMalfunctionStarted(kind, CommandNames.targets(asked.command())));
+    }
+  }
+
+  private void onLogbookEntry(LogbookCommand said, Actor by) {
+    switch (said) {
+      case LogbookCommand.BeginMalfunction c ->
+          MalfunctionKind.ofWord(c.malfunction())
+              .ifPresent(kind -> onMalfunctionStarted(kind, c.nodes()));
+      case LogbookCommand.GiveCue c -> updateTask(c.task(), task -> task.markAssigned(moment.at()));
+      case LogbookCommand.TakeHint c -> updateTask(c.task(), task -> task.withHintsRead(c.hint()));
+      case LogbookCommand.Diagnose c -> onDiagnosis(c.malfunction(), c.nodes());
+      case LogbookCommand.EndDrill c -> end = c.reason();
+      case ActOnAlarm c -> {
+        if (by == Actor.OPERATOR && c.act() == AlarmAct.ACKNOWLEDGE) {
+          acknowledge(c.alarm());
+        }
+      }
+      case LogbookCommand.WriteNote _, LogbookCommand.Housekeeping _, BeginDrill _ -> {}
+    }
+  }
+
+  private void updateTask(String name, java.util.function.UnaryOperator<TaskState> change) {
+    tasks =
+        tasks.stream()
+            .map(task -> task.task().id().equals(name) ? change.apply(task) : task)
+            .toList();
+  }
+
+  private void onMalfunctionStarted(MalfunctionKind kind, List<NodeId> nodes) {
+    malfunctions = plus(malfunctions, new StartedMalfunction(kind, nodes, moment.at(), null));
+  }
+
+  private void acknowledge(@Nullable String alarm) {
+    List<Acknowledgement> next = new ArrayList<>(acknowledged);
+    for (AlarmLine line : moment.traineeBefore().alarms().active()) {
+      if (line.state().needsAcknowledgement() && (alarm == null || line.key().id().equals(alarm))) {
+        next.add(new Acknowledgement(line.key(), line.raisedMicros(), moment.at()));
+      }
+    }
+    acknowledged = next;
+  }
+
+  private void onDiagnosis(String word, List<NodeId> nodes) {
+    MalfunctionKind kind = MalfunctionKind.ofWord(word).orElse(null);
+    boolean right =
+        kind != null && malfunctions.stream().anyMatch(each -> each.matches(kind, nodes));
+    diagnoses = plus(diagnoses, new Diagnosis(word, nodes, moment.at(), right));
+    if (kind != null && right) {
+      malfunctions =
+          malfunctions.stream()
+              .map(each -> each.matches(kind, nodes) ? each.withDiagnosisAt(moment.at()) : each)
+              .toList();
+    }
+  }
+
+  // Actions
+
+  private TraineeAction action(CommandId id, Command command) {
+    return new TraineeAction(id, command, moment.at(), null, rate(command), false);
+  }
+
+  private Rating rate(Command command) {
+    if (command instanceof NemesisCommand.HealAll) {
+      return Rating.SAFETY_LEVER;
+    }
+    if (!CommandNames.isMutating(command)) {
+      return Rating.LOOKED;
+    }
+    Set<NodeId> broken =
+        malfunctions.stream()
+            .map(StartedMalfunction::nodes)
+            .flatMap(Collection::stream)
+            .collect(Collectors.toSet());
+    List<NodeId> targets = CommandNames.targets(command);
+    String word = CommandNames.of(command);
+    boolean needed =
+        !malfunctions.isEmpty()
+            && was.drill().actions().stream()
+                .filter(each -> each.command().equals(word))
+                .anyMatch(
+                    each -> each.anywhere() || targets.isEmpty() || broken.containsAll(targets));
+    return needed ? Rating.NEEDED : Rating.UNNECESSARY;
+  }
+
+  private void onCommandCompleted(Fact.CommandCompleted f) {
+    actions =
+        actions.stream()
+            .map(each -> each.id().equals(f.id()) ? each.with(f.outcome()) : each)
+            .toList();
+  }
+
+  /** Only facts that name the command as their cause count as its consequences. */
+  private void flagRiskyAction() {
+    CommandId cause = moment.record().cause();
+    boolean taken =
+        moment.before().service().margin() >= 0 && moment.after().service().margin() < 0;
+    if (cause != null && taken) {
+      actions =
+          actions.stream()
+              .map(each -> each.id().equals(cause) ? each.withDataRisk() : each)
+              .toList();
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
+  private void updateDataRisk() {
+    boolean isAsBefore =
+        copies == was.copies()
+            && moment.after().safety() == moment.before().safety()
+            && moment.after().members() == moment.before().members();
+    if (riskMicros != null || (isAsBefore && was.nowMicros() > was.begunMicros())) {
+      return;
+    }
+    boolean broken =
+        moment.after().safety().judgements().stream()
+            .anyMatch(
+                each ->
+                    each.verdict() == SafetyView.Verdict.BROKEN
+                        && CHARGED_TO_TRAINEE.contains(each.property()));
+    if (broken || copies.isAtRisk(moment.after().members().voters())) {
+      riskMicros = moment.at();
+    }
+  }
+
+  private static <T> List<T> plus(List<T> list, T one) {
+    List<T> next = new ArrayList<>(list);
+    next.add(Objects.requireNonNull(one));
+    return next;
+  }
+}

@@ -1,0 +1,105 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.RepairKind;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The replicas with a sound copy of all acknowledged data: those that were neither damaged by a
+ * fault nor removed for a rebuild. A stopped node still has its copy. With fewer than a majority of
+ * the voters, acknowledged data may be lost (Raft §5.4).
+ *
+ * @param lacking the other replicas, with the reason
+ * @param asked requested damage that has no outcome yet
+ */
+record IntactReplicaTracker(Map<NodeId, Defect> lacking, Map<CommandId, Damage> asked) {
+  static final IntactReplicaTracker SOUND = new IntactReplicaTracker(Map.of(), Map.of());
+
+  /** Why a copy is not sound. */
+  enum Defect {
+    /** Damage in memory only, which a restart repairs from the log. */
+    MEMORY,
+    FILES,
+    TAKEN_AWAY
+  }
+
+  record Damage(NodeId node, Defect lack) {}
+
+  IntactReplicaTracker {
+    lacking = Map.copyOf(lacking);
+    asked = Map.copyOf(asked);
+  }
+
+  IntactReplicaTracker next(Fact fact) {
+    return switch (fact) {
+      case Fact.CommandRequested f -> asked(f.id(), f.command());
+      case Fact.CommandCompleted f -> onCommandCompleted(f);
+      case Fact.NodeStarting f -> lacking.get(f.node()) == Defect.MEMORY ? without(f.node()) : this;
+      case Fact.NodeRemoved f -> without(f.node());
+      case Fact.RepairChanged f ->
+          switch (f.phase()) {
+            case STARTED ->
+                f.repair() == RepairKind.REBUILD ? with(f.node(), Defect.TAKEN_AWAY) : this;
+            case COMPLETED -> without(f.node());
+            case FAILED -> this;
+          };
+      default -> this;
+    };
+  }
+
+  /** Whether fewer than a majority of these voters have all acknowledged data. */
+  boolean isAtRisk(Set<NodeId> voters) {
+    long sound = voters.stream().filter(node -> !lacking.containsKey(node)).count();
+    return !voters.isEmpty() && sound < Quorum.of(voters.size());
+  }
+
+  private IntactReplicaTracker asked(CommandId id, Command command) {
+    Damage damage =
+        switch (command) {
+          case NemesisCommand.DamageFiles c -> new Damage(c.node(), Defect.FILES);
+          case NemesisCommand.ChangeState c -> new Damage(c.node(), Defect.MEMORY);
+          case NemesisCommand.ApplyWrongly c -> new Damage(c.node(), Defect.MEMORY);
+          default -> null;
+        };
+    if (damage == null) {
+      return this;
+    }
+    Map<CommandId, Damage> next = new HashMap<>(asked);
+    next.put(id, damage);
+    return new IntactReplicaTracker(lacking, next);
+  }
+
+  private IntactReplicaTracker onCommandCompleted(Fact.CommandCompleted f) {
+    Damage damage = asked.get(f.id());
+    if (damage == null) {
+      return this;
+    }
+    Map<CommandId, Damage> left = new HashMap<>(asked);
+    left.remove(f.id());
+    IntactReplicaTracker next = new IntactReplicaTracker(lacking, left);
+    return f.outcome() instanceof Outcome.Fail ? next : next.with(damage.node(), damage.lack());
+  }
+
+  private IntactReplicaTracker with(NodeId node, Defect lack) {
+    Map<NodeId, Defect> next = new HashMap<>(lacking);
+    next.merge(node, lack, (was, is) -> was.compareTo(is) > 0 ? was : is);
+    return new IntactReplicaTracker(next, asked);
+  }
+
+  private IntactReplicaTracker without(NodeId node) {
+    if (!lacking.containsKey(node)) {
+      return this;
+    }
+    Map<NodeId, Defect> next = new HashMap<>(lacking);
+    next.remove(node);
+    return new IntactReplicaTracker(next, asked);
+  }
+}

@@ -1,0 +1,16 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.model.NodeId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A drill as its trainee plays it, here or on another machine. */
+public interface PlayableDrill {
+  @Nullable DrillView view();
+
+  void takeHint(String task);
+
+  void diagnose(MalfunctionKind kind, List<NodeId> nodes);
+
+  void giveUp();
+}

@@ -1,0 +1,197 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
+import io.lifeboat.console.application.training.drill.TaskState.Stage;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates tasks according to the facts. */
+final class TaskEvaluator {
+  private static final long MICROS_PER_MS = 1_000;
+
+  private TaskEvaluator() {}
+
+  /** The task after another fact. */
+  static TaskState next(TaskState task, DrillProgress course, Transition moment) {
+    if (task.task().standard() instanceof Standard.Standing standing) {
+      boolean broken = !task.stage().isOver() && isViolated(standing, course, moment.at());
+      return broken ? task.markMissed(moment.at()) : task;
+    }
+    if (task.stage().isOver() || !(task.task().standard() instanceof Standard.Timed asked)) {
+      return task;
+    }
+    // A trainee may restore the cluster before a task asks for it.
+    TaskState now = task.withHeldSince(heldSince(task, asked, course, moment));
+    if (task.stage() == Stage.WAITING) {
+      return now;
+    }
+    Long done = doneMicros(task, asked, course, moment);
+    Long since = asked instanceof Standard.ReplicasAgree ? null : now.heldSinceMicros();
+    if (done == null && since != null) {
+      long held = moment.at() - Math.max(since, assignedMicros(task));
+      done = held >= heldMs(asked) * MICROS_PER_MS ? since : null;
+    }
+    if (done != null) {
+      return now.markMet(Math.max(done, assignedMicros(task)));
+    }
+    return moment.at() > task.expiryMicros() && since == null ? now.markMissed(moment.at()) : now;
+  }
+
+  /** The task at the end of the drill. */
+  static TaskState finish(TaskState task, long atMicros) {
+    if (task.stage().isOver()) {
+      return task;
+    }
+    if (task.task().standard() instanceof Standard.Standing) {
+      return task.markMet(atMicros);
+    }
+    return task.stage() == Stage.OPEN ? task.markMissed(atMicros) : task;
+  }
+
+  private static long assignedMicros(TaskState task) {
+    Long given = task.givenMicros();
+    return given == null ? 0 : given;
+  }
+
+  private static boolean isViolated(Standard.Standing standing, DrillProgress course, long at) {
+    return switch (standing) {
+      case Standard.KeepServing(long most) -> course.unservedMicros(at) > most * MICROS_PER_MS;
+      case Standard.KeepData() -> course.riskMicros() != null;
+    };
+  }
+
+  /** When a one-off requirement was met, or null. */
+  private static @Nullable Long doneMicros(
+      TaskState task, Standard.Timed asked, DrillProgress course, Transition moment) {
+    return switch (asked) {
+      case Standard.Acknowledge acknowledge ->
+          course.acknowledged().stream()
+              .filter(each -> acknowledge.matches(each.alarm().kind()))
+              .filter(each -> each.raisedMicros() >= firstMalfunctionMicros(course))
+              .map(DrillReducer.Acknowledgement::atMicros)
+              .findFirst()
+              .orElse(null);
+      case Standard.Diagnose diagnose -> diagnosedMicros(diagnose.kind(), course);
+      case Standard.Act act ->
+          course.actions().stream()
+              .filter(each -> each.outcome() instanceof Outcome.Ok)
+              .filter(each -> act.commands().contains(CommandNames.of(each.command())))
+              .filter(each -> each.atMicros() >= firstMalfunctionMicros(course))
+              .map(each -> Math.max(each.atMicros(), moment.at()))
+              .findFirst()
+              .orElse(null);
+      case Standard.ReplicasAgree() ->
+          areReplicasConsistent(moment, assignedMicros(task)) ? (Long) moment.at() : null;
+      case Standard.Level _,
+          Standard.Restore _,
+          Standard.NodesRunning _,
+          Standard.Margin _,
+          Standard.NothingBroken _ ->
+          null;
+    };
+  }
+
+  private static long firstMalfunctionMicros(DrillProgress course) {
+    return course.malfunctions().isEmpty()
+        ? course.begunMicros()
+        : course.malfunctions().getFirst().atMicros();
+  }
+
+  private static @Nullable Long diagnosedMicros(
+      @Nullable MalfunctionKind kind, DrillProgress course) {
+    int expected = kind == null ? course.drill().selectMalfunctions(course.seed()).size() : 1;
+    long last = 0;
+    int right = 0;
+    for (StartedMalfunction each : course.malfunctions()) {
+      if (kind == null || each.kind() == kind) {
+        Long at = each.diagnosedMicros();
+        if (at == null) {
+          return null;
+        }
+        last = Math.max(last, at);
+        right++;
+      }
+    }
+    return right >= expected ? (Long) last : null;
+  }
+
+  /** Whether this fact reports a comparison of all members and no damage is known. */
+  private static boolean areReplicasConsistent(Transition moment, long givenMicros) {
+    ConsoleState now = moment.after();
+    Set<NodeId> voters = now.members().voters();
+    return moment.record().fact() instanceof Fact.ReplicasAgree f
+        && moment.at() >= givenMicros
+        && new HashSet<>(f.nodes()).containsAll(voters)
+        && voters.stream().noneMatch(node -> now.detection().isDamaged(node));
+  }
+
+  /** When a sustained requirement started to hold, or null. */
+  private static @Nullable Long heldSince(
+      TaskState task, Standard.Timed asked, DrillProgress course, Transition moment) {
+    boolean holds =
+        switch (asked) {
+          case Standard.Level level -> level.levels().contains(levelOf(moment.after()));
+          case Standard.Restore _ -> isServiceAvailable(moment.after());
+          case Standard.NodesRunning _ -> areAllMembersRunning(moment.after(), course);
+          case Standard.Margin margin ->
+              isServiceAvailable(moment.after())
+                  && moment.after().service().margin() >= margin.least();
+          case Standard.NothingBroken _ ->
+              moment.after().ledger().active().isEmpty() && course.copies().lacking().isEmpty();
+          case Standard.ReplicasAgree _ ->
+              course.copies().lacking().isEmpty()
+                  && (task.heldSinceMicros() != null
+                      || areReplicasConsistent(moment, firstMalfunctionMicros(course)));
+          case Standard.Acknowledge _, Standard.Diagnose _, Standard.Act _ -> false;
+        };
+    if (!holds) {
+      return null;
+    }
+    Long since = task.heldSinceMicros();
+    return since == null ? (Long) moment.at() : since;
+  }
+
+  private static long heldMs(Standard.Timed asked) {
+    return switch (asked) {
+      case Standard.Restore(long held) -> held;
+      case Standard.NodesRunning(long held) -> held;
+      case Standard.Margin(int _, long held) -> held;
+      case Standard.NothingBroken(long held) -> held;
+      case Standard.Level _,
+          Standard.Acknowledge _,
+          Standard.Diagnose _,
+          Standard.Act _,
+          Standard.ReplicasAgree _ ->
+          0;
+    };
+  }
+
+  private static ServiceLevel levelOf(ConsoleState now) {
+    DegradationView.LevelView level = now.degradation().level();
+    return level == null ? ServiceLevel.NORMAL : level.level();
+  }
+
+  private static boolean isServiceAvailable(ConsoleState now) {
+    return now.service().status() == ServiceStatus.UP
+        || now.service().status() == ServiceStatus.DEGRADED;
+  }
+
+  /** Whether there are as many members as at the start, and all of them run and vote. */
+  private static boolean areAllMembersRunning(ConsoleState now, DrillProgress course) {
+    Set<NodeId> voters = now.members().voters();
+    return voters.size() >= course.drill().beginning().nodes()
+        && now.nodes().stream()
+            .filter(node -> voters.contains(node.node()))
+            .allMatch(node -> node.status() == NodeStatus.RUNNING && !node.cutOff());
+  }
+}

@@ -1,0 +1,49 @@
+package io.lifeboat.console.application.training.drill;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command of the trainee.
+ *
+ * @param outcome null while there is none
+ * @param worth how it counts for the score, as far as is known
+ * @param endangered whether facts that it certainly caused show a lost quorum
+ */
+public record TraineeAction(
+    CommandId id,
+    Command command,
+    long atMicros,
+    @Nullable Outcome outcome,
+    Rating worth,
+    boolean endangered) {
+
+  /** How a command counts. */
+  public enum Rating {
+    /** It only read data or made a copy. */
+    LOOKED,
+    /** It certainly had no effect. */
+    REFUSED,
+    /** It is allowed in this drill, on a node with a malfunction. */
+    NEEDED,
+    UNNECESSARY,
+    /** The command was <em>Heal all</em>. */
+    SAFETY_LEVER
+  }
+
+  TraineeAction with(Outcome end) {
+    return new TraineeAction(
+        id,
+        command,
+        atMicros,
+        end,
+        end instanceof Outcome.Fail ? Rating.REFUSED : worth,
+        endangered);
+  }
+
+  TraineeAction withDataRisk() {
+    return new TraineeAction(id, command, atMicros, outcome, worth, true);
+  }
+}

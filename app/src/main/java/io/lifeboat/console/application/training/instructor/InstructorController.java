@@ -1,0 +1,391 @@
+package io.lifeboat.console.application.training.instructor;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.history.HistoryDamagedException;
+import io.lifeboat.cluster.history.HistoryReader;
+import io.lifeboat.console.application.text.InstructorMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillController;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The instructor's tools apart from faults: pause the trainee, save and restore checkpoints, and
+ * create a drill from the run. All methods are for the window's thread; files are handled on other
+ * threads.
+ */
+public final class InstructorController {
+  private static final Logger log = LoggerFactory.getLogger(InstructorController.class);
+  private static final int MOST_NAME = 60;
+  private static final int MOST_FACTS = 200_000;
+
+  private final InstructorLedExercise exercise;
+  private final WindowControl door;
+  private final CheckpointStore conditions;
+  private final CheckpointSaver taker;
+  private final @Nullable Path recording;
+  private final IntSupplier faults;
+  private final BooleanSupplier drilling;
+  private final Cluster cluster;
+  private final Executor work;
+  private final Executor home;
+  private List<ClusterCheckpoint> listed = List.of();
+  private int unreadable;
+  private boolean looked;
+  private boolean busy;
+  private @Nullable Text note;
+
+  /** Access to the windows. */
+  public interface WindowControl {
+    /**
+     * Restarts both windows from a checkpoint.
+     *
+     * @param copy a directory with a copy of the files
+     */
+    void restoreCheckpoint(ClusterCheckpoint condition, Path copy);
+
+    /** Brings the trainee's window to the front. */
+    void showTrainee();
+
+    boolean isTraineeShown();
+
+    /** Covers the trainee's window, or uncovers it. */
+    void setTraineePaused(boolean on);
+
+    /** Ends the exercise and returns to the user's own cluster. */
+    void leave();
+  }
+
+  /**
+   * Creates a desk that has not read any files yet.
+   *
+   * @param data the data directory of the cluster
+   * @param recording the recording of this run, or null when there is none
+   * @param faults the number of active faults
+   * @param drilling whether a drill is running
+   * @param work runs tasks that take time
+   * @param home runs tasks on the window's thread
+   */
+  public InstructorController(
+      InstructorLedExercise exercise,
+      WindowControl door,
+      CheckpointStore conditions,
+      Path data,
+      @Nullable Path recording,
+      IntSupplier faults,
+      BooleanSupplier drilling,
+      Executor work,
+      Executor home) {
+    this.exercise = exercise;
+    this.door = door;
+    this.conditions = conditions;
+    this.recording = recording;
+    this.faults = faults;
+    this.drilling = drilling;
+    this.work = work;
+    this.home = home;
+    cluster = exercise.instructorCluster();
+    taker =
+        new CheckpointSaver(exercise.underlyingCluster(), data, conditions, InstantSource.system());
+  }
+
+  // The trainee
+
+  public boolean isTraineePaused() {
+    return exercise.isTraineePaused();
+  }
+
+  /** Pauses the trainee, or lets the trainee continue. */
+  public void hold(boolean on) {
+    exercise.setTraineePaused(on, on ? "The trainee is held." : "The trainee goes on.");
+    door.setTraineePaused(on);
+  }
+
+  public boolean isTraineeShown() {
+    return door.isTraineeShown();
+  }
+
+  public void showTrainee() {
+    door.showTrainee();
+  }
+
+  public void leave() {
+    door.leave();
+  }
+
+  // Checkpoints
+
+  /** Loads the list if necessary. Called when the panel is visible. */
+  public void refresh() {
+    if (!looked) {
+      looked = true;
+      work.execute(this::reload);
+    }
+  }
+
+  private void reload() {
+    try {
+      CheckpointStore.Listing read = conditions.list();
+      home.execute(
+          () -> {
+            listed = read.conditions();
+            unreadable = read.unreadable().size();
+          });
+    } catch (IOException | UncheckedIOException e) {
+      log.warn("LB-012: the initial conditions cannot be read", e);
+      home.execute(
+          () -> note = Text.of(InstructorMsg.NOTE_UNREADABLE, String.valueOf(e.getMessage())));
+    }
+  }
+
+  /** The checkpoints, newest first. */
+  public List<ClusterCheckpoint> checkpoints() {
+    return listed;
+  }
+
+  /** The number of unreadable checkpoints. */
+  public int unreadableCount() {
+    return unreadable;
+  }
+
+  /** Whether a task is in progress. */
+  public boolean isBusy() {
+    return busy;
+  }
+
+  /** The message for the last request; null when there is none. */
+  public @Nullable Text statusMessage() {
+    return note;
+  }
+
+  /** Why no checkpoint can be saved now; null when it is possible. */
+  public @Nullable Text refusalReason() {
+    if (busy || drilling.getAsBoolean()) {
+      return Text.of(busy ? InstructorMsg.BUSY : InstructorMsg.TAKE_DRILL);
+    }
+    return CheckpointSaver.refusalReason(cluster.report(), faults.getAsInt());
+  }
+
+  /** Saves a checkpoint with this name. */
+  public void saveCheckpoint(String name) {
+    Text obstacle = refusalReason();
+    if (obstacle != null) {
+      note = obstacle;
+      return;
+    }
+    String called = name.strip();
+    String kept = called.substring(0, Math.min(MOST_NAME, called.length()));
+    runInBackground(
+        Text.of(InstructorMsg.NOTE_TAKING),
+        () -> {
+          exercise.setSavingCheckpoint(true);
+          try {
+            CheckpointSaver.SaveResult taken = taker.save(kept);
+            String left = taken.notRestarted();
+            return left == null
+                ? Text.of(
+                    InstructorMsg.NOTE_TAKEN,
+                    kept,
+                    taken.condition().files().size(),
+                    conditions.size(taken.condition()) / 1_048_576.0)
+                : Text.of(InstructorMsg.NOTE_TAKEN_NOT_WHOLE, kept, left);
+          } catch (CheckpointSaver.SaveFailedException e) {
+            log.warn("LB-012: no initial condition was taken", e);
+            return e.reason();
+          } catch (CheckpointStore.FullException e) {
+            log.warn("LB-012: {}", e.getMessage());
+            return Text.of(InstructorMsg.NOTE_FULL);
+          } catch (IOException e) {
+            log.warn("LB-012: no initial condition was taken", e);
+            return Text.of(InstructorMsg.NOTE_NOT_TAKEN, String.valueOf(e.getMessage()));
+          } finally {
+            exercise.setSavingCheckpoint(false);
+          }
+        });
+  }
+
+  /** Deletes a checkpoint. */
+  public void deleteCheckpoint(ClusterCheckpoint condition) {
+    runInBackground(
+        Text.of(InstructorMsg.NOTE_DELETING),
+        () -> {
+          try {
+            conditions.delete(condition);
+            return Text.of(InstructorMsg.NOTE_DELETED, condition.name());
+          } catch (IOException e) {
+            log.warn("LB-012: {} was not deleted", condition.id(), e);
+            return Text.of(InstructorMsg.NOTE_NOT_DELETED, String.valueOf(e.getMessage()));
+          }
+        });
+  }
+
+  /** Restores a checkpoint: this run ends, and a new one starts with a copy of the files. */
+  public void backtrack(ClusterCheckpoint condition) {
+    if (busy) {
+      return;
+    }
+    busy = true;
+    note = Text.of(InstructorMsg.NOTE_COPYING);
+    work.execute(
+        () -> {
+          try {
+            Path copy = copy(condition);
+            home.execute(() -> door.restoreCheckpoint(condition, copy));
+          } catch (IOException | RuntimeException e) {
+            log.warn("LB-012: {} cannot be gone back to", condition.id(), e);
+            Text why =
+                e instanceof CheckpointStore.DamagedException
+                    ? Text.of(
+                        InstructorMsg.NOTE_DAMAGED,
+                        condition.name(),
+                        String.valueOf(e.getMessage()))
+                    : Text.of(InstructorMsg.NOTE_UNREADABLE, String.valueOf(e.getMessage()));
+            home.execute(
+                () -> {
+                  busy = false;
+                  note = why;
+                });
+          }
+        });
+  }
+
+  /** Verifies the copy before anything ends, so that a damaged one has no effect. */
+  private Path copy(ClusterCheckpoint condition) throws IOException {
+    Path copy = DataDirectory.createTemporary();
+    try {
+      conditions.restore(condition, copy);
+      return copy;
+    } catch (IOException | RuntimeException e) {
+      DataDirectory.removeTemporary(copy);
+      throw e;
+    }
+  }
+
+  /** Shows a message here, for example that a restore failed. */
+  public void showStatus(Text words) {
+    note = words;
+  }
+
+  @FunctionalInterface
+  private interface Work {
+    Text run();
+  }
+
+  private void runInBackground(Text meanwhile, Work task) {
+    runInBackground(meanwhile, task, () -> {});
+  }
+
+  private void runInBackground(Text meanwhile, Work task, Runnable then) {
+    if (busy) {
+      return;
+    }
+    busy = true;
+    note = meanwhile;
+    work.execute(
+        () -> {
+          Text said;
+          try {
+            said = task.run();
+          } catch (RuntimeException e) {
+            log.error("LB-012: it came to nothing", e);
+            said = Text.of(InstructorMsg.NOTE_NOTHING, e.toString());
+          }
+          Text told = said;
+          home.execute(
+              () -> {
+                busy = false;
+                note = told;
+                then.run();
+              });
+          reload();
+        });
+  }
+
+  // A drill from this run
+
+  /** Whether the run is recorded, because the drill is created from the recording. */
+  public boolean isRecorded() {
+    return recording != null;
+  }
+
+  /** Creates the text of a drill from the instructor's faults in this run. */
+  public void draftDrill(String id, Consumer<String> use) {
+    Path file = recording;
+    if (file == null) {
+      note = Text.of(InstructorMsg.NOTE_NOT_RECORDED);
+      return;
+    }
+    AtomicReference<@Nullable String> draft = new AtomicReference<>();
+    runInBackground(
+        Text.of(InstructorMsg.NOTE_READING),
+        () -> {
+          try {
+            draft.set(DrillController.fromRecording(readFacts(file), id).orElse(null));
+            return Text.of(
+                draft.get() == null ? InstructorMsg.NOTE_NOTHING_BROKEN : InstructorMsg.NOTE_DRILL);
+          } catch (IOException e) {
+            log.warn("LB-011: the recording cannot be read", e);
+            return Text.of(InstructorMsg.NOTE_UNREADABLE, String.valueOf(e.getMessage()));
+          }
+        },
+        () -> {
+          String text = draft.get();
+          if (text != null) {
+            use.accept(text);
+          }
+        });
+  }
+
+  /** A recording has hundreds of facts a second, but only commands and leaders matter here. */
+  private static boolean isRelevantToDraft(Fact fact) {
+    return switch (fact) {
+      case Fact.ClusterStarting _,
+          Fact.CommandRequested _,
+          Fact.LeaderElected _,
+          Fact.LeaderReady _,
+          Fact.SteppedDown _,
+          Fact.RoleChanged _,
+          Fact.TermAdvanced _,
+          Fact.NodeStarting _,
+          Fact.NodeStarted _,
+          Fact.NodeStopped _,
+          Fact.NodeKilled _,
+          Fact.NodeFrozen _,
+          Fact.NodeUnfrozen _ ->
+          true;
+      default -> false;
+    };
+  }
+
+  private static List<FactRecord> readFacts(Path file) throws IOException {
+    List<FactRecord> facts = new ArrayList<>();
+    try (HistoryReader reader = HistoryReader.open(file)) {
+      for (FactRecord record = reader.next();
+          record != null && facts.size() < MOST_FACTS;
+          record = reader.next()) {
+        if (isRelevantToDraft(record.fact())) {
+          facts.add(record);
+        }
+      }
+    } catch (HistoryDamagedException e) {
+      // The last line may be incomplete.
+      log.debug("Read up to {}", e.getMessage());
+    }
+    return facts;
+  }
+}

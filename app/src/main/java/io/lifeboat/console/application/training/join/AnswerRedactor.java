@@ -1,0 +1,83 @@
+package io.lifeboat.console.application.training.join;
+
+import io.lifeboat.console.application.training.drill.Cue;
+import io.lifeboat.console.application.training.drill.DrillTask;
+import io.lifeboat.console.application.training.drill.DrillView;
+import io.lifeboat.console.application.training.drill.Phrase;
+import io.lifeboat.console.application.training.drill.Standard;
+import io.lifeboat.console.application.training.drill.TaskState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Removes anything that would give away a drill's answers before it leaves the instructor's
+ * machine.
+ */
+final class AnswerRedactor {
+  private static final Phrase HIDDEN = new Phrase("", "");
+
+  private AnswerRedactor() {}
+
+  static DrillView redact(DrillView view) {
+    if (view.phase() == DrillView.Phase.OVER) {
+      return view;
+    }
+    return new DrillView(
+        view.id(),
+        view.seed(),
+        view.grade(),
+        view.title(),
+        view.story(),
+        view.phase(),
+        view.nowMicros(),
+        view.begunMicros(),
+        view.untilMicros(),
+        view.tasks().stream()
+            .filter(task -> task.stage() != TaskState.Stage.WAITING)
+            .map(AnswerRedactor::redact)
+            .toList(),
+        view.diagnoses(),
+        view.nodes(),
+        view.obstacle(),
+        view.end(),
+        view.points(),
+        null);
+  }
+
+  private static TaskState redact(TaskState state) {
+    DrillTask task = state.task();
+    boolean over = state.stage().isOver();
+    List<DrillTask.Hint> hints = new ArrayList<>();
+    task.hints()
+        .forEach(
+            hint ->
+                hints.add(
+                    hints.size() < state.hints() ? hint : new DrillTask.Hint(hint.cost(), HIDDEN)));
+    Standard standard =
+        switch (task.standard()) {
+          case Standard.Diagnose _ -> new Standard.Diagnose(null);
+          case Standard.Acknowledge _ -> new Standard.Acknowledge(Set.of());
+
+          default -> task.standard();
+        };
+    DrillTask shown =
+        new DrillTask(
+            task.id(),
+            new Cue(new Cue.At(0), task.cue().words()),
+            standard,
+            task.withinMs(),
+            over ? task.met() : HIDDEN,
+            over ? task.notMet() : HIDDEN,
+            hints,
+            task.points());
+    return new TaskState(
+        shown,
+        state.stage(),
+        state.givenMicros(),
+        state.heldSinceMicros(),
+        state.endedMicros(),
+        state.hints(),
+        state.pausedMicros());
+  }
+}

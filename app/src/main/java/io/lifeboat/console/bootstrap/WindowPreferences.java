@@ -1,0 +1,122 @@
+package io.lifeboat.console.bootstrap;
+
+import io.lifeboat.console.application.settings.Preferences;
+import io.lifeboat.console.application.settings.WindowBounds;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.shell.ConsoleWindow;
+import io.lifeboat.console.ui.theme.Appearance;
+import io.lifeboat.console.ui.theme.Theme;
+import java.util.List;
+import java.util.Map;
+import javafx.application.ColorScheme;
+import javafx.application.Platform;
+import javafx.geometry.Rectangle2D;
+import javafx.stage.Screen;
+import javafx.stage.Stage;
+
+/**
+ * Applies the saved preferences to the window at the start. Saves only the user's changes at the
+ * end, so that a command-line option does not persist.
+ */
+final class WindowPreferences {
+  private static final String MAIN = "main";
+  private static final String UPPER = "upper";
+  private static final double WIDTH = 1440;
+  private static final double HEIGHT = 900;
+
+  private final I18n i18n;
+  private final Appearance look;
+  private final Display display;
+  private final ConsoleWindow window;
+  private final Language firstLanguage;
+  private final Theme firstTheme;
+
+  WindowPreferences(I18n i18n, Appearance look, Display display, ConsoleWindow window) {
+    this.i18n = i18n;
+    this.look = look;
+    this.display = display;
+    this.window = window;
+    this.firstLanguage = i18n.language();
+    this.firstTheme = look.theme();
+  }
+
+  static Theme theme(io.lifeboat.console.application.settings.ThemeChoice chosen) {
+    return switch (chosen) {
+      case LIGHT -> Theme.LIGHT;
+      case DARK -> Theme.DARK;
+      case SYSTEM ->
+          Platform.getPreferences().getColorScheme() == ColorScheme.DARK ? Theme.DARK : Theme.LIGHT;
+    };
+  }
+
+  /** Restores the window's position if it is still on a screen. */
+  void restorePosition(Stage stage, Preferences preferences) {
+    Map<String, List<Double>> dividers = preferences.dividers();
+    if (dividers.keySet().containsAll(List.of(MAIN, UPPER))) {
+      window
+          .layout()
+          .setDividers(firstDividerPosition(dividers, MAIN), firstDividerPosition(dividers, UPPER));
+    }
+    window.layout().selectPanels(preferences.decks());
+    Rectangle2D screen = Screen.getPrimary().getVisualBounds();
+    stage.setWidth(Math.min(WIDTH, screen.getWidth()));
+    stage.setHeight(Math.min(HEIGHT, screen.getHeight()));
+    WindowBounds place = preferences.window();
+    if (place != null && isOnScreen(place)) {
+      stage.setX(place.x());
+      stage.setY(place.y());
+      stage.setWidth(place.width());
+      stage.setHeight(place.height());
+      stage.setMaximized(place.maximized());
+    }
+  }
+
+  private static double firstDividerPosition(Map<String, List<Double>> dividers, String pane) {
+    List<Double> positions = dividers.getOrDefault(pane, List.of());
+    return positions.isEmpty() ? 0.5 : positions.getFirst();
+  }
+
+  private static boolean isOnScreen(WindowBounds place) {
+    return Screen.getScreens().stream()
+        .anyMatch(
+            screen ->
+                screen.getVisualBounds().contains(place.x() + place.width() / 2, place.y() + 20));
+  }
+
+  /** The current preferences. */
+  Preferences capture(Stage stage, Preferences before) {
+    Preferences after =
+        before
+            .withTourSeen(before.tourSeen() || window.hasSeenTour())
+            .withTextScale(look.normalTextScale())
+            .withReduceMotion(display.reduceMotionProperty().get());
+    if (i18n.language() != firstLanguage) {
+      after = after.withLanguage(i18n.language());
+    }
+    if (look.theme().isDark() != firstTheme.isDark()) {
+      after =
+          after.withTheme(
+              look.theme().isDark()
+                  ? io.lifeboat.console.application.settings.ThemeChoice.DARK
+                  : io.lifeboat.console.application.settings.ThemeChoice.LIGHT);
+    }
+    if (stage.getWidth() > 0 && !stage.isFullScreen() && !stage.isIconified()) {
+      after =
+          after.withWindow(
+              new WindowBounds(
+                  stage.getX(),
+                  stage.getY(),
+                  stage.getWidth(),
+                  stage.getHeight(),
+                  stage.isMaximized()));
+    }
+    for (Map.Entry<String, String> chosen : window.layout().selectedPanels().entrySet()) {
+      after = after.withSelectedTab(chosen.getKey(), chosen.getValue());
+    }
+    return after
+        .withDividers(MAIN, List.of(window.layout().dockDivider()))
+        .withDividers(UPPER, List.of(window.layout().sideDivider()));
+  }
+}

@@ -1,0 +1,42 @@
+package io.lifeboat.console.cli.hunt;
+
+import io.lifeboat.cluster.hunt.Finding;
+import io.lifeboat.cluster.hunt.Symptom;
+import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.text.Text;
+
+/** Describes a finding. */
+final class FindingFormatter {
+  /** The evidence of a check can list many keys; a scenario's description has a limit. */
+  private static final int MOST_EVIDENCE_CHARS = 400;
+
+  private FindingFormatter() {}
+
+  /** What went wrong. The evidence of a check is in English, as in the output of a run. */
+  static Text describeSymptom(Symptom symptom) {
+    return switch (symptom.kind()) {
+      case SAFETY, RECOVERY ->
+          Text.of(HuntMsg.CHECK_BROKEN, symptom.subject(), truncate(symptom.evidence()));
+      case ENDLESS_COMMAND -> Text.of(HuntMsg.ENDLESS_COMMAND, symptom.subject());
+      case STACK_TRACE ->
+          symptom.variant().isEmpty()
+              ? Text.of(HuntMsg.STACK_TRACE_PLAIN, symptom.subject())
+              : Text.of(HuntMsg.STACK_TRACE, symptom.subject(), symptom.variant());
+    };
+  }
+
+  /** Its size, and how often it was reproduced. */
+  static Text figures(Finding finding) {
+    Text steps = Text.of(HuntMsg.STEPS, finding.plan().size(), finding.drawnSteps());
+    return finding.tried() == 0
+        ? Text.of(HuntMsg.NOT_REPRODUCED_YET, steps)
+        : Text.of(HuntMsg.REPRODUCED, steps, finding.reproduced(), finding.tried());
+  }
+
+  private static String truncate(String evidence) {
+    String line = PlainLine.of(evidence);
+    return line.length() <= MOST_EVIDENCE_CHARS
+        ? line
+        : line.substring(0, MOST_EVIDENCE_CHARS) + "…";
+  }
+}

@@ -1,0 +1,45 @@
+package io.lifeboat.console.ui.present;
+
+import io.lifeboat.console.application.training.demo.DemoPresenter;
+import io.lifeboat.console.application.training.demo.DemoRun;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.PresentMsg;
+
+/** The words of a demonstration's caption. */
+final class DemoCaptions {
+  private DemoCaptions() {}
+
+  static String caption(DemoRun run, DemoPresenter pictures, I18n i18n) {
+    return run.number() > 0
+        ? pictures.caption(i18n.language())
+        : i18n.text(PresentMsg.DEMO_PREPARING);
+  }
+
+  /** The place in the demonstration, and whether the picture is a replay. */
+  static String statusLine(DemoRun run, DemoPresenter pictures, I18n i18n) {
+    String place =
+        run.number() <= 1
+            ? i18n.text(PresentMsg.DEMO_KEYS)
+            : i18n.text(
+                PresentMsg.DEMO_PLACE,
+                run.demo().title().in(i18n.language()),
+                run.number(),
+                run.demo().parts().size());
+    return place
+        + describePlayback(run, pictures, i18n)
+        + (run.isPaused() ? i18n.text(PresentMsg.DEMO_PAUSED) : "");
+  }
+
+  private static String describePlayback(DemoRun run, DemoPresenter pictures, I18n i18n) {
+    if (pictures.slowdownFactor() > 0) {
+      return i18n.text(PresentMsg.DEMO_SLOWED, pictures.slowdownFactor());
+    }
+    if (run.isShowingEarlierPart()) {
+      return i18n.text(PresentMsg.DEMO_REPLAY);
+    }
+    if (run.hasTimedOut()) {
+      return i18n.text(PresentMsg.DEMO_MISSED);
+    }
+    return run.isWaiting() ? i18n.text(PresentMsg.DEMO_WAITING) : "";
+  }
+}

@@ -1,0 +1,172 @@
+package io.lifeboat.console.ui.shell;
+
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.InstructorMsg;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.ui.control.Deck;
+import io.lifeboat.console.ui.control.Lazy;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.drill.DrillFrame;
+import io.lifeboat.console.ui.drill.DrillPane;
+import io.lifeboat.console.ui.drill.DrillPanel;
+import io.lifeboat.console.ui.frame.Panels;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.palette.PaletteEntry;
+import io.lifeboat.console.ui.theme.Appearance;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.scene.Node;
+import org.jspecify.annotations.Nullable;
+
+/** Manages the Drills panel and, during a drill, the task tab and the debrief. */
+final class DrillUiCoordinator {
+  static final String PANEL = "drills";
+  private static final String TAB = "drill";
+
+  private final DrillController desk;
+  private final Panels panels;
+  private final I18n i18n;
+  private final WindowRole role;
+  private final Lazy<DrillPane> pane;
+  private @Nullable DrillFrame frame;
+  private boolean shown;
+  private boolean debriefed;
+
+  /**
+   * @param centre the deck of pages
+   * @param role the user's role
+   */
+  DrillUiCoordinator(
+      DrillController desk,
+      Panels panels,
+      Deck centre,
+      I18n i18n,
+      Appearance look,
+      WindowRole role) {
+    this.desk = desk;
+    this.panels = panels;
+    this.role = role;
+    this.i18n = i18n;
+    // The desk outlives the window, so an old panel must not receive the next drill's updates.
+    desk.setOnChange(() -> {});
+    // The palette and the tour can start a drill before the panel has been opened.
+    if (role == WindowRole.OPERATOR) {
+      desk.refresh();
+    }
+    pane = new Lazy<>(() -> pane(desk, role, i18n, look));
+    panels.add(centre, PANEL, DrillMsg.PANEL, pane, (s, now) -> pane.get().show());
+  }
+
+  private static DrillPane pane(DrillController desk, WindowRole role, I18n i18n, Appearance look) {
+    DrillPane made = new DrillPane(desk, i18n, look);
+    switch (role) {
+      case LED -> made.setInstructorLed(InstructorMsg.WAITING);
+      case INSTRUCTOR -> made.makeReadOnly();
+      case OPERATOR, RECORDING, TRAINEE -> {}
+    }
+    return made;
+  }
+
+  /** Adds the trainee's tasks to the side, and returns the frame that belongs above every page. */
+  Node addTasks(Deck side, Display display) {
+    boolean led = role == WindowRole.LED;
+    DrillPanel tasks = new DrillPanel(desk, i18n);
+    if (led) {
+      tasks.setPlaceholder(InstructorMsg.WAITING);
+    }
+    display.addPickListener(tasks::selectNode);
+    panels.add(
+        side,
+        TAB,
+        led ? InstructorMsg.EXERCISE : DrillMsg.MARK_DRILL,
+        tasks,
+        (s, now) -> tasks.show());
+    side.select(TAB);
+    Runnable open =
+        () -> {
+          panels.select(ConsolePanels.CLUSTER);
+          panels.select(TAB);
+        };
+    DrillFrame made = new DrillFrame(desk, i18n, open, !led);
+    frame = made;
+    return made;
+  }
+
+  /** The palette entries that start drills. */
+  List<PaletteEntry> entries() {
+    List<PaletteEntry> all = new ArrayList<>();
+    if (role == WindowRole.OPERATOR
+        || role == WindowRole.TRAINEE
+        || role == WindowRole.INSTRUCTOR) {
+      all.add(
+          new PaletteEntry(
+              i18n.text(DrillMsg.BLIND),
+              i18n.text(DrillMsg.BLIND_MEANS),
+              "",
+              true,
+              () -> desk.startBlind(DrillController.randomSeed())));
+      for (DrillController.ListEntry offer : desk.entries()) {
+        all.add(
+            new PaletteEntry(
+                i18n.text(DrillMsg.START_NAMED, offer.drill().title().in(i18n.language())),
+                "",
+                "",
+                true,
+                () -> desk.start(offer.drill(), DrillController.randomSeed())));
+      }
+    }
+    if (role == WindowRole.TRAINEE) {
+      all.add(
+          new PaletteEntry(
+              i18n.text(DrillMsg.LEAVE), i18n.text(DrillMsg.LEAVE_MEANS), "", true, desk::leave));
+    }
+    if (desk.canLead()) {
+      all.add(
+          new PaletteEntry(
+              i18n.text(InstructorMsg.LEAD),
+              i18n.text(InstructorMsg.LEAD_MEANS),
+              "",
+              true,
+              desk::startExercise));
+    }
+    return all;
+  }
+
+  /** Starts the first drill, or shows the catalogue if none has loaded yet. */
+  void startFirstDrill() {
+    desk.refresh();
+    desk.entries().stream()
+        .findFirst()
+        .ifPresentOrElse(
+            offer -> desk.start(offer.drill(), DrillController.randomSeed()),
+            () -> open(DrillPane.Page.CATALOGUE));
+  }
+
+  /** Opens a page of the panel. */
+  void open(DrillPane.Page page) {
+    panels.select(PANEL);
+    pane.get().openPage(page);
+  }
+
+  /** Opens the editor with this text. */
+  void edit(String text) {
+    open(DrillPane.Page.EDITOR);
+    pane.get().editor().edit(text);
+  }
+
+  /** Updates the frame, and opens the debrief once there is one. Called ten times a second. */
+  void show() {
+    if (!shown && role != WindowRole.OPERATOR) {
+      shown = true;
+      panels.select("cluster");
+    }
+    if (frame == null) {
+      return;
+    }
+    frame.show();
+    if (desk.debrief() != null && !debriefed) {
+      debriefed = true;
+      open(DrillPane.Page.DEBRIEF);
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package io.lifeboat.console.ui.shell;
+
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.InstructorMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.instructor.InstructorController;
+import io.lifeboat.console.ui.control.Lazy;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.drill.DrillPane;
+import io.lifeboat.console.ui.drill.InstructorPanel;
+import io.lifeboat.console.ui.frame.Page;
+import io.lifeboat.console.ui.i18n.FrameMsg;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.palette.PaletteEntry;
+import io.lifeboat.console.ui.replay.RecordingsView;
+import io.lifeboat.console.ui.status.StatusBand;
+import io.lifeboat.console.ui.theme.Appearance;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.scene.Node;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
+
+/** Adapts the title, marks and drill panels to the user's role. */
+final class WindowRoleController {
+  private static final String INSTRUCTOR = "instructor";
+
+  private final I18n i18n;
+  private final Appearance look;
+  private final ConsolePanels panels;
+  private final SideTabs side;
+  private final StatusBand status;
+  private final Display display;
+  private final Consumer<Node> showAbovePage;
+  private final Consumer<String> say;
+  private WindowRole role = WindowRole.OPERATOR;
+  private Supplier<String> title = () -> "Lifeboat";
+  private MessageKey withoutRecordings = ReplayMsg.NOT_RECORDED;
+  private @Nullable DrillUiCoordinator drills;
+
+  /**
+   * Starts in the operator's role.
+   *
+   * @param showAbovePage shows a control on every page
+   * @param say shows a line
+   */
+  WindowRoleController(
+      I18n i18n,
+      Appearance look,
+      ConsolePanels panels,
+      SideTabs side,
+      StatusBand status,
+      Display display,
+      Consumer<Node> showAbovePage,
+      Consumer<String> say) {
+    this.i18n = i18n;
+    this.look = look;
+    this.panels = panels;
+    this.side = side;
+    this.status = status;
+    this.display = display;
+    this.showAbovePage = showAbovePage;
+    this.say = say;
+  }
+
+  WindowRole role() {
+    return role;
+  }
+
+  String title() {
+    return title.get();
+  }
+
+  /** Adds the page of recordings. */
+  void setRecordings(Supplier<RecordingsView> list) {
+    Lazy<RecordingsView> view = new Lazy<>(list);
+    panels
+        .registry()
+        .add(panels.centre(), Page.RECORDINGS.id(), FrameMsg.RECORDINGS, view, (s, now) -> {});
+  }
+
+  void openRecordings() {
+    if (panels.registry().has(Page.RECORDINGS.id())) {
+      panels.registry().select(Page.RECORDINGS.id());
+    } else {
+      say.accept(i18n.text(withoutRecordings));
+    }
+  }
+
+  /** Switches to viewing the named recording. */
+  void setRecording(String name) {
+    role = WindowRole.RECORDING;
+    title = () -> i18n.text(ReplayMsg.TITLE, name);
+    panels.registry().remove("policies");
+    panels.registry().remove("comparison");
+    status.markRecording();
+    panels.cluster().hideStrip();
+    panels.cluster().hideReplay();
+  }
+
+  /**
+   * Adds the Drills panel, and the task tab for users who take part in a drill.
+   *
+   * @param who the role of the window's user from now on
+   */
+  DrillUiCoordinator setDrills(DrillController desk, WindowRole who) {
+    role = who;
+    DrillUiCoordinator place =
+        new DrillUiCoordinator(desk, panels.registry(), panels.centre(), i18n, look, who);
+    drills = place;
+    if (who == WindowRole.TRAINEE || who == WindowRole.LED) {
+      showAbovePage.accept(place.addTasks(side.tabs(), display));
+      panels.cluster().hideStrip();
+      panels.registry().remove(SideTabs.FAULTS);
+      panels.registry().remove(Page.RECORDINGS.id());
+      withoutRecordings = DrillMsg.RECORDINGS_LATER;
+    }
+    return place;
+  }
+
+  /** Switches to the role of a trainee in an instructor-led exercise. */
+  DrillUiCoordinator setInstructorLed(DrillController desk) {
+    title = () -> i18n.text(InstructorMsg.TITLE_TRAINEE);
+    status.showRoleBadge(
+        "trainee-mark", InstructorMsg.MARK_TRAINEE, MaterialDesignA.ACCOUNT_SCHOOL_OUTLINE);
+    return setDrills(desk, WindowRole.LED);
+  }
+
+  /** Switches to the role of an instructor who leads an exercise. */
+  DrillUiCoordinator setInstructor(InstructorController desk, DrillController drillDesk) {
+    DrillUiCoordinator place = setDrills(drillDesk, WindowRole.INSTRUCTOR);
+    title = () -> i18n.text(InstructorMsg.TITLE);
+    status.showRoleBadge("instructor-mark", InstructorMsg.MARK, MaterialDesignE.EYE_OUTLINE);
+    InstructorPanel panel =
+        new InstructorPanel(
+            desk, drillDesk, i18n, () -> place.open(DrillPane.Page.CATALOGUE), place::edit);
+    panels
+        .registry()
+        .add(side.tabs(), INSTRUCTOR, InstructorMsg.TAB, panel, (s, now) -> panel.show());
+    side.tabs().select(INSTRUCTOR);
+    return place;
+  }
+
+  /** Draws the panels that only some users have. */
+  void show() {
+    if (drills != null) {
+      drills.show();
+    }
+  }
+
+  List<PaletteEntry> entries() {
+    return drills == null ? List.of() : drills.entries();
+  }
+}

@@ -1,0 +1,127 @@
+package io.lifeboat.console.ui.status;
+
+import io.lifeboat.cluster.command.NemesisCommand.HealAll;
+import io.lifeboat.console.application.command.healing.HealingProcedure;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.alarm.AlarmAction;
+import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.ui.action.ActionItem;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.display.Display;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Runs <em>Heal all</em> step by step and reports the result. */
+public final class HealingController {
+  private static final long PERIOD_NANOS = 100_000_000L;
+
+  /**
+   * Alarms clear a few seconds after their cause, so healing keeps acknowledging them for this
+   * long.
+   */
+  private static final long CLEARING_NANOS = 20_000_000_000L;
+
+  private final Display display;
+  private final Actions actions;
+  private final Consumer<AlarmAction> alarms;
+  private final BooleanSupplier mayLock;
+  private final Set<AlarmAction> acknowledged = new HashSet<>();
+  private @Nullable HealingProcedure healing;
+  private @Nullable HealingProcedure finished;
+  private @Nullable Headline report;
+  private long lookedNanos;
+  private long clearsUntilNanos;
+
+  /**
+   * Creates an idle desk.
+   *
+   * @param alarms receives the acknowledgements of cleared alarms
+   * @param mayLock whether locked faults stay locked
+   */
+  public HealingController(
+      Display display, Actions actions, Consumer<AlarmAction> alarms, BooleanSupplier mayLock) {
+    this.display = display;
+    this.actions = actions;
+    this.alarms = alarms;
+    this.mayLock = mayLock;
+  }
+
+  /** Starts healing, unless it is already in progress. */
+  public void start(String reason) {
+    ActionItem all = actions.healAll();
+    if (!all.isPossible()) {
+      actions.refuse(new HealAll(reason), Objects.requireNonNull(all.refusal()));
+    } else if (healing == null) {
+      long now = System.nanoTime();
+      acknowledged.clear();
+      healing =
+          new HealingProcedure(
+              display.latest(), reason, mayLock.getAsBoolean(), actions::isPossible, now);
+      lookedNanos = now - PERIOD_NANOS;
+      advance(now);
+    }
+  }
+
+  /** Runs the next step when due. Called every frame, even while the window is hidden. */
+  public void advance(long now) {
+    if (now - lookedNanos < PERIOD_NANOS) {
+      return;
+    }
+    lookedNanos = now;
+    ConsoleState state = display.latest();
+    HealingProcedure current = healing;
+    if (current != null) {
+      current.nextCommands(state, now).forEach(actions::submit);
+      report =
+          new Headline(
+              current.isFinished() ? current.report(state) : current.progress(state),
+              state.nowMicros(),
+              current.isFinished() && !current.isNormal(state),
+              current.isFinished() ? current.suggestedCommand(state) : null);
+      if (current.isFinished()) {
+        healing = null;
+        finished = current;
+        clearsUntilNanos = now + CLEARING_NANOS;
+      }
+    } else if (clearsUntilNanos != 0) {
+      acknowledge(state, now);
+    }
+  }
+
+  private void acknowledge(ConsoleState state, long now) {
+    for (AlarmAction each : HealingProcedure.acknowledgements(state)) {
+      if (acknowledged.add(each)) {
+        alarms.accept(each);
+      }
+    }
+    if (now > clearsUntilNanos) {
+      clearsUntilNanos = 0;
+    }
+  }
+
+  /** The healing report, until a newer event replaces it or it no longer holds. */
+  public Headline headline(ConsoleState shown) {
+    Headline latest = Headline.of(shown);
+    Headline mine = report;
+    if (mine == null) {
+      return latest;
+    }
+    Long reported = mine.atMicros();
+    Long happened = latest.atMicros();
+    boolean replaced = reported != null && happened != null && happened > reported;
+    boolean outdated =
+        finished != null
+            && reported != null
+            && shown.nowMicros() >= reported
+            && finished.isNormal(shown) == mine.abnormal();
+    if (healing == null && (replaced || outdated)) {
+      report = null;
+      return latest;
+    }
+    return mine;
+  }
+}

@@ -1,0 +1,102 @@
+package io.lifeboat.console.application.state.reducer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.LogbookCommand.Housekeeping;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.SafetyView;
+import io.lifeboat.console.application.state.SurroundingsView;
+import io.lifeboat.console.application.state.alarm.AlarmContext;
+import io.lifeboat.console.application.state.alarm.AlarmContext.ViolatedProperty;
+import io.lifeboat.console.application.state.alarm.AlarmEngine;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.alarm.DamageConditions;
+import io.lifeboat.console.application.state.alarm.DegradationConditions;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class AlarmDataExtractorTest {
+  private static final Text EVIDENCE = Text.of(FactsMsg.CLIENT);
+
+  private static SafetyView judged(SafetyView.Property property, SafetyView.Verdict verdict) {
+    return new SafetyView(
+        List.of(new SafetyView.PropertyResult(property, verdict, 1, EVIDENCE, List.of(), null)));
+  }
+
+  @Test
+  void ignoresStoppedNodesWhileSavingCheckpoint() {
+    Facts stopped =
+        Facts.healthy(3)
+            .add(new Fact.CommandRequested(new CommandId("h1"), new Housekeeping(true)))
+            .add(new Fact.NodeStopped(NodeId.of(1)))
+            .add(new Fact.NodeStopped(NodeId.of(2)));
+    AlarmContext resting = AlarmDataExtractor.situation(stopped.state());
+    assertThat(resting.isLed()).isTrue();
+    assertThat(resting.margin()).isEqualTo(1);
+    assertThat(resting.available()).isEqualTo(3);
+
+    AlarmContext after =
+        AlarmDataExtractor.situation(
+            stopped
+                .add(new Fact.CommandRequested(new CommandId("h2"), new Housekeeping(false)))
+                .state());
+    assertThat(after.isLed()).isFalse();
+    assertThat(after.margin()).isNegative();
+  }
+
+  @ParameterizedTest
+  @EnumSource(SafetyView.Property.class)
+  void everyViolatedSafetyPropertyRaisesAlarm(SafetyView.Property property) {
+    assertThat(AlarmDataExtractor.violatedProperties(judged(property, SafetyView.Verdict.HOLDS)))
+        .isEmpty();
+    assertThat(
+            AlarmDataExtractor.violatedProperties(judged(property, SafetyView.Verdict.NOT_KNOWN)))
+        .isEmpty();
+    List<ViolatedProperty> broken =
+        AlarmDataExtractor.violatedProperties(judged(property, SafetyView.Verdict.BROKEN));
+
+    AlarmContext fine = AlarmDataExtractor.situation(Facts.healthy(3).state());
+    AlarmContext bad =
+        new AlarmContext(
+            fine.phase(),
+            fine.electionTimeoutMs(),
+            fine.heartbeatMs(),
+            fine.isLed(),
+            fine.members(),
+            fine.available(),
+            fine.margin(),
+            null,
+            fine.replicas(),
+            Set.of(),
+            Set.of(),
+            broken,
+            DamageConditions.NONE,
+            DegradationConditions.NONE,
+            Set.of(),
+            SurroundingsView.NONE.certificates(),
+            Set.of());
+    Fact told = new Fact.ReplicaDigest(NodeId.of(1), 7, "00");
+    AlarmEngine desk =
+        AlarmEngine.BLANK.next(new FactRecord(1, 1_000, "test", null, told), bad).desk();
+
+    AlarmLine line = desk.view().active().getFirst();
+    String name = property.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    assertThat(line.key().id()).isEqualTo("safety-broken/" + name);
+    assertThat(line.evidence()).isEqualTo(EVIDENCE);
+    for (Language language : Language.values()) {
+      assertThat(Messages.strict(language).format(line.title())).isNotBlank();
+    }
+  }
+}

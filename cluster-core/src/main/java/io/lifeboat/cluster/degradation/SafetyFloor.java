@@ -1,0 +1,48 @@
+package io.lifeboat.cluster.degradation;
+
+import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.cluster.model.TreatmentCause;
+
+/**
+ * The rules that no policy, switch or level can override: without a quorum no write and no
+ * linearizable read is accepted, and the requests that an operator needs for a recovery are never
+ * refused deliberately.
+ */
+public final class SafetyFloor {
+  private SafetyFloor() {}
+
+  public static DecisionTable applyTo(DecisionTable table, Health health) {
+    DecisionTable next =
+        table.withTreatments(
+            TreatmentCause.ADMIN,
+            (request, now) -> request.kind() == RequestKind.ADMIN ? Treatment.FULL : now);
+    return health.hasQuorum()
+        ? next
+        : next.withTreatments(TreatmentCause.NO_QUORUM, SafetyFloor::treatmentWithoutQuorum)
+            .withCause(TreatmentCause.NO_QUORUM, SafetyFloor::isDueToQuorum);
+  }
+
+  /**
+   * Whether the missing quorum explains this handling. That cause takes precedence over other rules
+   * with the same result, because removing those would change nothing.
+   */
+  private static boolean isDueToQuorum(RequestClass request, Treatment now) {
+    return now != Treatment.FULL && now == treatmentWithoutQuorum(request, Treatment.FULL);
+  }
+
+  private static Treatment treatmentWithoutQuorum(RequestClass request, Treatment now) {
+    boolean staleWrite = request.kind().isWrite() && now == Treatment.STALE_READ;
+    if (now != Treatment.FULL && !staleWrite) {
+      return now;
+    }
+    return switch (request.kind()) {
+      case WRITE -> Treatment.READ_ONLY;
+      case LINEARIZABLE_READ, SCAN -> Treatment.STALE_READ;
+      // A local read may be of any age, and an operator's own request is always tried.
+      case LOCAL_READ, ADMIN -> now;
+    };
+  }
+}

@@ -1,0 +1,40 @@
+package io.lifeboat.cluster.degradation;
+
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.SwitchPosition;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The positions of all degrade switches as one gateway knows them, each in a {@link Setting}.
+ * Thread-safe.
+ */
+public final class SwitchSettings {
+  private final Map<DegradeSwitch, Setting<SwitchOverride>> settings =
+      new EnumMap<>(DegradeSwitch.class);
+
+  public SwitchSettings() {
+    for (DegradeSwitch name : DegradeSwitch.values()) {
+      settings.put(name, new Setting<>());
+    }
+  }
+
+  /** The setting of one switch. */
+  public Setting<SwitchOverride> setting(DegradeSwitch name) {
+    return Objects.requireNonNull(settings.get(name));
+  }
+
+  /** The positions that apply now. A missing switch is on {@code AUTO}. */
+  public Map<DegradeSwitch, SwitchPosition> positions(long nowMillis) {
+    Map<DegradeSwitch, SwitchPosition> positions = new EnumMap<>(DegradeSwitch.class);
+    settings.forEach(
+        (name, setting) -> {
+          SwitchOverride force = setting.effectiveValue(nowMillis);
+          if (force != null && force.position() != SwitchPosition.AUTO) {
+            positions.put(name, force.position());
+          }
+        });
+    return positions;
+  }
+}

@@ -1,0 +1,421 @@
+package io.lifeboat.cluster.degradation.control;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.degradation.ActivePolicy;
+import io.lifeboat.cluster.degradation.ChosenLevel;
+import io.lifeboat.cluster.degradation.DecisionTable;
+import io.lifeboat.cluster.degradation.Decisions;
+import io.lifeboat.cluster.degradation.GatewayRules;
+import io.lifeboat.cluster.degradation.Hysteresis;
+import io.lifeboat.cluster.degradation.OperatorOverride;
+import io.lifeboat.cluster.degradation.Setting;
+import io.lifeboat.cluster.degradation.SwitchOverride;
+import io.lifeboat.cluster.degradation.policy.Policy;
+import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
+import io.lifeboat.cluster.degradation.policy.PolicyTable;
+import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.PolicyConsequence;
+import io.lifeboat.cluster.model.PolicyFault;
+import io.lifeboat.cluster.model.PolicySource;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.Strategy;
+import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides how the gateway handles each class of requests: ten times a second, or twice while all is
+ * well. It combines the policy with hysteresis, the choices of operators, and the floor. Confined
+ * to the conductor's thread.
+ */
+public final class DegradationController implements AutoCloseable {
+  public static final long TICK_MS = 100;
+
+  private static final Logger LOG = LoggerFactory.getLogger(DegradationController.class);
+  private static final long CALM_MS = 500;
+
+  /** Number of ticks until a policy has seen the first leader. Its earlier results do not count. */
+  private static final int SETTLING = 5;
+
+  private static final long UP_AFTER_MICROS = 10_000_000;
+
+  /** Health is reported twice a second. Ticks jitter, so this is a little less. */
+  private static final long HEALTH_MICROS = 450_000;
+
+  private static final long LONGEST_MS = 86_400_000;
+  private static final int MOST_WORDS = 200;
+
+  private final ClusterContext context;
+  private final Gateway gateway;
+  private final HealthGauge gauge;
+  private final PolicyHost host;
+  private final ReplicatedSettings settings;
+  private final InstantSource clock;
+  private final DegradationReporter news;
+
+  private volatile boolean closed;
+  private boolean degrades;
+  private Hysteresis steadying = new Hysteresis(CALM_MS);
+  private @Nullable String loading;
+  private long reportedMicros = -HEALTH_MICROS;
+  private int ticksWithLeader;
+  private Health health;
+
+  public DegradationController(
+      ClusterContext context,
+      Gateway gateway,
+      HealthGauge gauge,
+      PolicyHost host,
+      ReplicatedSettings settings,
+      InstantSource clock) {
+    this.context = context;
+    this.gateway = gateway;
+    this.gauge = gauge;
+    this.host = host;
+    this.settings = settings;
+    this.clock = clock;
+    this.news = new DegradationReporter(context, settings);
+    this.health = gauge.measure(ServiceLevel.NORMAL, 0);
+  }
+
+  /** Enables these strategies and disables all others. */
+  public void setStrategies(Set<Strategy> strategies) {
+    degrades = strategies.contains(Strategy.DEGRADE);
+    steadying = new Hysteresis(CALM_MS);
+    gateway.configureLimits(degrades, strategies.contains(Strategy.RETRY));
+    PolicySource first = context.config.policy();
+    if (degrades && host.source() == null && settings.policy.current() == null && first != null) {
+      loadPolicy(first, null, clock.millis());
+    }
+    tick();
+  }
+
+  // Ticks
+
+  /** Whether the service was normal and without errors at the last tick. */
+  public boolean isHealthy() {
+    return health.errorRate() == 0
+        && health.queueDepth() == 0
+        && news.level() == ServiceLevel.NORMAL;
+  }
+
+  public void tick() {
+    if (closed) {
+      return;
+    }
+    settings.refresh();
+    health = gauge.measure(news.level(), news.levelAgeMillis());
+    if (context.leader().isPresent()) {
+      settings.reconcile();
+    }
+    syncPolicy();
+    long now = clock.millis();
+    Map<DegradeSwitch, SwitchPosition> positions = settings.switches.positions(now);
+    ChosenLevel chosen = settings.level.effectiveValue(now);
+    ServiceLevel level = chosen == null ? null : chosen.level();
+    DecisionTable byPolicy;
+    GatewayRules rules;
+    if (degrades) {
+      PolicyHost.Tick given = host.tick(health);
+      publishPolicyChange(given.news());
+      if (ticksWithLeader < SETTLING) {
+        ticksWithLeader += health.leaderKnown() ? 1 : 0;
+        steadying = new Hysteresis(CALM_MS);
+      }
+      PolicyTable steady = steadying.next(given.answer().table(), context.facts.nowMicros());
+      byPolicy = Decisions.decide(steady, null, Map.of(), health);
+      rules =
+          GatewayRules.of(
+              Decisions.decide(steady, level, positions, health),
+              Decisions.decide(given.answer().withoutLoad(), level, positions, health),
+              health);
+      if (context.facts.nowMicros() - reportedMicros >= HEALTH_MICROS) {
+        reportedMicros = context.facts.nowMicros();
+        context.publish(new Fact.HealthMeasured(health), null);
+      }
+    } else {
+      byPolicy = Decisions.decideWithoutPolicy(null, Map.of());
+      rules = GatewayRules.strict(Decisions.decideWithoutPolicy(level, positions));
+    }
+    gateway.setRules(rules);
+    if (isStartupComplete()) {
+      news.publish(byPolicy, rules.table(), health, now);
+    }
+  }
+
+  /** Whether startup is over. A missing quorum is not reported while the cluster first starts. */
+  private boolean isStartupComplete() {
+    return !degrades
+        || ticksWithLeader >= SETTLING
+        || news.hasCause()
+        || context.facts.nowMicros() > UP_AFTER_MICROS;
+  }
+
+  private void publishPolicyChange(PolicyHost.@Nullable StateChange given) {
+    if (given == null) {
+      return;
+    }
+    PolicyFault fault = given.fault();
+    PolicyConsequence consequence = given.consequence();
+    context.publish(
+        fault == null || consequence == null
+            ? new Fact.PolicyRecovered(given.policy())
+            : new Fact.PolicyFaulted(fault, consequence),
+        null);
+  }
+
+  /** Activates the replicated policy when it differs from the current one. */
+  private void syncPolicy() {
+    ActivePolicy active = settings.policy.current();
+    PolicySource now = host.source();
+    if (!degrades
+        || active == null
+        || active.policy().sha256().equals(loading)
+        || (now != null && now.sha256().equals(active.policy().sha256()))) {
+      return;
+    }
+    loadPolicy(active.policy(), active.by(), active.sinceMillis());
+  }
+
+  private void loadPolicy(PolicySource source, @Nullable String by, long sinceMillis) {
+    loading = source.sha256();
+    host.load(source)
+        .whenComplete(
+            (policy, error) -> {
+              boolean open =
+                  context.run(() -> onPolicyLoaded(source, policy, error, by, sinceMillis));
+              if (!open && error == null) {
+                policy.close();
+              }
+            });
+  }
+
+  private void onPolicyLoaded(
+      PolicySource source,
+      @Nullable Policy policy,
+      @Nullable Throwable error,
+      @Nullable String by,
+      long sinceMillis) {
+    if (policy != null) {
+      if (isSuperseded(source)) {
+        policy.close();
+      } else {
+        installPolicy(policy, by, sinceMillis, null);
+      }
+    } else if (error instanceof RejectedExecutionException) {
+      LOG.debug("The policy {} is loaded later: too much waits", source.name(), error);
+      loading = null;
+    } else if (error != null) {
+      // A refused policy stays refused until another one is activated, because another attempt
+      // would fail too.
+      context.publish(
+          new Fact.PolicyFaulted(
+              faultOf(source, error),
+              host.source() == null ? PolicyConsequence.BUILT_IN : PolicyConsequence.LAST_GOOD),
+          null);
+    }
+  }
+
+  /** Whether this or another policy was activated while this one was loading. */
+  private boolean isSuperseded(PolicySource source) {
+    PolicySource now = host.source();
+    return now != null
+        && (now.sha256().equals(source.sha256()) || !source.sha256().equals(loading));
+  }
+
+  private void installPolicy(
+      Policy policy, @Nullable String by, long sinceMillis, @Nullable CommandId cause) {
+    host.activate(policy);
+    steadying = new Hysteresis(CALM_MS);
+    loading = policy.source().sha256();
+    context.publish(new Fact.PolicyActivated(policy.source(), by, sinceMillis), cause);
+  }
+
+  private static PolicyFault faultOf(PolicySource source, Throwable error) {
+    Throwable cause =
+        error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+    if (cause instanceof PolicyFaultException refused) {
+      return refused.fault();
+    }
+    LOG.warn("The policy {} could not be loaded", source.name(), error);
+    return PolicyFault.of(source, 0, PolicyFault.Kind.ENGINE, cause.toString());
+  }
+
+  // Commands
+
+  public CompletableFuture<Outcome> forceSwitch(CommandId id, SwitchCommand.ForceSwitch command) {
+    Outcome refusal = refusal(command.by(), command.reason(), command.durationMs());
+    if (refusal != null) {
+      return CompletableFuture.completedFuture(refusal);
+    }
+    long now = clock.millis();
+    return set(
+        id,
+        settings.switches.setting(command.name()),
+        new SwitchOverride(
+            command.position(),
+            command.by(),
+            command.reason(),
+            now,
+            expiryMillis(now, command.durationMs())),
+        command.local());
+  }
+
+  public CompletableFuture<Outcome> chooseLevel(CommandId id, SwitchCommand.ChooseLevel command) {
+    Outcome refusal = refusal(command.by(), command.reason(), command.durationMs());
+    if (refusal != null) {
+      return CompletableFuture.completedFuture(refusal);
+    }
+    long now = clock.millis();
+    return set(
+        id,
+        settings.level,
+        new ChosenLevel(
+            command.level(),
+            command.by(),
+            command.reason(),
+            now,
+            expiryMillis(now, command.durationMs())),
+        command.local());
+  }
+
+  private static @Nullable Outcome refusal(String by, String reason, @Nullable Long durationMs) {
+    if (by.isBlank() || by.length() > MOST_WORDS || reason.length() > MOST_WORDS) {
+      return new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.NAME_NEEDED.of(MOST_WORDS));
+    }
+    return durationMs == null || (durationMs >= 1 && durationMs <= LONGEST_MS)
+        ? null
+        : new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.DURATION_RANGE.of());
+  }
+
+  private static @Nullable Long expiryMillis(long now, @Nullable Long durationMs) {
+    return durationMs == null ? null : Long.valueOf(now + durationMs);
+  }
+
+  private <T extends OperatorOverride> CompletableFuture<Outcome> set(
+      CommandId id, Setting<T> setting, T value, boolean local) {
+    if (local) {
+      setting.setLocally(value);
+      news.setCause(id);
+      tick();
+      return Outcomes.ok();
+    }
+    if (!health.hasQuorum()) {
+      return Outcomes.fail(FailReason.NO_LEADER, Explanation.NOT_REPLICATED_USE_LOCAL);
+    }
+    CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    settings
+        .write(setting, value)
+        .whenComplete(
+            (result, error) -> {
+              boolean open =
+                  context.run(
+                      () -> {
+                        try {
+                          news.setCause(id);
+                          tick();
+                        } finally {
+                          outcome.complete(toOutcome(result));
+                        }
+                      });
+              if (!open) {
+                outcome.complete(toOutcome(result));
+              }
+            });
+    return outcome;
+  }
+
+  private static Outcome toOutcome(OperationResult result) {
+    return result instanceof OperationResult.Ok ? Outcome.Ok.PLAIN : Outcomes.of(result);
+  }
+
+  /** Checks a policy, replicates it, and activates it. */
+  public CompletableFuture<Outcome> activate(CommandId id, SwitchCommand.ActivatePolicy command) {
+    if (!degrades) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.LEVEL_WITHOUT_POLICY);
+    }
+    Outcome refusal = refusal(command.by(), "", null);
+    if (refusal != null) {
+      return CompletableFuture.completedFuture(refusal);
+    }
+    if (!health.hasQuorum()) {
+      return Outcomes.fail(FailReason.NO_LEADER, Explanation.NOT_REPLICATED);
+    }
+    CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    host.load(command.policy())
+        .whenComplete(
+            (policy, error) -> {
+              if (error != null) {
+                PolicyFault fault = faultOf(command.policy(), error);
+                outcome.complete(
+                    new Outcome.Fail(
+                        FailReason.BAD_ARGUMENT,
+                        Phrase.verbatim(fault.place() + ": " + fault.message())));
+              } else if (!context.run(() -> replicate(id, command, policy, outcome))) {
+                policy.close();
+                outcome.complete(
+                    new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.of()));
+              }
+            });
+    return outcome;
+  }
+
+  private void replicate(
+      CommandId id,
+      SwitchCommand.ActivatePolicy command,
+      Policy policy,
+      CompletableFuture<Outcome> outcome) {
+    ActivePolicy active = new ActivePolicy(command.policy(), command.by(), clock.millis());
+    // The replicas return this policy meanwhile, so it is not loaded again.
+    loading = command.policy().sha256();
+    settings
+        .write(settings.policy, active)
+        .whenComplete(
+            (result, error) -> {
+              boolean open =
+                  context.run(
+                      () -> {
+                        try {
+                          if (result instanceof OperationResult.Ok) {
+                            installPolicy(policy, command.by(), active.sinceMillis(), id);
+                            tick();
+                          } else {
+                            // Loads the replicated policy again if it was skipped.
+                            loading = null;
+                            policy.close();
+                          }
+                        } finally {
+                          outcome.complete(toOutcome(result));
+                        }
+                      });
+              if (!open) {
+                policy.close();
+                outcome.complete(toOutcome(result));
+              }
+            });
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    host.close();
+  }
+}

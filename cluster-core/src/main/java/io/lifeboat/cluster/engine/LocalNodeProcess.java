@@ -1,0 +1,35 @@
+package io.lifeboat.cluster.engine;
+
+import io.lifeboat.cluster.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.keyvalue.StateCorruptor;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A node that runs in this process. */
+public interface LocalNodeProcess extends NodeProcess {
+  @Override
+  ReplicaProbe probe();
+
+  /** Runs a task with the replica's state between two entries, on the thread that applies them. */
+  <T> CompletableFuture<T> runWithState(Function<ReplicaProbe, T> task);
+
+  @Override
+  default CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(String key, long seed) {
+    return runWithState(
+        probe -> Optional.ofNullable(probe.tamper().changeSilently(key, new Random(seed))));
+  }
+
+  @Override
+  default void corruptNextPut(@Nullable String key, Consumer<StateCorruptor.Change> then) {
+    probe().tamper().corruptNextPut(key, then);
+  }
+
+  @Override
+  default CompletableFuture<Boolean> cancelPutCorruption() {
+    return CompletableFuture.completedFuture(probe().tamper().cancelPutCorruption());
+  }
+}

@@ -1,0 +1,17 @@
+package io.lifeboat.cluster.engine;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A node of an engine whose members can change. */
+public interface ReconfigurableNodeProcess extends NodeProcess {
+  /** Joins a running cluster without a vote, and completes when it has caught up and votes. */
+  CompletableFuture<Void> joinAsLearner(Collection<NodeId> contacts, @Nullable CommandId cause);
+
+  CompletableFuture<Void> removeMember(NodeId member);
+
+  CompletableFuture<Boolean> hasMember(NodeId node);
+}

@@ -1,0 +1,61 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.cluster.MemberId;
+import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.impl.RaftContext;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.RefusedByNodeException;
+import io.lifeboat.cluster.model.NodeId;
+
+/** Changes a node's leadership on request, on its Raft thread. */
+final class LeadershipController {
+  private final NodeId self;
+  private final RaftContext context;
+
+  LeadershipController(NodeId self, RaftContext context) {
+    this.self = self;
+    this.context = context;
+  }
+
+  /**
+   * Makes the leader a follower of the same term that knows no leader, as the engine does when it
+   * suspects that it lost its majority. Open commands fail, but may still take effect when another
+   * leader commits them.
+   */
+  void stepDown() {
+    if (context.getRole() != RaftServer.Role.LEADER) {
+      throw new RefusedByNodeException(Explanation.NOT_LEADER.of(self));
+    }
+    MemberId member = context.getCluster().getMember().memberId();
+    long term = context.getTerm();
+    context.setLeader(null);
+    context.transition(RaftServer.Role.FOLLOWER);
+    // The engine forgets its vote whenever it finds or loses a leader, even within a term. This
+    // node has voted in this term, for itself.
+    if (context.getTerm() == term && context.getLastVotedFor() == null) {
+      context.setLastVotedFor(member);
+    }
+  }
+
+  /** Makes a leader a follower if another node is in a later term (Raft §5.1). */
+  void yieldTo(long term) {
+    if (term > context.getTerm() && context.getRole() == RaftServer.Role.LEADER) {
+      context.setTerm(term);
+      context.transition(RaftServer.Role.FOLLOWER);
+    }
+  }
+
+  /**
+   * Makes a follower a candidate of the next term at once, without a pre-vote. This can depose a
+   * working leader, which is intended.
+   */
+  void startElection() {
+    switch (context.getRole()) {
+      case FOLLOWER -> context.transition(RaftServer.Role.CANDIDATE);
+      case LEADER -> throw new RefusedByNodeException(Explanation.IS_LEADER.of(self));
+      case CANDIDATE -> throw new RefusedByNodeException(Explanation.IS_CANDIDATE.of(self));
+      case PROMOTABLE, PASSIVE, INACTIVE ->
+          throw new RefusedByNodeException(Explanation.CANNOT_VOTE.of(self));
+    }
+  }
+}

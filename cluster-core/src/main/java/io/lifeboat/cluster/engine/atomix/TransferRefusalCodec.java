@@ -1,0 +1,51 @@
+package io.lifeboat.cluster.engine.atomix;
+
+import io.atomix.primitive.PrimitiveException;
+import io.atomix.protocols.raft.RaftError;
+import io.atomix.protocols.raft.protocol.RaftResponse;
+import io.atomix.protocols.raft.protocol.TransferResponse;
+import io.lifeboat.cluster.engine.BehindLeaderException;
+import io.lifeboat.cluster.engine.RefusedByNodeException;
+import io.lifeboat.cluster.history.PhraseJson;
+import io.lifeboat.cluster.text.Phrase;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Encodes why a leader refused a leadership transfer: the engine's response has one text field for
+ * the reason.
+ */
+final class TransferRefusalCodec {
+  private static final RaftError.Type BEHIND = RaftError.Type.COMMAND_FAILURE;
+
+  private TransferRefusalCodec() {}
+
+  /** Encodes the reason at the leader. */
+  static TransferResponse encode(Throwable error) {
+    Throwable cause = unwrap(error);
+    return TransferResponse.builder()
+        .withStatus(RaftResponse.Status.ERROR)
+        .withError(
+            cause instanceof BehindLeaderException ? BEHIND : RaftError.Type.ILLEGAL_MEMBER_STATE,
+            PhraseJson.write(Phrase.of(cause)))
+        .build();
+  }
+
+  /** Decodes the reason at the node that asked. */
+  static <T> CompletableFuture<T> decode(Throwable error) {
+    Throwable cause = unwrap(error);
+    return CompletableFuture.failedFuture(
+        switch (cause) {
+          case PrimitiveException.CommandFailure behind ->
+              new BehindLeaderException(PhraseJson.read(String.valueOf(behind.getMessage())));
+          case PrimitiveException.Unavailable refused ->
+              new RefusedByNodeException(PhraseJson.read(String.valueOf(refused.getMessage())));
+          default -> cause;
+        });
+  }
+
+  private static Throwable unwrap(Throwable error) {
+    Throwable cause = error.getCause();
+    return error instanceof CompletionException && cause != null ? cause : error;
+  }
+}

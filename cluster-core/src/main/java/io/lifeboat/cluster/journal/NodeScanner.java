@@ -1,0 +1,201 @@
+package io.lifeboat.cluster.journal;
+
+import io.lifeboat.cluster.model.FilePart;
+import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.model.FindingKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ScanResult;
+import io.lifeboat.cluster.model.ScanVerdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scan of a node's files, compared with the state that the node acknowledged before ({@link
+ * AcknowledgedState}), to detect missing data. A node that lost an acknowledged entry, its term or
+ * its vote must not take part (Raft §5.2, §5.4).
+ */
+public final class NodeScanner {
+  private NodeScanner() {}
+
+  /**
+   * Scans the files of a stopped node, before an engine opens them.
+   *
+   * @param mustHaveLog whether the node took part before, so that an empty folder means lost data
+   */
+  public static ScanResult scanBeforeStart(
+      NodeId node, Path directory, ScanOptions options, boolean mustHaveLog) throws IOException {
+    ScanResult scan = JournalScanner.scan(directory, options);
+    AcknowledgedState.State said;
+    try {
+      Optional<AcknowledgedState.State> kept = AcknowledgedState.read(node, directory);
+      if (kept.isEmpty()) {
+        return evaluateWithoutAcknowledgedState(node, scan, mustHaveLog);
+      }
+      said = kept.get();
+    } catch (AcknowledgedState.MarkDamagedException e) {
+      return withFinding(
+          scan, finding(FilePart.SEALS, FindingKind.BAD_SEALS, node + ".mark", null));
+    }
+    ScanResult judged = withoutRefusedVote(scan, directory, said);
+    judged = verifyRecordChecksums(node, directory, judged, said.acknowledged());
+    Optional<Finding> forgotten = findLostEntries(node, judged, said);
+    if (forgotten.isPresent()) {
+      judged = withFinding(judged, forgotten.get());
+    }
+    Optional<Finding> term = termFinding(directory, said);
+    return term.isPresent() && !hasFindingIn(judged, FilePart.VOTE)
+        ? withFinding(judged, term.get())
+        : judged;
+  }
+
+  /** Compares the records before the first damage with their stored checksums. */
+  public static ScanResult verifyRecordChecksums(
+      NodeId node, Path directory, ScanResult scan, long upTo) throws IOException {
+    ScanResult result = scan;
+    for (Finding finding : RecordChecksums.compare(node, directory, upTo, scan.findings())) {
+      result = withFinding(result, finding);
+    }
+    return result;
+  }
+
+  /**
+   * Evaluates a scan without a stored acknowledged state. An incomplete record may have been
+   * acknowledged, so it counts as such.
+   */
+  private static ScanResult evaluateWithoutAcknowledgedState(
+      NodeId node, ScanResult scan, boolean mustHaveLog) {
+    if (scan.verdict() == ScanVerdict.NO_JOURNAL && mustHaveLog) {
+      return withFinding(
+          scan, finding(FilePart.JOURNAL, FindingKind.MISSING_TAIL, node + "-1.log", 1L));
+    }
+    if (scan.verdict() == ScanVerdict.TORN_TAIL) {
+      return withFinding(
+          scan,
+          finding(
+              FilePart.JOURNAL,
+              FindingKind.MISSING_TAIL,
+              scan.segments().getLast().file(),
+              scan.readableIndex() + 1));
+    }
+    return scan;
+  }
+
+  private static Optional<Finding> findLostEntries(
+      NodeId node, ScanResult scan, AcknowledgedState.State said) {
+    long has = Math.max(scan.readableIndex(), scan.snapshotIndex());
+    if (has >= said.acknowledged() || scan.verdict() == ScanVerdict.DAMAGED) {
+      return Optional.empty();
+    }
+    String file = scan.segments().isEmpty() ? node + "-1.log" : scan.segments().getLast().file();
+    long offset = scan.segments().isEmpty() ? 0 : scan.segments().getLast().bytes();
+    return Optional.of(
+        new Finding(
+            FilePart.JOURNAL,
+            FindingKind.MISSING_TAIL,
+            file,
+            has + 1,
+            offset,
+            0,
+            "last index " + has,
+            "last index " + said.acknowledged() + ": it acknowledged that",
+            0));
+  }
+
+  /**
+   * Whether the engine's file with term and vote differs from what the engine reported. A missing
+   * vote is not a problem: the engine forgets its vote within a term, and Lifeboat's own file keeps
+   * it.
+   */
+  public static Optional<Finding> termFinding(Path directory, AcknowledgedState.State said)
+      throws IOException {
+    Long term = said.term();
+    NodeFiles files = NodeFiles.list(directory);
+    TermFiles kept = TermFiles.read(files);
+    if (term == null
+        || kept.agreesWith(term, said.vote())
+        || kept.agreesWith(term, null)
+        || (!kept.metaExists() && term == 0)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Finding(
+            FilePart.VOTE,
+            FindingKind.BAD_VOTE,
+            String.valueOf(files.metaFile().getFileName()),
+            null,
+            0,
+            0,
+            kept.describe(),
+            "term " + term + (said.vote() == null ? ", no vote" : ", vote for " + said.vote()),
+            0));
+  }
+
+  /**
+   * The engine's file may name a different candidate than Lifeboat's. In that case the guard
+   * rejected a second vote of the engine, and both files are correct.
+   */
+  private static ScanResult withoutRefusedVote(
+      ScanResult scan, Path directory, AcknowledgedState.State said) throws IOException {
+    Long term = said.term();
+    TermFiles kept = TermFiles.read(NodeFiles.list(directory));
+    if (term == null || !kept.hasConflictingVotes() || !kept.agreesWith(term, said.vote())) {
+      return scan;
+    }
+    List<Finding> findings =
+        scan.findings().stream()
+            .filter(
+                finding ->
+                    finding.kind() != FindingKind.BAD_VOTE
+                        || !kept.describe().equals(finding.stored()))
+            .toList();
+    int gone = scan.findings().size() - findings.size();
+    return withFindings(scan, findings, scan.totalFindings() - gone);
+  }
+
+  private static boolean hasFindingIn(ScanResult scan, FilePart part) {
+    return scan.findings().stream().anyMatch(finding -> finding.part() == part);
+  }
+
+  private static Finding finding(
+      FilePart part, FindingKind kind, String file, @Nullable Long index) {
+    return new Finding(part, kind, file, index, 0, 0, null, null, 0);
+  }
+
+  /** Adds one problem to a result. */
+  public static ScanResult withFinding(ScanResult scan, Finding finding) {
+    List<Finding> findings = new ArrayList<>(scan.findings());
+    findings.add(finding);
+    return withFindings(scan, findings, scan.totalFindings() + 1);
+  }
+
+  private static ScanResult withFindings(ScanResult scan, List<Finding> findings, long total) {
+    ScanVerdict verdict =
+        scan.verdict() == ScanVerdict.NO_JOURNAL ? scan.verdict() : ScanVerdict.SOUND;
+    for (Finding finding : findings) {
+      switch (finding.kind().weight()) {
+        case DAMAGE -> verdict = ScanVerdict.DAMAGED;
+        case TAIL -> verdict = verdict == ScanVerdict.DAMAGED ? verdict : ScanVerdict.TORN_TAIL;
+        case HARMLESS -> {
+          // No data is lost.
+        }
+      }
+    }
+    return new ScanResult(
+        verdict,
+        scan.records(),
+        scan.bytes(),
+        scan.firstIndex(),
+        scan.lastIndex(),
+        scan.readableIndex(),
+        scan.snapshotIndex(),
+        scan.durationMs(),
+        scan.sealed(),
+        scan.segments(),
+        findings,
+        total);
+  }
+}

@@ -1,0 +1,281 @@
+package io.lifeboat.cluster.journal;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads all records of a segment. Where there is no sound record, the log ends or is damaged. After
+ * damage it continues with the next sound record, to count those that the engine would never read
+ * again.
+ */
+final class SegmentScanner {
+
+  /**
+   * A region without a sound record.
+   *
+   * @param index the index of the record, null when it is not known
+   * @param soundBefore how many sound records of this segment come before it
+   */
+  record DamagedRegion(
+      @Nullable Long index,
+      long offset,
+      long length,
+      String stored,
+      @Nullable String computed,
+      boolean torn,
+      long soundBefore) {}
+
+  /**
+   * Prior knowledge about the segment.
+   *
+   * @param first the first index of the segment
+   * @param next the first index of the following segment, 0 when it is the last
+   * @param known the last index that was certainly written, 0 when it is not known
+   * @param exactEnd the log's last index where it is known exactly, or 0
+   * @param cut whether the file is shorter than the segment
+   */
+  record Bounds(long first, long next, long known, long exactEnd, boolean cut) {}
+
+  private final MappedSegment bytes;
+  private final Bounds bounds;
+  private final ScanOptions options;
+  private final CRC32C chain = new CRC32C();
+  private final ByteBuffer heads = ByteBuffer.allocate(8 * 1024);
+  private final List<DamagedRegion> spots = new ArrayList<>();
+  private final List<Boolean> sure = new ArrayList<>();
+
+  private long at = SegmentHeader.BYTES;
+  private long index;
+  private boolean indexSure = true;
+  private long sound;
+  private long checked;
+  private long lastSoundAt;
+  private long end = SegmentHeader.BYTES;
+  private @Nullable String chainAtSeal;
+  private final long sealedUpTo;
+
+  /**
+   * @param sealedUpTo the index at which the chained checksum is needed
+   */
+  SegmentScanner(MappedSegment bytes, Bounds bounds, long sealedUpTo, ScanOptions options) {
+    this.bytes = bytes;
+    this.bounds = bounds;
+    this.sealedUpTo = sealedUpTo;
+    this.options = options;
+    this.index = bounds.first();
+  }
+
+  void scan() {
+    boolean goesOn = true;
+    while (goesOn && index <= options.upTo()) {
+      if (bytes.isIntactAt(at)) {
+        acceptRecord();
+      } else {
+        goesOn =
+            !isComplete()
+                && bytes.hasRoomAt(at)
+                && (bytes.isIntactOnReread(at) || skipDamagedRegion());
+      }
+    }
+    validateIndices();
+  }
+
+  private void acceptRecord() {
+    int length = bytes.lengthAt(at);
+    if (!heads.hasRemaining()) {
+      flushChecksumBuffer();
+    }
+    heads.putInt(length).putInt(bytes.checksumAt(at));
+    if (index == sealedUpTo) {
+      chainAtSeal = chainedChecksum();
+    }
+    lastSoundAt = at;
+    checked += length;
+    at += MappedSegment.RECORD_HEADER + length;
+    end = at;
+    index++;
+    sound++;
+  }
+
+  private void flushChecksumBuffer() {
+    chain.update(heads.flip());
+    heads.clear();
+  }
+
+  /** Whether all expected records exist. */
+  private boolean isComplete() {
+    return (bounds.next() > 0 && index >= bounds.next())
+        || (bounds.exactEnd() > 0 && index == bounds.exactEnd() + 1);
+  }
+
+  /** Skips a region without a sound record; false when the log ends here. */
+  private boolean skipDamagedRegion() {
+    boolean counted = true;
+    boolean zero = bytes.isZeroAt(at);
+    int trueLength = zero ? 0 : bytes.inferLengthFromChecksum(at);
+    long behind;
+    if (trueLength > 0) {
+      behind = at + MappedSegment.RECORD_HEADER + trueLength;
+    } else if (bytes.isPlausibleAt(at)
+        && bytes.canEndAt(at + MappedSegment.RECORD_HEADER + bytes.lengthAt(at))) {
+      behind = at + MappedSegment.RECORD_HEADER + bytes.lengthAt(at);
+    } else {
+      behind = bytes.nextIntactOffset(at + 1);
+      counted = false;
+    }
+    long next = bytes.nextIntactOffset(behind);
+    boolean isLast = bounds.next() == 0;
+    if (next >= bytes.size()) {
+      return isLast ? end(zero, trueLength) : finishInnerSegment(zero);
+    }
+    if (isLast && index > bounds.known() && isStaleRecord(next)) {
+      return false;
+    }
+    addDamagedRegion(behind, false);
+    indexSure &= counted;
+    at = behind;
+    index++;
+    return true;
+  }
+
+  /** No sound record follows, so this is the end of the log, an incomplete write, or damage. */
+  private boolean end(boolean zero, int trueLength) {
+    if (zero || (options.running() && index > bounds.known() && trueLength == 0)) {
+      return false;
+    }
+    boolean torn =
+        index > bounds.known()
+            && trueLength == 0
+            && (isTruncatedByEndOfFile()
+                || (bytes.isPlausibleAt(at)
+                    && !bytes.hasSingleBitErrorAt(at)
+                    && bytes.isLikelyTornAt(at)));
+    addDamagedRegion(damagedRecordEnd(trueLength), torn);
+    return false;
+  }
+
+  private boolean finishInnerSegment(boolean zero) {
+    if (!zero) {
+      addDamagedRegion(damagedRecordEnd(bytes.inferLengthFromChecksum(at)), false);
+      index++;
+    }
+    return false;
+  }
+
+  /** The end of a damaged record without a sound one after it. */
+  private long damagedRecordEnd(int trueLength) {
+    if (trueLength > 0) {
+      return at + MappedSegment.RECORD_HEADER + trueLength;
+    }
+    return bytes.isPlausibleAt(at)
+        ? at + MappedSegment.RECORD_HEADER + bytes.lengthAt(at)
+        : bytes.size();
+  }
+
+  private boolean isTruncatedByEndOfFile() {
+    int length = bytes.lengthAt(at);
+    return bounds.cut()
+        && length > 0
+        && length <= options.longestEntry()
+        && at + MappedSegment.RECORD_HEADER + length > bytes.size();
+  }
+
+  /**
+   * Whether a sound record after the end was removed from the log. The terms in a log never
+   * decrease (Raft §5.3), so a record with a lower term does not belong to it.
+   */
+  private boolean isStaleRecord(long next) {
+    if (sound == 0) {
+      return false;
+    }
+    Long last = bytes.termAt(lastSoundAt);
+    Long following = bytes.termAt(next);
+    return last != null && following != null && following < last;
+  }
+
+  private void addDamagedRegion(long behind, boolean torn) {
+    boolean plausible = bytes.isPlausibleAt(at);
+    String stored =
+        plausible
+            ? hex(bytes.checksumAt(at))
+            : "length " + Integer.toUnsignedString(bytes.lengthAt(at));
+    String computed = plausible ? hex(bytes.computeChecksumAt(at, bytes.lengthAt(at))) : null;
+    sure.add(indexSure);
+    spots.add(new DamagedRegion(index, at, behind - at, stored, computed, torn, sound));
+  }
+
+  /**
+   * Validates the indices. Those after a region with missing records hold only if they add up at
+   * the end.
+   */
+  private void validateIndices() {
+    if (!indexSure && bounds.next() != index) {
+      for (int i = 0; i < spots.size(); i++) {
+        if (!sure.get(i)) {
+          DamagedRegion spot = spots.get(i);
+          spots.set(
+              i,
+              new DamagedRegion(
+                  null,
+                  spot.offset(),
+                  spot.length(),
+                  spot.stored(),
+                  spot.computed(),
+                  spot.torn(),
+                  spot.soundBefore()));
+        }
+      }
+    }
+  }
+
+  static String hex(int checksum) {
+    return String.format(java.util.Locale.ROOT, "%08x", checksum);
+  }
+
+  List<DamagedRegion> damagedRegions() {
+    return spots;
+  }
+
+  /** The index after the last record, or after the last damaged one that is followed by others. */
+  long nextIndex() {
+    return index;
+  }
+
+  /** Whether the number of all lost records is known. */
+  boolean isIndexCertain() {
+    return indexSure;
+  }
+
+  long intactRecordCount() {
+    return sound;
+  }
+
+  /** The number of bytes whose checksum was computed. */
+  long checkedBytes() {
+    return checked;
+  }
+
+  /** The end of the last record. */
+  long end() {
+    return end;
+  }
+
+  /** The term of the last sound record, null when there is none or it cannot be decoded. */
+  @Nullable Long lastTerm() {
+    return sound == 0 ? null : bytes.termAt(lastSoundAt);
+  }
+
+  /** The chained checksum of all lengths and checksums so far. */
+  String chainedChecksum() {
+    flushChecksumBuffer();
+    return hex((int) chain.getValue());
+  }
+
+  /** The chained checksum at the stored index; null when the walk did not reach it. */
+  @Nullable String chainedChecksumAtStoredIndex() {
+    return chainAtSeal;
+  }
+}

@@ -1,0 +1,181 @@
+package io.lifeboat.cluster.keyvalue;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicated state machine. It applies the operations of the log to one replica's state, with
+ * any consensus algorithm. All methods are called on the replica's state thread.
+ */
+public final class KeyValueStateMachine {
+  private final ReplicaProbe probe;
+  private KeyValueState state;
+  private StagedRestore staged;
+  private long lastIndex;
+
+  public KeyValueStateMachine(ReplicaProbe probe) {
+    this.probe = probe;
+    this.state = new KeyValueState(probe::reportCorruption);
+    this.staged = new StagedRestore(probe::reportCorruption);
+    probe.setStagedRestore(0);
+    probe.onRestored(0, 0);
+    probe.attach(state);
+  }
+
+  /**
+   * Applies an operation, or answers one that only reads.
+   *
+   * @param index the index of the operation in the log
+   * @param operation the name of one of the {@link KeyValueOperations}
+   * @throws ChangedInMemoryException when damage in memory was found: there is no answer, although
+   *     the operation was applied as far as possible
+   */
+  public byte[] apply(long index, String operation, byte[] argument) {
+    try {
+      return applyEntry(index, operation, argument);
+    } catch (ChangedInMemoryException e) {
+      if (!isRead(operation)) {
+        completeWrite(index, null);
+      }
+      throw e;
+    }
+  }
+
+  private static boolean isRead(String operation) {
+    return operation.equals(KeyValueOperations.GET.id())
+        || operation.equals(KeyValueOperations.SCAN.id());
+  }
+
+  private byte[] applyEntry(long index, String operation, byte[] argument) {
+    DataInputStream in = KeyValueCodec.reader(argument);
+    state.correctDigest(probe.takeCorrection());
+    try {
+      String key = KeyValueCodec.readRequiredString(in);
+      return switch (operation) {
+        case "get" -> KeyValueCodec.encodeResult(state.get(key));
+        case "scan" -> KeyValueCodec.encodeResult(state.scan(key));
+        case "mark" -> {
+          applyEntry(index);
+          probe.onMark(Long.parseLong(key), () -> state.captureAtMark(index));
+          yield KeyValueCodec.encodeResult(new Versioned("", index, state.size()));
+        }
+        case "put" ->
+            completeWrite(
+                index, probe.tamper().put(state, key, KeyValueCodec.readRequiredString(in), index));
+        case "compare-and-set" ->
+            completeWrite(
+                index,
+                state.compareAndSet(
+                    key, KeyValueCodec.string(in), KeyValueCodec.readRequiredString(in), index));
+        case "delete" -> completeWrite(index, state.delete(key));
+        case "restore" -> applyRestoreStep(index, KeyValueCodec.decodeRestoreStep(key, in));
+        case "restore-chunk" -> {
+          boolean first = in.readBoolean();
+          List<KeyValueEntry> chunk = KeyValueCodec.entries(in);
+          yield completeWrite(
+              index,
+              state.restoreAll(chunk, first) ? new Versioned("", index, chunk.size()) : null);
+        }
+        default -> throw new IllegalArgumentException("no operation " + operation);
+      };
+    } catch (IOException e) {
+      throw new UncheckedIOException("a command in the log cannot be read", e);
+    }
+  }
+
+  private byte[] applyRestoreStep(long index, RestoreStep step) {
+    RestoreAnswer answer =
+        staged.apply(
+            index,
+            step,
+            state.size(),
+            restored -> {
+              // One reference changes, so a local read never sees a part of the backup.
+              state = restored;
+              probe.attach(restored);
+              probe.onWrite(index);
+            });
+    probe.setStagedRestore(staged.id());
+    applyEntry(index);
+    return KeyValueCodec.encodeResult(answer.asResult());
+  }
+
+  private byte[] completeWrite(long index, @Nullable Versioned result) {
+    staged.onClientWrite(index);
+    applyEntry(index);
+    probe.onWrite(index);
+    return KeyValueCodec.encodeResult(result);
+  }
+
+  private void applyEntry(long index) {
+    lastIndex = index;
+    probe.onApplied(index, state.digest());
+  }
+
+  // Snapshots
+
+  /** The index of the last command that was applied. */
+  long lastIndex() {
+    return lastIndex;
+  }
+
+  /**
+   * All entries.
+   *
+   * @throws ChangedInMemoryException to keep damage out of a snapshot
+   */
+  List<KeyValueEntry> entries() {
+    return state.allEntries();
+  }
+
+  /** The part of a snapshot that belongs to restores. */
+  byte[] encodeRestoreState() {
+    return KeyValueCodec.write(staged::writeTo);
+  }
+
+  /**
+   * Replaces the whole state by the parts of a snapshot.
+   *
+   * @param restores empty in snapshots of earlier versions
+   */
+  void install(long index, List<KeyValueEntry> entries, byte[] restores) {
+    try {
+      staged = StagedRestore.read(KeyValueCodec.reader(restores), probe::reportCorruption);
+    } catch (IOException e) {
+      throw new UncheckedIOException("a snapshot cannot be read", e);
+    }
+    state = new KeyValueState(probe::reportCorruption);
+    entries.forEach(each -> state.restore(each.key(), each.entry()));
+    lastIndex = index;
+    probe.attach(state);
+    probe.setStagedRestore(staged.id());
+    probe.onRestored(index, state.digest());
+  }
+
+  /**
+   * Encodes the whole state.
+   *
+   * @throws ChangedInMemoryException to keep damage out of it
+   */
+  public byte[] snapshot() {
+    return KeyValueCodec.write(
+        out -> {
+          out.writeLong(lastIndex);
+          KeyValueCodec.entries(out, entries());
+          staged.writeTo(out);
+        });
+  }
+
+  /** Replaces the whole state by a {@link #snapshot} of this or another replica. */
+  public void restore(byte[] snapshot) {
+    DataInputStream in = KeyValueCodec.reader(snapshot);
+    try {
+      install(in.readLong(), KeyValueCodec.entries(in), in.readAllBytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException("a snapshot cannot be read", e);
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.lifeboat.cluster.network;
+
+import io.lifeboat.cluster.model.MessageKind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognises the kind of a message from its bytes. The network itself only knows addresses and
+ * bytes.
+ */
+public interface MessageClassifier {
+
+  /**
+   * Whether requests of this type are Raft requests between servers, which are answered at once.
+   */
+  boolean isRaft(String type);
+
+  Classification classify(String type, byte[] payload);
+
+  /**
+   * The kind of a request.
+   *
+   * @param term the Raft term in the message, or null
+   */
+  record Classification(MessageKind kind, @Nullable Long term) {}
+}

@@ -1,0 +1,76 @@
+package io.lifeboat.cluster.process;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.LeaderListener;
+import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.engine.NodeSetup;
+import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.filescan.StartCheck;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.network.TcpEndpoints;
+import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.NodeFactory;
+import io.lifeboat.cluster.node.NodeHandle;
+import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens nodes in this process, after a check of their files.
+ *
+ * @param isOn read for each message, on any thread
+ */
+public record LocalNodeFactory(
+    ClusterContext context, LeaderListener leaders, Predicate<SwitchName> isOn, StartCheck check)
+    implements NodeFactory {
+  private static final long SHORTEST_REQUEST_TIMEOUT_MS = 250;
+
+  /** Creates this process's view of the network. */
+  public static ClusterNetwork createNetwork(
+      ClusterConfig config, TcpEndpoints tcp, ScheduledExecutorService timer, FactSink facts) {
+    return new ClusterNetwork(
+        tcp.addresses(),
+        timer,
+        Engine.of(config.algorithm()).messageClassifier(),
+        facts::nowMicros,
+        Math.max(SHORTEST_REQUEST_TIMEOUT_MS, 2L * config.electionTimeoutMs()),
+        config.seed());
+  }
+
+  @Override
+  public NodeProcess open(NodeHandle slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
+      throws IOException {
+    check.beforeStart(slot, cause);
+    return context.engine.open(
+        new NodeSetup(
+            slot.node,
+            context.config,
+            context.network,
+            context.tcp,
+            context.data.of(slot.node),
+            slot.tookPart,
+            context.facts,
+            leaders,
+            isOn,
+            error -> whenDead.accept(Outcomes.reasonOf(error))));
+  }
+
+  @Override
+  public CompletableFuture<Void> close(NodeId node, NodeProcess life) {
+    return context.engine.stop(life, context.data.of(node));
+  }
+
+  @Override
+  public boolean hasLog(NodeId node) throws IOException {
+    return context.engine.files().hasLog(context.data.of(node));
+  }
+}

@@ -1,0 +1,244 @@
+package io.lifeboat.cluster.process;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.Compaction;
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.JournaledNodeProcess;
+import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
+import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
+import io.lifeboat.cluster.journal.AcknowledgedState;
+import io.lifeboat.cluster.keyvalue.ReplicaView;
+import io.lifeboat.cluster.keyvalue.StateCorruptor;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.LinkSuspicion;
+import io.lifeboat.cluster.model.LogEntry;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeReport;
+import io.lifeboat.cluster.node.ExternalNodeProcess;
+import io.lifeboat.cluster.security.Credentials;
+import io.lifeboat.cluster.text.Phrase;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A node in another process. Kill is SIGKILL, and freeze is SIGSTOP. */
+sealed class RemoteNodeProcess implements ExternalNodeProcess {
+  private static final long STOP_SECONDS = 20;
+  final NodeChannel line;
+  private final Machine machine;
+
+  private RemoteNodeProcess(NodeChannel line, Machine machine) {
+    this.line = line;
+    this.machine = machine;
+  }
+
+  static RemoteNodeProcess of(Engine engine, NodeChannel line, Machine machine) {
+    if (engine.has(Engine.Capability.JOURNAL)) {
+      return new WithJournal(line, machine);
+    }
+    return engine.has(Engine.Capability.STATE_COPY)
+        ? new WithStateCopy(line, machine)
+        : new RemoteNodeProcess(line, machine);
+  }
+
+  @Override
+  public void join(Collection<NodeId> members, @Nullable CommandId cause) {
+    line.send(new ToNode.Join(List.copyOf(members), cause));
+  }
+
+  @Override
+  public void sample() {
+    // The process reports on its own, so no requests pile up while it is suspended.
+  }
+
+  @Override
+  public NodeReport lastReport() {
+    return line.report();
+  }
+
+  @Override
+  public ReplicaView probe() {
+    return line.replica;
+  }
+
+  @Override
+  public List<LinkSuspicion> suspicions(Collection<NodeId> members) {
+    return line.status().filter(last -> machine.isResponding()).stream()
+        .flatMap(last -> last.suspicions().stream())
+        .filter(link -> members.contains(link.of()))
+        .toList();
+  }
+
+  @Override
+  public void reconnectMember(NodeId member) {
+    line.send(new ToNode.MemberIsBack(member));
+  }
+
+  @Override
+  public CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(String key, long seed) {
+    return line.request(new NodeRequest.ChangeSilently(key, seed), StateCorruptor.Change.class)
+        .thenApply(Optional::ofNullable);
+  }
+
+  @Override
+  public void corruptNextPut(@Nullable String key, Consumer<StateCorruptor.Change> then) {
+    line.onWriteCorrupted(then);
+    line.send(new ToNode.ApplyWrongly(key));
+  }
+
+  @Override
+  public CompletableFuture<Boolean> cancelPutCorruption() {
+    return line.request(new NodeRequest.ApplyRightly(), Boolean.class);
+  }
+
+  @Override
+  public Optional<Phrase> refusalReason(FaultKind fault) {
+    return machine.isResponding()
+        ? Optional.empty()
+        : Optional.of(Explanation.HOST_SILENT.of(lastReport().node()));
+  }
+
+  @Override
+  public boolean hasKnownLeader() {
+    return line.status().filter(FromNode.Status::knowsLeader).isPresent();
+  }
+
+  @Override
+  public CompletableFuture<?> acquireLeadership() {
+    return line.request(new NodeRequest.TakeOver(), Void.class);
+  }
+
+  @Override
+  public CompletableFuture<Void> stepDown() {
+    return line.request(new NodeRequest.StepDown(), Void.class);
+  }
+
+  @Override
+  public CompletableFuture<Void> startElection() {
+    return line.request(new NodeRequest.StartElection(), Void.class);
+  }
+
+  @Override
+  public void setCredentials(@Nullable Credentials credentials) {
+    line.send(new ToNode.Protect(credentials));
+  }
+
+  @Override
+  public OptionalLong sentMessageCount() {
+    return machine.isResponding() ? OptionalLong.of(line.received.get()) : OptionalLong.empty();
+  }
+
+  @Override
+  public void leakMemory() {
+    line.send(new ToNode.LeakMemory());
+  }
+
+  @Override
+  public CompletableFuture<Void> failFileWrites() {
+    return line.request(new NodeRequest.LimitFiles(), Void.class);
+  }
+
+  @Override
+  public CompletableFuture<Phrase> onExit() {
+    return line.exit;
+  }
+
+  @Override
+  public void freeze() {
+    line.process.signals().accept(Machine.Signal.STOP);
+  }
+
+  @Override
+  public void unfreeze() {
+    line.process.signals().accept(Machine.Signal.CONT);
+  }
+
+  @Override
+  public void disconnect() {
+    line.process.signals().accept(Machine.Signal.KILL);
+    line.ignoreFurtherFacts();
+  }
+
+  @Override
+  public CompletableFuture<Void> discard() {
+    disconnect();
+    return line.exit.thenRun(() -> {});
+  }
+
+  /** Lets the process close its files. It is killed if that takes too long. */
+  CompletableFuture<Void> stop() {
+    line.ignoreFurtherFacts();
+    unfreeze();
+    line.send(new ToNode.Stop());
+    return line.exit
+        .thenRun(() -> {})
+        .orTimeout(STOP_SECONDS, TimeUnit.SECONDS)
+        .exceptionallyCompose(late -> discard());
+  }
+
+  private static final class WithJournal extends RemoteNodeProcess
+      implements JournaledNodeProcess, ReconfigurableNodeProcess {
+    /** A generous timeout. The callers of these requests apply shorter ones. */
+    private static final long LONG_SECONDS = 600;
+
+    WithJournal(NodeChannel line, Machine machine) {
+      super(line, machine);
+    }
+
+    @Override
+    public CompletableFuture<Void> joinAsLearner(
+        Collection<NodeId> contacts, @Nullable CommandId cause) {
+      return line.request(
+          new NodeRequest.JoinAsLearner(List.copyOf(contacts), cause), Void.class, LONG_SECONDS);
+    }
+
+    @Override
+    public CompletableFuture<Void> removeMember(NodeId member) {
+      return line.request(new NodeRequest.RemoveMember(member), Void.class, STOP_SECONDS);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> hasMember(NodeId node) {
+      return line.request(new NodeRequest.HasMember(node), Boolean.class);
+    }
+
+    @Override
+    public CompletableFuture<List<LogEntry>> readLog(long from, int count) {
+      return line.request(new NodeRequest.ReadLog(from, count), LogEntry[].class)
+          .thenApply(List::of);
+    }
+
+    @Override
+    public CompletableFuture<Compaction.Need> compactionNeed() {
+      return line.request(new NodeRequest.CompactionNeed(), Compaction.Need.class);
+    }
+
+    @Override
+    public CompletableFuture<Compaction> compact(Compaction.Extent extent) {
+      return line.request(new NodeRequest.Compact(extent), Compaction.class, LONG_SECONDS);
+    }
+
+    @Override
+    public CompletableFuture<AcknowledgedState.State> acknowledgedVote() {
+      return line.request(new NodeRequest.Says(), AcknowledgedState.State.class);
+    }
+  }
+
+  private static final class WithStateCopy extends RemoteNodeProcess
+      implements StateCopyingNodeProcess {
+    WithStateCopy(NodeChannel line, Machine machine) {
+      super(line, machine);
+    }
+
+    @Override
+    public CompletableFuture<Void> copyStateOf(NodeId donor) {
+      return line.request(new NodeRequest.CopyState(donor), Void.class);
+    }
+  }
+}

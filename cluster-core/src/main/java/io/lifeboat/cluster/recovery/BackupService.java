@@ -1,0 +1,359 @@
+package io.lifeboat.cluster.recovery;
+
+import io.lifeboat.cluster.checksum.DigestVerdict;
+import io.lifeboat.cluster.checksum.ReplicaTree;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.model.BackupInfo;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes, verifies and restores backups, one at a time, on a separate thread. A backup contains the
+ * state of one index, from a replica that is not suspected of damage.
+ */
+public final class BackupService {
+  static final String FOLDER = "backups";
+  static final long EVERY_MS = 60_000;
+  static final int KEPT = 10;
+  private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
+  private static final long MARK_LIMIT_MS = 15_000;
+
+  private final ClusterContext context;
+  private final DigestBarrier marks;
+  private final Executor thread;
+  private final Predicate<SwitchName> isOn;
+  private final Path folder;
+  private final RestoreCoordinator restoration;
+  private final AtomicBoolean busy = new AtomicBoolean();
+  private final AtomicBoolean cleaning = new AtomicBoolean();
+  private volatile long lastIndex;
+  private long lastMicros;
+
+  public BackupService(
+      ClusterContext context,
+      DigestBarrier marks,
+      Gateway.Sessions sessions,
+      Executor thread,
+      Predicate<SwitchName> isOn,
+      RestoreClientGate clients) {
+    this.context = context;
+    this.marks = marks;
+    this.thread = thread;
+    this.isOn = isOn;
+    this.folder = context.data.root().resolve(FOLDER);
+    this.restoration = new RestoreCoordinator(sessions, clients);
+  }
+
+  /** A task for the backup thread. */
+  @FunctionalInterface
+  private interface Task {
+    Outcome run() throws IOException, InterruptedException, ExecutionException, TimeoutException;
+  }
+
+  private CompletableFuture<Outcome> submit(Task work) {
+    if (!busy.compareAndSet(false, true)) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.BACKUP_IN_PROGRESS);
+    }
+    CompletableFuture<Outcome> result = new CompletableFuture<>();
+    try {
+      thread.execute(
+          () -> {
+            Outcome outcome = runTask(work);
+            busy.set(false);
+            result.complete(outcome);
+          });
+    } catch (RejectedExecutionException e) {
+      result.complete(new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.of()));
+    }
+    return result;
+  }
+
+  private static Outcome runTask(Task work) {
+    try {
+      return work.run();
+    } catch (BackupDamagedException e) {
+      return new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(e));
+    } catch (IOException e) {
+      return new Outcome.Fail(FailReason.ENGINE, Phrase.verbatim(e.toString()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Outcome.Info(Explanation.CLUSTER_CLOSING.of());
+    } catch (TimeoutException e) {
+      return new Outcome.Info(Explanation.NO_ANSWER_FROM_REPLICAS.of());
+    } catch (ExecutionException | RuntimeException e) {
+      return new Outcome.Info(Explanation.INTERRUPTED.of(e));
+    }
+  }
+
+  private DigestBarrier.MarkResult mark()
+      throws InterruptedException, ExecutionException, TimeoutException {
+    return marks.mark().get(MARK_LIMIT_MS, TimeUnit.MILLISECONDS);
+  }
+
+  // Writing
+
+  /** Call this about once a second. */
+  public void tick() {
+    cleanUpRestore();
+    long now = context.facts.nowMicros();
+    if (isOn.test(SwitchName.SCHEDULED_BACKUP)
+        && now - lastMicros >= EVERY_MS * 1_000
+        && !busy.get()
+        && context.leader().isPresent()
+        && lastWrite() > lastIndex) {
+      lastMicros = now;
+      submit(() -> write(null));
+    }
+  }
+
+  /** Leaves {@link #busy} alone: a command that comes meanwhile waits for the thread. */
+  private void cleanUpRestore() {
+    Optional<Long> staged =
+        context.leader().map(slot -> slot.life).map(life -> life.probe().stagedRestore());
+    boolean due = staged.isPresent() && (staged.get() != 0 || restoration.isCommitInDoubt());
+    if (due && !busy.get() && cleaning.compareAndSet(false, true)) {
+      thread.execute(
+          () -> {
+            try {
+              restoration.cleanUp(staged.get());
+            } finally {
+              cleaning.set(false);
+            }
+          });
+    }
+  }
+
+  private long lastWrite() {
+    return context.runningNodes().stream()
+        .map(slot -> slot.life)
+        .mapToLong(life -> life == null ? 0 : life.probe().lastWrite())
+        .max()
+        .orElse(0);
+  }
+
+  public CompletableFuture<Outcome> backUp(CommandId id) {
+    lastMicros = context.facts.nowMicros();
+    return submit(() -> write(id));
+  }
+
+  /**
+   * @param cause null for a scheduled backup
+   */
+  private Outcome write(@Nullable CommandId cause)
+      throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    long began = context.facts.nowMicros();
+    DigestBarrier.MarkResult marked = mark();
+    if (marked.replicas().isEmpty()) {
+      return Outcomes.of(marked.answer()) instanceof Outcome.Fail fail
+          ? fail
+          : new Outcome.Info(Explanation.NO_REPLICA_AT_MARK.of());
+    }
+    NodeId from = trustedReplica(marked);
+    if (from == null) {
+      return new Outcome.Fail(FailReason.UNSAFE, Explanation.NO_MAJORITY_TO_BACK_UP.of());
+    }
+    ReplicaTree replica = marked.replica(from);
+    if (replica.state().size() == 0) {
+      return new Outcome.Fail(FailReason.NOTHING_TO_DO, Explanation.NOTHING_TO_BACK_UP.of());
+    }
+    BackupInfo info = writeAndVerify(replica, cause);
+    announce(new Fact.BackupWritten(info, context.facts.nowMicros() - began), cause);
+    if (cause == null) {
+      new BackupWriter(folder).pruneScheduled(KEPT);
+    }
+    Explanation written =
+        context.config.dataDirectory() == null
+            ? Explanation.BACKED_UP_TEMPORARILY
+            : Explanation.BACKED_UP;
+    return new Outcome.Ok(written.of(info.name(), info.keys(), info.index(), from));
+  }
+
+  private @Nullable NodeId trustedReplica(DigestBarrier.MarkResult marked) {
+    return DigestVerdict.of(marked.intactRoots(), context.members().size()).trustedReplica();
+  }
+
+  /** Writes and verifies a backup. One that fails is deleted, or it would be the newest. */
+  private BackupInfo writeAndVerify(ReplicaTree replica, @Nullable CommandId cause)
+      throws IOException {
+    Instant now = Instant.now();
+    String name = BackupWriter.nameOf(now, replica.index());
+    try {
+      new BackupWriter(folder)
+          .write(replica.index(), replica.root(), replica.state().entries(), now, cause == null);
+      return BackupFolder.verify(folder.resolve(name));
+    } catch (IOException e) {
+      publish(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()), cause);
+      discard(name);
+      throw e;
+    }
+  }
+
+  private void announce(Fact.BackupWritten written, @Nullable CommandId cause) {
+    lastIndex = Math.max(lastIndex, written.backup().index());
+    publish(written, cause);
+  }
+
+  private void discard(String name) {
+    try {
+      new BackupWriter(folder).discard(name);
+    } catch (IOException e) {
+      LOG.warn("The backup {} could not be deleted: {}", name, e.toString());
+    }
+  }
+
+  /** A backup that is reported only when its restore may have replaced the state. */
+  private final class PreRestoreBackup implements RestoreCoordinator.SafetyBackup {
+    private final CommandId cause;
+    private Fact.@Nullable BackupWritten written;
+
+    PreRestoreBackup(CommandId cause) {
+      this.cause = cause;
+    }
+
+    @Override
+    public OptionalLong write() throws InterruptedException {
+      long began = context.facts.nowMicros();
+      try {
+        DigestBarrier.MarkResult marked = mark();
+        NodeId from = marked.replicas().isEmpty() ? null : trustedReplica(marked);
+        if (from == null) {
+          return OptionalLong.empty();
+        }
+        ReplicaTree replica = marked.replica(from);
+        if (replica.state().size() > 0) {
+          BackupInfo info = writeAndVerify(replica, cause);
+          written = new Fact.BackupWritten(info, context.facts.nowMicros() - began);
+        }
+        return OptionalLong.of(replica.index());
+      } catch (IOException | ExecutionException | TimeoutException e) {
+        LOG.debug("The state was not backed up before a restore", e);
+        return OptionalLong.empty();
+      }
+    }
+
+    @Override
+    public void keep() {
+      if (written != null) {
+        announce(written, cause);
+      }
+    }
+
+    @Override
+    public void discard() {
+      if (written != null) {
+        BackupService.this.discard(written.backup().name());
+        written = null;
+      }
+    }
+  }
+
+  // Reading
+
+  public CompletableFuture<Outcome> verify(CommandId id, String name) {
+    return find(name)
+        .map(
+            backup ->
+                submit(
+                    () -> {
+                      BackupInfo info = verifyAndReport(backup, id);
+                      return new Outcome.Ok(
+                          Explanation.BACKUP_SOUND.of(info.name(), info.keys(), info.index()));
+                    }))
+        .orElseGet(() -> rejectUnknownBackup(name));
+  }
+
+  public CompletableFuture<Outcome> restore(CommandId id, String name) {
+    return find(name)
+        .map(
+            backup ->
+                submit(
+                    () -> {
+                      verifyAndReport(backup, id);
+                      boolean replaces = name.equals(OperatorCommand.LATEST_BACKUP);
+                      return restoration.restore(
+                          backup,
+                          replaces ? new PreRestoreBackup(id) : null,
+                          fact -> publish(fact, id));
+                    }))
+        .orElseGet(() -> rejectUnknownBackup(name));
+  }
+
+  private BackupInfo verifyAndReport(Path backup, CommandId cause) throws IOException {
+    String name = String.valueOf(backup.getFileName());
+    try {
+      BackupInfo info = BackupFolder.verify(backup);
+      publish(new Fact.BackupChecked(name, null), cause);
+      return info;
+    } catch (BackupDamagedException e) {
+      publish(new Fact.BackupChecked(name, Outcomes.reasonOf(e).toString()), cause);
+      throw e;
+    }
+  }
+
+  /**
+   * Finds a backup: one of this cluster's by its name, the newest with {@link
+   * OperatorCommand#LATEST_BACKUP}, or any other by the path of its folder.
+   */
+  private Optional<Path> find(String name) {
+    if (name.equals(OperatorCommand.LATEST_BACKUP)) {
+      List<String> names = names();
+      return names.isEmpty() ? Optional.empty() : Optional.of(folder.resolve(names.getLast()));
+    }
+    try {
+      Path path = BackupFolder.isBackupName(name) ? folder.resolve(name) : Path.of(name);
+      return Optional.of(path.normalize())
+          .filter(Path::isAbsolute)
+          .filter(found -> found.getFileName() != null && Files.isDirectory(found));
+    } catch (InvalidPathException e) {
+      return Optional.empty();
+    }
+  }
+
+  private CompletableFuture<Outcome> rejectUnknownBackup(String name) {
+    List<String> names = names();
+    return names.isEmpty()
+        ? Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.NO_BACKUP, name)
+        : Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.NO_SUCH_BACKUP, name, names);
+  }
+
+  private List<String> names() {
+    try {
+      return BackupFolder.list(folder);
+    } catch (IOException e) {
+      LOG.warn("The backups in {} cannot be listed", folder, e);
+      return List.of();
+    }
+  }
+
+  private void publish(Fact fact, @Nullable CommandId cause) {
+    context.publish(fact, cause);
+  }
+}

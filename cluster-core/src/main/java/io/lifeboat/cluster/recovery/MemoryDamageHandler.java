@@ -1,0 +1,135 @@
+package io.lifeboat.cluster.recovery;
+
+import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.keyvalue.ChangedEntry;
+import io.lifeboat.cluster.membership.NodeProcesses;
+import io.lifeboat.cluster.model.FilePart;
+import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.model.FindingKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.cluster.nemesis.DamagedReplicas;
+import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.NodeHandle;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Responds to a replica with a changed entry in memory. The replica itself no longer returns the
+ * entry. This class reports it, transfers leadership away, repeatedly if necessary, and informs the
+ * repairs. A restarted node rebuilds its memory from the log and is no longer suspected. Runs on
+ * the conductor's thread.
+ */
+public final class MemoryDamageHandler {
+  private static final Logger LOG = LoggerFactory.getLogger(MemoryDamageHandler.class);
+
+  /**
+   * The maximum number of keys reported for each process. A comparison or a rebuild finds the rest.
+   */
+  private static final int KEYS_TOLD = 20;
+
+  private final ClusterContext context;
+  private final NodeProcesses processes;
+  private final DamagedReplicas copies;
+  private final RepairService repairs;
+  private final Map<NodeId, KnownDamage> known = new HashMap<>();
+  private CompletableFuture<?> handingOver = CompletableFuture.completedFuture(null);
+
+  private record KnownDamage(NodeProcess life, Set<String> keys) {}
+
+  public MemoryDamageHandler(
+      ClusterContext context,
+      NodeProcesses processes,
+      DamagedReplicas copies,
+      RepairService repairs) {
+    this.context = context;
+    this.processes = processes;
+    this.copies = copies;
+    this.repairs = repairs;
+    processes.onOpened(
+        (slot, life) ->
+            life.probe()
+                .onCorruption(change -> context.run(() -> onDamageFound(slot, life, change))));
+  }
+
+  private void onDamageFound(NodeHandle slot, NodeProcess life, ChangedEntry change) {
+    if (!life.equals(slot.life)) {
+      return;
+    }
+    KnownDamage before = known.get(slot.node);
+    KnownDamage now =
+        before == null || !life.equals(before.life)
+            ? new KnownDamage(life, new HashSet<>())
+            : before;
+    known.put(slot.node, now);
+    if (now.keys.size() >= KEYS_TOLD || !now.keys.add(change.key())) {
+      return;
+    }
+    copies.markStateDamaged(slot.node);
+    Finding finding =
+        new Finding(
+            FilePart.STATE,
+            FindingKind.CHANGED_VALUE,
+            change.key(),
+            null,
+            0,
+            0,
+            "%08x".formatted(change.stored()),
+            "%08x".formatted(change.computed()),
+            0);
+    context.facts.offer(
+        slot.node.value(),
+        new Fact.DamageFound(slot.node, ScanOccasion.READ, List.of(finding), now.keys.size()));
+    transferLeadership(slot, life);
+    repairs.markSuspect(slot.node, context.facts.nowMicros());
+    repairs.startNext();
+  }
+
+  /** Call this a few times a second: the node may have been elected again or restarted. */
+  public void tick() {
+    known
+        .entrySet()
+        .removeIf(
+            each -> {
+              NodeHandle slot = context.find(each.getKey()).orElse(null);
+              NodeProcess life = each.getValue().life;
+              if (slot != null && life.equals(slot.life)) {
+                transferLeadership(slot, life);
+                return false;
+              }
+              repairs.onNodeRestarted(each.getKey());
+              return true;
+            });
+  }
+
+  private void transferLeadership(NodeHandle slot, NodeProcess life) {
+    if (!handingOver.isDone() || life.lastReport().role() != Role.LEADER) {
+      return;
+    }
+    handingOver =
+        processes
+            .transferLeadership(null, slot, life)
+            .handle(
+                (over, error) -> {
+                  if (error != null) {
+                    LOG.debug("{} could not hand over; it steps down", slot.node, error);
+                    return life.stepDown();
+                  }
+                  return CompletableFuture.<Void>completedFuture(null);
+                })
+            .thenCompose(ended -> ended)
+            .exceptionally(
+                notLeading -> {
+                  LOG.debug("{} does not lead, or is tried again", slot.node, notLeading);
+                  return null;
+                });
+  }
+}

@@ -1,0 +1,173 @@
+package io.lifeboat.cluster.recovery;
+
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.filescan.ScanFindings;
+import io.lifeboat.cluster.journal.ChecksumFileDamagedException;
+import io.lifeboat.cluster.journal.RecordAccess;
+import io.lifeboat.cluster.journal.StoredChecksums;
+import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.model.FindingKind;
+import io.lifeboat.cluster.model.ScanResult;
+import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repairs all damaged records of a stopped node, or none: {@link RecordRepairPolicy} decides on
+ * each record before anything is written. The files of peers are only read.
+ */
+public final class RecordRepairer {
+  private static final int SEARCHED = 256;
+
+  private final Path directory;
+  private final ScanResult scan;
+  private final List<Peer> peers;
+  private final int members;
+  private final Map<Long, Finding> damaged = new HashMap<>();
+
+  /**
+   * The files of a running peer.
+   *
+   * @param committed the highest index that it knows to be committed
+   */
+  public record Peer(Path directory, long committed) {}
+
+  /**
+   * The result.
+   *
+   * @param repaired how many records were written
+   * @param refused why no record was written; null when they were
+   * @param detail how the content was proven, in English
+   */
+  public record Result(int repaired, @Nullable Phrase refused, Phrase detail) {}
+
+  private record Patch(Path file, long offset, ByteBuffer bytes) {}
+
+  private RecordRepairer(Path directory, ScanResult scan, List<Peer> peers, int members) {
+    this.directory = directory;
+    this.scan = scan;
+    this.peers = peers;
+    this.members = members;
+  }
+
+  /**
+   * Repairs the damage that a scan found.
+   *
+   * @param members the members of the cluster, including the damaged one
+   */
+  public static Result repair(Path directory, ScanResult scan, List<Peer> peers, int members)
+      throws IOException {
+    return new RecordRepairer(directory, scan, peers, members).run();
+  }
+
+  /** The first damage that no copy of a record can repair. */
+  static Optional<Finding> findUnrepairableDamage(ScanResult scan) {
+    return scan.findings().stream()
+        .filter(finding -> finding.kind().weight() != FindingKind.Weight.HARMLESS)
+        .filter(finding -> finding.kind() != FindingKind.CORRUPT_RECORD || finding.index() == null)
+        .findFirst();
+  }
+
+  private Result run() throws IOException {
+    Optional<Finding> other = findUnrepairableDamage(scan);
+    if (other.isPresent()) {
+      return refusal(Explanation.MORE_THAN_RECORDS_DAMAGED.of(ScanFindings.describe(other.get())));
+    }
+    for (Finding finding : scan.findings()) {
+      Long index = finding.index();
+      if (finding.kind() == FindingKind.CORRUPT_RECORD && index != null) {
+        damaged.put(index, finding);
+      }
+    }
+    if (damaged.isEmpty() || scan.totalFindings() > scan.findings().size()) {
+      return refusal(
+          damaged.isEmpty()
+              ? Explanation.NO_RECORD_DAMAGED.of()
+              : Explanation.TOO_MUCH_DAMAGED.of());
+    }
+    long known = knownCommitIndex();
+    List<Patch> patches = new ArrayList<>();
+    Phrase proof = Phrase.EMPTY;
+    for (Map.Entry<Long, Finding> entry : damaged.entrySet()) {
+      Finding finding = entry.getValue();
+      Path file = directory.resolve(finding.file());
+      ByteBuffer place = RecordAccess.readBytes(file, finding.offset(), (int) finding.length());
+      RecordRepairPolicy.DamagedRecord record =
+          new RecordRepairPolicy.DamagedRecord(
+              entry.getKey(), place, known, findLaterRecordInSameTerm(finding));
+      switch (RecordRepairPolicy.decide(record, readPeerCopies(entry.getKey()), members)) {
+        case RecordRepairPolicy.Decision.Refused(Phrase why) -> {
+          return refusal(why);
+        }
+        case RecordRepairPolicy.Decision.Write write -> {
+          patches.add(new Patch(file, finding.offset(), write.bytes()));
+          proof = write.proof();
+        }
+      }
+    }
+    for (Patch patch : patches) {
+      RecordAccess.write(patch.file(), patch.offset(), patch.bytes());
+    }
+    return new Result(patches.size(), null, proof);
+  }
+
+  private static Result refusal(Phrase why) {
+    return new Result(0, why, Phrase.EMPTY);
+  }
+
+  private long knownCommitIndex() throws IOException {
+    try {
+      Optional<StoredChecksums> seals = StoredChecksums.read(directory);
+      return seals.map(StoredChecksums::committed).orElse(0L);
+    } catch (ChecksumFileDamagedException e) {
+      return 0;
+    }
+  }
+
+  private List<ByteBuffer> readPeerCopies(long index) throws IOException {
+    List<ByteBuffer> copies = new ArrayList<>();
+    for (Peer peer : peers) {
+      ByteBuffer content =
+          index <= peer.committed() ? RecordAccess.readContent(peer.directory(), index) : null;
+      if (content != null) {
+        copies.add(content);
+      }
+    }
+    return copies;
+  }
+
+  /** The next sound record after a damaged one, if its term is the committed one. */
+  private @Nullable Long findLaterRecordInSameTerm(Finding from) throws IOException {
+    Path file = directory.resolve(from.file());
+    long index = Objects.requireNonNull(from.index());
+    long next = RecordAccess.nextSegmentFirstIndex(directory, index);
+    long offset = from.offset() + from.length();
+    index++;
+    for (int searched = 0; searched < SEARCHED && index != next; searched++) {
+      Finding also = damaged.get(index);
+      if (also != null) {
+        offset = also.offset() + also.length();
+        index++;
+        continue;
+      }
+      ByteBuffer content = RecordAccess.readContentAt(file, offset);
+      return content != null && hasCommittedTerm(index, content) ? (Long) index : null;
+    }
+    ByteBuffer content = next == 0 ? null : RecordAccess.readContent(directory, next);
+    return content != null && hasCommittedTerm(next, content) ? (Long) next : null;
+  }
+
+  private boolean hasCommittedTerm(long index, ByteBuffer content) throws IOException {
+    ByteBuffer agreed = RecordRepairPolicy.majorityCopy(readPeerCopies(index), members);
+    Long committed = agreed == null ? null : RecordAccess.term(agreed);
+    return committed != null && committed.equals(RecordAccess.term(content));
+  }
+}

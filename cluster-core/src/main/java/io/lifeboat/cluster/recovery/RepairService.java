@@ -1,0 +1,471 @@
+package io.lifeboat.cluster.recovery;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.filescan.BackgroundScanner;
+import io.lifeboat.cluster.filescan.ScanFindings;
+import io.lifeboat.cluster.membership.MembershipChanges;
+import io.lifeboat.cluster.membership.NodeProcesses;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.cluster.model.ScanResult;
+import io.lifeboat.cluster.model.ScanVerdict;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.NodeHandle;
+import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repairs replicas, one at a time: single records where that is provably safe ({@link
+ * RecordRepairer}), or the whole replica, which leaves the cluster, loses its files and joins again
+ * as a learner. A repair never takes the cluster below its quorum. Repairs are manual, or automatic
+ * while the switch is on. Runs on the conductor's thread, except for work with files.
+ */
+public final class RepairService {
+  private static final long FIRST_PAUSE_MICROS = 2_000_000;
+  private static final long LONGEST_PAUSE_MICROS = 60_000_000;
+
+  private final ClusterContext context;
+  private final MembershipChanges membership;
+  private final NodeProcesses processes;
+  private final BackgroundScanner scrubbing;
+  private final ScanFindings scans;
+  private final Predicate<SwitchName> isOn;
+  private final Map<NodeId, Long> suspects = new ConcurrentHashMap<>();
+  private final Map<NodeId, Backoff> pauses = new HashMap<>();
+  private final Set<NodeId> evenWithoutSwitch = new HashSet<>();
+  private @Nullable NodeId underWay;
+  private int automatic;
+  private boolean repairing;
+
+  /** The pause after a failed repair, which doubles each time. */
+  private record Backoff(long untilMicros, long lastMicros) {}
+
+  public RepairService(
+      ClusterContext context,
+      MembershipChanges membership,
+      NodeProcesses processes,
+      BackgroundScanner scrubbing,
+      ScanFindings scans,
+      Predicate<SwitchName> isOn) {
+    this.context = context;
+    this.membership = membership;
+    this.processes = processes;
+    this.scrubbing = scrubbing;
+    this.scans = scans;
+    this.isOn = isOn;
+  }
+
+  private CompletableFuture<Outcome> rejectAsBusy() {
+    return Outcomes.fail(
+        FailReason.WRONG_STATE, Explanation.REPAIR_IN_PROGRESS, String.valueOf(underWay));
+  }
+
+  private void publishPhase(
+      NodeHandle slot,
+      RepairKind kind,
+      RepairPhase phase,
+      Phrase detail,
+      CommandId id,
+      @Nullable Long found) {
+    context.publish(new Fact.RepairChanged(slot.node, kind, phase, detail, found), id);
+  }
+
+  /** When the node's damage was found; null when no damage is known. */
+  private @Nullable Long foundMicros(NodeId node) {
+    Long suspected = suspects.get(node);
+    return scans.damage(node).map(ScanFindings.Damage::foundMicros).orElse(suspected);
+  }
+
+  /** Runs one repair from its first fact to its last. No other repair runs meanwhile. */
+  private CompletableFuture<Outcome> trackRepair(
+      CommandId id,
+      NodeHandle slot,
+      RepairKind kind,
+      CompletableFuture<Outcome> repair,
+      @Nullable Long found) {
+    CompletableFuture<Outcome> result = new CompletableFuture<>();
+    repair.whenComplete(
+        (outcome, error) ->
+            context.run(
+                () -> {
+                  Outcome end =
+                      error == null ? outcome : new Outcome.Info(Outcomes.reasonOf(error));
+                  underWay = null;
+                  boolean done = end instanceof Outcome.Ok;
+                  if (done) {
+                    pauses.remove(slot.node);
+                  }
+                  publishPhase(
+                      slot,
+                      kind,
+                      done ? RepairPhase.COMPLETED : RepairPhase.FAILED,
+                      end.explanation(),
+                      id,
+                      found);
+                  result.complete(end);
+                }));
+    return result;
+  }
+
+  // Rebuild
+
+  public CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle slot) {
+    if (underWay != null) {
+      return rejectAsBusy();
+    }
+    if (slot.status == NodeStatus.REMOVED) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, slot.node);
+    }
+    Long found = foundMicros(slot.node);
+    underWay = slot.node;
+    Phrase why =
+        scans
+            .damage(slot.node)
+            .map(damage -> ScanFindings.refusalReason(damage.scan()))
+            .orElse(Phrase.EMPTY);
+    publishPhase(slot, RepairKind.REBUILD, RepairPhase.STARTED, why, id, found);
+    CompletableFuture<Outcome> rebuilt =
+        context.engine.has(Engine.Capability.STATE_COPY)
+            ? new StateCopyRebuild(context, processes, this::isKnownDamaged, this::forgetDamage)
+                .rebuild(id, slot)
+            : membership
+                .remove(id, slot.node, () -> joinAsNewMember(id, slot, found))
+                .thenCompose(
+                    removed ->
+                        removed instanceof Outcome.Ok
+                            ? joinAsNewMember(id, slot, found)
+                            : CompletableFuture.completedFuture(removed));
+    return trackRepair(id, slot, RepairKind.REBUILD, rebuilt, found);
+  }
+
+  private void forgetDamage(NodeId node) {
+    scans.clearDamage(node);
+    suspects.remove(node);
+  }
+
+  /** The rebuilt node has forgotten its earlier votes, so it joins as a new member. */
+  private CompletableFuture<Outcome> joinAsNewMember(
+      CommandId id, NodeHandle slot, @Nullable Long found) {
+    boolean cameLater = slot.added;
+    return runOnConductor(
+        () -> {
+          forgetDamage(slot.node);
+          RejoinTask rejoining =
+              new RejoinTask(
+                  slot.node,
+                  () -> slot.status == NodeStatus.REMOVED,
+                  () -> membership.add(id, slot.node),
+                  context::schedule);
+          // It has the committed configuration on disk and starts with it as before.
+          rejoining.whenJoined().thenRun(() -> slot.added = cameLater);
+          return rejoining
+              .start()
+              .whenComplete(
+                  (outcome, error) -> {
+                    if (outcome instanceof Outcome.Fail) {
+                      Phrase joined = Explanation.JOINED_AGAIN.of();
+                      rejoining
+                          .whenJoined()
+                          .thenRun(
+                              () ->
+                                  publishPhase(
+                                      slot,
+                                      RepairKind.REBUILD,
+                                      RepairPhase.COMPLETED,
+                                      joined,
+                                      id,
+                                      found));
+                    }
+                  });
+        });
+  }
+
+  // Records
+
+  public CompletableFuture<Outcome> repairRecords(CommandId id, NodeHandle slot) {
+    if (underWay != null) {
+      return rejectAsBusy();
+    }
+    boolean ended =
+        slot.status == NodeStatus.QUARANTINED
+            || slot.status == NodeStatus.STOPPED
+            || slot.status == NodeStatus.KILLED;
+    if (!ended || slot.life != null || slot.busyWith != null || !slot.filesFree.isDone()) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.MUST_BE_STOPPED, slot.node);
+    }
+    Long found = foundMicros(slot.node);
+    underWay = slot.node;
+    publishPhase(slot, RepairKind.RECORDS, RepairPhase.STARTED, Phrase.EMPTY, id, found);
+    return trackRepair(id, slot, RepairKind.RECORDS, writeRecords(id, slot), found);
+  }
+
+  private CompletableFuture<Outcome> writeRecords(CommandId id, NodeHandle slot) {
+    List<RecordRepairer.Peer> peers =
+        context.runningNodes().stream()
+            .filter(other -> other != slot && scans.damage(other.node).isEmpty())
+            .map(
+                other ->
+                    new RecordRepairer.Peer(
+                        context.data.of(other.node), other.report().commitIndex()))
+            .toList();
+    int members = context.members().size();
+    return scrubbing
+        .scan(slot, ScanOccasion.ON_DEMAND, id)
+        .thenCompose(
+            scan ->
+                scan.verdict() == ScanVerdict.DAMAGED
+                    ? scrubbing.runOnScanThread(() -> repairFromPeers(slot, scan, peers, members))
+                    : CompletableFuture.completedFuture(
+                        new RecordRepairer.Result(0, null, Explanation.NO_DAMAGE.of())))
+        .thenCompose(
+            written -> {
+              Phrase refused = written.refused();
+              if (refused != null) {
+                return CompletableFuture.completedFuture(
+                    (Outcome)
+                        new Outcome.Fail(
+                            FailReason.UNSAFE, Explanation.REBUILD_INSTEAD.of(refused)));
+              }
+              context.effects.recordChange(id, Explanation.DID_WRITE_RECORDS, slot.node);
+              return runOnConductor(() -> scrubbing.scan(slot, ScanOccasion.ON_DEMAND, id))
+                  .thenApply(scan -> liftQuarantine(id, slot, scan, written));
+            });
+  }
+
+  private RecordRepairer.Result repairFromPeers(
+      NodeHandle slot, ScanResult scan, List<RecordRepairer.Peer> peers, int members)
+      throws IOException {
+    return RecordRepairer.repair(context.data.of(slot.node), scan, peers, members);
+  }
+
+  private <T> CompletableFuture<T> runOnConductor(Supplier<CompletableFuture<T>> task) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    context.run(
+        () ->
+            task.get()
+                .whenComplete(
+                    (value, error) -> {
+                      if (error == null) {
+                        result.complete(value);
+                      } else {
+                        result.completeExceptionally(error);
+                      }
+                    }));
+    return result;
+  }
+
+  private Outcome liftQuarantine(
+      CommandId id, NodeHandle slot, ScanResult scan, RecordRepairer.Result written) {
+    if (scan.verdict() == ScanVerdict.DAMAGED) {
+      return new Outcome.Fail(
+          FailReason.ENGINE, Explanation.STILL_DAMAGED.of(ScanFindings.refusalReason(scan)));
+    }
+    if (slot.status == NodeStatus.QUARANTINED) {
+      slot.status = NodeStatus.STOPPED;
+      context.publish(new Fact.NodeStopped(slot.node), id);
+    }
+    return new Outcome.Ok(
+        written.repaired() == 0
+            ? Explanation.NO_LONGER_DAMAGED.of()
+            : Explanation.RECORDS_REPAIRED.of(written.repaired(), written.detail()));
+  }
+
+  // Automatic repairs
+
+  /** The state of a replica differs from the majority. Runs on the conductor's thread. */
+  public void markSuspect(NodeId node, long foundMicros) {
+    suspects.putIfAbsent(node, foundMicros);
+  }
+
+  /**
+   * Whether its files are known to be damaged or its state is known to differ. Callable from any
+   * thread.
+   */
+  public boolean isKnownDamaged(NodeId node) {
+    return suspects.containsKey(node) || scans.damage(node).isPresent();
+  }
+
+  /** The node was restarted, so its memory was rebuilt from its log. */
+  void onNodeRestarted(NodeId node) {
+    suspects.remove(node);
+  }
+
+  /** A scan found damage. Runs on the conductor's thread. */
+  public void onDamageFound(NodeId node) {
+    startNext();
+  }
+
+  /**
+   * Reports that a full disk interrupted writes and damaged this node's files. The cause is known
+   * and resolved, so the node is repaired even if automatic repairs are off.
+   */
+  void onFullDiskDamage(NodeId node) {
+    evenWithoutSwitch.add(node);
+  }
+
+  /**
+   * Reports that a node could not send or apply a record. It cannot lead again before a repair, so
+   * it is repaired even if automatic repairs are off. If no scan finds the damage, it is rebuilt.
+   */
+  public void onRecordWithheld(NodeId node) {
+    NodeHandle slot = context.nodeHandle(node);
+    long generation = slot.generation;
+    CompletableFuture<?> scanned =
+        context.config.hosting().placement() == Placement.HOSTS
+            ? CompletableFuture.completedFuture(null)
+            : scrubbing.scan(slot, ScanOccasion.ON_DEMAND, null);
+    scanned.whenComplete(
+        (result, error) ->
+            context.run(
+                () -> {
+                  if (slot.generation == generation && !isKnownDamaged(node)) {
+                    markSuspect(node, context.facts.nowMicros());
+                  }
+                  evenWithoutSwitch.add(node);
+                  startNext();
+                }));
+  }
+
+  /** Whether a node is being repaired, so that a member may be missing for now. */
+  boolean isRepairInProgress() {
+    return underWay != null || repairing;
+  }
+
+  /** Starts the next repair, if there is one and it is allowed. */
+  public void startNext() {
+    boolean mayBegin = underWay == null && !repairing && context.leader().isPresent();
+    boolean all = isOn.test(SwitchName.AUTO_REPAIR);
+    context.nodeHandles().stream()
+        .filter(slot -> slot.filesLost)
+        .forEach(slot -> evenWithoutSwitch.add(slot.node));
+    evenWithoutSwitch.removeIf(node -> context.find(node).filter(this::needsRepair).isEmpty());
+    if (!mayBegin || (!all && evenWithoutSwitch.isEmpty())) {
+      return;
+    }
+    long now = context.facts.nowMicros();
+    for (NodeHandle slot : context.nodeHandles()) {
+      Backoff pause = pauses.get(slot.node);
+      boolean waits =
+          (pause != null && now < pause.untilMicros)
+              || (membership.isChanging() && needsRebuild(slot));
+      boolean asked = all || evenWithoutSwitch.contains(slot.node);
+      if (asked && !waits && slot.busyWith == null && needsRepair(slot) && hasQuorumWithout(slot)) {
+        automatic++;
+        repair(new CommandId("repair-" + automatic), slot);
+        return;
+      }
+    }
+  }
+
+  private boolean needsRepair(NodeHandle slot) {
+    boolean up = slot.status == NodeStatus.RUNNING && slot.life != null;
+    return slot.status == NodeStatus.QUARANTINED
+        || (up && (scans.damage(slot.node).isPresent() || suspects.containsKey(slot.node)));
+  }
+
+  private boolean hasQuorumWithout(NodeHandle slot) {
+    long others = context.runningNodes().stream().filter(other -> other != slot).count();
+    return others >= Quorum.of(context.members().size());
+  }
+
+  /** Whether it is known in advance that copies of single records cannot repair the node. */
+  private boolean needsRebuild(NodeHandle slot) {
+    return !supportsRecordRepair()
+        || scans
+            .damage(slot.node)
+            .map(damage -> RecordRepairer.findUnrepairableDamage(damage.scan()).isPresent())
+            .orElse(slot.status != NodeStatus.QUARANTINED);
+  }
+
+  private boolean supportsRecordRepair() {
+    return context.config.hosting().placement() != Placement.HOSTS
+        && context.engine.has(Engine.Capability.JOURNAL);
+  }
+
+  private void repair(CommandId id, NodeHandle slot) {
+    CompletableFuture<Outcome> repaired;
+    repairing = true;
+    if (!supportsRecordRepair()) {
+      repaired = rebuild(id, slot);
+    } else if (slot.status == NodeStatus.QUARANTINED) {
+      repaired = repairRecordsOrRebuild(id, slot);
+    } else if (scans.damage(slot.node).isPresent()) {
+      repaired =
+          processes
+              .stop(id, slot)
+              .thenCompose(
+                  stopped ->
+                      stopped instanceof Outcome.Ok
+                          ? runOnConductor(() -> quarantineAndRepair(id, slot))
+                          : CompletableFuture.completedFuture(stopped));
+    } else {
+      repaired = rebuild(id, slot);
+    }
+    repaired.whenComplete(
+        (outcome, error) ->
+            context.run(
+                () -> {
+                  repairing = false;
+                  if (!(outcome instanceof Outcome.Ok)) {
+                    backOff(slot.node);
+                  }
+                }));
+  }
+
+  /**
+   * Quarantines a node that ran with damaged files, and repairs it. It stays stopped until then.
+   */
+  private CompletableFuture<Outcome> quarantineAndRepair(CommandId id, NodeHandle slot) {
+    Phrase reason =
+        scans
+            .damage(slot.node)
+            .map(damage -> ScanFindings.refusalReason(damage.scan()))
+            .orElseGet(Explanation.FILES_DAMAGED::of);
+    slot.status = NodeStatus.QUARANTINED;
+    context.publish(new Fact.NodeQuarantined(slot.node, reason), id);
+    return repairRecordsOrRebuild(id, slot);
+  }
+
+  private CompletableFuture<Outcome> repairRecordsOrRebuild(CommandId id, NodeHandle slot) {
+    if (needsRebuild(slot)) {
+      return rebuild(id, slot);
+    }
+    return repairRecords(id, slot)
+        .thenCompose(
+            outcome ->
+                runOnConductor(
+                    () ->
+                        outcome instanceof Outcome.Ok
+                            ? processes.startManually(id, slot)
+                            : rebuild(id, slot)));
+  }
+
+  private void backOff(NodeId node) {
+    Backoff before = pauses.get(node);
+    long length =
+        before == null ? FIRST_PAUSE_MICROS : Math.min(LONGEST_PAUSE_MICROS, 2 * before.lastMicros);
+    pauses.put(node, new Backoff(context.facts.nowMicros() + length, length));
+  }
+}

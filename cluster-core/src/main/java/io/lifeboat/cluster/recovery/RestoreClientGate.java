@@ -1,0 +1,69 @@
+package io.lifeboat.cluster.recovery;
+
+import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.workload.OperationRecorder;
+import io.lifeboat.cluster.workload.WorkloadGenerator;
+import io.lifeboat.cluster.workload.WriteLedger;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Pauses the load while a backup replaces the state, and records the restore for the checks. */
+public final class RestoreClientGate implements RestoreCoordinator.Clients {
+  private static final long LIMIT_MS = 10_000;
+  private static final long GLANCE_MS = 10;
+
+  private final WorkloadGenerator workload;
+  private final OperationRecorder operations;
+  private final WriteLedger writes;
+  private final Runnable onReplaced;
+
+  /**
+   * @param onReplaced called when the state was replaced
+   */
+  public RestoreClientGate(
+      WorkloadGenerator workload,
+      OperationRecorder operations,
+      WriteLedger writes,
+      Runnable onReplaced) {
+    this.workload = workload;
+    this.operations = operations;
+    this.writes = writes;
+    this.onReplaced = onReplaced;
+  }
+
+  @Override
+  public int pause() throws InterruptedException {
+    workload.pause();
+    CountDownLatch never = new CountDownLatch(1);
+    for (long waited = 0; workload.inFlight() > 0 && waited < LIMIT_MS; waited += GLANCE_MS) {
+      never.await(GLANCE_MS, TimeUnit.MILLISECONDS);
+    }
+    return workload.inFlight();
+  }
+
+  @Override
+  public Consumer<OperationResult> beforeCommit(List<KeyValueEntry> entries, long unchangedSince) {
+    writes.onRestoreStarted(
+        entries.stream()
+            .collect(Collectors.toMap(KeyValueEntry::key, each -> each.entry().revision())),
+        unchangedSince);
+    return operations.recordRestore(entries);
+  }
+
+  @Override
+  public void onCommitResolved(boolean restored) {
+    writes.onRestoreFinished(restored);
+    if (restored) {
+      onReplaced.run();
+    }
+  }
+
+  @Override
+  public void resume() {
+    workload.resume();
+  }
+}

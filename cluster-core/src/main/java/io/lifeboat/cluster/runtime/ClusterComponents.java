@@ -1,0 +1,249 @@
+package io.lifeboat.cluster.runtime;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.NotOffered;
+import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.degradation.control.DegradationController;
+import io.lifeboat.cluster.degradation.control.HealthGauge;
+import io.lifeboat.cluster.degradation.control.PolicyHost;
+import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
+import io.lifeboat.cluster.degradation.control.StaleReader;
+import io.lifeboat.cluster.degradation.script.ScriptEngines;
+import io.lifeboat.cluster.engine.EngineClient;
+import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.filescan.BackgroundScanner;
+import io.lifeboat.cluster.filescan.RecordChecksumWriter;
+import io.lifeboat.cluster.filescan.ScanFindings;
+import io.lifeboat.cluster.filescan.StartCheck;
+import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.membership.LeadershipTransfers;
+import io.lifeboat.cluster.membership.MembershipChanges;
+import io.lifeboat.cluster.membership.NodeProcesses;
+import io.lifeboat.cluster.membership.RollingRestart;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.Strategy;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.nemesis.DamagedReplicas;
+import io.lifeboat.cluster.nemesis.FaultLifecycle;
+import io.lifeboat.cluster.nemesis.FileFaults;
+import io.lifeboat.cluster.nemesis.IdentityFaults;
+import io.lifeboat.cluster.nemesis.LeadershipFaults;
+import io.lifeboat.cluster.nemesis.LinkFaults;
+import io.lifeboat.cluster.nemesis.LoadFaults;
+import io.lifeboat.cluster.nemesis.MachineFaults;
+import io.lifeboat.cluster.nemesis.ProcessFaults;
+import io.lifeboat.cluster.nemesis.StateFaults;
+import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.network.TcpEndpoints;
+import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.NodeFactory;
+import io.lifeboat.cluster.node.NodeHandle;
+import io.lifeboat.cluster.node.SecurityPolicy;
+import io.lifeboat.cluster.node.SilentProcessMonitor;
+import io.lifeboat.cluster.process.LocalNodeFactory;
+import io.lifeboat.cluster.process.ProcessNodeFactory;
+import io.lifeboat.cluster.recovery.BackupService;
+import io.lifeboat.cluster.recovery.DigestBarrier;
+import io.lifeboat.cluster.recovery.DiskSpaceMonitor;
+import io.lifeboat.cluster.recovery.MemoryDamageHandler;
+import io.lifeboat.cluster.recovery.RepairService;
+import io.lifeboat.cluster.recovery.ReplicaComparison;
+import io.lifeboat.cluster.recovery.RestoreClientGate;
+import io.lifeboat.cluster.workload.OperationRecorder;
+import io.lifeboat.cluster.workload.WorkloadGenerator;
+import io.lifeboat.cluster.workload.WriteLedger;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Creates the parts of a cluster and wires them together. */
+final class ClusterComponents {
+  private static final long OPERATION_TIMEOUT_MS = 5_000;
+  private static final long ATTEMPT_TIMEOUT_MS = 250;
+  private static final long UNAVAILABLE_AFTER_MS = 250;
+
+  final DataDirectory data;
+  final TcpEndpoints tcp;
+  final ClusterNetwork network;
+  final ClusterContext context;
+  final EngineClient sessions;
+  final Gateway gateway;
+  final WriteLedger writes = new WriteLedger();
+  final OperationChecker judge;
+  final WorkloadGenerator workload;
+  final IdleMode idleMode;
+  final WriteAuditor auditor;
+  final FaultLifecycle faults;
+  final NodeProcesses processes;
+  final NodeFactory nodes;
+  final SecurityPolicy security;
+  final DiskSpaceMonitor disks;
+  final RecordChecksumWriter checksums;
+  final BackgroundScanner scans;
+  final ReplicaComparison comparison;
+  final RepairService repairs;
+  final AutoCompaction compaction;
+  final MemoryDamageHandler memory;
+  final BackupService backups;
+  final DegradationController degradation;
+  final CommandHandlers handlers;
+  final ClusterSampler sampler;
+
+  /** May be read from any thread. */
+  final Set<SwitchName> switchesOn = ConcurrentHashMap.newKeySet();
+
+  ClusterComponents(
+      ClusterConfig config, FactSink facts, DataDirectory data, ClusterThreads threads)
+      throws IOException {
+    this.data = data;
+    List<NodeId> members = data.members(config.nodes());
+    boolean inThisProcess = config.hosting().placement() == Placement.THREADS;
+    List<NodeId> endpoints = new ArrayList<>(inThisProcess ? members : List.of());
+    endpoints.add(NodeId.CLIENT);
+    this.tcp = TcpEndpoints.open(endpoints);
+    this.network = LocalNodeFactory.createNetwork(config, tcp, threads.network, facts);
+    members.stream().filter(node -> !tcp.has(node)).forEach(network::reserve);
+    this.context = new ClusterContext(config, facts, data, tcp, network, threads.conductor);
+    this.sessions = context.engine.connect(network, tcp, ATTEMPT_TIMEOUT_MS);
+    StaleReader replicas =
+        new StaleReader(context::replicas, sessions::localRead, this::isKnownDamaged);
+    this.gateway =
+        new Gateway(
+            sessions::submit,
+            replicas,
+            facts,
+            threads.workload,
+            OPERATION_TIMEOUT_MS,
+            UNAVAILABLE_AFTER_MS);
+    String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
+    String ownKeys = "run-" + run + "/k";
+    OperationRecorder operations =
+        new OperationRecorder(facts::nowMicros, ownKeys, config.dataDirectory() == null);
+    this.judge = new OperationChecker(facts, operations);
+    ClientRequests clients = new ClientRequests(context, gateway, sessions, operations, writes);
+    this.workload =
+        new WorkloadGenerator(
+            gateway,
+            writes,
+            operations,
+            threads.workload,
+            config.workload(),
+            config.seed(),
+            ownKeys);
+    CompactionVerifier compactions = new CompactionVerifier(config, data, facts);
+    this.auditor = new WriteAuditor(clients::auditRead, workload, writes, threads.conductor);
+    this.faults = new FaultLifecycle(context);
+    DigestSampler digests = new DigestSampler();
+    DamagedReplicas copies = new DamagedReplicas();
+    ScanFindings findings = new ScanFindings(context, copies);
+    this.idleMode =
+        new IdleMode(facts::nowMicros, () -> context.leader().isPresent(), this::isHealthy);
+    LeaderChanges leaders = new LeaderChanges(context, sessions, gateway, workload, idleMode);
+    this.security = new SecurityPolicy(context);
+    StartCheck check = new StartCheck(context, findings, switchesOn::contains);
+    this.nodes =
+        inThisProcess
+            ? new LocalNodeFactory(context, leaders, switchesOn::contains, check)
+            : new ProcessNodeFactory(
+                context, leaders, switchesOn::contains, check, security::onConnectionRefused);
+    this.processes = new NodeProcesses(context, faults, nodes, security, digests::forget);
+    RollingRestart rollingRestart = new RollingRestart(context, processes);
+    LinkFaults links = new LinkFaults(context, faults);
+    LeadershipFaults leadership = new LeadershipFaults(context, faults, links);
+    MembershipChanges membership =
+        new MembershipChanges(context, faults, processes, links::onEndpointAdded);
+    LoadFaults load = new LoadFaults(faults, workload);
+    this.checksums = new RecordChecksumWriter(context);
+    this.scans = new BackgroundScanner(context, findings, switchesOn::contains);
+    FileFaults fileFaults = new FileFaults(context, faults, copies);
+    StateFaults stateFaults = new StateFaults(context, faults, copies);
+    this.repairs =
+        new RepairService(context, membership, processes, scans, findings, switchesOn::contains);
+    this.disks = DiskSpaceMonitor.of(context, processes, repairs);
+    this.compaction = new AutoCompaction(context, scans, this::isKnownDamaged);
+    scans.onDamage(repairs::onDamageFound);
+    leaders.onWithheld(repairs::onRecordWithheld);
+    this.memory = new MemoryDamageHandler(context, processes, copies, repairs);
+    DigestBarrier digestBarrier = new DigestBarrier(context, sessions::submit, threads.copies);
+    this.comparison = new ReplicaComparison(context, digestBarrier, copies, switchesOn::contains);
+    comparison.onSuspect(node -> repairs.markSuspect(node, context.facts.nowMicros()));
+    ReplicatedSettings settings =
+        new ReplicatedSettings(context::replicas, sessions::submit, facts::nowMicros, context::run);
+    this.backups =
+        new BackupService(
+            context,
+            digestBarrier,
+            sessions::submit,
+            threads.backups,
+            switchesOn::contains,
+            new RestoreClientGate(workload, operations, writes, settings::onStoreReplaced));
+    this.degradation =
+        new DegradationController(
+            context,
+            gateway,
+            new HealthGauge(context, gateway, this::isKnownDamaged),
+            new PolicyHost(ScriptEngines::new, () -> facts.nowMicros() / 1_000),
+            settings,
+            InstantSource.system());
+    idleMode.onChange(() -> workload.setBatched(idleMode.isIdle()));
+    this.sampler = new ClusterSampler(context, gateway, links, faults, digests, writes);
+    ProcessFaults processFaults = new ProcessFaults(context, faults, processes);
+    this.handlers =
+        new CommandHandlers(
+            context,
+            processes,
+            rollingRestart,
+            new LeadershipTransfers(context),
+            new LogCommands(context, compactions, scans),
+            workload,
+            clients,
+            membership,
+            scans,
+            comparison,
+            repairs,
+            backups,
+            faults,
+            links,
+            processFaults,
+            leadership,
+            load,
+            fileFaults,
+            stateFaults,
+            new MachineFaults(context, faults, processes, processFaults),
+            new IdentityFaults(context, faults, security),
+            new SwitchCommands(context, switchesOn, degradation, security),
+            new SilentProcessMonitor(context));
+    // Nodes of the initial configuration start as voters; added ones join again as learners.
+    members.forEach(node -> context.addNode(node).added = !config.nodes().contains(node));
+    recordPreviousMembers();
+    switchesOn.addAll(NotOffered.switchesOf(config.algorithm(), config.tolerance()));
+    if (config.strategies().contains(Strategy.BACKUP)) {
+      switchesOn.add(SwitchName.SCHEDULED_BACKUP);
+    } else {
+      switchesOn.remove(SwitchName.SCHEDULED_BACKUP);
+    }
+  }
+
+  private boolean isHealthy() {
+    return faults.isIdle() && degradation.isHealthy();
+  }
+
+  private boolean isKnownDamaged(NodeId node) {
+    return repairs.isKnownDamaged(node);
+  }
+
+  /** If one member has a log, the others must have had one too. */
+  private void recordPreviousMembers() throws IOException {
+    boolean ranBefore = false;
+    for (NodeHandle slot : context.nodeHandles()) {
+      ranBefore |= nodes.hasLog(slot.node);
+    }
+    for (NodeHandle slot : context.nodeHandles()) {
+      slot.tookPart = ranBefore;
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.lifeboat.cluster.runtime;
+
+import io.lifeboat.cluster.checker.linearizability.CheckLimits;
+import io.lifeboat.cluster.checker.linearizability.LinearizabilityFacts;
+import io.lifeboat.cluster.checker.linearizability.LinearizabilityMonitor;
+import io.lifeboat.cluster.checker.linearizability.StartingValue;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.workload.OperationRecorder;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports client operations as facts, and checks on a separate thread whether they are
+ * linearizable. At most {@value #WAITING} reports may wait. If checking is slower than the
+ * operations, it stops, and the verdict is not known.
+ */
+final class OperationChecker implements AutoCloseable {
+  private static final String OBSERVER = NodeId.CLIENT.value();
+  private static final int WAITING = 30;
+
+  /** Generous limits, because a busy processor alone must not make the verdict unknown. */
+  static final CheckLimits LIMITS =
+      new CheckLimits(LinearizabilityMonitor.LIVE.configurations(), Duration.ofSeconds(10));
+
+  private final FactSink facts;
+  private final OperationRecorder recorder;
+  private final ExecutorService thread;
+  private final AtomicInteger waiting = new AtomicInteger();
+
+  // Confined to the thread.
+  private final LinearizabilityMonitor monitor =
+      new LinearizabilityMonitor(LIMITS, StartingValue.ABSENT);
+  private long notFollowed;
+  private long untilMicros;
+  private boolean fellBehind;
+  private Fact.@Nullable OperationsJudged last;
+
+  OperationChecker(FactSink facts, OperationRecorder recorder) {
+    this.facts = facts;
+    this.recorder = recorder;
+    this.thread =
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("operation-judge").daemon(true).factory());
+  }
+
+  /** Reports the operations that have ended since the last call. Call it about once a second. */
+  void report() {
+    recorder.drainCompleted().forEach(this::report);
+  }
+
+  private void report(Fact.OperationHistory history) {
+    facts.offer(OBSERVER, history);
+    boolean hasRoom = waiting.incrementAndGet() <= WAITING;
+    trySubmit(
+        () -> {
+          fellBehind |= !hasRoom;
+          addHistory(history);
+          if (waiting.decrementAndGet() == 0) {
+            publishVerdict();
+          }
+        });
+  }
+
+  /** Submits a task; false, without running it, when the cluster is closing. */
+  private boolean trySubmit(Runnable task) {
+    try {
+      thread.execute(task);
+      return true;
+    } catch (RejectedExecutionException closing) {
+      return false;
+    }
+  }
+
+  private void addHistory(Fact.OperationHistory history) {
+    notFollowed += history.notFollowed();
+    if (!fellBehind) {
+      monitor.add(history.operations(), history.completeUntilMicros());
+      untilMicros = history.completeUntilMicros();
+    }
+  }
+
+  /** The first contradiction is reported once and stays for the run. */
+  private void publishVerdict() {
+    boolean isBroken = last != null && last.conflict() != null;
+    if (!isBroken) {
+      last = currentVerdict();
+      facts.offer(OBSERVER, last);
+    }
+  }
+
+  private Fact.OperationsJudged currentVerdict() {
+    return LinearizabilityFacts.asFact(monitor.result(), notFollowed, fellBehind, untilMicros);
+  }
+
+  /** Checks all operations that have ended. */
+  CompletableFuture<Fact.OperationsJudged> checkAll() {
+    report();
+    CompletableFuture<Fact.OperationsJudged> result = new CompletableFuture<>();
+    if (!trySubmit(() -> result.complete(currentVerdict()))) {
+      result.completeExceptionally(new IllegalStateException("the cluster is closing"));
+    }
+    return result;
+  }
+
+  /** Reports the remaining operations without checking them, so that a recording is complete. */
+  @Override
+  public void close() {
+    recorder.drainRemaining().forEach(rest -> facts.offer(OBSERVER, rest));
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,142 @@
+package io.lifeboat.cluster.scenario;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Operator commands that have no outcome yet. A node that is stopping cannot be started and does
+ * not count as stopped. Faults are not included, because they take effect whatever the node is
+ * doing. Not thread-safe.
+ */
+final class InFlightCommands {
+  private static final Set<Target.ByRole> ENDED =
+      EnumSet.of(
+          Target.ByRole.KILLED,
+          Target.ByRole.STOPPED,
+          Target.ByRole.ALL_STOPPED,
+          Target.ByRole.QUARANTINED);
+
+  /** Stands for any node, because the node of a role is not known in advance. */
+  private static final NodeId SOME_NODE = NodeId.of(1);
+
+  private final Map<CommandId, Command> underWay = new HashMap<>();
+  private final Set<CommandId> requested = new HashSet<>();
+
+  void accept(FactRecord record) {
+    switch (record.fact()) {
+      case Fact.CommandRequested asked -> {
+        requested.add(asked.id());
+        underWay.put(asked.id(), asked.command());
+      }
+      case Fact.CommandCompleted done -> underWay.remove(done.id());
+      default -> {
+        // Other facts do not concern commands.
+      }
+    }
+  }
+
+  /** A command was submitted. Its facts may still come. */
+  void onSubmitted(CommandId id, Command command) {
+    if (!requested.contains(id)) {
+      underWay.put(id, command);
+    }
+  }
+
+  boolean isInFlight(CommandId id) {
+    return underWay.containsKey(id);
+  }
+
+  /** Whether a step must wait for an earlier command. */
+  boolean isBlocking(StepAction action) {
+    return switch (action) {
+      case StepAction.OnNodes on ->
+          isBlocking(on.verb().command(SOME_NODE, on.durationMs()), on.target());
+      case StepAction.OnEach on -> isBlocking(on.command().apply(SOME_NODE), on.target());
+      case StepAction.Restart restart ->
+          isBlocking(new OperatorCommand.RestartNode(SOME_NODE, 0), restart.target());
+      case StepAction.Fixed(Command command) ->
+          hasConflictWith(command) || isAnyBusy(nodesOccupiedBy(command));
+      case StepAction.Partition _,
+          StepAction.OnLinks _,
+          StepAction.OnPair _,
+          StepAction.Revert _,
+          StepAction.AwaitRecovery _ ->
+          false;
+    };
+  }
+
+  private boolean isBlocking(Command command, Target target) {
+    if (nodesOccupiedBy(command).isEmpty()) {
+      return false;
+    }
+    boolean forEnded = target.selectors().stream().anyMatch(ENDED::contains);
+    Set<NodeId> named =
+        target.selectors().stream()
+            .filter(Target.Named.class::isInstance)
+            .map(selector -> ((Target.Named) selector).node())
+            .collect(Collectors.toSet());
+    return hasConflictWith(command) || isAnyBusy(named) || (forEnded && !busyNodes().isEmpty());
+  }
+
+  private boolean isAnyBusy(Collection<NodeId> nodes) {
+    return busyNodes().stream().anyMatch(nodes::contains);
+  }
+
+  /** The nodes that a command keeps busy. */
+  Set<NodeId> busyNodes() {
+    return underWay.values().stream()
+        .flatMap(command -> nodesOccupiedBy(command).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Whether a conflicting command is in progress: another membership change, or another backup
+   * operation.
+   */
+  private boolean hasConflictWith(Command command) {
+    return underWay.values().stream()
+        .anyMatch(
+            other ->
+                (isMembershipChange(command) && isMembershipChange(other))
+                    || (isBackupCommand(command) && isBackupCommand(other)));
+  }
+
+  private static boolean isMembershipChange(Command command) {
+    return command instanceof OperatorCommand.AddNode
+        || command instanceof OperatorCommand.RemoveNode
+        || command instanceof OperatorCommand.ReplaceNode;
+  }
+
+  private static boolean isBackupCommand(Command command) {
+    return command instanceof OperatorCommand.BackUp
+        || command instanceof OperatorCommand.VerifyBackup
+        || command instanceof OperatorCommand.RestoreBackup;
+  }
+
+  private static List<NodeId> nodesOccupiedBy(Command command) {
+    return switch (command) {
+      case OperatorCommand.StartNode c -> List.of(c.node());
+      case OperatorCommand.StopNode c -> List.of(c.node());
+      case OperatorCommand.RestartNode c -> List.of(c.node());
+      case OperatorCommand.CompactLog c -> List.of(c.node());
+      case OperatorCommand.AddNode c -> List.of(c.node());
+      case OperatorCommand.RemoveNode c -> List.of(c.node());
+      case OperatorCommand.ReplaceNode c -> List.of(c.node(), c.with());
+      case OperatorCommand.RebuildNode c -> List.of(c.node());
+      case OperatorCommand.RepairRecords c -> List.of(c.node());
+      default -> List.of();
+    };
+  }
+}

@@ -1,0 +1,50 @@
+package io.lifeboat.cluster.scenario;
+
+import io.lifeboat.cluster.checker.Verdict;
+
+/**
+ * Whether a cluster came back after its faults: a leader, an acknowledged write, and members that
+ * have applied it.
+ *
+ * @param evidence one or two sentences in English
+ * @param explained whether faults that were still in force explain a failure, such as a majority
+ *     that is down. The cluster promises nothing then
+ * @param waitedMs how long it took, or how long the runner waited
+ * @param threadsLateMs the total delay of threads on this machine in that time
+ */
+public record RecoveryResult(
+    Stage reached, String evidence, boolean explained, long waitedMs, long threadsLateMs) {
+  /** The machine counts as overloaded if threads were late for this part of the time, or more. */
+  private static final int OVERLOAD_DIVISOR = 10;
+
+  /** How far the cluster came. */
+  public enum Stage {
+    NO_LEADER,
+    NO_WRITE,
+    MEMBER_BEHIND,
+    RECOVERED
+  }
+
+  public Verdict verdict() {
+    if (reached == Stage.RECOVERED) {
+      return Verdict.HOLDS;
+    }
+    return !explained && isOverloaded() ? Verdict.NOT_KNOWN : Verdict.BROKEN;
+  }
+
+  /** Whether the cluster failed although nothing kept it from recovering. */
+  public boolean isViolation() {
+    return !explained && verdict() == Verdict.BROKEN;
+  }
+
+  /** The evidence, with the reason if there is no verdict. */
+  public String describe() {
+    return verdict() == Verdict.NOT_KNOWN
+        ? evidence + " " + SchedulingDelayMeter.describeOverload(threadsLateMs)
+        : evidence;
+  }
+
+  private boolean isOverloaded() {
+    return threadsLateMs > 0 && threadsLateMs * OVERLOAD_DIVISOR >= waitedMs;
+  }
+}

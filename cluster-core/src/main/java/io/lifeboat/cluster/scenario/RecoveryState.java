@@ -1,0 +1,253 @@
+package io.lifeboat.cluster.scenario;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberType;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.SwitchPosition;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the facts say about a recovery: which members are behind, and which faults still keep the
+ * cluster from recovering. Not thread-safe.
+ */
+final class RecoveryState {
+  /** These faults take single nodes away or do no harm, so a majority can work without them. */
+  private static final Set<FaultKind> TOLERATED =
+      EnumSet.of(
+          FaultKind.KILL,
+          FaultKind.FREEZE,
+          FaultKind.ISOLATE,
+          FaultKind.HOT_KEY,
+          FaultKind.WRONG_APPLY);
+
+  private final ClusterPicture picture;
+  private final Map<NodeId, Fact.NodeLevels> levels = new HashMap<>();
+  private final Map<NodeId, Fact.ConfigurationChanged> configurations = new HashMap<>();
+  private final Map<NodeId, String> refusedStarts = new HashMap<>();
+  private final Map<String, Fact.FaultChanged> faults = new LinkedHashMap<>();
+  private final Set<NodeId> repairs = new TreeSet<>();
+  private final Set<NodeId> damaged = new TreeSet<>();
+  private final Set<DegradeSwitch> forced = EnumSet.noneOf(DegradeSwitch.class);
+  private boolean levelChosen;
+  private boolean autoRepair;
+
+  RecoveryState(ClusterPicture picture) {
+    this.picture = picture;
+  }
+
+  void accept(FactRecord record) {
+    recordDamage(record.fact());
+    switch (record.fact()) {
+      case Fact.NodeLevels now -> levels.put(now.node(), now);
+      case Fact.ConfigurationChanged changed -> configurations.put(changed.node(), changed);
+      case Fact.NodeStarting starting -> {
+        levels.remove(starting.node());
+        refusedStarts.remove(starting.node());
+      }
+      case Fact.NodeStartRefused refused -> refusedStarts.put(refused.node(), refused.reason());
+      case Fact.NodeRemoved removed -> {
+        configurations.remove(removed.node());
+        refusedStarts.remove(removed.node());
+      }
+      case Fact.FaultChanged fault when fault.phase().isActive() -> faults.put(fault.id(), fault);
+      case Fact.FaultChanged fault -> faults.remove(fault.id());
+      case Fact.RepairChanged repair when repair.phase() == RepairPhase.STARTED ->
+          repairs.add(repair.node());
+      case Fact.RepairChanged repair -> repairs.remove(repair.node());
+      case Fact.SwitchChanged turned when turned.name() == SwitchName.AUTO_REPAIR ->
+          autoRepair = turned.on();
+      case Fact.DegradeSwitchChanged turned when turned.position() == SwitchPosition.FORCED_ON ->
+          forced.add(turned.name());
+      case Fact.DegradeSwitchChanged turned -> forced.remove(turned.name());
+      case Fact.ServiceLevelChanged level -> levelChosen = level.chosen() != null;
+      default -> {
+        // Other facts do not concern a recovery.
+      }
+    }
+  }
+
+  private void recordDamage(Fact fact) {
+    switch (fact) {
+      case Fact.FaultChanged fault
+          when fault.fault() == FaultKind.FILES && fault.phase() == FaultPhase.VERIFIED ->
+          damaged.addAll(fault.targets());
+      case Fact.RepairChanged repair when repair.phase() == RepairPhase.COMPLETED ->
+          damaged.remove(repair.node());
+      case Fact.NodeRemoved removed -> damaged.remove(removed.node());
+      default -> {
+        // Damage that no fault injected explains nothing.
+      }
+    }
+  }
+
+  /** Whether a fault is about to end by itself, or is ending. */
+  boolean isFaultEnding() {
+    return faults.values().stream()
+        .anyMatch(fault -> fault.remainingMs() != null || fault.phase() == FaultPhase.REVERTING);
+  }
+
+  Optional<NodeId> leader() {
+    return Optional.ofNullable(picture.leader());
+  }
+
+  /** The highest index that a node has reported as committed. */
+  long commitIndex(NodeId node) {
+    Fact.NodeLevels known = levels.get(node);
+    return known == null ? 0 : known.commitIndex();
+  }
+
+  /** Describes each member that lacks this index, or the leader's configuration. */
+  List<String> describeLaggingMembers(long index) {
+    List<String> behind = new ArrayList<>();
+    Set<NodeId> up = liveNodes();
+    Set<NodeId> expected = members();
+    // Nothing was asked to repair these.
+    expected.removeIf(node -> damaged.contains(node) && !autoRepair && !repairs.contains(node));
+    for (NodeId node : expected) {
+      Fact.NodeLevels known = levels.get(node);
+      if (repairs.contains(node)) {
+        behind.add(node + " is being repaired");
+      } else if (refusedStarts.containsKey(node)) {
+        behind.add(node + " did not start (" + refusedStarts.get(node) + ")");
+      } else if (autoRepair && picture.with(NodeStatus.QUARANTINED).contains(node)) {
+        behind.add(node + " is still quarantined");
+      } else if (up.contains(node) && (known == null || known.appliedIndex() < index)) {
+        behind.add(node + " is at index " + (known == null ? 0 : known.appliedIndex()));
+      } else if (up.contains(node) && !membersOf(node).equals(membersOf(picture.leader()))) {
+        behind.add(node + " holds another configuration");
+      }
+    }
+    return behind;
+  }
+
+  private List<Member> membersOf(@Nullable NodeId node) {
+    Fact.ConfigurationChanged own = node == null ? null : configurations.get(node);
+    return own == null ? List.of() : own.members();
+  }
+
+  /** The members that faults or commands keep away. */
+  List<NodeId> absentMembers() {
+    Set<NodeId> up = liveNodes();
+    return members().stream().filter(node -> !up.contains(node)).toList();
+  }
+
+  /**
+   * The nodes in the leader's configuration, and in those of its members that are up. A node that
+   * only the leader has dropped is stranded, not removed.
+   */
+  private Set<NodeId> members() {
+    Set<NodeId> members = new TreeSet<>(picture.members());
+    NodeId leader = picture.leader();
+    Fact.ConfigurationChanged leaders = leader == null ? null : configurations.get(leader);
+    if (leaders != null) {
+      Set<NodeId> up = liveNodes();
+      Set<NodeId> configured = new HashSet<>();
+      for (Member member : leaders.members()) {
+        configured.add(member.node());
+        Fact.ConfigurationChanged own = configurations.get(member.node());
+        if (own != null && up.contains(member.node())) {
+          own.members().forEach(other -> configured.add(other.node()));
+        }
+      }
+      members.retainAll(configured);
+    }
+    members.addAll(repairs);
+    return members;
+  }
+
+  private Set<NodeId> liveNodes() {
+    Set<NodeId> up = new TreeSet<>(picture.with(NodeStatus.RUNNING));
+    up.addAll(picture.with(NodeStatus.STARTING));
+    picture.isolated().forEach(up::remove);
+    return up;
+  }
+
+  /** A sentence if no majority is up. */
+  Optional<String> describeMissingMajority() {
+    return describeShortfall(liveNodes()).map(count -> "No majority is up: " + count + " voters.");
+  }
+
+  /**
+   * "1 of 3" if these nodes are no majority. While a change of members is undecided, the newest
+   * configuration of all and the newest among these nodes may both be needed.
+   */
+  private Optional<String> describeShortfall(Set<NodeId> up) {
+    List<Collection<NodeId>> needed = new ArrayList<>();
+    for (Collection<NodeId> holders : List.of(configurations.keySet(), up)) {
+      configurations.values().stream()
+          .filter(each -> holders.contains(each.node()))
+          .max(Comparator.comparingLong(Fact.ConfigurationChanged::index))
+          .ifPresent(newest -> needed.add(voters(newest)));
+    }
+    if (needed.isEmpty()) {
+      needed.add(picture.members());
+    }
+    for (Collection<NodeId> voters : needed) {
+      long present = voters.stream().filter(up::contains).count();
+      if (!voters.isEmpty() && present < Quorum.of(voters.size())) {
+        return Optional.of(present + " of " + voters.size());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<NodeId> voters(Fact.ConfigurationChanged configuration) {
+    return configuration.members().stream()
+        .filter(member -> member.type() == MemberType.VOTER)
+        .map(Member::node)
+        .toList();
+  }
+
+  /** A sentence if something that is still in force explains a failure at this stage. */
+  Optional<String> explanation(RecoveryResult.Stage stage) {
+    // A damaged node may be the only one with an entry, and must not pass it on.
+    Set<NodeId> intact = liveNodes();
+    intact.removeAll(damaged);
+    Optional<String> missing =
+        describeMissingMajority()
+            .or(
+                () ->
+                    describeShortfall(intact)
+                        .map(
+                            count -> "No majority with intact files is up: " + count + " voters."));
+    if (missing.isPresent()) {
+      return missing;
+    }
+    String active =
+        faults.values().stream()
+            .map(Fact.FaultChanged::fault)
+            .filter(kind -> !TOLERATED.contains(kind))
+            .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    if (!active.isEmpty()) {
+      return Optional.of("Faults are still active: " + active + ".");
+    }
+    return stage == RecoveryResult.Stage.NO_WRITE && (levelChosen || !forced.isEmpty())
+        ? Optional.of("An operator has reduced the service.")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,61 @@
+package io.lifeboat.cluster.scenario;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Measures the scheduling delay of threads on this machine. A thread asks to be woken at a steady
+ * rate, and the delays are added up. On an overloaded machine, long times say little about the
+ * cluster.
+ */
+final class SchedulingDelayMeter implements AutoCloseable {
+  private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** Timers are not exact, so shorter delays do not count. */
+  private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+  private final AtomicLong lateNanos = new AtomicLong();
+  private volatile boolean closed;
+
+  /** Starts measuring. */
+  static SchedulingDelayMeter start() {
+    SchedulingDelayMeter wait = new SchedulingDelayMeter();
+    Thread.ofPlatform().name("processor-wait").daemon(true).start(wait::measure);
+    return wait;
+  }
+
+  private void measure() {
+    while (!closed) {
+      long due = System.nanoTime() + PERIOD_NANOS;
+      for (long left = PERIOD_NANOS; left > 0 && !closed; left = due - System.nanoTime()) {
+        LockSupport.parkNanos(this, left);
+      }
+      recordDelay(System.nanoTime() - due);
+    }
+  }
+
+  /** Adds the delay of a thread. */
+  void recordDelay(long late) {
+    if (late > SLACK_NANOS) {
+      lateNanos.addAndGet(late);
+    }
+  }
+
+  /** The sum of all delays so far. */
+  long totalMs() {
+    return TimeUnit.NANOSECONDS.toMillis(lateNanos.get());
+  }
+
+  /** The sentence for a verdict that an overloaded machine prevents. */
+  static String describeOverload(long lateMs) {
+    return "But this machine was too busy to judge the cluster by time: threads ran "
+        + lateMs
+        + " ms late in all.";
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

@@ -1,0 +1,129 @@
+package io.lifeboat.cluster.scenario;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.text.PlainLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the targets of one step. Each node may occur only once. */
+final class TargetParser {
+  private final Fields step;
+  private final int nodes;
+  private final List<String> names;
+  private final boolean withClient;
+  private final @Nullable EventKind event;
+  private final List<Target.Selector> named = new ArrayList<>();
+
+  /**
+   * @param names the nodes that may exist at the time of the step
+   * @param event the last event that this or an earlier step waits for, or null
+   */
+  TargetParser(
+      Fields step, int nodes, List<String> names, boolean withClient, @Nullable EventKind event) {
+    this.event = event;
+    this.step = step;
+    this.names = List.copyOf(names);
+    this.nodes = nodes;
+    this.withClient = withClient;
+  }
+
+  /** A word or a list of words. */
+  Target read(String field, Located value, Set<Target.ByRole> roles) throws BadScenarioException {
+    List<Located> items =
+        value instanceof Located.Arr(Located.Place _, List<Located> listed)
+            ? listed
+            : List.of(value);
+    if (items.isEmpty()) {
+      throw step.problem(value.place(), FileError.NO_TARGET.of(field), describeExpected(roles));
+    }
+    List<Target.Selector> selectors = new ArrayList<>();
+    for (Located item : items) {
+      selectors.add(parseSelector(field, item, roles));
+    }
+    return new Target(selectors);
+  }
+
+  Phrase describeExpected(Set<Target.ByRole> roles) {
+    return Fields.anyOf(validNames(roles));
+  }
+
+  private List<String> validNames(Set<Target.ByRole> roles) {
+    return Stream.of(
+            names.stream(),
+            withClient ? Stream.of(NodeId.CLIENT.value()) : Stream.<String>empty(),
+            withEventRoles(roles).map(Target.ByRole::word))
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  private Stream<Target.ByRole> withEventRoles(Set<Target.ByRole> roles) {
+    if (event == null) {
+      return roles.stream();
+    }
+    return Stream.concat(
+        roles.stream(),
+        event.hasPeer()
+            ? Stream.of(Target.ByRole.EVENT_NODE, Target.ByRole.EVENT_PEER)
+            : Stream.of(Target.ByRole.EVENT_NODE));
+  }
+
+  private void rejectIfNoEvent(String typed, Located.Place at) throws BadScenarioException {
+    String word = KeywordMatcher.normalize(typed);
+    boolean peer = word.equals(Target.ByRole.EVENT_PEER.word());
+    if (event == null && (peer || word.equals(Target.ByRole.EVENT_NODE.word()))) {
+      throw step.problem(at, FileError.EVENT_MISSING.of(word, "when"));
+    }
+    if (event != null && peer) {
+      throw step.problem(
+          at,
+          FileError.NO_PEER.of(event.externalName()),
+          Fields.anyOf(List.of(Target.ByRole.EVENT_NODE.word())));
+    }
+  }
+
+  private Target.Selector parseSelector(String field, Located item, Set<Target.ByRole> roles)
+      throws BadScenarioException {
+    if (!(item instanceof Located.Text(Located.Place at, String typed))) {
+      throw step.wrong(field, describeExpected(roles), item, item.place());
+    }
+    String word = KeywordMatcher.find(typed, validNames(roles)).orElse("");
+    if (word.isEmpty()) {
+      rejectIfNoEvent(typed, at);
+      throw step.unknown(
+          at, FileError.BAD_TARGET.of(PlainLine.abbreviate(typed)), typed, validNames(roles));
+    }
+    Target.Selector selector =
+        withEventRoles(roles)
+            .filter(role -> role.word().equals(word))
+            .map(Target.Selector.class::cast)
+            .findFirst()
+            .orElseGet(() -> new Target.Named(new NodeId(word)));
+    rejectDuplicate(selector, at);
+    rejectEmptyMinority(selector, at);
+    return selector;
+  }
+
+  private void rejectDuplicate(Target.Selector selector, Located.Place at)
+      throws BadScenarioException {
+    boolean several = selector == Target.ByRole.FOLLOWER || selector == Target.ByRole.RANDOM;
+    if (!several && named.contains(selector)) {
+      throw step.problem(at, FileError.TARGET_TWICE.of(selector), FileError.EACH_ONCE.of());
+    }
+    named.add(selector);
+  }
+
+  private void rejectEmptyMinority(Target.Selector selector, Located.Place at)
+      throws BadScenarioException {
+    if (selector == Target.ByRole.MINORITY && nodes == Quorum.of(nodes)) {
+      throw step.problem(
+          at, FileError.NO_MINORITY.of(nodes), FileError.THREE_NODES_FOR.of(selector));
+    }
+  }
+}

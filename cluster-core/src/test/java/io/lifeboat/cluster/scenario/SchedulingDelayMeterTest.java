@@ -1,0 +1,18 @@
+package io.lifeboat.cluster.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class SchedulingDelayMeterTest {
+  @Test
+  void sumsDelaysAndIgnoresTimerJitter() {
+    SchedulingDelayMeter wait = new SchedulingDelayMeter();
+    wait.recordDelay(TimeUnit.MILLISECONDS.toNanos(3));
+    assertThat(wait.totalMs()).isZero();
+    wait.recordDelay(TimeUnit.MILLISECONDS.toNanos(40));
+    wait.recordDelay(TimeUnit.MILLISECONDS.toNanos(60));
+    assertThat(wait.totalMs()).isEqualTo(100);
+  }
+}
