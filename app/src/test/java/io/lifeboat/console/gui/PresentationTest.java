@@ -11,7 +11,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.drill.Phrase;
+import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.ui.theme.Theme;
 import java.util.List;
 import javafx.scene.control.Labeled;
@@ -215,7 +215,7 @@ class PresentationTest extends GuiTest {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);
-    Phrase words = new Phrase("One part.", "一个部分。");
+    BilingualText words = new BilingualText("One part.", "一个部分。");
     Demo.Part part =
         new Demo.Part(words, "cluster", List.of(), Demo.Condition.NOTHING, 0, 600_000, null);
     onFx(

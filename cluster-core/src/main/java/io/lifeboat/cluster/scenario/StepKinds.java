@@ -298,6 +298,9 @@ public final class StepKinds {
                         || !context.names.contains(name)
                         || context.removed.contains(name))
             .toList();
+    if (free.isEmpty()) {
+      throw step.problem(step.place(), FileError.NO_FREE_NAME.of(MOST_NODES));
+    }
     String name = step.word(field, free);
     context.removed.remove(name);
     if (!context.names.contains(name)) {

@@ -41,6 +41,7 @@ public enum FileError implements Template {
   STEPS_IN_ORDER("steps must be in the order of their time"),
   AT_LEAST_FOUND("\"{0}\" of at least {1}, found {2}"),
   REFUSED_READ("a read that should fail returns nothing"),
+  NO_FREE_NAME("no node can be added: a cluster has at most {0} nodes"),
   RING_TOO_SMALL("a majorities ring needs at least {0} nodes; the scenario has {1}"),
   NOTHING_TO_REVERT("there is no step before this one whose fault could be reverted"),
   ONE_NODE("one node is needed"),

@@ -2,7 +2,7 @@ package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.scenario.StepAction;
-import io.lifeboat.console.application.training.drill.Phrase;
+import io.lifeboat.console.application.training.drill.BilingualText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param minutes the approximate duration if Continue is never pressed
  */
-public record Demo(String id, Phrase title, int minutes, List<Part> parts, Algorithm algorithm) {
+public record Demo(
+    String id, BilingualText title, int minutes, List<Part> parts, Algorithm algorithm) {
   public Demo {
     parts = List.copyOf(parts);
   }
@@ -27,7 +28,7 @@ public record Demo(String id, Phrase title, int minutes, List<Part> parts, Algor
    * @param again which moment of the last failover is replayed instead of the live view, or null
    */
   public record Part(
-      Phrase say,
+      BilingualText say,
       String show,
       List<StepAction> actions,
       Condition until,

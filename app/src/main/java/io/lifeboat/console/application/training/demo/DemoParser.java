@@ -10,7 +10,7 @@ import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.console.application.training.demo.Demo.Condition;
 import io.lifeboat.console.application.training.demo.Demo.Part;
-import io.lifeboat.console.application.training.drill.Phrase;
+import io.lifeboat.console.application.training.drill.BilingualText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -72,9 +72,9 @@ final class DemoParser {
         part.has("again") ? part.constant("again", Demo.ReplayPoint.class) : null);
   }
 
-  private Phrase parsePhrase(Fields fields, String name) throws BadScenarioException {
+  private BilingualText parsePhrase(Fields fields, String name) throws BadScenarioException {
     var what = Fields.anyOf(List.of(name));
     Located both = fields.value(name, FileError.TEXTS_BY_LANGUAGE.of());
-    return Phrase.read(new Fields(file, both, what, Phrase.FIELDS), MOST_CHARS);
+    return BilingualText.read(new Fields(file, both, what, BilingualText.FIELDS), MOST_CHARS);
   }
 }

@@ -8,7 +8,7 @@ import java.util.Set;
  *
  * @param words the text for the trainee
  */
-public record Cue(When when, Phrase words) {
+public record Cue(When when, BilingualText words) {
 
   /** The condition for the task. */
   public sealed interface When {}

@@ -22,8 +22,8 @@ public record Drill(
     String id,
     String text,
     Difficulty grade,
-    Phrase title,
-    Phrase story,
+    BilingualText title,
+    BilingualText story,
     InitialCluster beginning,
     List<Step> preparation,
     List<MalfunctionPool> malfunctions,
@@ -115,7 +115,7 @@ public record Drill(
    *
    * @param section a source, such as "Raft §5.2"
    */
-  public record Rule(Phrase words, String section) {}
+  public record Rule(BilingualText words, String section) {}
 
   /** The malfunctions for this seed, sorted by time. */
   public List<Malfunction> selectMalfunctions(long seed) {

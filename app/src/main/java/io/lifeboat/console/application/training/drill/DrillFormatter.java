@@ -57,12 +57,12 @@ public final class DrillFormatter {
   }
 
   /** The title of a recorded drill, or its id if the definition cannot be read. */
-  public static Phrase title(String id, String definition) {
+  public static BilingualText title(String id, String definition) {
     try {
       return DrillParser.parse(id, definition).title();
     } catch (BadScenarioException e) {
       // The definition may be withheld from a trainee, or come from another version.
-      return new Phrase(id, id);
+      return new BilingualText(id, id);
     }
   }
 

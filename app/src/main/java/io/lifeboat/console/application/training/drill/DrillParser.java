@@ -109,8 +109,8 @@ public final class DrillParser {
     Fields fields = new Fields(file, document, FileError.A_DRILL.of(), FIELDS);
     String id = fields.name("id");
     Difficulty grade = fields.constant("grade", Difficulty.class);
-    Phrase title = parsePhraseField(fields, "title");
-    Phrase story = parsePhraseField(fields, "story");
+    BilingualText title = parsePhraseField(fields, "title");
+    BilingualText story = parsePhraseField(fields, "story");
     InitialCluster beginning = parseInitialCluster(fields);
     Limits limits = parseLimits(fields);
     List<Step> preparation =
@@ -137,18 +137,18 @@ public final class DrillParser {
         parseRule(fields));
   }
 
-  private Phrase parsePhraseField(Fields fields, String field) throws BadScenarioException {
+  private BilingualText parsePhraseField(Fields fields, String field) throws BadScenarioException {
     return parsePhrase(
         new Fields(
             file,
             fields.value(field, FileError.BOTH_LANGUAGES.of()),
             FileError.THE_BOTH_LANGUAGES.of(),
-            Phrase.FIELDS));
+            BilingualText.FIELDS));
   }
 
   /** Reads a text in both languages from the fields of an object. */
-  static Phrase parsePhrase(Fields fields) throws BadScenarioException {
-    return Phrase.read(fields, MAX_WORDS);
+  static BilingualText parsePhrase(Fields fields) throws BadScenarioException {
+    return BilingualText.read(fields, MAX_WORDS);
   }
 
   private InitialCluster parseInitialCluster(Fields fields) throws BadScenarioException {

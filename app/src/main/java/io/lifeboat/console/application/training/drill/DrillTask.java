@@ -17,8 +17,8 @@ public record DrillTask(
     Cue cue,
     Standard standard,
     long withinMs,
-    Phrase met,
-    Phrase notMet,
+    BilingualText met,
+    BilingualText notMet,
     List<Hint> hints,
     int points) {
   public DrillTask {
@@ -30,5 +30,5 @@ public record DrillTask(
    *
    * @param cost the points
    */
-  public record Hint(int cost, Phrase words) {}
+  public record Hint(int cost, BilingualText words) {}
 }

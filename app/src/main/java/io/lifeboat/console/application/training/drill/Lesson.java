@@ -41,7 +41,7 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
         .toList();
   }
 
-  private static Function<Language, Text> words(Phrase phrase) {
+  private static Function<Language, Text> words(BilingualText phrase) {
     return language -> Text.of(DrillMsg.TASK_LINE, phrase.in(language));
   }
 

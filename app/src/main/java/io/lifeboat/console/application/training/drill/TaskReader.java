@@ -100,7 +100,7 @@ final class TaskReader {
         (int) fields.wholeNumber("points", 0, DrillParser.MAX_POINTS));
   }
 
-  private Phrase readPhrase(Fields fields, String field) throws BadScenarioException {
+  private BilingualText readPhrase(Fields fields, String field) throws BadScenarioException {
     return DrillParser.parsePhrase(
         new Fields(
             file,

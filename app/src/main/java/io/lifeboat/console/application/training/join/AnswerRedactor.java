@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.training.join;
 
+import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.application.training.drill.Cue;
 import io.lifeboat.console.application.training.drill.DrillTask;
 import io.lifeboat.console.application.training.drill.DrillView;
-import io.lifeboat.console.application.training.drill.Phrase;
 import io.lifeboat.console.application.training.drill.Standard;
 import io.lifeboat.console.application.training.drill.TaskState;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.Set;
  * machine.
  */
 final class AnswerRedactor {
-  private static final Phrase HIDDEN = new Phrase("", "");
+  private static final BilingualText HIDDEN = new BilingualText("", "");
 
   private AnswerRedactor() {}
 

@@ -7,10 +7,10 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.application.training.drill.Cue;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillParser;
-import io.lifeboat.console.application.training.drill.Phrase;
 import io.lifeboat.console.application.training.drill.Standard;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.annotation.JsonDeserialize;
@@ -55,16 +55,16 @@ final class JoinJson {
   @JsonDeserialize(converter = FromFile.class)
   interface FileMixin {}
 
-  static final class ToPhrase extends StdConverter<Text, Phrase> {
+  static final class ToPhrase extends StdConverter<Text, BilingualText> {
     @Override
-    public Phrase convert(Text text) {
-      return new Phrase(ENGLISH.format(text), CHINESE.format(text));
+    public BilingualText convert(Text text) {
+      return new BilingualText(ENGLISH.format(text), CHINESE.format(text));
     }
   }
 
-  static final class FromPhrase extends StdConverter<Phrase, Text> {
+  static final class FromPhrase extends StdConverter<BilingualText, Text> {
     @Override
-    public Text convert(Phrase phrase) {
+    public Text convert(BilingualText phrase) {
       return Text.of(SurroundingsMsg.PLAIN, phrase);
     }
   }

@@ -42,7 +42,7 @@ class BuiltInDrillsTest {
   @ParameterizedTest
   @FieldSource("NAMES")
   void everyPhraseHasEnglishAndChineseText(String name) {
-    for (Phrase phrase : phrases(BuiltInDrills.load(name))) {
+    for (BilingualText phrase : phrases(BuiltInDrills.load(name))) {
       assertThat(phrase.in(Language.CHINESE).codePoints())
           .as(phrase.english())
           .anyMatch(point -> Character.UnicodeScript.of(point) == Character.UnicodeScript.HAN);
@@ -63,9 +63,9 @@ class BuiltInDrillsTest {
             .flatMap(draw -> draw.of().stream())
             .map(each -> each.kind().word())
             .collect(Collectors.toSet());
-    List<Phrase> told = new ArrayList<>(List.of(drill.story()));
+    List<BilingualText> told = new ArrayList<>(List.of(drill.story()));
     drill.tasks().forEach(task -> told.add(task.cue().words()));
-    for (Phrase phrase : told) {
+    for (BilingualText phrase : told) {
       for (String kind : kinds) {
         String words = phrase.english().toLowerCase(Locale.ROOT);
         assertThat(words).doesNotContain(kind).doesNotContain(kind.replace('-', ' '));
@@ -87,8 +87,8 @@ class BuiltInDrillsTest {
     }
   }
 
-  private static List<Phrase> phrases(Drill drill) {
-    List<Phrase> phrases =
+  private static List<BilingualText> phrases(Drill drill) {
+    List<BilingualText> phrases =
         new ArrayList<>(List.of(drill.title(), drill.story(), drill.rule().words()));
     for (DrillTask task : drill.tasks()) {
       phrases.addAll(List.of(task.cue().words(), task.met(), task.notMet()));

@@ -8,13 +8,13 @@ import io.lifeboat.console.application.text.Translated;
 import java.util.List;
 
 /** A text of a drill in both languages. */
-public record Phrase(String english, String chinese) implements Translated {
+public record BilingualText(String english, String chinese) implements Translated {
   /** The field names of both languages, for readers of files. */
   public static final List<String> FIELDS = List.of("en", "zh");
 
   /** Reads a text from its fields in an object. */
-  public static Phrase read(Fields fields, int mostChars) throws BadScenarioException {
-    return new Phrase(
+  public static BilingualText read(Fields fields, int mostChars) throws BadScenarioException {
+    return new BilingualText(
         fields.text("en", FileError.ENGLISH_TEXT.of(), mostChars),
         fields.text("zh", FileError.CHINESE_TEXT.of(), mostChars));
   }
