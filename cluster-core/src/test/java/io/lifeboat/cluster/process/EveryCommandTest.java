@@ -105,7 +105,6 @@ class EveryCommandTest {
   private void disturb() {
     inject(() -> new NemesisCommand.KillNode(run.follower(), 0));
     inject(() -> new NemesisCommand.FreezeNode(run.follower(), 0));
-    inject(() -> new NemesisCommand.IsolateNode(run.leader(), 0));
     inject(
         () ->
             new NemesisCommand.HoldMessages(
@@ -116,6 +115,8 @@ class EveryCommandTest {
         () ->
             new NemesisCommand.CatchMessage(
                 run.leader(), run.follower(), MessageKind.APPEND, MessageAction.DUPLICATE, 0));
+    // After the faults on the leader's links: those are never verified if the leader changes.
+    inject(() -> new NemesisCommand.IsolateNode(run.leader(), 0));
     inject(() -> new NemesisCommand.StepDown(run.leader()));
     inject(() -> new NemesisCommand.ForceElection(run.follower()));
     inject(() -> new NemesisCommand.SlowClient(50, 0, 0));
