@@ -270,7 +270,7 @@ class LauncherScriptTest {
     assertThat(ended.text()).contains("11 tests passed, 0 failed, 1 skipped").hasLineCount(2);
     assertThat(root.resolve("target/launcher/test.log"))
         .content()
-        .contains("verify -Poverlap -T2 -Dtests.all=true -o");
+        .contains("verify -Dtests.all=true -o");
   }
 
   @Test
@@ -280,7 +280,7 @@ class LauncherScriptTest {
     Ended ended = run(Map.of(), "test", "-B");
     assertThat(ended.code()).isEqualTo(7);
     assertThat(ended.text())
-        .contains("all gates and tests: about", "maven -B verify -Poverlap -T2 -B");
+        .contains("all gates and tests: about", "maven -B verify -B");
 
     assertThat(run(Map.of(), "test", "StepOrderTest", "-o").text())
         .contains(

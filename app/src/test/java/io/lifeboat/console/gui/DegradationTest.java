@@ -174,7 +174,7 @@ class DegradationTest extends GuiTest {
     cluster.tell(new Fact.ToleranceChanged(ToleranceLevel.LOW));
     await("degradation is disabled", () -> isThere("nothing-decides"));
     choose("choose-tolerance", ToleranceLevel.MEDIUM.ordinal());
-    await("what it arms", () -> textOf("decide-preview").contains("a policy that degrades"));
+    await("what it arms", () -> textOf("decide-preview").contains("a degradation policy"));
     focus("decide-act");
     press(KeyCode.SPACE);
     await("asked", () -> cluster.asked().contains(new SetTolerance(ToleranceLevel.MEDIUM)));

@@ -229,7 +229,7 @@ class PresentationTest extends GuiTest {
 
     press(KeyCode.V);
     press(KeyCode.DIGIT1);
-    await("how to go on", () -> textOf("caption-line").contains("starts n1 again"));
+    await("how to go on", () -> textOf("caption-line").contains("to restart n1"));
     awaitLeader(NodeId.of(2));
     cluster.tell(
         new Fact.FaultChanged("f1", FaultKind.KILL, List.of(N1), FaultPhase.COMPLETED, null, null));

@@ -137,7 +137,7 @@ class PolicyCommandTest {
     assertThat(out.toString()).contains("cost-first.lua: no errors");
     assertThat(execute("policy", "show", "nosuch", "--lang", "en")).isEqualTo(2);
     assertThat(err.toString())
-        .contains("no shipped policy nosuch", "conservative.lua, conservative.py");
+        .contains("no shipped policy named nosuch", "conservative.lua, conservative.py");
   }
 
   @Test
