@@ -279,8 +279,7 @@ class LauncherScriptTest {
     Files.createDirectories(root.resolve("cluster-core/src/test/java"));
     Ended ended = run(Map.of(), "test", "-B");
     assertThat(ended.code()).isEqualTo(7);
-    assertThat(ended.text())
-        .contains("all gates and tests: about", "maven -B verify -B");
+    assertThat(ended.text()).contains("all gates and tests: about", "maven -B verify -B");
 
     assertThat(run(Map.of(), "test", "StepOrderTest", "-o").text())
         .contains(

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.command;
 
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.scenario.TargetRole;
+import io.lifeboat.cluster.model.TargetRole;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.FactsMsg;

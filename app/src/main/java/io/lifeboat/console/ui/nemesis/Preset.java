@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
-import io.lifeboat.cluster.scenario.TargetRole;
+import io.lifeboat.cluster.model.TargetRole;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.nemesis.FaultForm.Direction;

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.scenario.TargetRole;
+import io.lifeboat.cluster.model.TargetRole;
 import io.lifeboat.console.application.command.RoleTargets;
 import io.lifeboat.console.application.command.RoleTargets.Targets;
 import io.lifeboat.console.application.state.ConsoleState;

@@ -19,7 +19,7 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.scenario.TargetRole;
+import io.lifeboat.cluster.model.TargetRole;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.NemesisMsg;

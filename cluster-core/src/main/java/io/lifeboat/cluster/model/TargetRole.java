@@ -1,7 +1,5 @@
-package io.lifeboat.cluster.scenario;
+package io.lifeboat.cluster.model;
 
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.Quorum;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
