@@ -53,14 +53,14 @@
     -->
     <jvm.flags.window>-XX:TieredStopAtLevel=1 -XX:MaxNewSize=32m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.window>
     <!--
-      Instead of those, for a program that only reads a recording: a longer pause disturbs no cluster there. On two cores, the second
-      compiler tier costs more than it saves. A single compiler thread would fall behind, while the others run slow code. Most of what
+      Instead of those, for a program that only reads a recording: a longer pause disturbs no cluster there. It uses both
+      compiler tiers, because a long recording takes many seconds to fold. Most of what
       survives a collection belongs to a checkpoint, so it is not copied again.
     -->
-    <jvm.flags.replay>-XX:TieredStopAtLevel=1 -XX:CICompilerCount=3 -XX:-UseDynamicNumberOfCompilerThreads -XX:+UseParallelGC -Xmn128m -XX:MaxTenuringThreshold=0 -XX:SurvivorRatio=100 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.replay>
+    <jvm.flags.replay>-XX:+UseParallelGC -Xmn128m -XX:MaxTenuringThreshold=0 -XX:SurvivorRatio=100 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.replay>
     <!--
-      The packaged program has one set of flags for all commands. One compiler tier is faster for windows and recordings, and makes
-      only the check of a very long history slower, by a fifth.
+      The packaged program has one set of flags for all commands. One compiler tier is faster for windows, and
+      slower for long recordings and histories.
     -->
     <jvm.flags.portable>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.portable>
     <jvm.flags.image>${jvm.flags.portable} ${jvm.flags.pages}</jvm.flags.image>
