@@ -7,6 +7,9 @@ public interface RecordSource {
   /** The records that were written or replaced since the last call. Callable from any thread. */
   AcknowledgedState.PendingRange newRecords();
 
+  /** Reports that the checksums of the last {@link #newRecords} are no longer outdated. */
+  void confirmNewRecords();
+
   /** Sets the listener that runs on the node's thread whenever there may be {@link #newRecords}. */
   void onNewRecords(Runnable listener);
 }

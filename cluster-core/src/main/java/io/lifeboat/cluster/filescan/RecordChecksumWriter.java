@@ -92,6 +92,7 @@ public final class RecordChecksumWriter implements AutoCloseable {
       }
       AcknowledgedState.PendingRange news = life.newRecords();
       now.marks.storeUpTo(news.changedFrom(), news.upTo());
+      life.confirmNewRecords();
     } catch (NoSuchFileException ended) {
       LOG.debug("The files of {} are gone", node, ended);
     } catch (IOException e) {

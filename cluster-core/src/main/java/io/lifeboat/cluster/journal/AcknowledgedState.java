@@ -4,6 +4,7 @@ import io.lifeboat.cluster.datadir.FileLease;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
 import java.lang.foreign.Arena;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -27,11 +28,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Two slots are written alternately, each with a checksum. If the process ends while it writes,
  * the other slot is valid and correct, because the response was not sent yet.
+ *
+ * <p>A slot also holds the first index whose {@link RecordChecksums} may be outdated. Those are
+ * written later, so a process can end after it replaced an entry and before they follow. The index
+ * has a separate checksum, because files of earlier versions lack it.
  */
 public final class AcknowledgedState implements AutoCloseable {
   private static final int PLACES = 2;
   private static final int PLACE = 64;
   private static final int CONTENT = 36;
+  private static final int EXTENSION = Long.BYTES + Integer.BYTES;
 
   /** No term was stored yet. */
   private static final long NO_TERM = -1;
@@ -45,7 +51,8 @@ public final class AcknowledgedState implements AutoCloseable {
   private long term;
   private long vote;
   private boolean closed;
-  private long changedFrom = Long.MAX_VALUE;
+  private long changedFrom;
+  private long outdatedFrom;
   private Runnable newsListener = () -> {};
 
   /**
@@ -66,11 +73,14 @@ public final class AcknowledgedState implements AutoCloseable {
     this.bytes =
         channel.map(FileChannel.MapMode.READ_WRITE, 0, (long) PLACES * PLACE, arena).asByteBuffer();
     long[] newest =
-        Objects.requireNonNullElse(readNewestSlot(bytes), new long[] {0, 0, NO_TERM, 0});
+        Objects.requireNonNullElse(
+            readNewestSlot(bytes), new long[] {0, 0, NO_TERM, 0, Long.MAX_VALUE});
     this.sequence = newest[0];
     this.acknowledged = newest[1];
     this.term = newest[2];
     this.vote = newest[3];
+    this.outdatedFrom = newest[4];
+    this.changedFrom = outdatedFrom;
   }
 
   private static Path file(NodeId node, Path directory) {
@@ -115,6 +125,20 @@ public final class AcknowledgedState implements AutoCloseable {
     return Optional.of(state(newest[1], newest[2], newest[3]));
   }
 
+  /**
+   * The first index whose stored checksum may belong to a replaced record; {@link Long#MAX_VALUE}
+   * when there is none, or the file is missing or damaged.
+   */
+  static long readOutdatedFrom(NodeId node, Path directory) throws IOException {
+    try {
+      ByteBuffer bytes = ByteBuffer.wrap(FileLease.readAllBytes(file(node, directory)));
+      long[] newest = bytes.capacity() < PLACES * PLACE ? null : readNewestSlot(bytes);
+      return newest == null ? Long.MAX_VALUE : newest[4];
+    } catch (NoSuchFileException never) {
+      return Long.MAX_VALUE;
+    }
+  }
+
   private static boolean isEmpty(ByteBuffer bytes) {
     for (int at = 0; at < bytes.capacity(); at++) {
       if (bytes.get(at) != 0) {
@@ -124,7 +148,10 @@ public final class AcknowledgedState implements AutoCloseable {
     return true;
   }
 
-  /** Sequence, index, term and vote of the slot that was written last; null when none is valid. */
+  /**
+   * Sequence, index, term, vote and first outdated checksum of the slot that was written last; null
+   * when none is valid.
+   */
   private static long @Nullable [] readNewestSlot(ByteBuffer bytes) {
     long[] newest = null;
     for (int at = 0; at < PLACES * PLACE; at += PLACE) {
@@ -137,7 +164,10 @@ public final class AcknowledgedState implements AutoCloseable {
       boolean sound =
           sequence > 0 && bytes.getInt(at + CONTENT - Integer.BYTES) == (int) crc.getValue();
       if (sound && (newest == null || sequence > newest[0])) {
-        newest = new long[] {sequence, read.getLong(), read.getLong(), read.getLong()};
+        crc.update(bytes.slice(at + CONTENT, Long.BYTES));
+        boolean extended = bytes.getInt(at + CONTENT + Long.BYTES) == (int) crc.getValue();
+        long outdated = extended ? bytes.getLong(at + CONTENT) : Long.MAX_VALUE;
+        newest = new long[] {sequence, read.getLong(), read.getLong(), read.getLong(), outdated};
       }
     }
     return newest;
@@ -160,6 +190,7 @@ public final class AcknowledgedState implements AutoCloseable {
   /** Entries from this index on may have been replaced. */
   public synchronized void invalidateFrom(long from) {
     changedFrom = Math.min(changedFrom, from);
+    persistOutdatedFrom(Math.min(outdatedFrom, from));
     newsListener.run();
   }
 
@@ -183,6 +214,11 @@ public final class AcknowledgedState implements AutoCloseable {
     PendingRange news = new PendingRange(changedFrom, acknowledged);
     changedFrom = Long.MAX_VALUE;
     return news;
+  }
+
+  /** No checksum is outdated, except for records replaced since {@link #takePendingRange}. */
+  public synchronized void confirmPendingRange() {
+    persistOutdatedFrom(changedFrom);
   }
 
   /** Entries after this index are about to be removed, because a new leader requires it. */
@@ -216,13 +252,30 @@ public final class AcknowledgedState implements AutoCloseable {
     acknowledged = index;
     term = inTerm;
     vote = votedFor;
+    writeSlot();
+  }
+
+  private void persistOutdatedFrom(long index) {
+    if (!closed && index != outdatedFrom) {
+      outdatedFrom = index;
+      writeSlot();
+    }
+  }
+
+  private void writeSlot() {
     sequence++;
-    place.clear().putLong(sequence).putLong(index).putLong(inTerm).putLong(votedFor);
+    place.clear().putLong(sequence).putLong(acknowledged).putLong(term).putLong(vote);
     crc.reset();
     crc.update(place.flip());
     place.clear().position(CONTENT - Integer.BYTES);
-    place.putInt((int) crc.getValue()).flip();
-    bytes.put((int) (sequence % PLACES) * PLACE, place, 0, CONTENT);
+    place.putInt((int) crc.getValue()).putLong(outdatedFrom);
+    crc.update(place.array(), CONTENT, Long.BYTES);
+    place.putInt((int) crc.getValue());
+    int at = (int) (sequence % PLACES) * PLACE;
+    // The extension comes first, so that the newest valid slot never lacks it.
+    bytes.put(at + CONTENT, place, CONTENT, EXTENSION);
+    VarHandle.storeStoreFence();
+    bytes.put(at, place, 0, CONTENT);
   }
 
   /** Stops writing and unmaps the file, because a new process may use or delete it. */

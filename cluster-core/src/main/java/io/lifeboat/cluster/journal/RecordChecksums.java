@@ -41,6 +41,7 @@ public final class RecordChecksums {
   private long segmentEnds;
   private long base;
   private long next;
+  private boolean hasOutdatedTail;
 
   private RecordChecksums(Path directory, Path file) throws IOException {
     this.directory = directory;
@@ -88,7 +89,7 @@ public final class RecordChecksums {
   }
 
   /**
-   * Stores the checksums of records up to an index.
+   * Removes the checksums of replaced records, and stores those of the records up to an index.
    *
    * @param changedFrom the first record that may have been replaced
    * @param upTo the last complete record
@@ -96,7 +97,16 @@ public final class RecordChecksums {
   public void storeUpTo(long changedFrom, long upTo) throws IOException {
     if (changedFrom < next) {
       next = Math.max(changedFrom, base + 1);
+      hasOutdatedTail = true;
       resetPosition();
+    }
+    if (hasOutdatedTail) {
+      // Overwriting is not enough, because the log may now be shorter than this file.
+      try (var _ = FileLease.acquireForOpen(file);
+          FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+        channel.truncate((next - base) * Integer.BYTES);
+      }
+      hasOutdatedTail = false;
     }
     if (next > upTo) {
       return; // the usual case, in which no file is read
@@ -196,7 +206,8 @@ public final class RecordChecksums {
   }
 
   /**
-   * Finds records whose own checksum is correct but differs from the stored one.
+   * Finds records whose own checksum is correct but differs from the stored one. Outdated checksums
+   * are skipped: see {@link AcknowledgedState}.
    *
    * @param upTo the last index to check
    * @param known damage that was already found; a segment is not read after it
@@ -208,12 +219,13 @@ public final class RecordChecksums {
     if (!Files.exists(file) || Files.size(file) == 0) {
       return found;
     }
+    long last = Math.min(upTo, AcknowledgedState.readOutdatedFrom(node, directory) - 1);
     List<SegmentFile.Name> names = SegmentFile.list(directory);
     try {
       for (int i = 0; i < names.size(); i++) {
         SegmentFile.Name name = names.get(i);
         long end = i + 1 < names.size() ? names.get(i + 1).firstIndex() - 1 : Long.MAX_VALUE;
-        compare(file, name, Math.min(Math.min(end, upTo), lastIntactIndex(name, known)), found);
+        compare(file, name, Math.min(Math.min(end, last), lastIntactIndex(name, known)), found);
       }
     } catch (NoSuchFileException compactedMeanwhile) {
       return List.of();

@@ -638,6 +638,11 @@ public final class AtomixNode
   }
 
   @Override
+  public void confirmNewRecords() {
+    mark.confirmPendingRange();
+  }
+
+  @Override
   public void onNewRecords(Runnable listener) {
     mark.onChecksumsPending(listener);
   }
