@@ -210,9 +210,8 @@ final class ClusterConductor implements AutoCloseable {
     CompletableFuture<Void> portsFree = parts.tcp.close();
     inbox.close();
     threads.conductor.shutdownNow();
-    threads.stopBackupThread(CLOSE_TIMEOUT_MS);
     await(portsFree, "the network threads");
-    threads.network.shutdownNow();
+    threads.stopAndJoin(CLOSE_TIMEOUT_MS);
   }
 
   private static void await(CompletableFuture<?> future, String what) {

@@ -1,6 +1,9 @@
 package io.lifeboat.cluster.runtime;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -8,6 +11,8 @@ import org.slf4j.LoggerFactory;
 /** The threads of a cluster that belong to no node. */
 final class ClusterThreads {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterThreads.class);
+
+  private final List<Thread> started = new CopyOnWriteArrayList<>();
 
   /** Carries out commands, faults and repairs. */
   final ScheduledThreadPoolExecutor conductor = createExecutor("cluster-conductor");
@@ -24,9 +29,14 @@ final class ClusterThreads {
 
   private final long originNanos = System.nanoTime();
 
-  private static ScheduledThreadPoolExecutor createExecutor(String name) {
-    ScheduledThreadPoolExecutor executor =
-        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name(name).daemon(true).factory());
+  private ScheduledThreadPoolExecutor createExecutor(String name) {
+    ThreadFactory factory =
+        task -> {
+          Thread thread = Thread.ofPlatform().name(name).daemon(true).unstarted(task);
+          started.add(thread);
+          return thread;
+        };
+    ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, factory);
     executor.setRemoveOnCancelPolicy(true);
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     return executor;
@@ -59,16 +69,28 @@ final class ClusterThreads {
         TimeUnit.NANOSECONDS);
   }
 
-  /** Stops a backup that is being written. It has no name yet, so it does not count. */
-  void stopBackupThread(long limitMs) {
-    copies.shutdownNow();
-    backups.shutdownNow();
+  /**
+   * Interrupts all threads and waits until they have ended, except for the calling one. A backup
+   * that is being written has no name yet, so it does not count.
+   */
+  void stopAndJoin(long limitMs) {
+    List.of(conductor, workload, network, copies, backups)
+        .forEach(ScheduledThreadPoolExecutor::shutdownNow);
+    // A caller that is one of these threads has just interrupted itself.
+    boolean interrupted = started.remove(Thread.currentThread()) && Thread.interrupted();
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
     try {
-      if (!copies.awaitTermination(limitMs, TimeUnit.MILLISECONDS)
-          || !backups.awaitTermination(limitMs, TimeUnit.MILLISECONDS)) {
-        LOG.warn("Copying replicas' states did not end in time");
+      // An executor counts as terminated before its thread has ended.
+      for (Thread thread : started) {
+        TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+        if (thread.isAlive()) {
+          LOG.warn("The thread {} did not end in time", thread.getName());
+        }
       }
     } catch (InterruptedException e) {
+      interrupted = true;
+    }
+    if (interrupted) {
       Thread.currentThread().interrupt();
     }
   }

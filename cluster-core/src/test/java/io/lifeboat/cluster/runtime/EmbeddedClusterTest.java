@@ -71,7 +71,7 @@ class EmbeddedClusterTest {
           .extracting(Fact.LeaderElected::term)
           .doesNotHaveDuplicates();
     }
-    awaitNoThreads();
+    assertThat(threadsOfTheCluster()).isEmpty();
   }
 
   @Test
@@ -233,7 +233,7 @@ class EmbeddedClusterTest {
       ask(cluster, new OperatorCommand.ClientWrite("after", "all"));
     }
     assertThat(root).doesNotExist();
-    awaitNoThreads();
+    assertThat(threadsOfTheCluster()).isEmpty();
   }
 
   @Test
@@ -242,7 +242,7 @@ class EmbeddedClusterTest {
     var start = cluster.start().toCompletableFuture();
     cluster.close();
     assertThat(start).isDone();
-    awaitNoThreads();
+    assertThat(threadsOfTheCluster()).isEmpty();
     cluster.dataRoot().ifPresent(root -> assertThat(root).doesNotExist());
   }
 
@@ -300,13 +300,6 @@ class EmbeddedClusterTest {
                   && atLast.size() == replicas
                   && new HashSet<>(atLast.values()).size() == 1;
             });
-  }
-
-  /** Closing interrupts the executors, whose threads end a moment later. */
-  private static void awaitNoThreads() {
-    Awaitility.await()
-        .atMost(Duration.ofMinutes(1))
-        .untilAsserted(() -> assertThat(threadsOfTheCluster()).isEmpty());
   }
 
   private static Set<String> threadsOfTheCluster() {
