@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param current the configuration that determines the quorum: the latest one in the current
  *     leader's log, which applies as soon as it is appended (§6), or the committed one without a
- *     leader
+ *     leader. If that has no quorum, it is one with which other nodes can elect a leader
  * @param currentFrom the node that reported it, or null for the initial one
  * @param committed the latest configuration that is known to be committed
  * @param reported the latest configuration of each node

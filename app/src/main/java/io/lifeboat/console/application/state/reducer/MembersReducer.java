@@ -4,15 +4,19 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.MemberConfiguration;
 import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.state.MembersView.Change;
 import io.lifeboat.console.application.state.MembersView.ChangeKind;
+import io.lifeboat.console.application.state.Topology;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Updates the members of the cluster. */
@@ -55,15 +59,48 @@ final class MembersReducer {
         : before;
   }
 
-  /** Uses this leader's configuration, or the committed one if there is no leader. */
-  static MembersView updateCurrent(MembersView before, @Nullable NodeId leader) {
+  /**
+   * Uses this leader's configuration, or the committed one if there is no leader. If that has no
+   * quorum, a configuration with which other nodes can elect a leader applies instead.
+   */
+  static MembersView updateCurrent(
+      MembersView before, @Nullable NodeId leader, Set<NodeId> running, Set<Link> cut) {
     MemberConfiguration own = leader == null ? null : before.reported().get(leader);
     MemberConfiguration current = own == null ? before.committed() : own;
     NodeId from = own == null ? null : leader;
+    if (new Topology(current.voters(), running, cut).margin(leader) < 0) {
+      for (NodeId node : running) {
+        MemberConfiguration other = before.reported().get(node);
+        if (other != null && canElectSuccessor(before, other, leader, running, cut)) {
+          current = other;
+          from = node;
+          break;
+        }
+      }
+    }
     boolean same = Objects.equals(current, before.current());
     return same
         ? before
         : new MembersView(current, from, before.committed(), before.reported(), before.change());
+  }
+
+  /** Each node follows the latest configuration in its own log, committed or not (Raft §6). */
+  private static boolean canElectSuccessor(
+      MembersView members,
+      MemberConfiguration configuration,
+      @Nullable NodeId leader,
+      Set<NodeId> running,
+      Set<Link> cut) {
+    Set<NodeId> voters = configuration.voters();
+    if (configuration.index() < members.committed().index()
+        || (leader != null && new Topology(voters, running, cut).canReachQuorum(leader))) {
+      return false;
+    }
+    Set<NodeId> holders =
+        running.stream()
+            .filter(node -> configuration.equals(members.reported().get(node)))
+            .collect(Collectors.toSet());
+    return new Topology(voters, holders, cut).margin(null) >= 0;
   }
 
   /**

@@ -401,7 +401,6 @@ final class ReducerStep {
   // Dependent values
 
   private void updateDerivedState() {
-    draft.members = MembersReducer.updateCurrent(draft.members, knownLeader());
     for (NodeView node : draft.nodes.views()) {
       if (node.status() != NodeStatus.RUNNING
           && draft.run.surroundings().silent().contains(node.node())) {
@@ -415,7 +414,10 @@ final class ReducerStep {
         draft.nodes.update(node.node(), card -> card.unreachable = unreachable);
       }
     }
-    Topology topology = topology();
+    Set<NodeId> running = runningNodes();
+    Set<Link> cut = draft.run.surroundings().unusableLinks(draft.links.cut());
+    draft.members = MembersReducer.updateCurrent(draft.members, knownLeader(), running, cut);
+    Topology topology = new Topology(draft.members.voters(), running, cut);
     long highestTerm = draft.elected == null ? 0 : draft.elected.term();
     for (NodeView node : draft.nodes.views()) {
       boolean alive = node.status().isUp() || node.status() == NodeStatus.FROZEN;
@@ -473,13 +475,12 @@ final class ReducerStep {
     }
   }
 
-  private Topology topology() {
+  private Set<NodeId> runningNodes() {
     NodeSet running = NodeSet.NONE;
     for (NodeView node : draft.nodes.views()) {
       running =
           node.canCountTowardQuorum(draft.run.algorithm()) ? running.plus(node.node()) : running;
     }
-    return new Topology(
-        draft.members.voters(), running, draft.run.surroundings().unusableLinks(draft.links.cut()));
+    return running;
   }
 }

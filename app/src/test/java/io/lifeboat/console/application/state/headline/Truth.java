@@ -46,6 +46,10 @@ final class Truth {
       case Fact.RoleChanged f when f.role() != Role.INACTIVE -> {
         runs(f.node());
         recovering.put(f.node(), paxos && f.role() == Role.PROMOTABLE);
+        // A Raft leader reports its new role one fact before it reports that it stepped down.
+        if (f.node().equals(leader) && f.role() != Role.LEADER && f.term() >= term) {
+          leader = null;
+        }
       }
       case Fact.NodeUnfrozen f -> continues(f.node());
       case Fact.NodeAnswering f when f.answers() -> continues(f.node());
