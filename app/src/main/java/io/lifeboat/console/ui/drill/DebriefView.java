@@ -233,10 +233,11 @@ public final class DebriefView extends BorderPane {
     box.getStyleClass().add("drill-task");
     box.setId("debrief-task-" + state.task().id());
     boolean done = state.stage() == TaskState.Stage.MET || state.stage() == TaskState.Stage.LATE;
-    boolean given = state.stage() != TaskState.Stage.WAITING;
+    boolean cutShort = state.isUndecidedStanding();
+    boolean given = state.stage() != TaskState.Stage.WAITING && !cutShort;
     String words =
         !given
-            ? i18n.text(DrillMsg.TASK_NOT_GIVEN)
+            ? i18n.text(cutShort ? DrillMsg.TASK_CUT_SHORT : DrillMsg.TASK_NOT_GIVEN)
             : (done ? state.task().met() : state.task().notMet()).in(i18n.language());
     box.getChildren()
         .addAll(

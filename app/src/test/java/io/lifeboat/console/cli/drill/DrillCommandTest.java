@@ -182,7 +182,7 @@ class DrillCommandTest {
     assertThat(execute("score", file.toString(), "--report", "-")).isZero();
     JsonNode report = JsonMapper.shared().readTree(out.toString());
     assertThat(report.get("drill").asString()).isEqualTo("the-leader-dies");
-    assertThat(report.get("points").asInt()).isEqualTo(17);
+    assertThat(report.get("points").asInt()).isZero();
     assertThat(report.get("of").asInt()).isEqualTo(70);
     assertThat(report.get("end").asString()).isEqualTo("given_up");
     assertThat(report.get("diagnoseSeconds").isNull()).isTrue();

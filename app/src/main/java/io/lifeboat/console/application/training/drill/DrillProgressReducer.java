@@ -152,8 +152,9 @@ final class DrillProgressReducer {
     updateDataRisk();
     DrillProgress so = course();
     evaluate(so);
-    if (end != null) {
-      tasks = tasks.stream().map(task -> TaskEvaluator.finish(task, moment.at())).toList();
+    LogbookCommand.DrillEnd reason = end;
+    if (reason != null) {
+      tasks = tasks.stream().map(task -> TaskEvaluator.finish(task, reason, moment.at())).toList();
     }
     return course();
   }

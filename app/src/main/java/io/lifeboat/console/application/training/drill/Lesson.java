@@ -51,7 +51,7 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
     return line.of() - line.points();
   }
 
-  /** A task that never started teaches nothing. */
+  /** A task that never started, or was cut short, teaches nothing. */
   private static Optional<Lesson> ofMissedPoints(DrillScore.Line line, Debrief debrief) {
     Text heading = Text.of(DrillMsg.LESSON_MISSED, pointsLost(line));
     if (line.kind() != DrillScore.Kind.TASK) {
@@ -61,6 +61,7 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
         .filter(
             task ->
                 task.task().id().equals(line.subject()) && task.stage() != TaskState.Stage.WAITING)
+        .filter(task -> !task.isUndecidedStanding())
         .findFirst()
         .map(
             task ->

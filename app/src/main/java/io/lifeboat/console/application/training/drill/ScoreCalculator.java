@@ -30,7 +30,7 @@ public final class ScoreCalculator {
     List<Line> lines = new ArrayList<>();
     course.tasks().stream()
         .filter(task -> isScored(task, course.end()))
-        .forEach(task -> lines.add(scoreTask(task)));
+        .forEach(task -> lines.add(scoreTask(task, course.end())));
     int of = lines.stream().mapToInt(Line::of).sum();
     addHintPenalties(course, lines);
     addDiagnosisPenalties(course, lines);
@@ -62,7 +62,11 @@ public final class ScoreCalculator {
         || end == DrillEnd.GIVEN_UP;
   }
 
-  private static Line scoreTask(TaskState task) {
+  private static Line scoreTask(TaskState task, @Nullable DrillEnd end) {
+    if (end != null && task.isUndecidedStanding()) {
+      return new Line(
+          Kind.TASK, task.task().id(), 0, task.task().points(), Text.of(DrillMsg.LINE_ENDED_EARLY));
+    }
     Long took = task.durationMicros();
     double seconds = took == null ? 0 : took / MICROS_PER_SECOND;
     double within = task.task().withinMs() / 1_000.0;

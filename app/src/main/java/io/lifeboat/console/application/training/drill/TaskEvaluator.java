@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
@@ -51,13 +52,13 @@ final class TaskEvaluator {
     return moment.at() > task.expiryMicros() && since == null ? now.markMissed(moment.at()) : now;
   }
 
-  /** The task at the end of the drill. */
-  static TaskState finish(TaskState task, long atMicros) {
+  /** The task at the end of the drill. Ending early leaves a standing task undecided. */
+  static TaskState finish(TaskState task, DrillEnd end, long atMicros) {
     if (task.stage().isOver()) {
       return task;
     }
     if (task.task().standard() instanceof Standard.Standing) {
-      return task.markMet(atMicros, 0);
+      return end == DrillEnd.GIVEN_UP ? task : task.markMet(atMicros, 0);
     }
     return task.stage() == Stage.OPEN ? task.markMissed(atMicros) : task;
   }

@@ -118,6 +118,11 @@ public record TaskState(
     };
   }
 
+  /** Whether this is a standing task that has held so far, but not to the drill's regular end. */
+  public boolean isUndecidedStanding() {
+    return task.standard() instanceof Standard.Standing && !stage.isOver();
+  }
+
   /** The cost of the hints that were read. */
   public int hintCost() {
     return task.hints().stream().limit(hints).mapToInt(DrillTask.Hint::cost).sum();

@@ -113,7 +113,12 @@ class DrillReducerTest {
   void abandonedDrillIsScoredOutOfFullPoints() {
     DrillRun run = DrillRun.begun().end(DrillEnd.GIVEN_UP);
     assertThat(run.score().of()).isEqualTo(run.course().drill().totalPoints()).isEqualTo(70);
-    assertThat(run.score().points()).isEqualTo(20);
+  }
+
+  @Test
+  void abandonedDrillEarnsNoStandingTasks() {
+    assertThat(DrillRun.begun().end(DrillEnd.GIVEN_UP).score().points()).isZero();
+    assertThat(DrillRun.begun().end(DrillEnd.TIME_OVER).score().points()).isEqualTo(20);
   }
 
   @Test
