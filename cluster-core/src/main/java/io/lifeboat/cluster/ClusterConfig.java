@@ -2,6 +2,7 @@ package io.lifeboat.cluster;
 
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicySource;
@@ -45,7 +46,7 @@ public record ClusterConfig(
     ToleranceLevel tolerance,
     Set<Strategy> strategies,
     @Nullable PolicySource policy,
-    Algorithm algorithm,
+    EngineKind engine,
     Hosting hosting,
     Access access) {
 
@@ -66,6 +67,39 @@ public record ClusterConfig(
     require(
         segmentKb >= 64 && segmentKb <= 65_536,
         "segmentKb must be from 64 to 65536, not " + segmentKb);
+  }
+
+  /** A cluster on the usual engine of this algorithm. */
+  public ClusterConfig(
+      int size,
+      int electionTimeoutMs,
+      int heartbeatMs,
+      @Nullable Path dataDirectory,
+      boolean flushOnCommit,
+      int segmentKb,
+      long seed,
+      WorkloadSettings workload,
+      ToleranceLevel tolerance,
+      Set<Strategy> strategies,
+      @Nullable PolicySource policy,
+      Algorithm algorithm,
+      Hosting hosting,
+      Access access) {
+    this(
+        size,
+        electionTimeoutMs,
+        heartbeatMs,
+        dataDirectory,
+        flushOnCommit,
+        segmentKb,
+        seed,
+        workload,
+        tolerance,
+        strategies,
+        policy,
+        EngineKind.of(algorithm),
+        hosting,
+        access);
   }
 
   /** A Raft cluster in this process. */
@@ -93,7 +127,7 @@ public record ClusterConfig(
         tolerance,
         strategies,
         policy,
-        Algorithm.RAFT,
+        EngineKind.ATOMIX,
         Hosting.THREADS,
         Access.FULL);
   }
@@ -166,7 +200,15 @@ public record ClusterConfig(
   }
 
   public ClusterConfig withAlgorithm(Algorithm other) {
-    return with(draft -> draft.algorithm = other);
+    return withEngine(EngineKind.of(other));
+  }
+
+  public Algorithm algorithm() {
+    return engine.algorithm();
+  }
+
+  public ClusterConfig withEngine(EngineKind other) {
+    return with(draft -> draft.engine = other);
   }
 
   public ClusterConfig withHosting(Hosting other) {
@@ -196,7 +238,7 @@ public record ClusterConfig(
     private ToleranceLevel tolerance;
     private Set<Strategy> strategies;
     private @Nullable PolicySource policy;
-    private Algorithm algorithm;
+    private EngineKind engine;
     private Hosting hosting;
     private Access access;
 
@@ -212,7 +254,7 @@ public record ClusterConfig(
       tolerance = of.tolerance;
       strategies = of.strategies;
       policy = of.policy;
-      algorithm = of.algorithm;
+      engine = of.engine;
       hosting = of.hosting;
       access = of.access;
     }
@@ -230,7 +272,7 @@ public record ClusterConfig(
           tolerance,
           strategies,
           policy,
-          algorithm,
+          engine,
           hosting,
           access);
     }

@@ -359,6 +359,7 @@ public final class ConsoleApplication {
       InstructorController instructor = instructorDesk(next, led, console, trainee, stage);
       console.window().setInstructor(instructor, desk);
     }
+    next.serveTerminal(data);
     DrillSession drill = next.drill();
     if (drill == null && led != null) {
       desk.clear();

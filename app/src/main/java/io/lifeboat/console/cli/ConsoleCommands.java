@@ -3,7 +3,7 @@ package io.lifeboat.console.cli;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.AccessRole;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -14,6 +14,7 @@ import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
 import io.lifeboat.console.cli.common.DataOption;
+import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.OptionValues;
@@ -53,8 +54,7 @@ final class ConsoleCommands extends BaseCommand {
   @Range(min = 1, max = MAX_NODES)
   private @Nullable Integer nodes;
 
-  @Option(names = "--algorithm", paramLabel = "NAME", description = "${cli.option-algorithm}")
-  private @Nullable Algorithm algorithm;
+  @Mixin private final EngineOptions engine = new EngineOptions();
 
   @Mixin private final HostingOptions hosting = new HostingOptions();
 
@@ -127,7 +127,7 @@ final class ConsoleCommands extends BaseCommand {
     Logging.applyVerbosity(verbose);
     return open(
         new ConsoleOptions(
-            cluster(),
+            EngineOptions.requireAvailable(cluster()),
             language,
             theme,
             operator,
@@ -147,6 +147,7 @@ final class ConsoleCommands extends BaseCommand {
             ? electionTimeoutMs / TIMEOUT_BY_HEARTBEAT
             : OptionValues.inRange(
                 "--heartbeat", heartbeatMs, MIN_HEARTBEAT_MS, electionTimeoutMs / 2);
+    EngineKind asked = engine.asked();
     Hosting hosts = hosting.orElse(Hosting.THREADS);
     DataOption stored = DataOption.of(data, hosts);
     int usualSize = tolerance == null ? ClusterConfig.DEFAULT_SIZE : tolerance.nodes();
@@ -159,8 +160,7 @@ final class ConsoleCommands extends BaseCommand {
         .withTolerance(tolerance == null ? stored.toleranceOr(ToleranceLevel.MEDIUM) : tolerance)
         .withHosting(hosts)
         .withAccess(Access.FULL.withRole(role))
-        .withAlgorithm(
-            stored.algorithm(algorithm == null ? Algorithm.RAFT : algorithm, algorithm != null))
+        .withEngine(stored.engine(asked == null ? EngineKind.ATOMIX : asked, asked != null))
         .withPolicy(ToleranceOptions.policy(policy));
   }
 

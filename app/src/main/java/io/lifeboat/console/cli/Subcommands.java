@@ -9,6 +9,7 @@ import io.lifeboat.console.cli.drill.DrillCommands;
 import io.lifeboat.console.cli.drill.DrillsCommand;
 import io.lifeboat.console.cli.drill.IncidentsCommand;
 import io.lifeboat.console.cli.drill.ScoreCommand;
+import io.lifeboat.console.cli.etcd.EtcdCommands;
 import io.lifeboat.console.cli.hunt.HuntCommand;
 import io.lifeboat.console.cli.installation.DoctorCommand;
 import io.lifeboat.console.cli.installation.ManualCommand;
@@ -64,6 +65,8 @@ final class Subcommands {
     ALL.put("instruct", DrillCommands.Instruct::new);
     ALL.put("class", ClassCommand::new);
     ALL.put("score", ScoreCommand::new);
+    ALL.put("env", EtcdCommands.Env::new);
+    ALL.put("member", EtcdCommands.Member::new);
     ALL.put("join", RemoteCommands.Join::new);
     ALL.put("relay", RemoteCommands.RelayCommand::new);
     ALL.put("agent", RemoteCommands.AgentCommand::new);

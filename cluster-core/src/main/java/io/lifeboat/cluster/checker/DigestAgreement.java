@@ -39,10 +39,11 @@ public final class DigestAgreement {
       };
   private Fact.@Nullable ReplicasAgree agreed;
   private @Nullable Difference difference;
+private String unit = "index";
 
   public void accept(FactRecord record) {
     switch (record.fact()) {
-      case Fact.ClusterStarting starting -> members.addAll(starting.nodes());
+      case Fact.ClusterStarting starting -> { members.addAll(starting.nodes()); unit = starting.runsOn().isExternal() ? "revision" : "index"; }
       // A node that starts replays its log, so its earlier reports no longer describe it.
       case Fact.NodeStarting starting -> {
         latest.remove(starting.node());
@@ -65,6 +66,10 @@ public final class DigestAgreement {
       }
       // The new history uses the indices after the survivor's log again.
       case Fact.QuorumRecovered _ -> byIndex.clear();
+      case Fact.HistoryRestarted _ -> {
+        byIndex.clear();
+        latest.clear();
+      }
       case Fact.ReplicaDigest digest -> compare(digest);
       case Fact.ReplicasDiffer differ -> recordDifference(differ);
       case Fact.ReplicasAgree agree -> agreed = agree;
@@ -108,20 +113,20 @@ public final class DigestAgreement {
 
   public CheckResult result() {
     if (difference != null) {
-      return new CheckResult(NAME, Verdict.BROKEN, difference.describe());
+      return new CheckResult(NAME, Verdict.BROKEN, difference.describe(unit));
     }
     Long index = commonIndex();
     if (index == null) {
       return new CheckResult(
-          NAME, Verdict.NOT_KNOWN, "No common index: " + describePositions() + ".");
+          NAME, Verdict.NOT_KNOWN, "No common " + unit + ": " + describePositions() + ".");
     }
     return new CheckResult(
         NAME,
         Verdict.HOLDS,
         members.size() <= 1
-            ? "There is one replica, at index " + index + "."
+            ? "There is one replica, at " + unit + " " + index + "."
             : running.size()
-                + " replicas have the same digest at index "
+                + " replicas have the same digest at " + unit + " "
                 + index
                 + describeAbsentNodes()
                 + ".");
@@ -184,8 +189,8 @@ public final class DigestAgreement {
   public record Agreement(@Nullable Boolean agree, @Nullable Long index) {}
 
   private record Difference(Fact.ReplicaDigest one, Fact.ReplicaDigest other) {
-    String describe() {
-      return "At index "
+    String describe(String unit) {
+      return "At " + unit + " "
           + one.index()
           + " the digests differ: "
           + one.node()

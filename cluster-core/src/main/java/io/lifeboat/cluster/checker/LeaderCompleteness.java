@@ -88,7 +88,7 @@ final class LeaderCompleteness {
       case Fact.LeaderReady f -> onLeaderReady(f, record);
       case Fact.NodeLevels f -> onLevels(f, record);
       case Fact.LogShape f -> onLogShape(new LogTerms(f, record.sequence()), record);
-      case Fact.QuorumRecovered _ ->
+      case Fact.QuorumRecovered _, Fact.HistoryRestarted _ ->
           new LeaderCompleteness(LeaderTerms.none(), BoundedIndexMap.ofCapacity(TERMS), finding);
       case Fact.FactsDropped f ->
           new LeaderCompleteness(LeaderTerms.none(), terms, finding.withMissing(f.count()));

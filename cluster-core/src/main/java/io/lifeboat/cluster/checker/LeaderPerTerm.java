@@ -41,6 +41,7 @@ public final class LeaderPerTerm {
           withClaim(record, changed.node(), changed.term());
       case Fact.FactsDropped missing ->
           new LeaderPerTerm(leaders, finding.withMissing(missing.count()));
+      case Fact.HistoryRestarted _ -> new LeaderPerTerm(BoundedIndexMap.ofCapacity(TERMS), finding);
       default -> this;
     };
   }

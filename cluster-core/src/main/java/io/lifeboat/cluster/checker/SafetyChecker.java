@@ -2,7 +2,7 @@ package io.lifeboat.cluster.checker;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import java.util.List;
 
 /**
@@ -19,7 +19,7 @@ import java.util.List;
  * applied before it is not compared with what follows. The ledger of writes counts the loss.
  */
 public final class SafetyChecker {
-  private static final SafetyChecker START = start(Algorithm.RAFT);
+  private static final SafetyChecker START = start(EngineKind.ATOMIX);
 
   private final LeaderPerTerm elections;
   private final LeaderAppendOnly appends;
@@ -27,12 +27,17 @@ public final class SafetyChecker {
   private final LeaderCompleteness completeness;
   private final StateMachineSafety states;
 
+  /** Whether nodes report their own logs. If not, the end of a log is only a lower bound. */
+  private final boolean seesLogs;
+
   private SafetyChecker(
       LeaderPerTerm elections,
       LeaderAppendOnly appends,
       LogMatching matching,
       LeaderCompleteness completeness,
-      StateMachineSafety states) {
+      StateMachineSafety states,
+      boolean seesLogs) {
+    this.seesLogs = seesLogs;
     this.elections = elections;
     this.appends = appends;
     this.matching = matching;
@@ -45,13 +50,14 @@ public final class SafetyChecker {
     return START;
   }
 
-  private static SafetyChecker start(Algorithm algorithm) {
+  private static SafetyChecker start(EngineKind engine) {
     return new SafetyChecker(
         LeaderPerTerm.start(),
         LeaderAppendOnly.start(),
-        LogMatching.start(SafetyProperty.LOG_MATCHING.forAlgorithm(algorithm)),
+        LogMatching.start(SafetyProperty.LOG_MATCHING.forAlgorithm(engine.algorithm())),
         LeaderCompleteness.start(),
-        StateMachineSafety.start());
+        StateMachineSafety.start(),
+        !engine.isExternal());
   }
 
   /**
@@ -60,13 +66,13 @@ public final class SafetyChecker {
    */
   public SafetyChecker next(FactRecord record) {
     if (record.fact() instanceof Fact.ClusterStarting starting) {
-      return starting.consensus() == Algorithm.RAFT ? START : start(starting.consensus());
+      return starting.runsOn() == EngineKind.ATOMIX ? START : start(starting.runsOn());
     }
     if (!isEvidence(record.fact())) {
       return this;
     }
     LeaderPerTerm nextElections = elections.next(record);
-    LeaderAppendOnly nextAppends = appends.next(record);
+    LeaderAppendOnly nextAppends = seesLogs ? appends.next(record) : appends;
     LogMatching nextMatching = matching.next(record);
     LeaderCompleteness nextCompleteness = completeness.next(record);
     StateMachineSafety nextStates = states.next(record);
@@ -78,7 +84,8 @@ public final class SafetyChecker {
             && nextStates == states;
     return same
         ? this
-        : new SafetyChecker(nextElections, nextAppends, nextMatching, nextCompleteness, nextStates);
+        : new SafetyChecker(
+            nextElections, nextAppends, nextMatching, nextCompleteness, nextStates, seesLogs);
   }
 
   /** False for the frequent facts that say nothing about roles, logs or states. */

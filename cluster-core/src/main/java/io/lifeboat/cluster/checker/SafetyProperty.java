@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.checker;
 
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 
 /**
  * The five properties that Raft guarantees at all times (Figure 3), and the safety property of
@@ -42,5 +43,10 @@ public enum SafetyProperty {
       case RAFT -> this == ONE_DECREE_PER_SLOT ? LOG_MATCHING : this;
       case PAXOS -> this == STATE_MACHINE_SAFETY ? this : ONE_DECREE_PER_SLOT;
     };
+  }
+
+  /** Whether an engine's nodes report enough to check it. */
+  public boolean isObservableOn(EngineKind engine) {
+    return !engine.isExternal() || this == ELECTION_SAFETY || this == STATE_MACHINE_SAFETY;
   }
 }

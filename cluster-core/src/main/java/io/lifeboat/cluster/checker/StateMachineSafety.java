@@ -49,7 +49,7 @@ final class StateMachineSafety {
       case Fact.NodeStarted f -> with(terms.withRestart(f.node()));
       case Fact.NodeLevels f -> with(terms.withAppliedIndex(f.node(), f.appliedIndex()));
       case Fact.LogShape f -> onLogShape(f, record);
-      case Fact.QuorumRecovered _ -> withoutEvidence(finding);
+      case Fact.QuorumRecovered _, Fact.HistoryRestarted _ -> withoutEvidence(finding);
       case Fact.FactsDropped f ->
           new StateMachineSafety(digests, blocks, terms, finding.withMissing(f.count()));
       default -> this;

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.command;
 
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -15,16 +16,20 @@ public interface CommandSupport {
           .map(ServiceLoader.Provider::get)
           .toList();
 
-  /** The first listed engine that runs this algorithm. */
-  static CommandSupport of(Algorithm algorithm) {
+  static CommandSupport of(EngineKind kind) {
     return ENGINES.stream()
-        .filter(engine -> engine.algorithm() == algorithm)
+        .filter(engine -> engine.kind() == kind)
         .findFirst()
-        .orElseThrow(() -> new IllegalStateException("No engine is listed for " + algorithm));
+        .orElseThrow(() -> new IllegalStateException("No engine is listed for " + kind));
   }
 
-  Algorithm algorithm();
+  EngineKind kind();
 
   /** Why the engine does not offer the command; empty when it does. */
   Optional<Explanation> refusalReason(Command command);
+
+  /** Why it cannot run on this machine, and what to do; empty when it can. It may block. */
+  default Optional<Phrase> unavailableReason() {
+    return Optional.empty();
+  }
 }

@@ -40,6 +40,46 @@ public enum Explanation implements Template {
           + " answer"),
   PAXOS_REJOINED("wiped, and learned the promises and votes of the other members"),
 
+  // etcd
+  NEEDS_ETCD("only the engine etcd offers this"),
+  ETCD_MISSING(
+      "etcd is not on the PATH; install it (apt install etcd-server etcd-client, brew install etcd,"
+          + " or from etcd.io), or name it with --etcd PATH"),
+  ETCD_NOT_USABLE("{0} is not an etcd of version 3.4 or later"),
+  ETCD_ONLY_HERE("etcd runs only on this machine, not on other hosts"),
+  ETCD_NO_PORTS("no free ports were found for etcd on 127.0.0.1"),
+  ETCD_PORT_TAKEN(
+      "another program uses the port {0}, which this cluster's files name; close that program"),
+  ETCD_NO_TLS(
+      "Lifeboat does not set up TLS for etcd, so the tolerance level high and faults of"
+          + " certificates and clocks are not offered"),
+  ETCD_OWN_FILES(
+      "etcd keeps its log and database in its own formats, which Lifeboat does not read or change"),
+  ETCD_OWN_PROCESS("Lifeboat cannot reach into the memory or the disk writes of an etcd process"),
+  ETCD_NO_ELECTION_CALL(
+      "etcd has no call that starts an election; transfer the leadership or isolate the leader"
+          + " instead"),
+  ETCD_OWN_BACKUPS("with etcd, use etcdctl snapshot save and snapshot restore"),
+  ETCD_OWN_RECOVERY("with etcd, stop all members and start the survivor with --force-new-cluster"),
+  ETCD_PRE_VOTE_FLAG("with etcd this is a flag; start a member with --pre-vote=false"),
+  ETCD_NO_GUARDS("this switch belongs to Lifeboat's own engines; etcd runs unchanged"),
+  ETCD_CANNOT_SUSPEND("this system cannot suspend an etcd process"),
+  ETCD_EXITED("etcd exited: {0}"),
+  ETCD_REFUSED("etcd refused: {0}"),
+  ETCD_NO_SPACE("etcd refuses writes: database space exceeded"),
+  ETCD_QUOTA_ACTIVE("a member already has a small quota"),
+  ETCD_BAD_FLAG("{0} is not accepted; these flags are: {1*}"),
+  ETCD_BAD_DIRECTORY("the data directory of {0} must be in {1}, and be named {2} or {3}-SOMETHING"),
+  ETCD_FOREIGN_URL("{0} is not the peer URL of a node here; lifeboat env lists them"),
+  ETCD_OTHER_HISTORY(
+      "it would run a different cluster than {0*}; stop all members first, or use an empty data"
+          + " directory"),
+  ETCD_ADD_FIRST("{0} is not a member; add it first with etcdctl member add"),
+  ETCD_ADDED_OUTSIDE("etcd lists it as a member, so start it now"),
+  ETCD_SAME_HASH("the same hash at revision {0#}: {1*}"),
+  ETCD_HASHES_DIFFER("the hashes differ at revision {0#}"),
+  ETCD_TOO_FEW_HASHES("fewer than two members reported a hash of the latest revision"),
+
   // Processes and hosts
   HOST_WITHOUT_EXERCISE(
       "no exercise is running on {0}; join again when the instructor has started one"),

@@ -1,17 +1,20 @@
 package io.lifeboat.cluster.command;
 
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that are unavailable with an algorithm, a node placement or this system. The
- * cluster, scenarios and the console all use this class.
+ * The commands that are unavailable with an engine, a node placement or this system. The cluster,
+ * scenarios and the console all use this class.
  */
 public final class NotOffered {
   private static final boolean IS_LINUX = System.getProperty("os.name").startsWith("Linux");
@@ -19,9 +22,14 @@ public final class NotOffered {
   private NotOffered() {}
 
   /** Why the command is not offered; empty when it is. */
+  public static Optional<Explanation> by(EngineKind engine, Placement placement, Command command) {
+    return by(engine, command).or(() -> Optional.ofNullable(by(placement, command)));
+  }
+
+  /** Why the usual engine of the algorithm does not offer the command. */
   public static Optional<Explanation> by(
       Algorithm algorithm, Placement placement, Command command) {
-    return by(algorithm, command).or(() -> Optional.ofNullable(by(placement, command)));
+    return by(EngineKind.of(algorithm), placement, command);
   }
 
   private static @Nullable Explanation by(Placement placement, Command command) {
@@ -44,21 +52,55 @@ public final class NotOffered {
                   case PROCESSES -> IS_LINUX ? null : Explanation.NO_PRLIMIT;
                   case HOSTS -> null;
                 };
-            case SKEW_CLOCK, EXPIRE_CERTIFICATE, REPLACE_KEY, STRANGER, REFUSE_CONNECTIONS -> null;
+            case SKEW_CLOCK,
+                EXPIRE_CERTIFICATE,
+                REPLACE_KEY,
+                STRANGER,
+                REFUSE_CONNECTIONS,
+                SMALL_QUOTA ->
+                null;
           };
       default -> null;
     };
   }
 
-  /** Why the algorithm does not offer the command, wherever the nodes run. */
-  public static Optional<Explanation> by(Algorithm algorithm, Command command) {
-    return CommandSupport.of(algorithm).refusalReason(command);
+  /** Why the engine does not offer the command, wherever the nodes run. */
+  public static Optional<Explanation> by(EngineKind engine, Command command) {
+    boolean needsEtcd =
+        command instanceof OperatorCommand.StartWithFlags
+            || (command instanceof NemesisCommand.CauseHazard c && c.hazard() == Hazard.SMALL_QUOTA)
+            || (command instanceof SwitchCommand.SetSwitch set
+                && set.name() == SwitchName.QUORUM_READS);
+    return needsEtcd && !engine.isExternal()
+        ? Optional.of(Explanation.NEEDS_ETCD)
+        : CommandSupport.of(engine).refusalReason(command);
   }
 
-  /** The switches that a tolerance level turns on with this algorithm. */
-  public static Set<SwitchName> switchesOf(Algorithm algorithm, ToleranceLevel level) {
+  /** Why the usual engine of the algorithm does not offer the command, wherever the nodes run. */
+  public static Optional<Explanation> by(Algorithm algorithm, Command command) {
+    return by(EngineKind.of(algorithm), command);
+  }
+
+  /** Why such a cluster cannot be started on this machine; empty when it can. It may block. */
+  public static Optional<Phrase> cluster(
+      EngineKind engine, ToleranceLevel level, Placement placement) {
+    if (engine.isExternal() && placement == Placement.HOSTS) {
+      return Optional.of(Explanation.ETCD_ONLY_HERE.of());
+    }
+    return by(engine, new SwitchCommand.SetTolerance(level))
+        .map(reason -> reason.of())
+        .or(CommandSupport.of(engine)::unavailableReason);
+  }
+
+  /** The switches that a tolerance level turns on with this engine. */
+  public static Set<SwitchName> switchesOf(EngineKind engine, ToleranceLevel level) {
     return level.switches().stream()
-        .filter(name -> by(algorithm, new SwitchCommand.SetSwitch(name, true)).isEmpty())
+        .filter(name -> by(engine, new SwitchCommand.SetSwitch(name, true)).isEmpty())
         .collect(Collectors.toSet());
+  }
+
+  /** The switches that a tolerance level turns on with the usual engine of the algorithm. */
+  public static Set<SwitchName> switchesOf(Algorithm algorithm, ToleranceLevel level) {
+    return switchesOf(EngineKind.of(algorithm), level);
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.command;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import java.util.List;
 
 /** Commands for the operation of a healthy cluster. */
 public sealed interface OperatorCommand extends Command {
@@ -17,6 +18,18 @@ public sealed interface OperatorCommand extends Command {
   /** Starts a node that is new, stopped or killed, with its existing files. */
   @JsonTypeName("start")
   record StartNode(NodeId node) implements OperatorCommand {}
+
+  /**
+   * Starts an etcd member with other flags, which replace those of its last such start.
+   *
+   * @param flags as for etcd's own command line
+   */
+  @JsonTypeName("start-with-flags")
+  record StartWithFlags(NodeId node, List<String> flags) implements OperatorCommand {
+    public StartWithFlags {
+      flags = List.copyOf(flags);
+    }
+  }
 
   /** Stops a node gracefully. */
   @JsonTypeName("stop")

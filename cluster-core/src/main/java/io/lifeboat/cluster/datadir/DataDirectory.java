@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.datadir;
 
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.text.TextFile;
@@ -24,6 +24,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -51,6 +52,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final int HISTORIES_KEPT = 9;
   private static final Pattern HISTORY_NAME = Pattern.compile("run-[0-9-]+\\.jsonl");
   private static final int MOST_NOTE_BYTES = 64 * 1024;
+  private static final String FOLDER = "folder.";
   static final String MEMBERS = "members";
   static final String NOTE = "lifeboat-cluster.properties";
 
@@ -61,6 +63,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
   private final Path root;
+  private final Map<NodeId, String> folders = new ConcurrentHashMap<>();
   private volatile boolean temporary;
   private volatile boolean isLeft;
   private final @Nullable FileChannel lockChannel;
@@ -84,11 +87,11 @@ public final class DataDirectory implements AutoCloseable {
    *     another number of nodes, or when it cannot be used; the message explains this to the user
    */
   public static DataDirectory open(@Nullable Path named, int nodes) throws DataDirectoryException {
-    return open(named, nodes, Algorithm.RAFT);
+    return open(named, nodes, EngineKind.ATOMIX);
   }
 
-  /** Opens the directory for this algorithm. Files of another algorithm are refused. */
-  public static DataDirectory open(@Nullable Path named, int nodes, Algorithm algorithm)
+  /** Opens the directory for this engine. Files of another engine are refused. */
+  public static DataDirectory open(@Nullable Path named, int nodes, EngineKind engine)
       throws DataDirectoryException {
     Path root = named;
     try {
@@ -104,7 +107,7 @@ public final class DataDirectory implements AutoCloseable {
         throw inUseException(root);
       }
       try {
-        return lock(root, named == null, nodes, algorithm);
+        return lock(root, named == null, nodes, engine);
       } catch (IOException | RuntimeException e) {
         HELD.remove(root);
         throw e;
@@ -117,7 +120,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private static DataDirectory lock(Path root, boolean temporary, int nodes, Algorithm algorithm)
+  private static DataDirectory lock(Path root, boolean temporary, int nodes, EngineKind engine)
       throws IOException {
     FileChannel channel =
         FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -126,8 +129,10 @@ public final class DataDirectory implements AutoCloseable {
       if (lock == null) {
         throw inUseException(root);
       }
-      checkOwner(root, nodes, algorithm);
-      return new DataDirectory(root, temporary, channel);
+      checkOwner(root, nodes, engine);
+      DataDirectory data = new DataDirectory(root, temporary, channel);
+      data.loadFolders();
+      return data;
     } catch (IOException | RuntimeException e) {
       channel.close();
       throw e;
@@ -166,7 +171,36 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   public Path of(NodeId node) {
-    return root.resolve(node.value());
+    return root.resolve(folders.getOrDefault(node, node.value()));
+  }
+
+  /**
+   * Keeps a node's files in another folder from now on.
+   *
+   * @param name for which {@link #isFolderName} holds
+   */
+  public synchronized void useFolder(NodeId node, String name) throws IOException {
+    Properties properties = loadProperties(root);
+    properties.setProperty(FOLDER + node, name);
+    store(root, properties);
+    folders.put(node, name);
+  }
+
+  /** Whether this node may have such a folder. It cannot be that of anything else in here. */
+  public static boolean isFolderName(NodeId node, String name) {
+    return name.matches(node + "([-_][A-Za-z0-9_-]{1,60})?");
+  }
+
+  private void loadFolders() throws IOException {
+    Properties properties = loadProperties(root);
+    for (int number = 1; number <= 9; number++) {
+      NodeId node = NodeId.of(number);
+      String name = properties.getProperty(FOLDER + node, node.value()).strip();
+      if (!isFolderName(node, name)) {
+        throw StoredCluster.invalidValue(root, FOLDER + node, name);
+      }
+      folders.put(node, name);
+    }
   }
 
   /**
@@ -222,7 +256,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Stores the list of members. */
-  public void storeMembers(List<NodeId> members) throws IOException {
+  public synchronized void storeMembers(List<NodeId> members) throws IOException {
     Properties properties = loadProperties(root);
     properties.setProperty(
         MEMBERS, members.stream().map(NodeId::value).collect(Collectors.joining(",")));
@@ -230,7 +264,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /** Stores the tolerance level for the next start. */
-  public void storeTolerance(ToleranceLevel level) throws IOException {
+  public synchronized void storeTolerance(ToleranceLevel level) throws IOException {
     Properties properties = loadProperties(root);
     properties.setProperty(StoredCluster.TOLERANCE, level.name().toLowerCase(Locale.ROOT));
     store(root, properties);
@@ -278,16 +312,16 @@ public final class DataDirectory implements AutoCloseable {
     DurableFile.replace(root.resolve(NOTE), text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void checkOwner(Path root, int nodes, Algorithm algorithm) throws IOException {
+  private static void checkOwner(Path root, int nodes, EngineKind engine) throws IOException {
     Properties properties = loadProperties(root);
     if (!properties.isEmpty()) {
-      String ran = properties.getProperty(StoredCluster.ALGORITHM, Algorithm.RAFT.word()).strip();
-      if (!ran.equalsIgnoreCase(algorithm.word())) {
+      EngineKind ran = StoredCluster.engineOf(root, properties);
+      if (ran != engine) {
         throw new DataDirectoryException(
             "the data directory "
                 + root
-                + " belongs to another algorithm; start it with --algorithm "
-                + ran
+                + " belongs to another engine; start it with --engine "
+                + ran.word()
                 + " or choose another directory");
       }
       String noted = properties.getProperty(StoredCluster.NODES, "?").strip();
@@ -306,7 +340,12 @@ public final class DataDirectory implements AutoCloseable {
       return;
     }
     properties.setProperty(StoredCluster.NODES, Integer.toString(nodes));
-    properties.setProperty(StoredCluster.ALGORITHM, algorithm.word());
+    // Versions that do not know an engine must not take its files for those of its algorithm.
+    properties.setProperty(
+        StoredCluster.ALGORITHM, engine.isExternal() ? engine.word() : engine.algorithm().word());
+    if (engine.isExternal()) {
+      properties.setProperty(StoredCluster.ENGINE, engine.word());
+    }
     store(root, properties);
   }
 

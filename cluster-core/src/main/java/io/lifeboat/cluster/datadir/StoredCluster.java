@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.datadir;
 
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,9 +20,10 @@ import java.util.stream.Stream;
  * @param nodes the number of nodes at its first start
  * @param tolerance the level that it had last
  */
-public record StoredCluster(int nodes, Algorithm algorithm, ToleranceLevel tolerance) {
+public record StoredCluster(int nodes, EngineKind engine, ToleranceLevel tolerance) {
   static final String NODES = "nodes";
   static final String ALGORITHM = "algorithm";
+  static final String ENGINE = "engine";
   static final String TOLERANCE = "tolerance";
 
   private static final Pattern RECORDED_LEVEL =
@@ -41,10 +43,18 @@ public record StoredCluster(int nodes, Algorithm algorithm, ToleranceLevel toler
     return Optional.of(
         new StoredCluster(
             Integer.parseInt(nodes),
-            parseEnum(Algorithm.values(), root, ALGORITHM, note.getProperty(ALGORITHM, "raft")),
+            engineOf(root, note),
             level == null
                 ? legacyToleranceLevel(root)
                 : parseEnum(ToleranceLevel.values(), root, TOLERANCE, level)));
+  }
+
+  static EngineKind engineOf(Path root, Properties note) throws DataDirectoryException {
+    String named = note.getProperty(ENGINE);
+    return named == null
+        ? EngineKind.of(
+            parseEnum(Algorithm.values(), root, ALGORITHM, note.getProperty(ALGORITHM, "raft")))
+        : parseEnum(EngineKind.values(), root, ENGINE, named);
   }
 
   private static <E extends Enum<E>> E parseEnum(E[] all, Path root, String key, String word)

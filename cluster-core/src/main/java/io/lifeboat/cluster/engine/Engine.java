@@ -1,20 +1,14 @@
 package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.command.CommandSupport;
-import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.cluster.network.ClusterNetwork;
-import io.lifeboat.cluster.network.MessageClassifier;
-import io.lifeboat.cluster.network.TcpEndpoints;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.lifeboat.cluster.model.EngineKind;
 import java.util.Collection;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * A consensus engine. Each one is a package below this one, which nothing else imports, and a line
  * in {@code META-INF/services}.
  */
-public interface Engine extends CommandSupport {
+public sealed interface Engine extends CommandSupport permits EmbeddedEngine, ExternalEngine {
   /** An optional ability of an engine's nodes. */
   enum Capability {
     /**
@@ -31,9 +25,8 @@ public interface Engine extends CommandSupport {
     STATE_COPY
   }
 
-  /** Returns the engine that runs this algorithm. */
-  static Engine of(Algorithm algorithm) {
-    return (Engine) CommandSupport.of(algorithm);
+  static Engine of(EngineKind kind) {
+    return (Engine) CommandSupport.of(kind);
   }
 
   /** The engine whose nodes wrote the files with these paths; the first one if none claims them. */
@@ -47,25 +40,7 @@ public interface Engine extends CommandSupport {
 
   boolean has(Capability capability);
 
-  /** Recognises the engine's messages, so that faults can select them by kind. */
-  MessageClassifier messageClassifier();
-
   EngineFiles files();
-
-  /**
-   * Connects a client.
-   *
-   * @param attemptTimeoutMs the time after which an unanswered attempt is repeated
-   */
-  EngineClient connect(ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs);
-
-  /** Opens a node whose files have been checked and prepared. It blocks. */
-  NodeProcess open(NodeSetup setup) throws IOException;
-
-  /** Stops a node that this engine has opened. The future completes when its files are released. */
-  default CompletableFuture<Void> stop(NodeProcess life, Path directory) {
-    return life.discard();
-  }
 
   /** The number of election rounds that a term stands for. */
   default long roundOf(long term) {

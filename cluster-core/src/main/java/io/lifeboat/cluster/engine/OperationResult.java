@@ -59,6 +59,8 @@ public sealed interface OperationResult {
     UNREACHABLE,
     /** The only node that was asked does not answer, because its memory was damaged. */
     DAMAGED,
+    /** The store refuses writes, because it has exceeded its quota. */
+    NO_SPACE,
     CLOSED
   }
 }

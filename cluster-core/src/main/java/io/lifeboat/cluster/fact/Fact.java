@@ -17,10 +17,12 @@ import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.DigestGroup;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.JournalRecord;
 import io.lifeboat.cluster.model.JudgementLimit;
@@ -30,6 +32,7 @@ import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -78,6 +81,7 @@ public sealed interface Fact {
    *
    * @param flushOnCommit whether "acknowledged" means "flushed to disk" in this run
    * @param algorithm null for Raft
+   * @param engine null for the usual engine of the algorithm
    */
   @JsonTypeName("cluster-starting")
   record ClusterStarting(
@@ -86,11 +90,24 @@ public sealed interface Fact {
       int heartbeatMs,
       boolean flushOnCommit,
       long seed,
-      @Nullable Algorithm algorithm)
+      @Nullable Algorithm algorithm,
+      @Nullable EngineKind engine)
       implements Fact {
     public ClusterStarting {
       nodes = List.copyOf(nodes);
       algorithm = algorithm == Algorithm.RAFT ? null : algorithm;
+      engine = engine == null ? null : engine.unlessImplied();
+    }
+
+    /** A cluster starts on the usual engine of this algorithm. */
+    public ClusterStarting(
+        List<NodeId> nodes,
+        int electionTimeoutMs,
+        int heartbeatMs,
+        boolean flushOnCommit,
+        long seed,
+        @Nullable Algorithm algorithm) {
+      this(nodes, electionTimeoutMs, heartbeatMs, flushOnCommit, seed, algorithm, null);
     }
 
     /** A Raft cluster starts. */
@@ -101,6 +118,10 @@ public sealed interface Fact {
         boolean flushOnCommit,
         long seed) {
       this(nodes, electionTimeoutMs, heartbeatMs, flushOnCommit, seed, null);
+    }
+
+    public EngineKind runsOn() {
+      return engine == null ? EngineKind.of(consensus()) : engine;
     }
 
     public Algorithm consensus() {
@@ -416,6 +437,46 @@ public sealed interface Fact {
   record BallotOvertaken(NodeId node, long ballot, NodeId rival, long rivalBallot)
       implements Fact {}
 
+  // etcd
+
+  /**
+   * The program that the members run, and the settings of all nodes that can become members.
+   *
+   * @param directory the cluster's data directory
+   */
+  @JsonTypeName("member-settings")
+  record MembersSetUp(String version, String directory, List<MemberSettings> nodes)
+      implements Level {
+    public MembersSetUp {
+      nodes = List.copyOf(nodes);
+    }
+  }
+
+  /** The first keys under {@value #PREFIX} according to the leader; none without a leader. */
+  @JsonTypeName("keys-observed")
+  record KeysObserved(Map<String, String> values) implements Level {
+    public static final String PREFIX = "drill/";
+
+    public KeysObserved {
+      values = Map.copyOf(values);
+    }
+  }
+
+  /**
+   * The alarm NOSPACE was raised or disarmed. While it is raised, all members refuse writes.
+   *
+   * @param storeBytes the size of the leader's database
+   */
+  @JsonTypeName("space-alarm")
+  record SpaceAlarm(boolean raised, long storeBytes) implements Fact {}
+
+  /**
+   * All members have stopped, and this one starts another cluster. Terms, indices and revisions may
+   * be used again, so earlier ones cannot be compared with later ones.
+   */
+  @JsonTypeName("history-restarted")
+  record HistoryRestarted(NodeId node, HistoryOrigin origin) implements Fact {}
+
   // Membership
 
   /**
@@ -514,7 +575,8 @@ public sealed interface Fact {
    * The digest of a replica's state right after it applied {@code index}. Equal indices of two
    * replicas must have equal digests (Raft Figure 3, State Machine Safety).
    *
-   * @param digest 16 hexadecimal digits
+   * @param index with etcd, a revision
+   * @param digest 16 hexadecimal digits; 8 with etcd
    */
   @JsonTypeName("replica-digest")
   record ReplicaDigest(NodeId node, long index, String digest) implements Level {}

@@ -146,6 +146,8 @@ public final class FailoverTracker {
     return switch (record.fact()) {
       case Fact.Level _ -> this;
       case Fact.ClusterStarting f -> with(LeaderLossContext.of(f.nodes(), f.electionTimeoutMs()));
+      case Fact.HistoryRestarted _ ->
+          with(scene.withoutConfigurationIndex()).closeFailovers(Leadership.NONE);
       case Fact.ConfigurationChanged f -> with(scene.withConfiguration(f.index(), f.members()));
       case Fact.NodeKilled f -> onProcessLost(f.node(), FailoverCause.KILL, at);
       case Fact.NodeStopped f -> onProcessLost(f.node(), stopCause(record.cause()), at);
@@ -201,6 +203,7 @@ public final class FailoverTracker {
           Fact.BackupChecked _,
           Fact.BackupRestored _,
           Fact.QuorumRecovered _,
+          Fact.SpaceAlarm _,
           Fact.OperationHistory _,
           Fact.OperationsJudged _,
           Fact.MessageAnswered _,
@@ -294,7 +297,8 @@ public final class FailoverTracker {
           CERTIFICATE,
           KEY,
           STRANGER,
-          CONNECTIONS ->
+          CONNECTIONS,
+          QUOTA ->
           null;
     };
   }

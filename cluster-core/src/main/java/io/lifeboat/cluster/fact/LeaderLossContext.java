@@ -213,4 +213,9 @@ record LeaderLossContext(
     next.remove(element);
     return Set.copyOf(next);
   }
+
+  /** Returns a copy that accepts a configuration of any index. */
+  LeaderLossContext withoutConfigurationIndex() {
+    return new LeaderLossContext(members, 0, timeoutMicros, down, cut, disturbed, asking, fault);
+  }
 }

@@ -292,7 +292,7 @@ public final class Gateway {
    */
   static boolean isRefusal(OperationResult.Fail fail) {
     return switch (fail.reason()) {
-      case READ_ONLY, SHED, QUEUED_TOO_LONG, BREAKER_OPEN, OVERLOADED -> true;
+      case READ_ONLY, SHED, QUEUED_TOO_LONG, BREAKER_OPEN, OVERLOADED, NO_SPACE -> true;
       case NO_SOUND_REPLICA, NO_LEADER, UNREACHABLE, DAMAGED, CLOSED -> false;
     };
   }
@@ -335,6 +335,11 @@ public final class Gateway {
       askingSinceMicros = -1;
     }
     unservedSinceMicros = -1;
+  }
+
+  /** Forgets the last term, because the next leader may have a lower one. */
+  public synchronized void forgetTerm() {
+    acknowledgedTerm = 0;
   }
 
   private void onAcknowledged(Operation operation, long startMicros, OperationResult.Ok ok) {

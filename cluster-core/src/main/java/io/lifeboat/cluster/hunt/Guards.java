@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.hunt;
 
 import io.lifeboat.cluster.command.NotOffered;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import java.util.List;
@@ -10,9 +10,9 @@ import java.util.List;
 public final class Guards {
   private Guards() {}
 
-  /** The guards that this algorithm has. */
-  public static List<SwitchName> of(Algorithm algorithm) {
-    return NotOffered.switchesOf(algorithm, ToleranceLevel.LOW).stream()
+  /** The guards that this engine has. */
+  public static List<SwitchName> of(EngineKind engine) {
+    return NotOffered.switchesOf(engine, ToleranceLevel.LOW).stream()
         .filter(Guards::includes)
         .sorted()
         .toList();

@@ -84,8 +84,7 @@ public final class Hunt {
       LongSupplier nanoTime) {
     this.settings = settings;
     this.listener = listener;
-    this.generator =
-        new PlanGenerator(settings.algorithm(), settings.processes(), settings.nodes());
+    this.generator = new PlanGenerator(settings.engine(), settings.processes(), settings.nodes());
     this.runner = runner;
     this.mostAtOnce = mostAtOnce;
     this.headroom = headroom;

@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.hunt;
 
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import java.time.Duration;
 import java.util.Set;
@@ -19,7 +19,7 @@ public record HuntSettings(
     long seed,
     @Nullable Duration time,
     @Nullable Integer runs,
-    Algorithm algorithm,
+    EngineKind engine,
     @Nullable Integer nodes,
     boolean processes,
     Set<SwitchName> off) {

@@ -6,7 +6,7 @@ import static io.lifeboat.cluster.hunt.Moves.TARGET;
 import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.SafetyProperty;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.scenario.Check;
 import io.lifeboat.cluster.scenario.EventKind;
@@ -33,7 +33,7 @@ public final class PlanGenerator {
 
   private static final int CLIENT_TIMEOUT_MS = 5_000;
 
-  private final Algorithm algorithm;
+  private final EngineKind engine;
   private final Placement placement;
   private final @Nullable Integer nodes;
   private final int timeoutMs;
@@ -45,11 +45,11 @@ public final class PlanGenerator {
    * @param processes whether each node is a separate process
    * @param nodes null for a number that each plan draws
    */
-  public PlanGenerator(Algorithm algorithm, boolean processes, @Nullable Integer nodes) {
-    this.algorithm = algorithm;
+  public PlanGenerator(EngineKind engine, boolean processes, @Nullable Integer nodes) {
+    this.engine = engine;
     this.placement = processes ? Placement.PROCESSES : Placement.THREADS;
     this.nodes = nodes;
-    this.timeoutMs = processes ? PROCESS_TIMEOUT_MS : THREAD_TIMEOUT_MS;
+    this.timeoutMs = processes || engine.isExternal() ? PROCESS_TIMEOUT_MS : THREAD_TIMEOUT_MS;
   }
 
   /** The plan of this seed, with all guards on. */
@@ -102,12 +102,14 @@ public final class PlanGenerator {
   private Map<String, Object> clusterSettings(Dice dice, int size, Set<Move.Family> families) {
     // Large values fill a segment in a second, so that logs are compacted and snapshots are sent.
     boolean compacts = families.contains(Move.Family.COMPACTION) || dice.chance(10);
-    int valueBytes = !compacts ? 16 : algorithm == Algorithm.RAFT ? 4_096 : 32_768;
+    int valueBytes = !compacts ? 16 : engine != EngineKind.PAXOS ? 4_096 : 32_768;
     Map<String, Object> cluster = baseSettings(size);
     cluster.put("segmentKb", 64);
     cluster.put(
         "tolerance",
-        families.contains(Move.Family.SURROUNDINGS) ? "high" : dice.chance(12) ? "medium" : "low");
+        families.contains(Move.Family.SURROUNDINGS) && !engine.isExternal()
+            ? "high"
+            : dice.chance(12) ? "medium" : "low");
     cluster.put(
         "workload",
         Json.fields(
@@ -124,11 +126,20 @@ public final class PlanGenerator {
   }
 
   private Map<String, Object> baseSettings(int size) {
-    return Json.fields(
-        "nodes", size,
-        "algorithm", algorithm,
-        "processes", placement == Placement.PROCESSES,
-        "electionTimeoutMs", timeoutMs);
+    Map<String, Object> settings =
+        Json.fields(
+            "nodes",
+            size,
+            "algorithm",
+            engine.algorithm(),
+            "processes",
+            placement == Placement.PROCESSES,
+            "electionTimeoutMs",
+            timeoutMs);
+    if (engine.isExternal()) {
+      settings.put("engine", engine);
+    }
+    return settings;
   }
 
   // Steps
@@ -216,8 +227,9 @@ public final class PlanGenerator {
     boolean statesDiffer = appliesWrongly || words.contains("change-state");
     List<String> names = new ArrayList<>();
     Stream.of(SafetyProperty.values())
-        .map(property -> property.forAlgorithm(algorithm))
+        .map(property -> property.forAlgorithm(engine.algorithm()))
         .distinct()
+        .filter(property -> property.isObservableOn(engine))
         .filter(property -> !statesDiffer || property != SafetyProperty.STATE_MACHINE_SAFETY)
         .forEach(property -> names.add(property.checkName()));
     if (!appliesWrongly) {
@@ -271,6 +283,6 @@ public final class PlanGenerator {
                         Step.Expectation.OK,
                         null,
                         step.when()))
-            .allMatch(step -> step.notOfferedBy(algorithm, placement).isEmpty());
+            .allMatch(step -> step.notOfferedBy(engine, placement).isEmpty());
   }
 }

@@ -9,7 +9,6 @@ import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
@@ -132,14 +131,12 @@ public final class MembershipChanges {
     List<NodeId> contacts = context.runningNodes().stream().map(slot -> slot.node).toList();
     try {
       context.data.checkUnused(node);
-      if (!context.network.endpoints().contains(node)) {
-        if (context.config.hosting().placement() == Placement.THREADS) {
-          context.network.add(node, context.tcp.add(node));
-        } else {
-          context.network.reserve(node);
-        }
+      if (ClusterContext.runsNodesAsThreads(context.config)
+          && !context.network.endpoints().contains(node)) {
+        context.network.add(node, context.tcp.add(node));
         endpointAdded.accept(node, id);
       }
+      reserveEndpoint(node, id);
     } catch (IOException e) {
       return CompletableFuture.completedFuture(
           new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(e)));
@@ -159,6 +156,14 @@ public final class MembershipChanges {
     return voting
         .orTimeout(ADD_LIMIT_MS, TimeUnit.MILLISECONDS)
         .handle((votes, error) -> completeAdd(node, error));
+  }
+
+  /** Gives a node its links, unless it has them. Its process brings the address. */
+  void reserveEndpoint(NodeId node, CommandId cause) {
+    if (!context.network.endpoints().contains(node)) {
+      context.network.reserve(node);
+      endpointAdded.accept(node, cause);
+    }
   }
 
   private static void propagateCompletion(
@@ -394,7 +399,7 @@ public final class MembershipChanges {
   }
 
   /** Stores the list of members on disk, so that a later run starts the same nodes. */
-  private void persistMembers() {
+  void persistMembers() {
     try {
       context.data.storeMembers(context.members());
     } catch (IOException e) {

@@ -387,6 +387,7 @@ public final class NodeProcesses implements ProcessControl {
 
   // Restart
 
+  @Override
   public CompletableFuture<Outcome> restart(CommandId id, NodeHandle slot, long pauseMs) {
     return stop(id, slot)
         .thenCompose(

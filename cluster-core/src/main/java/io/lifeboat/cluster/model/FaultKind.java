@@ -40,5 +40,6 @@ public enum FaultKind {
   CERTIFICATE,
   KEY,
   STRANGER,
-  CONNECTIONS
+  CONNECTIONS,
+  QUOTA
 }

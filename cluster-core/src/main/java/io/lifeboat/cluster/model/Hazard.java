@@ -19,7 +19,9 @@ public enum Hazard {
   /** A program with an unknown key connects to it. */
   STRANGER(FaultKind.STRANGER, 0),
   /** New connections to and from it are refused, while established ones keep working. */
-  REFUSE_CONNECTIONS(FaultKind.CONNECTIONS, 0);
+  REFUSE_CONNECTIONS(FaultKind.CONNECTIONS, 0),
+  /** An etcd member is restarted with a small quota, and a client then writes until it is full. */
+  SMALL_QUOTA(FaultKind.QUOTA, 0);
 
   /** One year, forwards or backwards. */
   public static final long MOST_SECONDS = 365L * 24 * 3_600;

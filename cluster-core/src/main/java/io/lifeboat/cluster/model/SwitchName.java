@@ -37,5 +37,10 @@ public enum SwitchName {
    * A follower asks the others before it raises its term (Raft dissertation §9.6). Without it, a
    * follower that does not hear the leader deposes that leader.
    */
-  PRE_VOTE
+  PRE_VOTE,
+  /**
+   * The client of etcd has each read confirmed by a quorum. Without it, the client sends
+   * serializable reads to all members in turn, and takes their answers as current.
+   */
+  QUORUM_READS
 }

@@ -26,7 +26,8 @@ public enum ToleranceLevel {
   /** The switches that it turns on. It turns all others off. */
   public Set<SwitchName> switches() {
     if (this == NONE) {
-      return Set.of(SwitchName.PRE_VOTE); // part of the engine, not a protection of ours
+      // These are part of the engines, and not protections of ours.
+      return Set.of(SwitchName.PRE_VOTE, SwitchName.QUORUM_READS);
     }
     Set<SwitchName> on = EnumSet.complementOf(EnumSet.of(SwitchName.AUTO_REPAIR));
     if (this != HIGH) {

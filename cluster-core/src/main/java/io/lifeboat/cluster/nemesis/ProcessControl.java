@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.nemesis;
 
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.NodeHandle;
 import java.util.concurrent.CompletableFuture;
@@ -14,4 +15,7 @@ public interface ProcessControl {
 
   /** Ends the node's process at once and sets this status. */
   void terminate(NodeHandle slot, NodeStatus status);
+
+  /** Stops a node gracefully, and starts it again after a pause. */
+  CompletableFuture<Outcome> restart(CommandId id, NodeHandle slot, long pauseMs);
 }

@@ -147,7 +147,7 @@ public final class ClusterNetwork {
    * Whether a message can be delivered directly, because no fault affects this direction of the
    * link.
    */
-  boolean isFaultFree(NodeId from, NodeId to) {
+  public boolean isFaultFree(NodeId from, NodeId to) {
     if (!disturbed.isEmpty() && disturbed.contains(new Link(from, to))) {
       return false;
     }
@@ -204,6 +204,27 @@ public final class ClusterNetwork {
     }
     console.transmit(message, deliver, lostLater);
     return true;
+  }
+
+  /**
+   * Counts a message of an external engine, and sends it subject to the faults on its link.
+   *
+   * @param deliver must not block; it may run later, twice or never
+   */
+  public void relay(MessageEnvelope message, Runnable deliver) {
+    if (!message.answer()) {
+      counters.countSent(message.from(), message.to(), message.what().kind());
+    }
+    if (isFaultFree(message.from(), message.to())) {
+      deliver.run();
+    } else if (!transmit(message, deliver, () -> {})) {
+      counters.countCut(message.from(), message.to());
+    }
+  }
+
+  /** Whether a connection on this link is refused, by a fault or because no process accepts it. */
+  public boolean refuses(NodeId from, NodeId to) {
+    return isRefusing(to) || isLinkRefused(from, to);
   }
 
   private List<LinkFaultRule> rules(NodeId from, NodeId to) {
@@ -369,7 +390,7 @@ public final class ClusterNetwork {
     return counters;
   }
 
-  long requestTimeoutMs() {
+  public long requestTimeoutMs() {
     return requestTimeoutMs;
   }
 

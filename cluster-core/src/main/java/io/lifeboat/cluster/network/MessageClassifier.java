@@ -8,6 +8,19 @@ import org.jspecify.annotations.Nullable;
  * bytes.
  */
 public interface MessageClassifier {
+  /** For an engine that classifies its messages itself, before they reach the network. */
+  MessageClassifier UNUSED =
+      new MessageClassifier() {
+        @Override
+        public boolean isRaft(String type) {
+          return false;
+        }
+
+        @Override
+        public Classification classify(String type, byte[] payload) {
+          return new Classification(MessageKind.CLIENT, null);
+        }
+      };
 
   /**
    * Whether requests of this type are Raft requests between servers, which are answered at once.

@@ -65,19 +65,19 @@ public final class MessageCounters {
     counts.incrementAndGet(row(from, to) + CUT);
   }
 
-  void countRefused(NodeId from, NodeId to) {
+  public void countRefused(NodeId from, NodeId to) {
     counts.incrementAndGet(row(from, to) + REFUSED);
   }
 
-  void countUnanswered(NodeId from, NodeId to) {
+  public void countUnanswered(NodeId from, NodeId to) {
     counts.incrementAndGet(row(from, to) + UNANSWERED);
   }
 
-  void countLate(NodeId from, NodeId to) {
+  public void countLate(NodeId from, NodeId to) {
     counts.incrementAndGet(row(from, to) + LATE);
   }
 
-  void recordRoundTrip(NodeId from, NodeId to, long micros) {
+  public void recordRoundTrip(NodeId from, NodeId to, long micros) {
     int row = row(from, to);
     counts.incrementAndGet(row + ROUND_TRIPS);
     counts.addAndGet(row + ROUND_TRIP_SUM, micros);

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.util.ArrayList;
@@ -52,12 +53,17 @@ public final class ClusterContext {
       ClusterNetwork network,
       ScheduledThreadPoolExecutor thread) {
     this.config = config;
-    this.engine = Engine.of(config.algorithm());
+    this.engine = Engine.of(config.engine());
     this.facts = facts;
     this.data = data;
     this.tcp = tcp;
     this.network = network;
     this.thread = thread;
+  }
+
+  /** Whether the nodes are threads of this process. */
+  public static boolean runsNodesAsThreads(ClusterConfig config) {
+    return config.hosting().placement() == Placement.THREADS && !config.engine().isExternal();
   }
 
   // Nodes
@@ -112,6 +118,12 @@ public final class ClusterContext {
       leading = new CurrentLeader(node, term);
       ready = false;
     }
+  }
+
+  /** Forgets all leaders, because the next one may have a lower term. Callable from any thread. */
+  public synchronized void forgetLeaders() {
+    leading = null;
+    highestTerm = 0;
   }
 
   /** The highest term that had a leader in this run. */

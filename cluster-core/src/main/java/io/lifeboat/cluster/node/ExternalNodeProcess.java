@@ -1,19 +1,15 @@
 package io.lifeboat.cluster.node;
 
-import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.engine.ObservedNodeProcess;
 import io.lifeboat.cluster.security.Credentials;
 import io.lifeboat.cluster.text.Phrase;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A node that has a separate process. */
-public interface ExternalNodeProcess extends NodeProcess {
+public interface ExternalNodeProcess extends ObservedNodeProcess {
   /** Protects its connections, or stops doing so. */
   void setCredentials(@Nullable Credentials credentials);
-
-  /** How many messages the process has sent; empty while its machine does not answer. */
-  OptionalLong sentMessageCount();
 
   void leakMemory();
 

@@ -61,7 +61,7 @@ public final class Outcomes {
       case NO_LEADER -> FailReason.NO_LEADER;
       case READ_ONLY -> FailReason.READ_ONLY;
       case SHED, QUEUED_TOO_LONG, BREAKER_OPEN -> FailReason.SHED;
-      case OVERLOADED -> FailReason.ENGINE;
+      case OVERLOADED, NO_SPACE -> FailReason.ENGINE;
       case UNREACHABLE, NO_SOUND_REPLICA -> FailReason.WRONG_STATE;
       case DAMAGED -> FailReason.UNSAFE;
       case CLOSED -> FailReason.CLOSED;
@@ -86,6 +86,7 @@ public final class Outcomes {
       case OVERLOADED -> Explanation.TOO_MANY_OPERATIONS.of();
       case UNREACHABLE -> Explanation.CONNECTION_REFUSED.of();
       case DAMAGED -> Explanation.MEMORY_DAMAGED.of();
+      case NO_SPACE -> Explanation.ETCD_NO_SPACE.of();
       case CLOSED -> Explanation.CLUSTER_CLOSING.of();
     };
   }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.node;
 
+import io.lifeboat.cluster.engine.ObservedNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeStatus;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ public final class SilentProcessMonitor {
   private static final long CHECKS_APART_MICROS = 400_000;
 
   private final ClusterContext context;
-  private final Map<ExternalNodeProcess, ProcessState> watches = new HashMap<>();
+  private final Map<ObservedNodeProcess, ProcessState> watches = new HashMap<>();
   private long checkedMicros;
 
   private static final class ProcessState {
@@ -42,7 +43,7 @@ public final class SilentProcessMonitor {
         .keySet()
         .removeIf(life -> context.nodeHandles().stream().noneMatch(s -> life.equals(s.life)));
     for (NodeHandle slot : context.nodeHandles()) {
-      if (slot.life instanceof ExternalNodeProcess life) {
+      if (slot.life instanceof ObservedNodeProcess life) {
         check(
             slot, life.sentMessageCount(), watches.computeIfAbsent(life, _ -> new ProcessState()));
       }

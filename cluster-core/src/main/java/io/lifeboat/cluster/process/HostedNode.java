@@ -3,6 +3,7 @@ package io.lifeboat.cluster.process;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.Compaction;
+import io.lifeboat.cluster.engine.EmbeddedEngine;
 import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.LocalNodeProcess;
@@ -69,6 +70,7 @@ final class HostedNode implements LeaderListener {
     factory =
         new LocalNodeFactory(
             context,
+            (EmbeddedEngine) context.engine,
             this,
             name -> switchesOn.contains(name),
             new StartCheck(

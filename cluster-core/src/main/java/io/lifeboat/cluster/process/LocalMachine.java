@@ -2,25 +2,27 @@ package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.engine.ProgramLauncher;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the node processes on this machine, whose monotonic clock they share. */
-final class LocalMachine implements Machine {
+public final class LocalMachine implements Machine, ProgramLauncher {
   private static final long EXIT_SECONDS = 10;
   private final DataDirectory data;
   private final @Nullable Reaper reaper;
   private final Set<ProcessHandle> running = new HashSet<>();
   private boolean closed;
 
-  LocalMachine(DataDirectory data) throws IOException {
+  public LocalMachine(DataDirectory data) throws IOException {
     this.data = data;
     this.reaper = Reaper.isSupported() ? new Reaper(data) : null;
   }
@@ -43,6 +45,52 @@ final class LocalMachine implements Machine {
             .onExit()
             .whenComplete((exit, error) -> updateReaper())
             .thenApply(ChildProcess.Exit::describeNodeExit));
+  }
+
+  @Override
+  public synchronized Running launch(String name, ProcessBuilder program, Consumer<String> output)
+      throws IOException {
+    if (closed) {
+      throw new ExplainedIOException(Explanation.CLUSTER_CLOSING.of());
+    }
+    Process process = program.redirectErrorStream(true).start();
+    running.add(process.toHandle());
+    updateReaper();
+    CompletableFuture<Integer> exit =
+        CompletableFuture.runAsync(
+                () -> LineChannel.read(process.getInputStream(), output),
+                task -> Thread.ofPlatform().daemon().name(name + "-log").start(task))
+            .exceptionally(unreadable -> null)
+            .thenCompose(read -> process.onExit())
+            .thenApply(Process::exitValue)
+            .whenComplete((code, error) -> updateReaper());
+    return new Program(process.toHandle(), reaper, exit);
+  }
+
+  private record Program(
+      ProcessHandle process, @Nullable Reaper reaper, CompletableFuture<Integer> onExit)
+      implements Running {
+    @Override
+    public void terminate() {
+      process.destroy();
+    }
+
+    @Override
+    public void kill() {
+      process.destroyForcibly();
+    }
+
+    @Override
+    public boolean canSuspend() {
+      return reaper != null;
+    }
+
+    @Override
+    public void setSuspended(boolean suspended) {
+      if (reaper != null && process.isAlive()) {
+        reaper.signal(process, suspended ? Signal.STOP : Signal.CONT);
+      }
+    }
   }
 
   private synchronized void updateReaper() {

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.engine.EmbeddedEngine;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.NodeProcess;
@@ -11,6 +12,7 @@ import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.network.MessageClassifier;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
@@ -30,7 +32,11 @@ import org.jspecify.annotations.Nullable;
  * @param isOn read for each message, on any thread
  */
 public record LocalNodeFactory(
-    ClusterContext context, LeaderListener leaders, Predicate<SwitchName> isOn, StartCheck check)
+    ClusterContext context,
+    EmbeddedEngine engine,
+    LeaderListener leaders,
+    Predicate<SwitchName> isOn,
+    StartCheck check)
     implements NodeFactory {
   private static final long SHORTEST_REQUEST_TIMEOUT_MS = 250;
 
@@ -40,7 +46,9 @@ public record LocalNodeFactory(
     return new ClusterNetwork(
         tcp.addresses(),
         timer,
-        Engine.of(config.algorithm()).messageClassifier(),
+        Engine.of(config.engine()) instanceof EmbeddedEngine embedded
+            ? embedded.messageClassifier()
+            : MessageClassifier.UNUSED,
         facts::nowMicros,
         Math.max(SHORTEST_REQUEST_TIMEOUT_MS, 2L * config.electionTimeoutMs()),
         config.seed());
@@ -50,7 +58,7 @@ public record LocalNodeFactory(
   public NodeProcess open(NodeHandle slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
       throws IOException {
     check.beforeStart(slot, cause);
-    return context.engine.open(
+    return engine.open(
         new NodeSetup(
             slot.node,
             context.config,
@@ -66,7 +74,7 @@ public record LocalNodeFactory(
 
   @Override
   public CompletableFuture<Void> close(NodeId node, NodeProcess life) {
-    return context.engine.stop(life, context.data.of(node));
+    return engine.stop(life, context.data.of(node));
   }
 
   @Override

@@ -9,20 +9,25 @@ import io.lifeboat.cluster.degradation.control.PolicyHost;
 import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
 import io.lifeboat.cluster.degradation.control.StaleReader;
 import io.lifeboat.cluster.degradation.script.ScriptEngines;
+import io.lifeboat.cluster.engine.EmbeddedEngine;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.EngineClient;
+import io.lifeboat.cluster.engine.ExternalCluster;
+import io.lifeboat.cluster.engine.ExternalEngine;
+import io.lifeboat.cluster.engine.ExternalSetup;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.filescan.BackgroundScanner;
 import io.lifeboat.cluster.filescan.RecordChecksumWriter;
 import io.lifeboat.cluster.filescan.ScanFindings;
 import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.membership.ExternalMembers;
 import io.lifeboat.cluster.membership.LeadershipTransfers;
 import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.membership.RollingRestart;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.Strategy;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.nemesis.ConnectionFaults;
@@ -37,6 +42,7 @@ import io.lifeboat.cluster.nemesis.LoadFaults;
 import io.lifeboat.cluster.nemesis.MachineFaults;
 import io.lifeboat.cluster.nemesis.NewMemberFault;
 import io.lifeboat.cluster.nemesis.ProcessFaults;
+import io.lifeboat.cluster.nemesis.QuotaFaults;
 import io.lifeboat.cluster.nemesis.StateFaults;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
@@ -45,11 +51,14 @@ import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.SecurityPolicy;
 import io.lifeboat.cluster.node.SilentProcessMonitor;
+import io.lifeboat.cluster.process.ExternalNodeFactory;
+import io.lifeboat.cluster.process.LocalMachine;
 import io.lifeboat.cluster.process.LocalNodeFactory;
 import io.lifeboat.cluster.process.ProcessNodeFactory;
 import io.lifeboat.cluster.recovery.BackupService;
 import io.lifeboat.cluster.recovery.DigestBarrier;
 import io.lifeboat.cluster.recovery.DiskSpaceMonitor;
+import io.lifeboat.cluster.recovery.HashComparison;
 import io.lifeboat.cluster.recovery.MemoryDamageHandler;
 import io.lifeboat.cluster.recovery.QuorumRecovery;
 import io.lifeboat.cluster.recovery.RepairService;
@@ -62,6 +71,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -105,16 +115,21 @@ final class ClusterComponents {
       ClusterConfig config, FactSink facts, DataDirectory data, ClusterThreads threads)
       throws IOException {
     this.data = data;
-    QuorumRecovery.completeInterrupted(data, Engine.of(config.algorithm()).files());
+    QuorumRecovery.completeInterrupted(data, Engine.of(config.engine()).files());
     List<NodeId> members = data.members(config.nodes());
-    boolean inThisProcess = config.hosting().placement() == Placement.THREADS;
+    boolean inThisProcess = ClusterContext.runsNodesAsThreads(config);
     List<NodeId> endpoints = new ArrayList<>(inThisProcess ? members : List.of());
     endpoints.add(NodeId.CLIENT);
     this.tcp = TcpEndpoints.open(endpoints);
     this.network = LocalNodeFactory.createNetwork(config, tcp, threads.network, facts);
     members.stream().filter(node -> !tcp.has(node)).forEach(network::reserve);
     this.context = new ClusterContext(config, facts, data, tcp, network, threads.conductor);
-    this.sessions = context.engine.connect(network, tcp, ATTEMPT_TIMEOUT_MS);
+    Program program =
+        context.engine instanceof ExternalEngine engine ? prepare(engine, members) : null;
+    this.sessions =
+        program == null
+            ? ((EmbeddedEngine) context.engine).connect(network, tcp, ATTEMPT_TIMEOUT_MS)
+            : program.cluster.client();
     StaleReader replicas =
         new StaleReader(context::replicas, sessions::localRead, this::isKnownDamaged);
     this.gateway =
@@ -151,11 +166,19 @@ final class ClusterComponents {
     LeaderChanges leaders = new LeaderChanges(context, sessions, gateway, workload, idleMode);
     this.security = new SecurityPolicy(context);
     StartCheck check = new StartCheck(context, findings, switchesOn::contains);
-    this.nodes =
-        inThisProcess
-            ? new LocalNodeFactory(context, leaders, switchesOn::contains, check)
-            : new ProcessNodeFactory(
-                context, leaders, switchesOn::contains, check, security::onConnectionRefused);
+    if (program != null) {
+      this.nodes =
+          new ExternalNodeFactory(
+              context, program.cluster, program.machine, leaders, switchesOn::contains);
+    } else if (inThisProcess) {
+      this.nodes =
+          new LocalNodeFactory(
+              context, (EmbeddedEngine) context.engine, leaders, switchesOn::contains, check);
+    } else {
+      this.nodes =
+          new ProcessNodeFactory(
+              context, leaders, switchesOn::contains, check, security::onConnectionRefused);
+    }
     this.processes = new NodeProcesses(context, faults, nodes, security, digests::forget);
     RollingRestart rollingRestart = new RollingRestart(context, processes);
     LinkFaults links = new LinkFaults(context, faults);
@@ -200,6 +223,16 @@ final class ClusterComponents {
     ProcessFaults processFaults = new ProcessFaults(context, faults, processes);
     NewMemberFault newMember = new NewMemberFault(processFaults);
     membership.onAdded(newMember::onVoterAdded);
+    ExternalParts external = null;
+    if (program != null) {
+      program.cluster.setHistoryListener(
+          new HistoryRestarts(context, sessions, gateway, writes, settings));
+      external =
+          new ExternalParts(
+              new ExternalMembers(context, program.cluster, processes, membership),
+              new QuotaFaults(context, faults, processes, program.cluster),
+              new HashComparison(context, program.cluster));
+    }
     this.handlers =
         new CommandHandlers(
             context,
@@ -229,15 +262,41 @@ final class ClusterComponents {
             new MachineFaults(context, faults, processes, processFaults),
             new IdentityFaults(context, faults, security),
             new SwitchCommands(context, switchesOn, degradation, security),
-            new SilentProcessMonitor(context));
+            new SilentProcessMonitor(context),
+            external);
     // Nodes of the initial configuration start as voters; added ones join again as learners.
     members.forEach(node -> context.addNode(node).added = !config.nodes().contains(node));
     recordPreviousMembers();
-    switchesOn.addAll(NotOffered.switchesOf(config.algorithm(), config.tolerance()));
-    if (config.strategies().contains(Strategy.BACKUP)) {
+    switchesOn.addAll(NotOffered.switchesOf(config.engine(), config.tolerance()));
+    if (config.strategies().contains(Strategy.BACKUP) && program == null) {
       switchesOn.add(SwitchName.SCHEDULED_BACKUP);
     } else {
       switchesOn.remove(SwitchName.SCHEDULED_BACKUP);
+    }
+  }
+
+  /** The cluster of an external engine, and what it starts its processes with. */
+  private record Program(ExternalCluster cluster, LocalMachine machine) {}
+
+  private Program prepare(ExternalEngine engine, List<NodeId> members) throws IOException {
+    LocalMachine machine = new LocalMachine(data);
+    try {
+      context.publish(new Fact.NodesHosted(Map.of()), null);
+      return new Program(
+          engine.prepare(
+              new ExternalSetup(
+                  context.config,
+                  members,
+                  data,
+                  network,
+                  context.facts,
+                  machine,
+                  switchesOn::contains)),
+          machine);
+    } catch (IOException e) {
+      machine.close();
+      tcp.close();
+      throw e;
     }
   }
 

@@ -111,6 +111,10 @@ final class ClusterConductor implements AutoCloseable {
                 parts.idleMode.throttled(
                     () -> parts.disks.sample(parts.context.facts.nowMicros())));
           }
+          ExternalParts external = parts.handlers.external();
+          if (external != null) {
+            threads.scheduleEvery(LEVELS_MS, external.members()::reconcile);
+          }
           threads.scheduleEvery(CARE_MS, parts.scans::startIfDue);
           threads.scheduleEvery(CARE_MS, parts.repairs::startNext);
           threads.scheduleEvery(CARE_MS, parts.compaction::tick);

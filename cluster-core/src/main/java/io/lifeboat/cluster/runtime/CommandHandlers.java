@@ -39,8 +39,10 @@ import io.lifeboat.cluster.recovery.QuorumRecovery;
 import io.lifeboat.cluster.recovery.RepairService;
 import io.lifeboat.cluster.recovery.ReplicaComparison;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the class that carries out a command. The compiler reports an error here when a new command
@@ -73,11 +75,12 @@ record CommandHandlers(
     MachineFaults machines,
     IdentityFaults identities,
     SwitchCommands switches,
-    SilentProcessMonitor silent) {
+    SilentProcessMonitor silent,
+    @Nullable ExternalParts external) {
 
   CompletableFuture<Outcome> handle(CommandId id, Command command) {
     Optional<Explanation> missing =
-        NotOffered.by(context.config.algorithm(), context.config.hosting().placement(), command);
+        NotOffered.by(context.config.engine(), context.config.hosting().placement(), command);
     if (missing.isPresent()) {
       return Outcomes.fail(FailReason.WRONG_STATE, missing.get());
     }
@@ -93,6 +96,8 @@ record CommandHandlers(
     return switch (command) {
       case OperatorCommand.StartNode(NodeId node) ->
           processes.startManually(id, context.nodeHandle(node));
+      case OperatorCommand.StartWithFlags c ->
+          Objects.requireNonNull(external).members().start(id, c);
       case OperatorCommand.StopNode(NodeId node) -> processes.stop(id, context.nodeHandle(node));
       case OperatorCommand.RestartNode(NodeId node, long pauseMs) ->
           processes.restart(id, context.nodeHandle(node), pauseMs);
@@ -118,7 +123,8 @@ record CommandHandlers(
       case OperatorCommand.ScrubNode(NodeId node) -> scrubbing.scrub(id, context.nodeHandle(node));
       case OperatorCommand.InspectRecords c ->
           scrubbing.inspect(id, context.nodeHandle(c.node()), c);
-      case OperatorCommand.CompareReplicas() -> comparison.compare(id);
+      case OperatorCommand.CompareReplicas() ->
+          external == null ? comparison.compare(id) : external.hashes().compare(id);
       case OperatorCommand.RebuildNode(NodeId node) ->
           repairs.rebuild(id, context.nodeHandle(node));
       case OperatorCommand.RepairRecords(NodeId node) ->
@@ -174,6 +180,10 @@ record CommandHandlers(
                     id, context.nodeHandle(c.node()), c.hazard().fault(), c.durationMs());
             case REFUSE_CONNECTIONS ->
                 connections.refuse(id, context.nodeHandle(c.node()), c.durationMs());
+            case SMALL_QUOTA ->
+                Objects.requireNonNull(external)
+                    .quotas()
+                    .inject(id, context.nodeHandle(c.node()), c.durationMs());
             case SKEW_CLOCK, EXPIRE_CERTIFICATE, REPLACE_KEY, STRANGER -> identities.inject(id, c);
           };
       case NemesisCommand.RevertFault(String fault) -> faults.revert(fault, id);

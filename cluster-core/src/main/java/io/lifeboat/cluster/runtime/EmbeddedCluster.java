@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.datadir.DataDirectory;
@@ -19,6 +20,8 @@ import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -79,8 +82,13 @@ public final class EmbeddedCluster implements AuditedCluster {
 
   private void open() {
     try {
+      Optional<Phrase> impossible =
+          NotOffered.cluster(config.engine(), config.tolerance(), config.hosting().placement());
+      if (impossible.isPresent()) {
+        throw new ExplainedIOException(impossible.get());
+      }
       DataDirectory data =
-          DataDirectory.open(config.dataDirectory(), config.size(), config.algorithm());
+          DataDirectory.open(config.dataDirectory(), config.size(), config.engine());
       directory = data;
       startHistoryFile(data);
       facts.offer(
@@ -89,9 +97,10 @@ public final class EmbeddedCluster implements AuditedCluster {
               data.members(config.nodes()),
               config.electionTimeoutMs(),
               config.heartbeatMs(),
-              config.flushOnCommit(),
+              config.flushOnCommit() || config.engine().isExternal(),
               config.seed(),
-              config.algorithm()));
+              config.algorithm(),
+              config.engine()));
       ClusterConductor opened;
       try {
         opened = new ClusterConductor(config, facts, data);

@@ -62,7 +62,7 @@ final class SwitchCommands {
         } catch (IOException e) {
           LOG.error("The next start will not know the level {}: {}", level, e.toString());
         }
-        Set<SwitchName> wanted = NotOffered.switchesOf(context.config.algorithm(), level);
+        Set<SwitchName> wanted = NotOffered.switchesOf(context.config.engine(), level);
         for (SwitchName name : SwitchName.values()) {
           if (wanted.contains(name) != switchesOn.contains(name)) {
             set(id, name, wanted.contains(name));

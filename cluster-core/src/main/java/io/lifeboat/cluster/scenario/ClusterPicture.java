@@ -57,6 +57,10 @@ public final class ClusterPicture {
           nodes.put(f.node(), f.answers() ? NodeStatus.RUNNING : NodeStatus.FROZEN);
       case Fact.LeaderElected won -> recordLeader(won.node(), won.term(), false);
       case Fact.LeaderReady leads -> recordLeader(leads.node(), leads.term(), true);
+      case Fact.HistoryRestarted _ -> {
+        elected = null;
+        term = 0;
+      }
       case Fact.SteppedDown down -> {
         if (down.node().equals(elected) && down.term() == term) {
           elected = null;

@@ -3,7 +3,7 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.Locale;
 import java.util.Optional;
@@ -40,13 +40,13 @@ public enum EventKind {
     return hasPeer;
   }
 
-  /** Why the algorithm never reports this event; empty when it does. */
-  Optional<Explanation> unsupportedReason(Algorithm algorithm) {
+  /** Why the engine never reports this event; empty when it does. */
+  Optional<Explanation> unsupportedReason(EngineKind engine) {
     NodeId any = NodeId.of(1);
     return switch (this) {
-      case CONFIGURATION_APPENDED -> NotOffered.by(algorithm, new OperatorCommand.AddNode(any));
+      case CONFIGURATION_APPENDED -> NotOffered.by(engine, new OperatorCommand.AddNode(any));
       case SNAPSHOT_SENT, LOG_COMPACTED ->
-          NotOffered.by(algorithm, new OperatorCommand.CompactLog(any));
+          NotOffered.by(engine, new OperatorCommand.CompactLog(any));
       default -> Optional.empty();
     };
   }

@@ -68,6 +68,7 @@ final class RecoveryState {
         levels.remove(starting.node());
         refusedStarts.remove(starting.node());
       }
+      case Fact.HistoryRestarted _ -> configurations.clear();
       case Fact.NodeStartRefused refused -> refusedStarts.put(refused.node(), refused.reason());
       case Fact.NodeRemoved removed -> {
         configurations.remove(removed.node());

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -37,7 +38,7 @@ public record Scenario(
     long settleMs,
     List<Step> steps,
     List<Check> checks,
-    Algorithm algorithm,
+    EngineKind engine,
     Hosting hosting) {
 
   public static final long DEFAULT_SETTLE_MS = 10_000;
@@ -46,6 +47,43 @@ public record Scenario(
     description = Map.copyOf(description);
     steps = List.copyOf(steps);
     checks = List.copyOf(checks);
+  }
+
+  /** A scenario for the usual engine of this algorithm. */
+  public Scenario(
+      String name,
+      Map<String, String> description,
+      int nodes,
+      int electionTimeoutMs,
+      int heartbeatMs,
+      boolean flushOnCommit,
+      int segmentKb,
+      WorkloadSettings workload,
+      ToleranceLevel tolerance,
+      @Nullable String policy,
+      long durationMs,
+      long settleMs,
+      List<Step> steps,
+      List<Check> checks,
+      Algorithm algorithm,
+      Hosting hosting) {
+    this(
+        name,
+        description,
+        nodes,
+        electionTimeoutMs,
+        heartbeatMs,
+        flushOnCommit,
+        segmentKb,
+        workload,
+        tolerance,
+        policy,
+        durationMs,
+        settleMs,
+        steps,
+        checks,
+        EngineKind.of(algorithm),
+        hosting);
   }
 
   /** A scenario for a Raft cluster. */
@@ -79,7 +117,7 @@ public record Scenario(
         settleMs,
         steps,
         checks,
-        Algorithm.RAFT,
+        EngineKind.ATOMIX,
         Hosting.THREADS);
   }
 
@@ -88,8 +126,17 @@ public record Scenario(
     return on(other, hosting);
   }
 
-  /** Returns a copy for another kind of cluster. */
+  public Algorithm algorithm() {
+    return engine.algorithm();
+  }
+
+  /** Returns a copy for the usual engine of an algorithm. */
   public Scenario on(Algorithm other, Hosting where) {
+    return on(EngineKind.of(other), where);
+  }
+
+  /** Returns a copy for another kind of cluster. */
+  public Scenario on(EngineKind other, Hosting where) {
     return new Scenario(
         name,
         description,
@@ -111,7 +158,7 @@ public record Scenario(
 
   /** The checks, with the algorithm's own safety properties substituted for those that it lacks. */
   List<Check> effectiveChecks() {
-    return checks.stream().map(check -> check.in(algorithm)).distinct().toList();
+    return checks.stream().map(check -> check.in(algorithm())).distinct().toList();
   }
 
   /** The check {@code recovers}, whether it is expected to hold or not; empty without one. */
@@ -145,7 +192,7 @@ public record Scenario(
         settleMs,
         steps,
         checks,
-        algorithm,
+        engine,
         hosting);
   }
 
@@ -166,7 +213,7 @@ public record Scenario(
         settleMs,
         steps,
         checks,
-        algorithm,
+        engine,
         hosting);
   }
 
@@ -189,7 +236,7 @@ public record Scenario(
         tolerance,
         tolerance.strategies(),
         null,
-        algorithm,
+        engine,
         hosting,
         Access.FULL);
   }

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.RequestMix;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -44,6 +45,7 @@ public final class ScenarioParser {
           "description",
           "nodes",
           "algorithm",
+          "engine",
           "processes",
           "electionTimeoutMs",
           "heartbeatMs",
@@ -131,7 +133,7 @@ public final class ScenarioParser {
         fields.wholeNumber("settleMs", 0, MAX_DURATION_MS, Scenario.DEFAULT_SETTLE_MS),
         parseSteps(fields, StepKinds.Context.ofScenario(nodes, durationMs, workload)),
         parseChecks(fields),
-        algorithm(fields),
+        engine(fields),
         hosting(fields));
   }
 
@@ -152,6 +154,20 @@ public final class ScenarioParser {
   /** The algorithm of a scenario, a drill or a demonstration; Raft when the file names none. */
   public static Algorithm algorithm(Fields fields) throws BadScenarioException {
     return fields.has("algorithm") ? fields.constant("algorithm", Algorithm.class) : Algorithm.RAFT;
+  }
+
+  /** The engine of a scenario or a drill; the usual one of its algorithm when it names none. */
+  public static EngineKind engine(Fields fields) throws BadScenarioException {
+    if (!fields.has("engine")) {
+      return EngineKind.of(algorithm(fields));
+    }
+    EngineKind engine = fields.constant("engine", EngineKind.class);
+    if (fields.has("algorithm") && algorithm(fields) != engine.algorithm()) {
+      throw fields.problem(
+          fields.place("engine"),
+          FileError.ENGINE_RUNS.of(engine.word(), engine.algorithm().word()));
+    }
+    return engine;
   }
 
   /** Whether the nodes of a scenario or a drill are processes. */

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
 import java.util.Optional;
@@ -71,9 +72,14 @@ public record Step(
 
   /** Why this step cannot succeed on such a cluster; empty when it can, or need not. */
   public Optional<Explanation> notOfferedBy(Algorithm algorithm, Placement placement) {
+    return notOfferedBy(EngineKind.of(algorithm), placement);
+  }
+
+  /** Like {@link #notOfferedBy(Algorithm, Placement)}, for any engine. */
+  public Optional<Explanation> notOfferedBy(EngineKind engine, Placement placement) {
     NodeId any = NodeId.of(1);
     Optional<Explanation> never =
-        when == null ? Optional.empty() : when.event().unsupportedReason(algorithm);
+        when == null ? Optional.empty() : when.event().unsupportedReason(engine);
     if (never.isPresent()) {
       return never;
     }
@@ -92,6 +98,6 @@ public record Step(
         };
     return command == null || expect != Expectation.OK
         ? Optional.empty()
-        : NotOffered.by(algorithm, placement, command);
+        : NotOffered.by(engine, placement, command);
   }
 }

@@ -78,6 +78,8 @@ public final class StepKinds {
     kinds.put("kill", faultKind(Verb.KILL));
     kinds.put(
         "start", nodeActionKind(Verb.START, EnumSet.of(KILLED, STOPPED, ALL_STOPPED, QUARANTINED)));
+    kinds.put(
+        "start-with-flags", new Kind(List.of(TARGET, "flags"), StepKinds::parseStartWithFlags));
     kinds.put("stop", nodeActionKind(Verb.STOP, RUNNING));
     kinds.put("restart", new Kind(List.of(TARGET, PAUSE), StepKinds::parseRestart));
     kinds.put("freeze", faultKind(Verb.FREEZE));
@@ -248,6 +250,15 @@ public final class StepKinds {
     return new Kind(
         List.of(TARGET),
         (step, context) -> new StepAction.OnNodes(verb, parseTarget(step, context, roles), 0));
+  }
+
+  private static StepAction parseStartWithFlags(Fields step, Context context)
+      throws BadScenarioException {
+    Target target = parseTarget(step, context, EnumSet.of(KILLED, STOPPED, ALL_STOPPED));
+    List<String> flags =
+        List.of(
+            step.text("flags", FileError.SOME_FLAGS.of(), MAX_KEY_CHARS).strip().split("\\s+", -1));
+    return new StepAction.OnEach(target, node -> new OperatorCommand.StartWithFlags(node, flags));
   }
 
   private static StepAction parseRestart(Fields step, Context context) throws BadScenarioException {

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.scenario;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Strategy;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import java.util.Arrays;
@@ -18,16 +19,24 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the level or of the strategies: {@code medium}, {@code retry+degrade}
  * @param algorithm null unless algorithms are compared; the scenario then keeps its nodes and its
  *     level
+ * @param engine null unless engines are compared
  */
 public record Variant(
     String name,
     ToleranceLevel level,
     Set<Strategy> strategies,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Algorithm algorithm) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Algorithm algorithm,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable EngineKind engine) {
   private static final String NOTHING = "nothing";
 
   public Variant {
     strategies = Set.copyOf(strategies);
+  }
+
+  /** A variant with the usual engine of an algorithm. */
+  public Variant(
+      String name, ToleranceLevel level, Set<Strategy> strategies, @Nullable Algorithm algorithm) {
+    this(name, level, strategies, algorithm, null);
   }
 
   /** A variant with the algorithm of the scenario. */
@@ -38,6 +47,11 @@ public record Variant(
   /** The cluster of a scenario at this level, with this algorithm. */
   public static Variant of(Algorithm algorithm, ToleranceLevel level) {
     return new Variant(algorithm.word(), level, level.strategies(), algorithm);
+  }
+
+  /** The cluster of a scenario at this level, on this engine. */
+  public static Variant of(EngineKind engine, ToleranceLevel level) {
+    return new Variant(engine.word(), level, level.strategies(), engine.algorithm(), engine);
   }
 
   /** The variant for a tolerance level. */
@@ -85,13 +99,19 @@ public record Variant(
 
   /** The scenario with this variant's node count. */
   Scenario of(Scenario scenario) {
-    return algorithm == null ? scenario.at(level) : scenario.withAlgorithm(algorithm);
+    return algorithm == null
+        ? scenario.at(level)
+        : scenario.on(engineOf(algorithm), scenario.hosting());
   }
 
   /** The configuration of a cluster, changed for this variant. */
   ClusterConfig of(ClusterConfig config) {
     return algorithm != null
-        ? config.withAlgorithm(algorithm)
+        ? config.withEngine(engineOf(algorithm))
         : config.withSize(level.nodes()).withTolerance(level).withStrategies(strategies);
+  }
+
+  private EngineKind engineOf(Algorithm compared) {
+    return engine == null ? EngineKind.of(compared) : engine;
   }
 }

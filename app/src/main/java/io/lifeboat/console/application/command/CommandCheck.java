@@ -35,7 +35,7 @@ final class CommandCheck {
       return refused(FailReason.CLOSED, FactsMsg.CANNOT_NOT_UP);
     }
     Optional<Explanation> missing =
-        NotOffered.by(state.run().algorithm(), state.run().surroundings().placement(), command);
+        NotOffered.by(state.run().engine(), state.run().surroundings().placement(), command);
     if (missing.isPresent()) {
       return refused(
           FailReason.WRONG_STATE, FactsMsg.CANNOT_NOT_OFFERED, new Phrases.Key(missing.get()));
@@ -68,6 +68,8 @@ final class CommandCheck {
   private static Availability checkOperatorCommand(OperatorCommand command, ConsoleState state) {
     return switch (command) {
       case OperatorCommand.StartNode c -> NodeChecks.of(c.node(), state, NodeChecks::checkStart);
+      case OperatorCommand.StartWithFlags c ->
+          NodeChecks.of(c.node(), state, NodeChecks::checkStart);
       case OperatorCommand.StopNode c -> NodeChecks.of(c.node(), state, NodeChecks::checkStop);
       case OperatorCommand.RestartNode c ->
           checkPause(c.pauseMs())

@@ -4,8 +4,10 @@ import static io.lifeboat.console.application.state.narration.Wording.joinSenten
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.console.application.etcd.EtcdctlCommands;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -40,7 +42,12 @@ final class CommandPreview {
       said = said == null ? next : joinSentences(said, next);
     }
     Text what = joinSentences(Objects.requireNonNull(said), describeQuorum(all, state));
-    return withRevert(what, all);
+    Text whole = withRevert(what, all);
+    List<String> lines =
+        all.stream().flatMap(command -> EtcdctlCommands.of(command, state).stream()).toList();
+    return lines.isEmpty()
+        ? whole
+        : joinSentences(whole, Text.of(EtcdMsg.IN_A_TERMINAL, String.join("; ", lines)));
   }
 
   /** Groups of successive commands that do the same to different nodes. */

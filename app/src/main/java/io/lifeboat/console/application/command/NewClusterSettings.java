@@ -1,18 +1,31 @@
 package io.lifeboat.console.application.command;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.application.scenario.ScenarioCompatibility;
+import io.lifeboat.console.application.text.Text;
+import java.util.Optional;
 
 /** The user's settings for a new cluster. All other settings stay as they are. */
-public record NewClusterSettings(Algorithm algorithm, int nodes, boolean processes) {
+public record NewClusterSettings(EngineKind engine, int nodes, boolean processes) {
   /** The configuration of the new cluster, with a temporary directory. */
   public ClusterConfig applyTo(ClusterConfig before) {
     Hosting separate = before.hosting().hosts().isEmpty() ? Hosting.PROCESSES : before.hosting();
-    return before
-        .withAlgorithm(algorithm)
-        .withHosting(processes ? separate : Hosting.THREADS)
+    // etcd runs neither on other hosts nor with TLS.
+    boolean isExternal = engine.isExternal();
+    return (isExternal && before.tolerance().isSecure()
+            ? before.withTolerance(ToleranceLevel.MEDIUM)
+            : before)
+        .withEngine(engine)
+        .withHosting(processes && !isExternal ? separate : Hosting.THREADS)
         .withSize(nodes)
         .withDataDirectory(null);
+  }
+
+  /** Why this engine cannot be chosen on this machine; empty when it can. */
+  public static Optional<Text> unavailableReason(EngineKind engine) {
+    return ScenarioCompatibility.findProblem(ClusterConfig.defaults(0).withEngine(engine));
   }
 }

@@ -84,6 +84,7 @@ final class PreviewFormatter {
       OperatorCommand command, List<NodeId> nodes, ConsoleState state) {
     return switch (command) {
       case OperatorCommand.StartNode _ -> Text.of(CommandMsg.PREVIEW_START, Wording.of(nodes));
+      case OperatorCommand.StartWithFlags c -> Text.of(CommandMsg.PREVIEW_START, c.node());
       case OperatorCommand.StopNode _ ->
           withLeader(
               Text.of(CommandMsg.PREVIEW_STOP, nodeNames(nodes, state)),

@@ -53,6 +53,8 @@ record QuorumChange(Effect effect, Topology after) {
   private static QuorumChange of(OperatorCommand command, Topology now, ConsoleState state) {
     return switch (command) {
       case OperatorCommand.StartNode c -> new QuorumChange(Effect.BACK, now.withRunning(c.node()));
+      case OperatorCommand.StartWithFlags c ->
+          new QuorumChange(Effect.BACK, now.withRunning(c.node()));
       case OperatorCommand.RenewCertificates _ -> afterRenewal(now, state);
       case OperatorCommand.StopNode c ->
           new QuorumChange(Effect.LOSS, now.withoutRunning(c.node()));
@@ -91,7 +93,8 @@ record QuorumChange(Effect effect, Topology after) {
                 new QuorumChange(Effect.LOSS, now.withoutRunning(c.node()));
             case EXPIRE_CERTIFICATE, REPLACE_KEY ->
                 new QuorumChange(Effect.LOSS, now.withIsolated(c.node()));
-            case SKEW_CLOCK, STRANGER, REFUSE_CONNECTIONS -> new QuorumChange(Effect.NONE, now);
+            case SKEW_CLOCK, STRANGER, REFUSE_CONNECTIONS, SMALL_QUOTA ->
+                new QuorumChange(Effect.NONE, now);
           };
       case NemesisCommand.UnfreezeNode c ->
           new QuorumChange(Effect.BACK, now.withRunning(c.node()));

@@ -35,6 +35,7 @@ public final class BuiltInScenarios {
           "lagging-candidate",
           "paxos-holes",
           "paxos-duel",
+          "etcd-stale-read",
           "out-of-memory",
           "certificates-expire",
           "stranger",

@@ -1,12 +1,15 @@
 package io.lifeboat.console.application.scenario;
 
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.command.NotOffered;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.application.text.Phrases;
@@ -31,23 +34,26 @@ public final class ScenarioCompatibility {
                     IncidentMsg.NO_SUCH_ALARM,
                     PlainLine.abbreviate(name),
                     String.join(", ", known)))
-        .or(
-            () ->
-                findProblem(
-                    scenario.steps(), scenario.algorithm(), scenario.hosting().placement()));
+        .or(() -> findProblem(scenario.steps(), scenario.engine(), scenario.hosting().placement()));
   }
 
   /** The first of these steps that such a cluster cannot run on this system, with the reason. */
   public static Optional<Text> findProblem(
-      List<Step> steps, Algorithm algorithm, Placement placement) {
+      List<Step> steps, EngineKind engine, Placement placement) {
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
-      Optional<Explanation> missing = step.notOfferedBy(algorithm, placement);
+      Optional<Explanation> missing = step.notOfferedBy(engine, placement);
       if (missing.isPresent()) {
         return Optional.of(
             Text.of(PaxosMsg.STEP_NOT_OFFERED, i + 1, step.word(), new Phrases.Key(missing.get())));
       }
     }
     return Optional.empty();
+  }
+
+  /** Why such a cluster cannot be started on this machine; empty when it can. */
+  public static Optional<Text> findProblem(ClusterConfig config) {
+    return NotOffered.cluster(config.engine(), config.tolerance(), config.hosting().placement())
+        .map(reason -> Text.of(EtcdMsg.NOT_AVAILABLE, Phrases.toText(reason)));
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ public record RunView(
     boolean housekeeping,
     boolean unserved,
     @Nullable Pause pause,
-    Algorithm algorithm,
+    EngineKind engine,
     SurroundingsView surroundings) {
   public static final RunView NONE =
       new RunView(
@@ -33,7 +34,7 @@ public record RunView(
           false,
           false,
           null,
-          Algorithm.RAFT,
+          EngineKind.ATOMIX,
           SurroundingsView.NONE);
 
   /** A period in which no thread of the process ran. */
@@ -41,6 +42,10 @@ public record RunView(
     public long untilMicros() {
       return fromMicros + forMs * 1_000;
     }
+  }
+
+  public Algorithm algorithm() {
+    return engine.algorithm();
   }
 
   /** Whether the cluster is still starting, so that missing service does not count yet. */
@@ -60,7 +65,7 @@ public record RunView(
         housekeeping,
         unserved,
         last,
-        algorithm,
+        engine,
         surroundings);
   }
 
@@ -87,7 +92,7 @@ public record RunView(
         housekeeping,
         waits,
         pause,
-        algorithm,
+        engine,
         surroundings);
   }
 
@@ -101,7 +106,7 @@ public record RunView(
         housekeeping,
         unserved,
         pause,
-        algorithm,
+        engine,
         surroundings);
   }
 
@@ -115,7 +120,7 @@ public record RunView(
         now,
         unserved,
         pause,
-        algorithm,
+        engine,
         surroundings);
   }
 
@@ -129,7 +134,7 @@ public record RunView(
         housekeeping,
         unserved,
         pause,
-        algorithm,
+        engine,
         next);
   }
 }

@@ -29,7 +29,8 @@ public record SurroundingsView(
     Map<String, Fact.HostClock> clocks,
     Fact.Certificates certificates,
     Set<NodeId> silent,
-    Set<NodeId> slowDisks) {
+    Set<NodeId> slowDisks,
+    EtcdView etcd) {
   public static final SurroundingsView NONE =
       new SurroundingsView(
           Placement.THREADS,
@@ -38,7 +39,8 @@ public record SurroundingsView(
           Map.of(),
           new Fact.Certificates(List.of(), List.of(), Map.of()),
           Set.of(),
-          Set.of());
+          Set.of(),
+          EtcdView.NONE);
 
   public SurroundingsView with(Fact.NodesHosted f) {
     return new SurroundingsView(
@@ -48,21 +50,41 @@ public record SurroundingsView(
         clocks,
         certificates,
         silent,
-        slowDisks);
+        slowDisks,
+        etcd);
   }
 
   public SurroundingsView with(Fact.ProcessFigures f) {
     return new SurroundingsView(
-        placement, hosts, with(processes, f.node(), f), clocks, certificates, silent, slowDisks);
+        placement,
+        hosts,
+        with(processes, f.node(), f),
+        clocks,
+        certificates,
+        silent,
+        slowDisks,
+        etcd);
   }
 
   public SurroundingsView with(Fact.HostClock f) {
     return new SurroundingsView(
-        placement, hosts, processes, with(clocks, f.host(), f), certificates, silent, slowDisks);
+        placement,
+        hosts,
+        processes,
+        with(clocks, f.host(), f),
+        certificates,
+        silent,
+        slowDisks,
+        etcd);
   }
 
   public SurroundingsView with(Fact.Certificates f) {
-    return new SurroundingsView(placement, hosts, processes, clocks, f, silent, slowDisks);
+    return new SurroundingsView(placement, hosts, processes, clocks, f, silent, slowDisks, etcd);
+  }
+
+  public SurroundingsView with(EtcdView next) {
+    return new SurroundingsView(
+        placement, hosts, processes, clocks, certificates, silent, slowDisks, next);
   }
 
   /** Returns a copy in which this node's process answers, or does not. */
@@ -75,7 +97,8 @@ public record SurroundingsView(
         clocks,
         certificates,
         answers ? others : others.plus(node),
-        slowDisks);
+        slowDisks,
+        etcd);
   }
 
   /** Returns a copy in which this node's disk is slow, or is not. */
@@ -88,7 +111,8 @@ public record SurroundingsView(
         clocks,
         certificates,
         silent,
-        slow ? others.plus(node) : others);
+        slow ? others.plus(node) : others,
+        etcd);
   }
 
   private static <K, V> Map<K, V> with(Map<K, V> before, K key, V value) {

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.text;
 
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import java.text.MessageFormat;
 import java.time.Duration;
 import java.util.Arrays;
@@ -33,7 +33,7 @@ public final class Messages {
 
   private final Language language;
   private final boolean strict;
-  private final Algorithm algorithm;
+  private final EngineKind engine;
 
   /**
    * Cached, because parsing a pattern takes longer than using it, and some are used ten times a
@@ -43,25 +43,25 @@ public final class Messages {
 
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-  private Messages(Language language, boolean strict, Algorithm algorithm) {
-    this.algorithm = algorithm;
+  private Messages(Language language, boolean strict, EngineKind engine) {
+    this.engine = engine;
     this.language = language;
     this.strict = strict;
   }
 
   /** For the user interface: a missing message is shown as ⟦its key⟧ and logged once. */
   public static Messages of(Language language) {
-    return new Messages(language, false, Algorithm.RAFT);
+    return new Messages(language, false, EngineKind.ATOMIX);
   }
 
   /** For tests: a missing or invalid message throws. */
   public static Messages strict(Language language) {
-    return new Messages(language, true, Algorithm.RAFT);
+    return new Messages(language, true, EngineKind.ATOMIX);
   }
 
-  /** Returns messages that use this algorithm's terminology. */
-  public Messages forAlgorithm(Algorithm other) {
-    return other == algorithm ? this : new Messages(language, strict, other);
+  /** Returns messages that use this engine's terminology. */
+  public Messages forEngine(EngineKind other) {
+    return other == engine ? this : new Messages(language, strict, other);
   }
 
   public Language language() {
@@ -106,7 +106,10 @@ public final class Messages {
   }
 
   private String pattern(MessageKey key) {
-    return new Vocabulary(algorithm, bundle(Vocabulary.bundleOf(algorithm)))
+    return new Vocabulary(
+            engine.algorithm(),
+            bundle(Vocabulary.bundleOf(engine.algorithm())),
+            bundle(Vocabulary.bundleOf(engine)))
         .pattern(key, bundle(key.bundle()).getString(key.key()));
   }
 

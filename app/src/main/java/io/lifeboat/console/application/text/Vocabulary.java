@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.text;
 
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import java.util.ResourceBundle;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -9,18 +10,26 @@ import java.util.regex.Pattern;
 /**
  * The words of one algorithm, from the bundle {@code vocabulary-ALGORITHM}. In a message, {@code
  * [[term]]} stands for such a word, and {@code [[raft:TEXT]]} for text that only Raft shows. Where
- * the meaning differs, the vocabulary has the whole message under {@code bundle.key}.
+ * the meaning differs, the vocabulary has the whole message under {@code bundle.key}. An external
+ * engine has such messages in a further bundle.
  */
-record Vocabulary(Algorithm algorithm, ResourceBundle words) {
+record Vocabulary(Algorithm algorithm, ResourceBundle words, ResourceBundle ofEngine) {
   private static final Pattern REFERENCE = Pattern.compile("\\[\\[(\\w+)(?::(.*?))?]]");
 
   static String bundleOf(Algorithm algorithm) {
     return "vocabulary-" + algorithm.word();
   }
 
+  static String bundleOf(EngineKind engine) {
+    return engine.isExternal() ? "vocabulary-" + engine.word() : bundleOf(engine.algorithm());
+  }
+
   /** The pattern of a message for this algorithm, given the pattern that all algorithms share. */
   String pattern(MessageKey key, String shared) {
     String own = key.bundle() + "." + key.key();
+    if (ofEngine.containsKey(own)) {
+      return ofEngine.getString(own);
+    }
     return words.containsKey(own)
         ? words.getString(own)
         : REFERENCE.matcher(shared).replaceAll(each -> Matcher.quoteReplacement(resolve(each)));

@@ -1,7 +1,7 @@
 package io.lifeboat.console.cli.common;
 
 import io.lifeboat.cluster.datadir.StoredCluster;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -52,19 +52,19 @@ public record DataOption(@Nullable Path directory, @Nullable StoredCluster store
   }
 
   /**
-   * The algorithm.
+   * The engine.
    *
    * @param explicit whether the user asked for this one
    */
-  public Algorithm algorithm(Algorithm wanted, boolean explicit) throws UserErrorException {
-    if (stored != null && explicit && stored.algorithm() != wanted) {
+  public EngineKind engine(EngineKind wanted, boolean explicit) throws UserErrorException {
+    if (stored != null && explicit && stored.engine() != wanted) {
       throw new UserErrorException(
           CliMsg.MISTAKE_DATA_ALGORITHM,
           String.valueOf(directory),
-          stored.algorithm().title(),
+          stored.engine().title(),
           wanted.title());
     }
-    return stored == null ? wanted : stored.algorithm();
+    return stored == null ? wanted : stored.engine();
   }
 
   public ToleranceLevel toleranceOr(ToleranceLevel byDefault) {

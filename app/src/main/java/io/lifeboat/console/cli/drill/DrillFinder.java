@@ -16,6 +16,7 @@ import io.lifeboat.console.application.training.incident.IncidentParser;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
+import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.UserErrorPrinter;
@@ -58,7 +59,7 @@ public final class DrillFinder {
                         String.valueOf(drill.beginning().policy()),
                         PolicyCommands.allFiles()));
     return new ConsoleOptions(
-            config
+            EngineOptions.requireAvailable(config)
                 .withAccess(Access.FULL)
                 .withHosting(processes ? Hosting.PROCESSES : config.hosting()),
             language,
@@ -76,7 +77,7 @@ public final class DrillFinder {
         typed.toLowerCase(Locale.ROOT).endsWith(BuiltInDrills.SUFFIX)
             ? typed.substring(0, typed.length() - BuiltInDrills.SUFFIX.length())
             : typed;
-    Optional<String> shipped = KeywordMatcher.find(name, BuiltInDrills.NAMES);
+    Optional<String> shipped = KeywordMatcher.find(name, BuiltInDrills.ALL);
     if (shipped.isPresent()) {
       return BuiltInDrills.load(shipped.get());
     }
@@ -87,11 +88,11 @@ public final class DrillFinder {
     Optional<String> near =
         PathArgument.suggestSimilar(
             asked,
-            Stream.concat(BuiltInDrills.NAMES.stream(), BuiltInIncidents.NAMES.stream()).toList());
+            Stream.concat(BuiltInDrills.ALL.stream(), BuiltInIncidents.NAMES.stream()).toList());
     throw near.isPresent()
         ? new UserErrorException(CliMsg.MISTAKE_NEAREST_DRILL, asked, near.get())
         : new UserErrorException(
-            CliMsg.MISTAKE_NO_SUCH_DRILL, asked, List.copyOf(BuiltInDrills.NAMES));
+            CliMsg.MISTAKE_NO_SUCH_DRILL, asked, List.copyOf(BuiltInDrills.ALL));
   }
 
   public static Drill load(String file) throws UserErrorException, BadScenarioException {

@@ -19,7 +19,7 @@ public final class DrillsCommand extends BaseCommand {
 
   @Override
   protected int run() {
-    for (String name : BuiltInDrills.NAMES) {
+    for (String name : BuiltInDrills.ALL) {
       Drill drill = BuiltInDrills.load(name);
       String line =
           messages.get(

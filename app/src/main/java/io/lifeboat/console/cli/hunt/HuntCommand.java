@@ -1,16 +1,18 @@
 package io.lifeboat.console.cli.hunt;
 
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.hunt.Guards;
 import io.lifeboat.cluster.hunt.Hunt;
 import io.lifeboat.cluster.hunt.HuntSettings;
 import io.lifeboat.cluster.hunt.StackTraceCollector;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.InterruptHandler;
 import io.lifeboat.console.cli.common.PathArgument;
@@ -28,10 +30,12 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Defines and runs {@code hunt}. */
@@ -64,8 +68,7 @@ public final class HuntCommand extends BaseCommand {
   @Option(names = "--seed", paramLabel = "N", description = "${hunt.option-seed}")
   private long seed = anySeed();
 
-  @Option(names = "--algorithm", paramLabel = "NAME", description = "${hunt.option-algorithm}")
-  private Algorithm algorithm = Algorithm.RAFT;
+  @Mixin private final EngineOptions engine = new EngineOptions();
 
   @Option(names = "--nodes", paramLabel = "N", description = "${hunt.option-nodes}")
   @Range(min = 1, max = MOST_NODES)
@@ -107,7 +110,8 @@ public final class HuntCommand extends BaseCommand {
             ? null
             : Duration.ofMinutes(minutes == null ? DEFAULT_MINUTES : minutes);
     HuntSettings settings =
-        new HuntSettings(seed, time, runs, algorithm, nodes, processes, disabledGuards());
+        new HuntSettings(seed, time, runs, engine(), nodes, processes, disabledGuards());
+    EngineOptions.requireAvailable(ClusterConfig.defaults(seed).withEngine(settings.engine()));
     Path folder = folder();
     terminal.out().println(headline(settings));
     terminal.out().flush();
@@ -155,7 +159,7 @@ public final class HuntCommand extends BaseCommand {
   }
 
   private static List<SwitchName> guards() {
-    return Stream.of(Algorithm.values())
+    return Stream.of(EngineKind.values())
         .flatMap(each -> Guards.of(each).stream())
         .distinct()
         .toList();
@@ -173,8 +177,9 @@ public final class HuntCommand extends BaseCommand {
       if (index < 0) {
         throw new UserErrorException(HuntMsg.UNKNOWN_GUARD, words, asked);
       }
-      if (!Guards.of(algorithm).contains(guards().get(index))) {
-        throw new UserErrorException(HuntMsg.GUARD_NOT_OFFERED, algorithm.word(), words.get(index));
+      if (!Guards.of(engine()).contains(guards().get(index))) {
+        throw new UserErrorException(
+            HuntMsg.GUARD_NOT_OFFERED, engineName(engine()), words.get(index));
       }
       off.add(guards().get(index));
     }
@@ -214,9 +219,17 @@ public final class HuntCommand extends BaseCommand {
                 settings.off().stream().sorted().map(Guards::externalName).toList());
     return messages.get(
         HuntMsg.HEADLINE,
-        settings.algorithm().word(),
+        engineName(settings.engine()),
         limit,
         String.valueOf(settings.seed()),
         guards);
+  }
+
+  private EngineKind engine() throws UserErrorException {
+    return Objects.requireNonNullElse(engine.asked(), EngineKind.ATOMIX);
+  }
+
+  private static String engineName(EngineKind kind) {
+    return kind.title().toLowerCase(Locale.ROOT);
   }
 }

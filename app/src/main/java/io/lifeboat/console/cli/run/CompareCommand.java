@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.run;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -17,6 +18,7 @@ import io.lifeboat.console.application.scenario.ConsoleAlarmWatch;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.InterruptHandler;
@@ -48,6 +50,7 @@ import picocli.CommandLine.Parameters;
 public final class CompareCommand extends BaseCommand {
   private static final String LEVELS = "--levels";
   private static final String STRATEGIES = "--strategies";
+  private static final String ENGINES = "--engines";
   private static final String ALGORITHMS = "--algorithms";
 
   private final Comparison comparison;
@@ -64,6 +67,11 @@ public final class CompareCommand extends BaseCommand {
 
   @Option(names = ALGORITHMS, paramLabel = "LIST", description = "${cli.option-algorithms}")
   private @Nullable String algorithms;
+
+  @Option(names = ENGINES, paramLabel = "LIST", description = "${etcd.option-engines}")
+  private @Nullable String engines;
+
+  @Mixin private final EngineOptions.Etcd etcd = new EngineOptions.Etcd();
 
   @Mixin private final HostingOptions hosting = new HostingOptions();
 
@@ -85,6 +93,7 @@ public final class CompareCommand extends BaseCommand {
 
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
+    etcd.apply();
     Scenario scenario = ScenarioFinder.find(asked, hosting, null, null, null);
     List<Variant> variants = variants(scenario);
     ClusterConfig config =
@@ -131,7 +140,7 @@ public final class CompareCommand extends BaseCommand {
         scenario.name(), config.seed(), policy == null ? null : policy.fileName(), runs);
   }
 
-  /** The requested levels, strategies and algorithms; all levels by default. */
+  /** The requested levels, strategies, algorithms and engines; all levels by default. */
   private List<Variant> variants(Scenario scenario) throws UserErrorException {
     List<Variant> variants = new ArrayList<>();
     for (String word : splitList(levels)) {
@@ -155,6 +164,11 @@ public final class CompareCommand extends BaseCommand {
       Algorithm algorithm = OptionValues.constant(ALGORITHMS, Algorithm.class, word);
       ScenarioFinder.requireRunnable(scenario.withAlgorithm(algorithm));
       variants.add(Variant.of(algorithm, scenario.tolerance()));
+    }
+    for (String word : splitList(engines)) {
+      EngineKind engine = OptionValues.constant(ENGINES, EngineKind.class, word);
+      ScenarioFinder.requireRunnable(scenario.on(engine, scenario.hosting()));
+      variants.add(Variant.of(engine, scenario.tolerance()));
     }
     if (variants.isEmpty()) {
       for (ToleranceLevel level : ToleranceLevel.values()) {

@@ -64,7 +64,7 @@ final class RecordedRun {
     }
     boolean everything = telling == Verbosity.EVERYTHING;
     try (EventPrinter narrative =
-        new EventPrinter(console, messages.forAlgorithm(config.algorithm()), everything)) {
+        new EventPrinter(console, messages.forEngine(config.engine()), everything)) {
       return runner.run(
           scenario,
           config,

@@ -1,7 +1,6 @@
 package io.lifeboat.console.cli.run;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
@@ -13,6 +12,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.InterruptHandler;
@@ -58,8 +58,7 @@ public final class RunCommand extends BaseCommand {
   @Option(names = "--check", arity = "0", description = "${cli.option-check}")
   private boolean check;
 
-  @Option(names = "--algorithm", paramLabel = "NAME", description = "${cli.option-algorithm}")
-  private @Nullable Algorithm algorithm;
+  @Mixin private final EngineOptions engine = new EngineOptions();
 
   @Mixin private final HostingOptions hosting = new HostingOptions();
 
@@ -103,7 +102,7 @@ public final class RunCommand extends BaseCommand {
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
     Logging.applyVerbosity(verbose);
-    Scenario scenario = ScenarioFinder.find(asked, hosting, data, algorithm, tolerance);
+    Scenario scenario = ScenarioFinder.find(asked, hosting, data, engine.asked(), tolerance);
     if (check) {
       return new ScenarioCheck(terminal, messages).run(asked, scenario);
     }
@@ -156,7 +155,7 @@ public final class RunCommand extends BaseCommand {
     Verbosity telling = verbose ? Verbosity.EVERYTHING : Verbosity.OCCURRENCES;
     RecordedRun run = new RecordedRun(telling, console, messages, history);
     ScenarioReport result = run.run(runner, scenario, config);
-    new RunTable(console, messages.forAlgorithm(scenario.algorithm())).print(result);
+    new RunTable(console, messages.forEngine(scenario.engine())).print(result);
     run.printHistoryLocation();
     report.finish(result.toJson(), messages);
     return ExitCode.of(result.verdict());

@@ -1,6 +1,6 @@
 package io.lifeboat.console.cli.run;
 
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -13,6 +13,7 @@ import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.IncidentParser;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.DataOption;
+import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
@@ -98,22 +99,22 @@ public final class ScenarioFinder {
       String asked,
       HostingOptions hosts,
       @Nullable String directory,
-      @Nullable Algorithm askedAlgorithm,
+      @Nullable EngineKind askedEngine,
       @Nullable ToleranceLevel askedLevel)
       throws UserErrorException, BadScenarioException {
     Scenario written = find(asked);
     Hosting hosting = hosts.orElse(written.hosting());
     DataOption data = DataOption.of(directory, hosting);
-    Algorithm algorithm = askedAlgorithm == null ? written.algorithm() : askedAlgorithm;
-    // Raft is what a scenario has if it names no algorithm.
-    boolean named = algorithm != Algorithm.RAFT || askedAlgorithm != null;
+    EngineKind engine = askedEngine == null ? written.engine() : askedEngine;
+    // Atomix is what a scenario has if it names no engine.
+    boolean named = engine != EngineKind.ATOMIX || askedEngine != null;
     ToleranceLevel level = askedLevel;
     if (level == null) {
       level = Collections.max(List.of(written.tolerance(), data.toleranceOr(written.tolerance())));
     }
     return requireRunnable(
         written
-            .on(data.algorithm(algorithm, named), hosting)
+            .on(data.engine(engine, named), hosting)
             .at(level, data.nodes(written.nodes(), false)));
   }
 
@@ -123,6 +124,7 @@ public final class ScenarioFinder {
     if (problem.isPresent()) {
       throw new UserErrorException(problem.get().key(), problem.get().arguments().toArray());
     }
+    EngineOptions.requireAvailable(scenario.config(0));
     return scenario;
   }
 }

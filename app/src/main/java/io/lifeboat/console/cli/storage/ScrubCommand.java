@@ -5,7 +5,7 @@ import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.journal.ScanOptions;
 import io.lifeboat.cluster.journal.ScanProgressListener;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.console.cli.common.BaseCommand;
@@ -93,8 +93,8 @@ public final class ScrubCommand extends BaseCommand {
     List<Node> nodes = new ArrayList<>();
     ScanOptions options =
         inUse ? ScanOptions.running(Long.MAX_VALUE) : ScanOptions.forStoppedNode();
-    Algorithm algorithm = algorithmOf(folders);
-    EngineFiles files = Engine.of(algorithm).files();
+    EngineKind engine = engineOf(folders);
+    EngineFiles files = Engine.of(engine).files();
     for (Path folder : folders) {
       String name = String.valueOf(folder.getFileName());
       ScanOptions watched = options.withProgress(progress(name));
@@ -104,7 +104,7 @@ public final class ScrubCommand extends BaseCommand {
       throw new UserErrorException(CliMsg.MISTAKE_NO_JOURNAL, asked);
     }
     if (!json) {
-      ScrubTable table = new ScrubTable(told, messages.forAlgorithm(algorithm));
+      ScrubTable table = new ScrubTable(told, messages.forEngine(engine));
       nodes.forEach(node -> table.print(node.node(), node.result()));
     }
     long sound =
@@ -129,14 +129,14 @@ public final class ScrubCommand extends BaseCommand {
     return nodes.isEmpty() ? List.of(directory) : nodes;
   }
 
-  private static Algorithm algorithmOf(List<Path> folders) throws IOException {
+  private static EngineKind engineOf(List<Path> folders) throws IOException {
     List<String> names = new ArrayList<>();
     for (Path folder : folders) {
       try (Stream<Path> files = Files.list(folder)) {
         files.forEach(file -> names.add(file.toString()));
       }
     }
-    return Engine.thatWrote(names).algorithm();
+    return Engine.thatWrote(names).kind();
   }
 
   private ScanProgressListener progress(String node) {

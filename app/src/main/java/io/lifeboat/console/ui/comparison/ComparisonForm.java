@@ -144,7 +144,9 @@ final class ComparisonForm extends VBox {
   }
 
   void chooseAlgorithms() {
-    boxes.forEach((cluster, box) -> box.setSelected(cluster.isAlgorithm()));
+    boxes.forEach(
+        (cluster, box) ->
+            box.setSelected(cluster.isAlgorithm() && cluster != ComparedCluster.ETCD));
   }
 
   void focus() {

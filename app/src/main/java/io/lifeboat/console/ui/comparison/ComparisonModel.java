@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.comparison;
 
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.scenario.comparison.ComparedCluster;
 import io.lifeboat.console.application.scenario.comparison.ComparisonController;
@@ -145,6 +146,7 @@ final class ComparisonModel {
       case BACKUP -> Text.of(ComparisonMsg.CLUSTER_BACKUP);
       case EVERYTHING -> Text.of(ComparisonMsg.CLUSTER_EVERYTHING);
       case RAFT -> Text.of(ComparisonMsg.CLUSTER_ALGORITHM, Algorithm.RAFT.title());
+      case ETCD -> Text.of(ComparisonMsg.CLUSTER_ALGORITHM, EngineKind.ETCD.title());
       case PAXOS -> Text.of(ComparisonMsg.CLUSTER_ALGORITHM, Algorithm.PAXOS.title());
     };
   }

@@ -77,7 +77,7 @@ record DetectionModel(List<Row> rows, Text summary, boolean trouble, Set<SwitchN
 
   /** Whether single records can be read and repaired. */
   static boolean hasRecordAccess(ConsoleState state) {
-    return NotOffered.by(state.run().algorithm(), new RepairRecords(NodeId.of(1))).isEmpty();
+    return NotOffered.by(state.run().engine(), new RepairRecords(NodeId.of(1))).isEmpty();
   }
 
   /** A Paxos node keeps its snapshot and its promise in its journal, and has no configuration. */

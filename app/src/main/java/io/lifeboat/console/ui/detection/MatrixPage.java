@@ -94,7 +94,7 @@ final class MatrixPage extends VBox {
   void show(DetectionModel model, ConsoleState state) {
     NodeId marked = display.presentingProperty().get() ? null : display.selected();
     matrix.show(model.rows(), DetectionModel.parts(state), marked);
-    switches.show(model.switches(), state.run().algorithm());
+    switches.show(model.switches(), state.run().engine());
     setOffered("repair-records", DetectionModel.hasRecordAccess(state));
     showActions(model, state);
   }

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.detection;
 
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.narration.SwitchFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
@@ -42,10 +42,10 @@ final class SwitchList {
     return items.values().toArray(VBox[]::new);
   }
 
-  void show(Set<SwitchName> on, Algorithm algorithm) {
+  void show(Set<SwitchName> on, EngineKind engine) {
     updating = true;
     try {
-      items.forEach((name, item) -> item.show(on.contains(name), algorithm));
+      items.forEach((name, item) -> item.show(on.contains(name), engine));
     } finally {
       updating = false;
     }
@@ -77,8 +77,8 @@ final class SwitchList {
       getChildren().addAll(toggle, words);
     }
 
-    void show(boolean on, Algorithm algorithm) {
-      toggle.setDisable(NotOffered.by(algorithm, new SetSwitch(name, true)).isPresent());
+    void show(boolean on, EngineKind engine) {
+      toggle.setDisable(NotOffered.by(engine, new SetSwitch(name, true)).isPresent());
       toggle.setSelected(on);
       words.setText(i18n.text(SwitchFormatter.effect(name, on)));
     }

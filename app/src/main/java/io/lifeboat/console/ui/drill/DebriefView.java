@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.training.drill.Debrief;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
@@ -21,6 +22,7 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextArea;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * reasons for the score, the tasks and the actions are tabs next to the timeline.
  */
 public final class DebriefView extends BorderPane {
+  private static final String SOLUTION = "debrief-commands";
+
   private final DrillController desk;
   private final I18n i18n;
   private final Label title = DrillLabels.styledLabel("", "page-title");
@@ -44,6 +48,8 @@ public final class DebriefView extends BorderPane {
   private final VBox times = new VBox();
   private final VBox tasks = new VBox();
   private final VBox effects = new VBox();
+  private final TextArea solution = new TextArea();
+  private final TabGroup details = new TabGroup("debrief");
   private final HBox lessons = new HBox();
   private final Label empty;
   private final VBox content;
@@ -91,12 +97,16 @@ public final class DebriefView extends BorderPane {
     head.getStyleClass().add("page-head");
     head.setMinHeight(USE_PREF_SIZE);
     lessons.setMinHeight(USE_PREF_SIZE);
-    TabGroup details = new TabGroup("debrief");
     details.add(
         "debrief-timeline", i18n.bind(DrillMsg.TAB_TIMELINE), wrapInScrollPane(picture, times));
     details.add("debrief-score", i18n.bind(DrillMsg.TAB_SCORE), wrapInScrollPane(score));
     details.add("debrief-tasks", i18n.bind(DrillMsg.TAB_TASKS), wrapInScrollPane(tasks));
     details.add("debrief-effects", i18n.bind(DrillMsg.TAB_EFFECTS), wrapInScrollPane(effects));
+    solution.setId("debrief-solution");
+    solution.setEditable(false);
+    solution.setWrapText(true);
+    solution.getStyleClass().add("command-line");
+    solution.accessibleTextProperty().bind(i18n.bind(EtcdMsg.COMMANDS_ABOUT));
     details.setMinHeight(0);
     VBox.setVgrow(details, Priority.ALWAYS);
     content = new VBox(head, lessons, details);
@@ -150,6 +160,7 @@ public final class DebriefView extends BorderPane {
         .getChildren()
         .setAll(
             debrief.tasks().stream().map(each -> createTaskView(each, debrief.drill())).toList());
+    showSolution(debrief.drill());
     List<Node> did = new ArrayList<>();
     debrief.effects().forEach(each -> did.add(createEffectView(each)));
     if (did.isEmpty()) {
@@ -169,6 +180,19 @@ public final class DebriefView extends BorderPane {
         i18n.text(drawn ? DrillMsg.OTHER_MEANS : DrillMsg.OTHER_NOT_DRAWN),
         drawn);
     showNext();
+  }
+
+  private void showSolution(Drill drill) {
+    boolean isShown = details.entries().stream().anyMatch(entry -> entry.id().equals(SOLUTION));
+    boolean hasOne = !drill.solution().isEmpty();
+    solution.setText(
+        "# " + i18n.text(EtcdMsg.COMMANDS_ABOUT) + "\n" + String.join("\n", drill.solution()));
+    if (hasOne && !isShown) {
+      details.add(SOLUTION, i18n.bind(EtcdMsg.TAB_COMMANDS), solution);
+      details.select(SOLUTION);
+    } else if (!hasOne && isShown) {
+      details.remove(SOLUTION);
+    }
   }
 
   private void showNext() {

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.drill;
 
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Difficulty;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
@@ -48,6 +50,7 @@ public final class DrillCatalogue extends BorderPane {
   private final ActionButton blind;
   private final ActionButton lead;
   private final ActionButton next = new ActionButton("drill-next", this::startNext);
+  private final CheckBox withEtcd = new CheckBox();
   private List<ListEntry> shown = List.of();
   private Optional<Drill> shownNext = Optional.empty();
   private DrillHistory.@Nullable LoadResult shownDone;
@@ -105,7 +108,13 @@ public final class DrillCatalogue extends BorderPane {
   private HBox createCourseRow() {
     next.setOnPreview(() -> shownNext.ifPresent(this::showStory));
     completed.setId("drill-completed");
-    HBox row = new HBox(next, completed);
+    withEtcd.setId("drill-with-etcd");
+    withEtcd.textProperty().bind(i18n.bind(EtcdMsg.DRILLS));
+    withEtcd.setMinWidth(USE_PREF_SIZE);
+    withEtcd.selectedProperty().addListener((o, was, is) -> rebuildCards());
+    completed.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(completed, Priority.ALWAYS);
+    HBox row = new HBox(next, completed, withEtcd);
     row.setId("drill-course");
     return row;
   }
@@ -161,7 +170,9 @@ public final class DrillCatalogue extends BorderPane {
   private void rebuildCards() {
     cards.clear();
     columns.values().forEach(column -> column.getChildren().clear());
-    for (ListEntry offer : shown) {
+    List<ListEntry> listed =
+        shown.stream().filter(offer -> offer.drill().needsEtcd() == withEtcd.isSelected()).toList();
+    for (ListEntry offer : listed) {
       Drill drill = offer.drill();
       boolean isNext = shownNext.equals(Optional.of(drill));
       DrillCard card =
@@ -172,9 +183,12 @@ public final class DrillCatalogue extends BorderPane {
     completed.setText(
         i18n.text(
             DrillMsg.COMPLETED,
-            shown.stream().filter(offer -> offer.times() > 0).count(),
-            shown.size()));
-    shownNext.or(() -> shown.stream().map(ListEntry::drill).findFirst()).ifPresent(this::showStory);
+            listed.stream().filter(offer -> offer.times() > 0).count(),
+            listed.size()));
+    shownNext
+        .filter(drill -> drill.needsEtcd() == withEtcd.isSelected())
+        .or(() -> listed.stream().map(ListEntry::drill).findFirst())
+        .ifPresent(this::showStory);
     updateStartButtons();
   }
 

@@ -67,7 +67,7 @@ public final class FooterView extends HBox {
     run.setText(
         state.phase() == ConsoleState.Phase.BLANK
             ? ""
-            : state.run().algorithm().title()
+            : state.run().engine().title()
                 + " · "
                 + i18n.text(
                     UiMsg.RUN_FACTS,

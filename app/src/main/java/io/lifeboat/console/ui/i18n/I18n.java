@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.i18n;
 
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
@@ -20,7 +20,7 @@ public final class I18n {
   private final ObjectProperty<Language> language;
   private final Map<Language, Messages> messages = new EnumMap<>(Language.class);
 
-  private final ObjectProperty<Algorithm> algorithm = new SimpleObjectProperty<>(Algorithm.RAFT);
+  private final ObjectProperty<EngineKind> engine = new SimpleObjectProperty<>(EngineKind.ATOMIX);
 
   public I18n(Language language) {
     this.language = new SimpleObjectProperty<>(this, "language", language);
@@ -33,11 +33,11 @@ public final class I18n {
     return language;
   }
 
-  /** Switches to this algorithm's terminology. */
-  public void useTerminology(Algorithm shown) {
-    if (shown != algorithm.get()) {
-      messages.replaceAll((each, texts) -> texts.forAlgorithm(shown));
-      algorithm.set(shown);
+  /** Switches to this engine's terminology. */
+  public void useTerminology(EngineKind shown) {
+    if (shown != engine.get()) {
+      messages.replaceAll((each, texts) -> texts.forEngine(shown));
+      engine.set(shown);
     }
   }
 
@@ -71,7 +71,7 @@ public final class I18n {
   /** A binding to the message that follows language changes. */
   public StringBinding bind(MessageKey key, Object... arguments) {
     Text text = Text.of(key, arguments);
-    return Bindings.createStringBinding(() -> text(text), language, algorithm);
+    return Bindings.createStringBinding(() -> text(text), language, engine);
   }
 
   /** Formats a number for the user's locale with the given number of decimals. */

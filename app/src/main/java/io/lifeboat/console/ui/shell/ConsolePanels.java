@@ -38,6 +38,7 @@ import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.policy.PolicyPanel;
 import io.lifeboat.console.ui.safety.SafetyPanel;
+import io.lifeboat.console.ui.surroundings.HostsPage;
 import io.lifeboat.console.ui.surroundings.SurroundingsPanel;
 import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.timeline.TimelineChart;
@@ -125,9 +126,7 @@ final class ConsolePanels {
     panels.add(centre, "policies", PolicyMsg.PANEL, policies, (s, now) -> policies.get().show());
     panels.add(
         centre, "comparison", ComparisonMsg.PANEL, comparison, (s, now) -> comparison.get().show());
-    Lazy<SurroundingsPanel> hosts =
-        new Lazy<>(
-            () -> new SurroundingsPanel(SurroundingsPanel.Topic.HOSTS, display, actions, i18n));
+    Lazy<HostsPage> hosts = new Lazy<>(() -> new HostsPage(display, actions, i18n));
     panels.add(centre, "hosts", SurroundingsMsg.HOSTS, hosts, (s, now) -> hosts.get().show(s));
     Lazy<SurroundingsPanel> security =
         new Lazy<>(

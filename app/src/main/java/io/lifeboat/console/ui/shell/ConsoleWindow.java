@@ -342,7 +342,7 @@ public final class ConsoleWindow {
               new NewClusterView(
                   i18n,
                   new NewClusterSettings(
-                      now.run().algorithm(),
+                      now.run().engine(),
                       now.members().voters().size(),
                       now.run().surroundings().placement() != Placement.THREADS),
                   start,
@@ -458,7 +458,7 @@ public final class ConsoleWindow {
     Long event = selection.event();
     if (event != null) {
       // The explanation is written before the first frame has chosen the algorithm's terms.
-      i18n.useTerminology(display.shown().run().algorithm());
+      i18n.useTerminology(display.shown().run().engine());
       panels.events().open(event);
     }
   }
@@ -518,7 +518,7 @@ public final class ConsoleWindow {
   }
 
   private void draw(ConsoleState shown, long now) {
-    i18n.useTerminology(shown.run().algorithm());
+    i18n.useTerminology(shown.run().engine());
     ensureNodeSelected(shown);
     Headline headline = healing.headline(shown);
     status.show(shown, headline, presentation.replayIndicator(), now);

@@ -1,11 +1,14 @@
 package io.lifeboat.console.ui.shell;
 
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.command.NewClusterSettings;
+import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javafx.scene.control.Button;
@@ -24,13 +27,13 @@ final class NewClusterView extends StackPane {
 
   private final I18n i18n;
   private final CheckBox processes = new CheckBox();
-  private final ToggleGroup algorithms = new ToggleGroup();
+  private final ToggleGroup engines = new ToggleGroup();
   private final ComboBox<Integer> nodes = new ComboBox<>();
 
   NewClusterView(
       I18n i18n, NewClusterSettings now, Consumer<NewClusterSettings> start, Runnable cancel) {
     this.i18n = i18n;
-    Algorithm current = now.algorithm();
+    EngineKind current = now.engine();
     processes.setId("new-cluster-processes");
     processes.setText(i18n.text(SurroundingsMsg.NEW_PROCESSES));
     processes.setSelected(now.processes());
@@ -41,6 +44,14 @@ final class NewClusterView extends StackPane {
     nodes.setValue(Math.clamp(now.nodes(), 1, MOST_NODES));
     Label count = label(UiMsg.NEW_CLUSTER_NODES, "panel-heading");
     count.setLabelFor(nodes);
+    RadioButton etcd = option(EngineKind.ETCD, EtcdMsg.NEW_CLUSTER, current);
+    NewClusterSettings.unavailableReason(EngineKind.ETCD)
+        .ifPresent(
+            reason -> {
+              etcd.setText(i18n.text(reason));
+              etcd.setDisable(true);
+            });
+    processes.disableProperty().bind(etcd.selectedProperty());
     HBox buttons =
         new HBox(
             8,
@@ -51,8 +62,9 @@ final class NewClusterView extends StackPane {
             10,
             label(UiMsg.NEW_CLUSTER, "overlay-title"),
             label(UiMsg.NEW_CLUSTER_ALGORITHM, "panel-heading"),
-            option(Algorithm.RAFT, PaxosMsg.RAFT_LEADS, current),
-            option(Algorithm.PAXOS, PaxosMsg.PAXOS_LEADS, current),
+            option(EngineKind.ATOMIX, PaxosMsg.RAFT_LEADS, current),
+            option(EngineKind.PAXOS, PaxosMsg.PAXOS_LEADS, current),
+            etcd,
             count,
             nodes,
             processes,
@@ -64,23 +76,23 @@ final class NewClusterView extends StackPane {
   }
 
   void focus() {
-    ((RadioButton) algorithms.getSelectedToggle()).requestFocus();
+    ((RadioButton) engines.getSelectedToggle()).requestFocus();
   }
 
   private NewClusterSettings choice() {
     return new NewClusterSettings(
-        (Algorithm) algorithms.getSelectedToggle().getUserData(),
+        (EngineKind) engines.getSelectedToggle().getUserData(),
         nodes.getValue(),
         processes.isSelected());
   }
 
-  private RadioButton option(Algorithm algorithm, PaxosMsg text, Algorithm current) {
+  private RadioButton option(EngineKind engine, MessageKey text, EngineKind current) {
     RadioButton option = new RadioButton(i18n.text(text));
-    option.setId("new-cluster-" + algorithm.word());
+    option.setId("new-cluster-" + engine.title().toLowerCase(Locale.ROOT));
     option.setWrapText(true);
-    option.setUserData(algorithm);
-    option.setToggleGroup(algorithms);
-    option.setSelected(algorithm == current);
+    option.setUserData(engine);
+    option.setToggleGroup(engines);
+    option.setSelected(engine == current);
     return option;
   }
 

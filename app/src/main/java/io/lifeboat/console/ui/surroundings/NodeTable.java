@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.surroundings;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.display.Display;
@@ -17,31 +18,23 @@ import javafx.scene.layout.GridPane;
 
 /** A row of named values for each node. A click on a node's name selects it. */
 final class NodeTable extends GridPane {
-  private static final List<SurroundingsMsg> COLUMNS =
-      List.of(
-          SurroundingsMsg.HOST,
-          SurroundingsMsg.PROCESS,
-          SurroundingsMsg.MEMORY,
-          SurroundingsMsg.PAUSES,
-          SurroundingsMsg.FINGERPRINT,
-          SurroundingsMsg.EXPIRES,
-          SurroundingsMsg.CLOCK,
-          SurroundingsMsg.CONNECTIONS);
+  private final List<MessageKey> possibleColumns;
 
   private final Display display;
   private final I18n i18n;
   private final List<Label> cells = new ArrayList<>();
   private List<Object> shape = List.of();
 
-  NodeTable(Display display, I18n i18n) {
+  NodeTable(Display display, I18n i18n, List<MessageKey> possibleColumns) {
+    this.possibleColumns = possibleColumns;
     this.display = display;
     this.i18n = i18n;
     setHgap(16);
   }
 
-  void show(Map<NodeId, Map<SurroundingsMsg, Text>> rows) {
-    List<SurroundingsMsg> columns =
-        COLUMNS.stream()
+  void show(Map<NodeId, ? extends Map<? extends MessageKey, Text>> rows) {
+    List<MessageKey> columns =
+        possibleColumns.stream()
             .filter(column -> rows.values().stream().anyMatch(row -> row.containsKey(column)))
             .toList();
     List<NodeId> nodes = columns.isEmpty() ? List.of() : List.copyOf(rows.keySet());
@@ -60,7 +53,7 @@ final class NodeTable extends GridPane {
                                 Optional.ofNullable(row.get(column)).map(i18n::text).orElse("–"))));
   }
 
-  private void build(List<SurroundingsMsg> columns, List<NodeId> nodes) {
+  private void build(List<MessageKey> columns, List<NodeId> nodes) {
     getChildren().clear();
     cells.clear();
     if (nodes.isEmpty()) {
@@ -71,7 +64,7 @@ final class NodeTable extends GridPane {
     for (int row = 1; row <= nodes.size(); row++) {
       NodeId node = nodes.get(row - 1);
       addRow(row, name(node));
-      for (SurroundingsMsg column : columns) {
+      for (MessageKey column : columns) {
         Label cell = new Label();
         cell.setId(column.key() + "-of-" + node);
         cell.setWrapText(true);
@@ -90,7 +83,7 @@ final class NodeTable extends GridPane {
     return name;
   }
 
-  private Label columnHeader(SurroundingsMsg name) {
+  private Label columnHeader(MessageKey name) {
     Label label = new Label();
     label.textProperty().bind(i18n.bind(name));
     label.getStyleClass().add("column-head");

@@ -5,14 +5,13 @@ import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SurroundingsRows;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,8 +20,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.ColumnConstraints;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 
 /**
@@ -30,20 +27,27 @@ import javafx.scene.layout.VBox;
  * nodes.
  */
 public final class SurroundingsPanel extends ScrollPane {
-  private static final int COLUMNS = 3;
-  private static final String RENEW = "renew-certificates";
+  private static final List<MessageKey> COLUMNS =
+      List.of(
+          SurroundingsMsg.HOST,
+          SurroundingsMsg.PROCESS,
+          SurroundingsMsg.MEMORY,
+          SurroundingsMsg.PAUSES,
+          SurroundingsMsg.FINGERPRINT,
+          SurroundingsMsg.EXPIRES,
+          SurroundingsMsg.CLOCK,
+          SurroundingsMsg.CONNECTIONS);
+
   private static final String EXPIRE_ALL = "expire-all";
   private final Topic topic;
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
-  private final GridPane grid = new GridPane();
-  private final Map<String, ActionButton> buttons = new HashMap<>();
+  private final ActionGrid grid;
   private final Label preview = new Label();
   private final Label summary = new Label();
   private final Label role = new Label();
   private final NodeTable table;
-  private String lookedAt = "";
 
   /** The subject of the panel. */
   public enum Topic {
@@ -56,7 +60,8 @@ public final class SurroundingsPanel extends ScrollPane {
     this.display = display;
     this.actions = actions;
     this.i18n = i18n;
-    table = new NodeTable(display, i18n);
+    table = new NodeTable(display, i18n, COLUMNS);
+    grid = new ActionGrid(i18n, preview, this::items, this::runAction);
     setId(topic.name().toLowerCase(Locale.ROOT));
     summary.setId(getId() + "-summary");
     summary.getStyleClass().add("surroundings-summary");
@@ -66,12 +71,7 @@ public final class SurroundingsPanel extends ScrollPane {
       label.setWrapText(true);
       label.setMinHeight(USE_PREF_SIZE);
     }
-    grid.getStyleClass().add("action-grid");
-    for (int i = 0; i < COLUMNS; i++) {
-      ColumnConstraints column = new ColumnConstraints();
-      column.setPercentWidth(100.0 / COLUMNS);
-      grid.getColumnConstraints().add(column);
-    }
+
     VBox body = new VBox(10, summary, grid, preview, table, role);
     body.getStyleClass().add("surroundings");
     getStyleClass().add("detection-scroll");
@@ -102,7 +102,7 @@ public final class SurroundingsPanel extends ScrollPane {
       role.setText(i18n.text(SurroundingsMsg.ROLE_COURTESY, roleName()));
     }
     table.show(rows);
-    showButtons();
+    grid.show();
   }
 
   private SurroundingsMsg roleName() {
@@ -126,7 +126,7 @@ public final class SurroundingsPanel extends ScrollPane {
     }
     ActionItem expire = actions.hazard(Hazard.EXPIRE_CERTIFICATE, node);
     return List.of(
-        actions.item(RENEW, new OperatorCommand.RenewCertificates()),
+        actions.item("renew-certificates", new OperatorCommand.RenewCertificates()),
         expire,
         new ActionItem(
             EXPIRE_ALL,
@@ -139,39 +139,12 @@ public final class SurroundingsPanel extends ScrollPane {
         actions.hazard(Hazard.STRANGER, node));
   }
 
-  private void showButtons() {
-    for (ActionItem item : items()) {
-      buttons
-          .computeIfAbsent(item.id(), this::button)
-          .show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
-      if (lookedAt.isEmpty() || item.id().equals(lookedAt)) {
-        lookedAt = item.id();
-        preview.setText(i18n.text(item.statusText()));
-      }
-    }
-  }
-
-  private ActionButton button(String id) {
-    ActionButton button = new ActionButton("action-" + id, () -> runAction(id));
-    button.setOnPreview(
-        () -> {
-          lookedAt = id;
-          showButtons();
-        });
-    if (!id.equals(RENEW)) {
-      button.button().getStyleClass().add("destructive");
-    }
-    int place = grid.getChildren().size();
-    grid.add(button, place % COLUMNS, place / COLUMNS);
-    return button;
-  }
-
-  private void runAction(String id) {
+  private void runAction(ActionItem asked) {
     Stream<ActionItem> chosen =
-        id.equals(EXPIRE_ALL)
+        asked.id().equals(EXPIRE_ALL)
             ? display.latest().members().all().stream()
                 .map(node -> actions.hazard(Hazard.EXPIRE_CERTIFICATE, node))
-            : items().stream().filter(item -> item.id().equals(id));
+            : Stream.of(asked);
     chosen.forEach(item -> actions.submit(item.command()));
   }
 }

@@ -1,4 +1,5 @@
 package io.lifeboat.console.application.text;
+import io.lifeboat.cluster.model.EngineKind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -36,7 +37,7 @@ class MessagesTest {
     Messages english = Messages.strict(Language.ENGLISH);
 
     assertThat(english.format(role)).isEqualTo("Candidate");
-    assertThat(english.forAlgorithm(Algorithm.PAXOS).format(role)).isEqualTo("Proposer");
+    assertThat(english.forEngine(EngineKind.PAXOS).format(role)).isEqualTo("Proposer");
     assertThat(Messages.strict(Language.CHINESE).format(role)).isEqualTo("候选者");
   }
 

@@ -1,4 +1,5 @@
 package io.lifeboat.console.application.text;
+import io.lifeboat.cluster.model.EngineKind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,7 +44,7 @@ class VocabularyTest {
   @ParameterizedTest
   @EnumSource
   void eventsNeverMentionRaftOrTerms(Language language) {
-    Messages messages = Messages.strict(language).forAlgorithm(Algorithm.PAXOS);
+    Messages messages = Messages.strict(language).forEngine(EngineKind.PAXOS);
     for (FactsMsg key : FactsMsg.values()) {
       assertThat(messages.get(key)).doesNotContainPattern("Raft|\\b[Tt]erms?\\b|任期");
     }
@@ -53,7 +54,7 @@ class VocabularyTest {
   void leavesUserInputUnchanged() {
     assertThat(
             Messages.strict(Language.ENGLISH)
-                .forAlgorithm(Algorithm.PAXOS)
+                .forEngine(EngineKind.PAXOS)
                 .get(FactsMsg.STEPPED_DOWN, "Raft term", 21))
         .isEqualTo("Raft term no longer leads ballot 21.");
   }

@@ -3,14 +3,14 @@ package io.lifeboat.cluster.engine.atomix;
 import io.atomix.protocols.raft.partition.impl.RaftClientCommunicator;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.EmbeddedEngine;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.session.SessionPool;
 import io.lifeboat.cluster.journal.ChecksumWriter;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.EndpointServices;
@@ -24,12 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Raft, as implemented by Atomix. */
-public final class AtomixEngine implements Engine {
+public final class AtomixEngine implements EmbeddedEngine {
   private static final Logger LOG = LoggerFactory.getLogger(AtomixEngine.class);
 
   @Override
-  public Algorithm algorithm() {
-    return Algorithm.RAFT;
+  public EngineKind kind() {
+    return EngineKind.ATOMIX;
   }
 
   @Override

@@ -5,13 +5,13 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
-import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.EmbeddedEngine;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.session.SessionPool;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.MessageClassifier;
@@ -21,10 +21,10 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Multi-Paxos with fixed members. */
-public final class PaxosEngine implements Engine {
+public final class PaxosEngine implements EmbeddedEngine {
   @Override
-  public Algorithm algorithm() {
-    return Algorithm.PAXOS;
+  public EngineKind kind() {
+    return EngineKind.PAXOS;
   }
 
   @Override
@@ -52,7 +52,8 @@ public final class PaxosEngine implements Engine {
                 case CONFIGURATION_GUARD, CANDIDATE_GUARD -> Explanation.PAXOS_FIXED_MEMBERS;
                 case RECORD_GUARD -> Explanation.PAXOS_NO_JOURNAL;
                 case PRE_VOTE -> Explanation.PAXOS_ALWAYS_ASKS;
-                case SCAN_BEFORE_START, SCRUBBING, AUTO_REPAIR, SCHEDULED_BACKUP -> null;
+                case SCAN_BEFORE_START, SCRUBBING, AUTO_REPAIR, SCHEDULED_BACKUP, QUORUM_READS ->
+                    null;
               };
           default -> null;
         });

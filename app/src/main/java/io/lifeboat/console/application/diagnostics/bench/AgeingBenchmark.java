@@ -161,7 +161,7 @@ public final class AgeingBenchmark {
   }
 
   private long roundOf(long term) {
-    return Engine.of(cluster.config().algorithm()).roundOf(term);
+    return Engine.of(cluster.config().engine()).roundOf(term);
   }
 
   private double restartAll() throws InterruptedException, TimeoutException {

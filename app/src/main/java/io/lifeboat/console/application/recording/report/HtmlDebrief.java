@@ -3,6 +3,7 @@ package io.lifeboat.console.application.recording.report;
 import io.lifeboat.console.application.recording.report.DrillReport.Entry;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
+import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.ResultMsg;
@@ -86,6 +87,13 @@ final class HtmlDebrief {
     out.append("<section class=\"debrief\">\n");
     appendHeader();
     appendLessons();
+    if (!drill.solution().isEmpty()) {
+      out.append(tag("h2", messages.get(EtcdMsg.TAB_COMMANDS)))
+          .append(tag("p", messages.get(EtcdMsg.COMMANDS_ABOUT)));
+      drill
+          .solution()
+          .forEach(line -> out.append("<div>").append(tag("code", line)).append("</div>\n"));
+    }
     appendScore();
     appendTimeline();
     return out.append("</section>\n").toString();

@@ -34,7 +34,7 @@ public enum ReportFormat {
 
   /** Creates the report in this format and the language of these messages. */
   public String write(RunReport report, Messages language) {
-    Messages messages = language.forAlgorithm(report.last().run().algorithm());
+    Messages messages = language.forEngine(report.last().run().engine());
     return switch (this) {
       case HTML -> HtmlReport.of(report, messages);
       case JSON -> DataReport.toJson(report, messages);

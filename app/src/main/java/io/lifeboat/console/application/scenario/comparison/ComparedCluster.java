@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.scenario.comparison;
 
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Strategy;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.Variant;
@@ -19,7 +20,8 @@ public enum ComparedCluster {
   BACKUP,
   EVERYTHING,
   RAFT,
-  PAXOS;
+  PAXOS,
+  ETCD;
 
   /** Whether it is one of the four tolerance levels. */
   public boolean isLevel() {
@@ -27,7 +29,7 @@ public enum ComparedCluster {
   }
 
   public boolean isAlgorithm() {
-    return this == RAFT || this == PAXOS;
+    return this == RAFT || this == PAXOS || this == ETCD;
   }
 
   public boolean isStrategy() {
@@ -44,6 +46,7 @@ public enum ComparedCluster {
     return switch (this) {
       case RAFT -> Variant.of(Algorithm.RAFT, ofScenario);
       case PAXOS -> Variant.of(Algorithm.PAXOS, ofScenario);
+      case ETCD -> Variant.of(EngineKind.ETCD, ofScenario);
       case NONE -> Variant.of(ToleranceLevel.NONE);
       case LOW -> Variant.of(ToleranceLevel.LOW);
       case MEDIUM -> Variant.of(ToleranceLevel.MEDIUM);

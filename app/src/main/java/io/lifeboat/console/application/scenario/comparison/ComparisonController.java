@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.scenario.comparison;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.scenario.ComparedRun;
@@ -176,10 +176,14 @@ public final class ComparisonController {
     int all = order.clusters().size();
     try {
       Scenario scenario = ScenarioSummary.loadBuiltIn(order.scenario());
-      Optional<Text> unfit =
-          ScenarioCompatibility.findProblem(scenario.withAlgorithm(Algorithm.PAXOS));
-      if (unfit.isPresent() && order.clusters().contains(ComparedCluster.PAXOS)) {
-        return new Note(unfit.get(), true);
+      for (ComparedCluster cluster : order.clusters()) {
+        EngineKind engine = cluster == ComparedCluster.ETCD ? EngineKind.ETCD : EngineKind.PAXOS;
+        Optional<Text> unfit =
+            ScenarioCompatibility.findProblem(scenario.on(engine, scenario.hosting()))
+                .or(() -> ScenarioCompatibility.findProblem(scenario.config(0).withEngine(engine)));
+        if (unfit.isPresent() && cluster.isAlgorithm() && cluster != ComparedCluster.RAFT) {
+          return new Note(unfit.get(), true);
+        }
       }
       PolicySource policy = policy(scenario);
       ClusterConfig config = scenario.config(order.seed()).withPolicy(policy);

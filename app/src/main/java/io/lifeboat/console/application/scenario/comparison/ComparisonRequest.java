@@ -31,7 +31,9 @@ public record ComparisonRequest(String scenario, List<ComparedCluster> clusters,
         + scenario
         + formatOption(" --levels ", ComparedCluster::isLevel)
         + formatOption(" --strategies ", ComparedCluster::isStrategy)
-        + formatOption(" --algorithms ", ComparedCluster::isAlgorithm)
+        + formatOption(
+            " --algorithms ", cluster -> cluster.isAlgorithm() && cluster != ComparedCluster.ETCD)
+        + formatOption(" --engines ", cluster -> cluster == ComparedCluster.ETCD)
         + " --seed "
         + seed;
   }

@@ -151,6 +151,7 @@ final class AlarmCauses {
           CANNOT_TELL,
           DISK_FULL,
           SLOW_DISK,
+          NO_SPACE,
           CERTIFICATE_REFUSED,
           CERTIFICATE_EXPIRING,
           QUARANTINED,

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param degradation the known degradation
  * @param fullDisks disks without space for a node's log
  * @param slowDisks running nodes that report slow writes
+ * @param isOutOfSpace whether etcd has raised its alarm NOSPACE
  * @param silent those of {@code down} that may run, but do not answer
  */
 public record AlarmContext(
@@ -42,6 +43,7 @@ public record AlarmContext(
     DegradationConditions degradation,
     Set<AlarmSubject.Disk> fullDisks,
     Set<NodeId> slowDisks,
+    boolean isOutOfSpace,
     Fact.Certificates certificates,
     Set<NodeId> silent) {
 

@@ -136,6 +136,17 @@ public enum AlarmKind {
       AlarmMsg.DISK_FULL_CAUSE,
       AlarmMsg.DISK_FULL_CONSEQUENCE,
       AlarmMsg.DISK_FULL_GUIDANCE),
+  NO_SPACE(
+      AlarmPriority.HIGH,
+      AlarmDisplay.LOGS,
+      0,
+      0,
+      1_000,
+      AlarmMsg.NO_SPACE,
+      AlarmMsg.NO_SPACE_CONDITION,
+      AlarmMsg.NO_SPACE_CAUSE,
+      AlarmMsg.NO_SPACE_CONSEQUENCE,
+      AlarmMsg.NO_SPACE_GUIDANCE),
   SLOW_DISK(
       AlarmPriority.HIGH,
       AlarmDisplay.LOGS,

@@ -16,6 +16,9 @@ record LeaderChangeTimes(long highestTerm, List<Long> lastMicros) {
   static final LeaderChangeTimes NONE = new LeaderChangeTimes(0, List.of());
 
   LeaderChangeTimes next(FactRecord record) {
+    if (record.fact() instanceof Fact.HistoryRestarted) {
+      return NONE;
+    }
     if (!(record.fact() instanceof Fact.LeaderElected elected) || elected.term() <= highestTerm) {
       return this;
     }

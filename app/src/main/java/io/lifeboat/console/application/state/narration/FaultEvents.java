@@ -214,6 +214,7 @@ final class FaultEvents {
           CERTIFICATE,
           KEY,
           STRANGER,
+          QUOTA,
           CONNECTIONS ->
           plain;
       case PARTITION,
@@ -266,6 +267,7 @@ final class FaultEvents {
               CANDIDATE_GUARD,
               RECORD_GUARD,
               PRE_VOTE,
+              QUORUM_READS,
               SCAN_BEFORE_START,
               SCRUBBING ->
               on;

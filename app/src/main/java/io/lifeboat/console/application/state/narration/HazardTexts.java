@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.console.application.text.Capitalised;
+import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 
@@ -44,6 +45,11 @@ public record HazardTexts(MessageKey action, MessageKey request, MessageKey prev
               SurroundingsMsg.ACTION_REFUSE_CONNECTIONS,
               SurroundingsMsg.DO_REFUSE_CONNECTIONS,
               SurroundingsMsg.PREVIEW_REFUSE_CONNECTIONS);
+      case SMALL_QUOTA ->
+          new HazardTexts(
+              new Capitalised(EtcdMsg.DO_SMALL_QUOTA),
+              EtcdMsg.DO_SMALL_QUOTA,
+              EtcdMsg.PREVIEW_SMALL_QUOTA);
       case STRANGER ->
           new HazardTexts(
               SurroundingsMsg.ACTION_STRANGER,

@@ -116,6 +116,8 @@ public final class Narrator {
       case Fact.LinkDisturbed f -> LinkEvents.disturbed(context, f);
       case Fact.MessageActedOn f -> MessageEvents.actedOn(context, f);
       case Fact.DiskLatency f -> SurroundingsEvents.describeDiskLatency(f);
+      case Fact.SpaceAlarm f -> EtcdEvents.spaceAlarm(f);
+      case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
       case Fact.DiskSpace f -> ProcessEvents.diskSpaceChanged(context, f);
       case Fact.VoteRefused f -> VoteEvents.describeGuardRejection(context, f);
       case Fact.ConfigurationChanged f -> MembershipEvents.configurationChanged(context, f);

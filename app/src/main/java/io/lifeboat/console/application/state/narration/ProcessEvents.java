@@ -82,7 +82,7 @@ final class ProcessEvents {
     return EventText.process(
             f.node(),
             Severity.ABNORMAL,
-            Text.of(FactsMsg.NODE_START_REFUSED, f.node()),
+            Text.of(FactsMsg.NODE_START_REFUSED, f.node(), Phrases.toText(f.explanation())),
             Text.of(FactsMsg.NODE_START_REFUSED_WHY, f.node(), Phrases.toText(f.explanation())))
         .withCauses(
             context.causeFinder().withCommand().withLast(told -> isStartOf(told, f.node())));

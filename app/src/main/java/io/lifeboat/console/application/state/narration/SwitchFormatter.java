@@ -15,6 +15,7 @@ public final class SwitchFormatter {
       case CANDIDATE_GUARD -> DetectionMsg.SWITCH_CANDIDATE_GUARD;
       case RECORD_GUARD -> DetectionMsg.SWITCH_RECORD_GUARD;
       case PRE_VOTE -> DetectionMsg.SWITCH_PRE_VOTE;
+      case QUORUM_READS -> DetectionMsg.SWITCH_QUORUM_READS;
       case SCAN_BEFORE_START -> DetectionMsg.SWITCH_SCAN;
       case SCRUBBING -> DetectionMsg.SWITCH_SCRUBBING;
       case AUTO_REPAIR -> DetectionMsg.SWITCH_AUTO_REPAIR;
@@ -39,6 +40,8 @@ public final class SwitchFormatter {
           on ? DetectionMsg.SWITCH_RECORD_GUARD_ON_WHY : DetectionMsg.SWITCH_RECORD_GUARD_OFF_WHY;
       case PRE_VOTE ->
           on ? DetectionMsg.SWITCH_PRE_VOTE_ON_WHY : DetectionMsg.SWITCH_PRE_VOTE_OFF_WHY;
+      case QUORUM_READS ->
+          on ? DetectionMsg.SWITCH_QUORUM_READS_ON_WHY : DetectionMsg.SWITCH_QUORUM_READS_OFF_WHY;
       case SCAN_BEFORE_START ->
           on ? DetectionMsg.SWITCH_SCAN_ON_WHY : DetectionMsg.SWITCH_SCAN_OFF_WHY;
       case SCRUBBING ->

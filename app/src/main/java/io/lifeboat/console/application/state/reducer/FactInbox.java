@@ -124,7 +124,8 @@ final class FactInbox {
       case Fact.NodeLevels f -> new Subject(Fact.NodeLevels.class, f.node().value());
       case Fact.ReplicaDigest f -> new Subject(Fact.ReplicaDigest.class, f.node().value());
       case Fact.LogShape f -> new Subject(Fact.LogShape.class, f.node().value());
-      case Fact.NodesHosted _, Fact.Certificates _ -> new Subject(level.getClass(), "");
+      case Fact.NodesHosted _, Fact.Certificates _, Fact.MembersSetUp _, Fact.KeysObserved _ ->
+          new Subject(level.getClass(), "");
       case Fact.ProcessFigures f -> new Subject(Fact.ProcessFigures.class, f.node().value());
       case Fact.HostClock f -> new Subject(Fact.HostClock.class, f.host());
       case Fact.Slots f -> new Subject(Fact.Slots.class, f.row().node().value());

@@ -7,6 +7,9 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
+import io.lifeboat.console.application.state.ElectionsView;
+import io.lifeboat.console.application.state.LogsView;
+import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.RunView;
 import io.lifeboat.console.application.state.SurroundingsView;
 import io.lifeboat.console.application.state.reducer.LeaderResolver.ElectionWinner;
@@ -33,7 +36,7 @@ final class NodeLifecycleReducer {
             false,
             false,
             null,
-            f.consensus(),
+            f.runsOn(),
             SurroundingsView.NONE);
     draft.nodes.reset(f.nodes());
     draft.members = MembersReducer.initialView(f.nodes());
@@ -124,6 +127,26 @@ final class NodeLifecycleReducer {
     f.retired().forEach(node -> onNodeRemoved(draft, node));
     // The survivor reports a configuration whose index may be below the last committed one.
     draft.members = MembersReducer.initialView(List.of(f.node()));
+    draft.addMark(TimelineMark.Kind.REPAIR, f.node());
+  }
+
+  /** Forgets all terms and indices, because the new history may use lower ones. */
+  static void onHistoryRestarted(StateBuilder draft, Fact.HistoryRestarted f) {
+    draft.elected = null;
+    draft.digests = DigestTracker.EMPTY;
+    draft.logs = LogsView.NONE;
+    draft.elections = ElectionsView.NONE;
+    draft.members = MembersReducer.initialView(draft.members.voters().stream().sorted().toList());
+    for (NodeView node : draft.nodes.views()) {
+      draft.nodes.update(
+          node.node(),
+          card -> {
+            card.term = 0;
+            card.commitIndex = 0;
+            card.appliedIndex = 0;
+            card.lastLogIndex = 0;
+          });
+    }
     draft.addMark(TimelineMark.Kind.REPAIR, f.node());
   }
 

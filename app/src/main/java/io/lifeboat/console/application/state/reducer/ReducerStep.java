@@ -132,6 +132,11 @@ final class ReducerStep {
           NodeLifecycleReducer.onNodeEnded(draft, f.node(), NodeStatus.KILLED);
       case Fact.NodeRemoved f -> NodeLifecycleReducer.onNodeRemoved(draft, f.node());
       case Fact.QuorumRecovered f -> NodeLifecycleReducer.onQuorumRecovered(draft, f);
+      case Fact.HistoryRestarted f -> {
+        NodeLifecycleReducer.onHistoryRestarted(draft, f);
+        onEtcdFact(f);
+      }
+      case Fact.MembersSetUp _, Fact.KeysObserved _, Fact.SpaceAlarm _ -> onEtcdFact(record.fact());
       case Fact.NodeFrozen f ->
           draft.nodes.update(f.node(), card -> card.status = NodeStatus.FROZEN);
       case Fact.NodeUnfrozen f ->
@@ -304,6 +309,10 @@ final class ReducerStep {
   private void setSurroundings(SurroundingsView next) {
     draft.run = draft.run.with(next);
     draft.structureChanged = true;
+  }
+
+  private void onEtcdFact(Fact fact) {
+    setSurroundings(draft.run.surroundings().with(draft.run.surroundings().etcd().next(fact)));
   }
 
   // Detection

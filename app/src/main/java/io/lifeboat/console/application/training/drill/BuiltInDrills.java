@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The built-in drills. */
 public final class BuiltInDrills {
@@ -32,6 +33,18 @@ public final class BuiltInDrills {
           "the-storm",
           "the-migration",
           "water-in-the-rack");
+
+  /** The drills that are solved with etcdctl. They need etcd, and are not part of the course. */
+  public static final List<String> WITH_ETCD =
+      List.of(
+          "etcd-first-look",
+          "etcd-dead-member",
+          "etcd-already-bootstrapped",
+          "etcd-nospace",
+          "etcd-snapshot",
+          "etcd-lost-quorum");
+
+  public static final List<String> ALL = Stream.concat(NAMES.stream(), WITH_ETCD.stream()).toList();
 
   /** The extension of their file names. */
   public static final String SUFFIX = ".json";

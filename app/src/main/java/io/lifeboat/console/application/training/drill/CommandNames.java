@@ -70,6 +70,7 @@ final class CommandNames {
   static List<NodeId> targets(Command command) {
     return switch (command) {
       case OperatorCommand.StartNode c -> List.of(c.node());
+      case OperatorCommand.StartWithFlags c -> List.of(c.node());
       case OperatorCommand.StopNode c -> List.of(c.node());
       case OperatorCommand.RestartNode c -> List.of(c.node());
       case OperatorCommand.TransferLeadership c -> List.of(c.node());

@@ -3,7 +3,7 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.AccessRole;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param text the complete file
  * @param preparation the steps before the start
  * @param actions commands that may be necessary; all others that change the cluster cost points
+ * @param solution commands in a terminal that solve it, for the debrief; they are never run
  */
 public record Drill(
     String id,
@@ -31,7 +32,8 @@ public record Drill(
     List<ExpectedAction> actions,
     Limits limits,
     Penalties penalties,
-    Rule rule) {
+    Rule rule,
+    List<String> solution) {
 
   /** The default penalties. */
   public static final Penalties USUAL_PENALTIES = new Penalties(2, 10, 3, 9, 15, 10);
@@ -41,6 +43,7 @@ public record Drill(
     malfunctions = List.copyOf(malfunctions);
     tasks = List.copyOf(tasks);
     actions = List.copyOf(actions);
+    solution = List.copyOf(solution);
   }
 
   /**
@@ -57,7 +60,7 @@ public record Drill(
       WorkloadSettings workload,
       ToleranceLevel tolerance,
       @Nullable String policy,
-      Algorithm algorithm,
+      EngineKind engine,
       Hosting hosting) {
 
     /**
@@ -71,7 +74,7 @@ public record Drill(
           .withSegmentKb(segmentKb)
           .withWorkload(workload)
           .withTolerance(tolerance)
-          .withAlgorithm(algorithm)
+          .withEngine(engine)
           .withHosting(hosting)
           .withAccess(Access.FULL.withRole(AccessRole.OPERATOR));
     }
@@ -130,5 +133,10 @@ public record Drill(
   /** The sum of all points. */
   public int totalPoints() {
     return tasks.stream().mapToInt(DrillTask::points).sum();
+  }
+
+  /** Whether it is solved with etcd's own tools. */
+  public boolean needsEtcd() {
+    return beginning.engine().isExternal();
   }
 }

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.scenario.ScenarioCompatibility;
 import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
@@ -143,7 +144,7 @@ public final class DrillController {
         () -> {
           DrillHistory.LoadResult read = history.load();
           List<ListEntry> found = new ArrayList<>();
-          BuiltInDrills.NAMES.forEach(
+          BuiltInDrills.ALL.forEach(
               each -> found.add(createEntry(BuiltInDrills.load(each), false, read)));
           files.all().forEach(each -> found.add(createEntry(each, true, read)));
           home.execute(
@@ -263,7 +264,8 @@ public final class DrillController {
     if (DrillCluster.config(drill, seed).isEmpty()) {
       showStatus(Text.of(DrillMsg.NOTE_NO_POLICY, String.valueOf(drill.beginning().policy())));
     } else {
-      opener.open(drill, seed);
+      ScenarioCompatibility.findProblem(drill.beginning().config(seed))
+          .ifPresentOrElse(this::showStatus, () -> opener.open(drill, seed));
     }
   }
 
@@ -307,6 +309,7 @@ public final class DrillController {
     return offers.stream()
         .filter(offer -> offer.times() == 0)
         .map(ListEntry::drill)
+        .filter(drill -> drill.needsEtcd() == (open != null && open.drill().needsEtcd()))
         .filter(drill -> open == null || !drill.id().equals(open.drill().id()))
         .findFirst();
   }

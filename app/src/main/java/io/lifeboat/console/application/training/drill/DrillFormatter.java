@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,6 +106,12 @@ public final class DrillFormatter {
       case Standard.ReplicasAgree _ -> Text.of(DrillMsg.STANDARD_AGREE, within);
       case Standard.NothingBroken nothing ->
           Text.of(DrillMsg.STANDARD_NOTHING_BROKEN, nothing.heldMs() / MS_PER_SECOND, within);
+      case Standard.KeyHas key -> Text.of(EtcdMsg.STANDARD_KEY_HAS, key.key(), within);
+      case Standard.KeyNames key -> Text.of(EtcdMsg.STANDARD_KEY_NAMES, key.key(), within);
+      case Standard.Members members ->
+          Text.of(EtcdMsg.STANDARD_MEMBERS, members.nodes().stream().sorted().toList(), within);
+      case Standard.HasSpace space ->
+          Text.of(EtcdMsg.STANDARD_SPACE, space.heldMs() / MS_PER_SECOND, within);
       case Standard.KeepServing keep ->
           Text.of(DrillMsg.STANDARD_KEEP_SERVING, keep.mostMs() / MS_PER_SECOND);
       case Standard.KeepData _ -> Text.of(DrillMsg.STANDARD_KEEP_DATA);

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.training.drill.Drill.ExpectedAction;
 import io.lifeboat.console.application.training.drill.Drill.InitialCluster;
 import io.lifeboat.console.application.training.drill.Drill.Limits;
@@ -56,12 +57,14 @@ public final class DrillParser {
           "limits",
           "penalties",
           "rule",
+          "solution",
           "incident");
 
   private static final List<String> CLUSTER =
       List.of(
           "nodes",
           "algorithm",
+          "engine",
           "processes",
           "electionTimeoutMs",
           "heartbeatMs",
@@ -137,7 +140,8 @@ public final class DrillParser {
         parseActions(fields),
         limits,
         parsePenalties(fields),
-        parseRule(fields));
+        parseRule(fields),
+        parseSolution(fields));
   }
 
   private InitialCluster parseInitialCluster(Fields fields) throws BadScenarioException {
@@ -158,7 +162,7 @@ public final class DrillParser {
             ? cluster.constant("tolerance", ToleranceLevel.class)
             : ToleranceLevel.LOW,
         cluster.has("policy") ? cluster.policy("policy") : null,
-        ScenarioParser.algorithm(cluster),
+        ScenarioParser.engine(cluster),
         ScenarioParser.hosting(cluster));
   }
 
@@ -277,5 +281,19 @@ public final class DrillParser {
     return new Rule(
         BilingualText.read(rule, MAX_TEXT_CHARS),
         rule.text("section", FileError.A_SECTION.of("\"Raft §5.2\""), MAX_SECTION));
+  }
+
+  private static List<String> parseSolution(Fields fields) throws BadScenarioException {
+    List<String> lines = new ArrayList<>();
+    if (fields.has("solution")) {
+      Phrase expected = FileError.LIST_AT_MOST.of(MAX_STEPS, FileError.COMMAND_LINES.of());
+      for (Located line : fields.list("solution", expected, 0, MAX_STEPS)) {
+        if (!(line instanceof Located.Text text) || text.text().length() > MAX_TEXT_CHARS) {
+          throw fields.wrong("solution", expected, line, line.place());
+        }
+        lines.add(text.text());
+      }
+    }
+    return lines;
   }
 }

@@ -319,7 +319,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     List<Step> steps = new ArrayList<>(drill.preparation());
     drill.selectMalfunctions(seed).forEach(malfunction -> steps.addAll(malfunction.steps()));
     return ScenarioCompatibility.findProblem(
-            steps, cluster.config().algorithm(), cluster.config().hosting().placement())
+            steps, cluster.config().engine(), cluster.config().hosting().placement())
         .orElse(null);
   }
 

@@ -35,7 +35,8 @@ public enum MalfunctionKind {
   KEY_REPLACED(DrillMsg.KEY_REPLACED, true),
   DISK_WIPED(DrillMsg.DISK_WIPED, true),
   DISK_SLOW(DrillMsg.DISK_SLOW, true),
-  CONNECTIONS_REFUSED(DrillMsg.CONNECTIONS_REFUSED, false);
+  CONNECTIONS_REFUSED(DrillMsg.CONNECTIONS_REFUSED, false),
+  QUOTA_EXCEEDED(DrillMsg.QUOTA_EXCEEDED, false);
 
   private final DrillMsg label;
   private final boolean somewhere;
@@ -104,6 +105,7 @@ public enum MalfunctionKind {
                 case EXPIRE_CERTIFICATE -> CERTIFICATE_EXPIRY;
                 case REPLACE_KEY -> KEY_REPLACED;
                 case REFUSE_CONNECTIONS -> CONNECTIONS_REFUSED;
+                case SMALL_QUOTA -> QUOTA_EXCEEDED;
                 case STRANGER -> null;
               };
           default -> null;

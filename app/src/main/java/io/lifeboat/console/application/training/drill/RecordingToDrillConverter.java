@@ -65,6 +65,9 @@ public final class RecordingToDrillConverter {
       }
       if (record.fact() instanceof Fact.ClusterStarting starting) {
         cluster.put("nodes", starting.nodes().size());
+        if (starting.engine() != null) {
+          cluster.put("engine", starting.runsOn().word());
+        }
         if (starting.algorithm() != null) {
           cluster.put("algorithm", starting.consensus().word());
         }

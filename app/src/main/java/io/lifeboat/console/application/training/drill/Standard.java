@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.model.HistoryOrigin;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import java.util.List;
@@ -68,6 +70,36 @@ public sealed interface Standard {
 
   /** No injected fault or damage is left. */
   record NothingBroken(long heldMs) implements Timed {}
+
+  /** A key of an etcd cluster has this value. */
+  record KeyHas(String key, String value) implements Timed {}
+
+  /** The value of a key of an etcd cluster is the name of this node. */
+  record KeyNames(String key, Answer node) implements Timed {
+    /** The node that is asked for. */
+    public enum Answer {
+      LEADER,
+      /** One that a malfunction has hit. */
+      FAULTY
+    }
+  }
+
+  /**
+   * Clients are served, and these nodes run, vote and know the leader.
+   *
+   * @param without nodes that must not be members
+   * @param from what the cluster must have continued from; null for anything
+   */
+  record Members(Set<NodeId> nodes, Set<NodeId> without, @Nullable HistoryOrigin from, long heldMs)
+      implements Timed {
+    public Members {
+      nodes = Set.copyOf(nodes);
+      without = Set.copyOf(without);
+    }
+  }
+
+  /** etcd's alarm NOSPACE is disarmed, and stays so for some time. */
+  record HasSpace(long heldMs) implements Timed {}
 
   /** The service is unavailable for no longer than this in total. */
   record KeepServing(long mostMs) implements Standing {}

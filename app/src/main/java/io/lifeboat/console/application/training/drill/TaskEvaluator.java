@@ -10,13 +10,16 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.EtcdView;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates tasks according to the facts. */
@@ -97,6 +100,10 @@ final class TaskEvaluator {
           Standard.Restore _,
           Standard.NodesRunning _,
           Standard.Margin _,
+          Standard.KeyHas _,
+          Standard.KeyNames _,
+          Standard.Members _,
+          Standard.HasSpace _,
           Standard.NothingBroken _ ->
           null;
     };
@@ -167,6 +174,12 @@ final class TaskEvaluator {
                   && moment.after().service().margin() >= margin.least();
           case Standard.NothingBroken _ ->
               moment.after().ledger().active().isEmpty() && course.copies().lacking().isEmpty();
+          case Standard.KeyHas asks ->
+              asks.value().equals(etcd(moment.after()).keys().get(asks.key()));
+          case Standard.KeyNames asks -> namesNode(asks, moment.after(), course);
+          case Standard.Members members -> hasMembers(members, moment.after());
+          case Standard.HasSpace _ ->
+              !etcd(moment.after()).isOutOfSpace() && isServiceAvailable(moment.after());
           case Standard.ReplicasAgree _ ->
               course.copies().lacking().isEmpty()
                   && (task.heldSinceMicros() != null
@@ -187,7 +200,11 @@ final class TaskEvaluator {
       case Standard.NodesRunning(long held) -> held;
       case Standard.Margin(int _, long held) -> held;
       case Standard.NothingBroken(long held) -> held;
-      case Standard.Level _,
+      case Standard.Members members -> members.heldMs();
+      case Standard.HasSpace(long held) -> held;
+      case Standard.KeyHas _,
+          Standard.KeyNames _,
+          Standard.Level _,
           Standard.Acknowledge _,
           Standard.Diagnose _,
           Standard.Act _,
@@ -195,6 +212,35 @@ final class TaskEvaluator {
           Standard.ReplicasAgree _ ->
           0;
     };
+  }
+
+  private static EtcdView etcd(ConsoleState now) {
+    return now.run().surroundings().etcd();
+  }
+
+  private static boolean namesNode(Standard.KeyNames asks, ConsoleState now, DrillProgress course) {
+    String given = etcd(now).keys().getOrDefault(asks.key(), "").strip();
+    Stream<NodeId> right =
+        switch (asks.node()) {
+          case LEADER -> Stream.ofNullable(now.service().leader());
+          case FAULTY -> course.malfunctions().stream().flatMap(each -> each.nodes().stream());
+        };
+    return right.anyMatch(node -> node.value().equalsIgnoreCase(given));
+  }
+
+  private static boolean hasMembers(Standard.Members asks, ConsoleState now) {
+    return isServiceAvailable(now)
+        && (asks.from() == null || asks.from() == etcd(now).origin())
+        && now.members().voters().containsAll(asks.nodes())
+        && Collections.disjoint(now.members().all(), asks.without())
+        && asks.nodes().stream()
+            .allMatch(
+                node ->
+                    now.node(node)
+                        .filter(
+                            card ->
+                                card.isAvailable() && !card.cutOff() && card.leaderBelief() != null)
+                        .isPresent());
   }
 
   private static ServiceLevel levelOf(ConsoleState now) {

@@ -1,10 +1,14 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.HistoryOrigin;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.training.drill.Drill.Limits;
 import java.util.ArrayList;
@@ -17,6 +21,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Reads the tasks of a drill. They may refer to earlier parts of the file. */
 final class TaskReader {
@@ -53,6 +59,10 @@ final class TaskReader {
     standards.put("margin", List.of("least", HELD, WITHIN));
     standards.put("replicas-agree", List.of(WITHIN));
     standards.put("nothing-broken", List.of(HELD, WITHIN));
+    standards.put("key-has", List.of("key", "value", WITHIN));
+    standards.put("key-names", List.of("key", "node", WITHIN));
+    standards.put("members", List.of("nodes", "without", "from", HELD, WITHIN));
+    standards.put("has-space", List.of(HELD, WITHIN));
     standards.put("keep-serving", List.of("mostMs"));
     standards.put("keep-data", List.of());
     return standards;
@@ -168,6 +178,20 @@ final class TaskReader {
           new Standard.Margin((int) fields.wholeNumber("least", 0, 4), readHoldMs(fields));
       case "replicas-agree" -> new Standard.ReplicasAgree();
       case "nothing-broken" -> new Standard.NothingBroken(readHoldMs(fields));
+      case "key-has" ->
+          new Standard.KeyHas(
+              readObservedKey(fields),
+              fields.text("value", FileError.A_VALUE.of(), MAX_VALUE_CHARS));
+      case "key-names" ->
+          new Standard.KeyNames(
+              readObservedKey(fields), fields.constant("node", Standard.KeyNames.Answer.class));
+      case "members" ->
+          new Standard.Members(
+              readNodes(fields, "nodes"),
+              fields.has("without") ? readNodes(fields, "without") : Set.of(),
+              fields.has("from") ? fields.constant("from", HistoryOrigin.class) : null,
+              readHoldMs(fields));
+      case "has-space" -> new Standard.HasSpace(readHoldMs(fields));
       case "keep-serving" ->
           new Standard.KeepServing(fields.wholeNumber("mostMs", 0, limits.timeMs()));
       case "keep-data" -> new Standard.KeepData();
@@ -193,6 +217,20 @@ final class TaskReader {
           FileError.CERTAIN_OR_NONE.of("malfunction"));
     }
     return new Standard.Diagnose(kind);
+  }
+
+  private static String readObservedKey(Fields fields) throws BadScenarioException {
+    Phrase expected = FileError.AN_OBSERVED_KEY.of(Fact.KeysObserved.PREFIX);
+    String key = fields.text("key", expected, MAX_VALUE_CHARS);
+    if (!key.startsWith(Fact.KeysObserved.PREFIX)) {
+      throw fields.wrong("key", expected, fields.value("key", expected), fields.place("key"));
+    }
+    return key;
+  }
+
+  private static Set<NodeId> readNodes(Fields fields, String field) throws BadScenarioException {
+    List<String> names = IntStream.rangeClosed(1, 9).mapToObj(number -> "n" + number).toList();
+    return readNames(fields, field, names).stream().map(NodeId::named).collect(Collectors.toSet());
   }
 
   private static long readHoldMs(Fields fields) throws BadScenarioException {

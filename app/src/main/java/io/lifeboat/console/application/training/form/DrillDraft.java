@@ -205,7 +205,7 @@ public final class DrillDraft {
   /** The drill as JSON, with everything that was entered, valid or not. */
   public String text() {
     ObjectNode drill = source.deepCopy();
-    if (title.isChanged() || BuiltInDrills.NAMES.contains(source.path("id").asString())) {
+    if (title.isChanged() || BuiltInDrills.ALL.contains(source.path("id").asString())) {
       drill.put("id", DrillIds.of(title.value(Language.ENGLISH)));
     }
     drill.put("grade", difficulty.name().toLowerCase(Locale.ROOT));

@@ -28,7 +28,7 @@ final class DrillIds {
             && words.length() <= MOST_CHARS
             && plain.codePoints().noneMatch(c -> c > 'z' && Character.isLetterOrDigit(c));
     // Scores are stored by id, so a built-in drill's id is taken.
-    if (isComplete && !BuiltInDrills.NAMES.contains(words) && !words.matches(DEVICES)) {
+    if (isComplete && !BuiltInDrills.ALL.contains(words) && !words.matches(DEVICES)) {
       return words;
     }
     CRC32 checksum = new CRC32();

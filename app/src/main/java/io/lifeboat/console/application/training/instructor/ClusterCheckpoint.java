@@ -75,7 +75,7 @@ public record ClusterCheckpoint(
         .withSegmentKb(
             segmentKb == FORMER_SEGMENT_KB ? ClusterConfig.DEFAULT_SEGMENT_KB : segmentKb)
         .withTolerance(tolerance)
-        .withAlgorithm(Engine.thatWrote(files.keySet()).algorithm())
+        .withEngine(Engine.thatWrote(files.keySet()).kind())
         .withWorkload(workload);
   }
 

@@ -1,0 +1,86 @@
+package io.lifeboat.console.application.etcd;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.MemberSettings;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ConsoleState;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** What a terminal or Prometheus needs to reach an etcd cluster. */
+public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
+  private static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
+
+  /** The shells differ in how they set a variable. */
+  public enum Shell {
+    SH,
+    FISH,
+    POWERSHELL,
+    CMD;
+
+    public static Shell usual() {
+      return File.separatorChar == '/' ? SH : POWERSHELL;
+    }
+
+    String set(String name, String value) {
+      return switch (this) {
+        case SH -> "export " + name + "=" + EtcdctlCommands.quote(value);
+        case FISH ->
+            "set -gx " + name + " '" + value.replace("\\", "\\\\").replace("'", "\\'") + "'";
+        case POWERSHELL -> "$env:" + name + " = '" + value.replace("'", "''") + "'";
+        case CMD -> "set \"" + name + "=" + value + "\"";
+      };
+    }
+  }
+
+  /** Empty unless the engine is etcd. */
+  public static Optional<EtcdEnvironment> of(ConsoleState state) {
+    return Optional.ofNullable(state.run().surroundings().etcd().setUp())
+        .map(setUp -> new EtcdEnvironment(setUp, state.members().all().stream().sorted().toList()));
+  }
+
+  private String join(String separator, Function<MemberSettings, String> part) {
+    return setUp.nodes().stream()
+        .filter(each -> members.contains(each.node()))
+        .map(part)
+        .collect(Collectors.joining(separator));
+  }
+
+  public String endpointsLine(Shell shell) {
+    return shell.set(ENDPOINTS, join(",", MemberSettings::clientUrl));
+  }
+
+  /** The endpoints, the cluster's directory, and the URLs of all nodes that can become members. */
+  public List<String> lines(Shell shell) {
+    List<String> lines = new ArrayList<>();
+    lines.add(endpointsLine(shell));
+    lines.add(shell.set("LIFEBOAT_DATA", setUp.directory()));
+    lines.add(shell.set("LIFEBOAT_CLUSTER", join(",", each -> each.node() + "=" + each.peerUrl())));
+    for (MemberSettings each : setUp.nodes()) {
+      String name = each.node().value().toUpperCase(Locale.ROOT);
+      lines.add(shell.set(name + "_CLIENT", each.clientUrl()));
+      lines.add(shell.set(name + "_PEER", each.peerUrl()));
+    }
+    return lines;
+  }
+
+  /** The alerts that come with etcd select jobs whose name contains "etcd". */
+  public String scrapeConfiguration() {
+    return """
+    scrape_configs:
+      - job_name: lifeboat-etcd
+        scrape_interval: 1s
+        static_configs:
+    """
+        + join(
+            "",
+            each ->
+                "      - targets: ['%s']\n        labels: {member: %s}\n"
+                    .formatted(each.clientUrl().replace("http://", ""), each.node()));
+  }
+}

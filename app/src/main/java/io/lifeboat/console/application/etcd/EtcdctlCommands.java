@@ -1,0 +1,94 @@
+package io.lifeboat.console.application.etcd;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.MemberSettings;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.EtcdView;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The commands in a terminal that do the same as a command of the console. */
+public final class EtcdctlCommands {
+  private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:=,+-]+");
+
+  private EtcdctlCommands() {}
+
+  /** The lines for a POSIX shell; none if there are none, or the engine is not etcd. */
+  public static List<String> of(Command command, ConsoleState state) {
+    EtcdView etcd = state.run().surroundings().etcd();
+    if (etcd.setUp() == null) {
+      return List.of();
+    }
+    return switch (command) {
+      case OperatorCommand.StartNode c -> List.of(member("start", c.node()));
+      case OperatorCommand.StartWithFlags c ->
+          List.of(
+              Stream.concat(
+                      Stream.of(member("start", c.node())),
+                      c.flags().stream().map(EtcdctlCommands::quote))
+                  .collect(Collectors.joining(" ")));
+      case OperatorCommand.StopNode c -> List.of(member("stop", c.node()));
+      case NemesisCommand.KillNode c -> List.of(member("kill", c.node()));
+      case OperatorCommand.RestartNode c ->
+          List.of(member("stop", c.node()), member("start", c.node()));
+      case OperatorCommand.TransferLeadership c ->
+          List.of("etcdctl move-leader " + id(c.node(), etcd));
+      case OperatorCommand.AddNode c -> add(c.node(), etcd);
+      case OperatorCommand.RemoveNode c -> List.of(remove(c.node(), etcd));
+      case OperatorCommand.ReplaceNode c ->
+          Stream.concat(add(c.with(), etcd).stream(), Stream.of(remove(c.node(), etcd))).toList();
+      case OperatorCommand.RebuildNode c ->
+          Stream.concat(
+                  Stream.of(
+                      remove(c.node(), etcd),
+                      "rm -r $LIFEBOAT_DATA/"
+                          + etcd.settingsOf(c.node())
+                              .map(MemberSettings::folder)
+                              .orElse(c.node().value())),
+                  add(c.node(), etcd).stream())
+              .toList();
+      case OperatorCommand.CompareReplicas _ -> List.of("etcdctl endpoint hashkv --rev REVISION");
+      case OperatorCommand.ClientWrite c ->
+          List.of("etcdctl put -- " + quote(c.key()) + " " + quote(c.value()));
+      case OperatorCommand.ClientRead c -> List.of("etcdctl get -- " + quote(c.key()));
+      case OperatorCommand.LocalRead c ->
+          List.of(
+              "ETCDCTL_ENDPOINTS="
+                  + etcd.settingsOf(c.node()).map(MemberSettings::clientUrl).orElse("URL")
+                  + " etcdctl get --consistency=s -- "
+                  + quote(c.key()));
+      default -> List.of();
+    };
+  }
+
+  private static String member(String action, NodeId node) {
+    return "lifeboat member " + action + " " + node;
+  }
+
+  private static String id(NodeId node, EtcdView etcd) {
+    return etcd.settingsOf(node).map(MemberSettings::id).orElse("ID");
+  }
+
+  private static String remove(NodeId node, EtcdView etcd) {
+    return "etcdctl member remove " + id(node, etcd);
+  }
+
+  private static List<String> add(NodeId node, EtcdView etcd) {
+    return List.of(
+        "etcdctl member add "
+            + node
+            + " --learner --peer-urls="
+            + etcd.settingsOf(node).map(MemberSettings::peerUrl).orElse("URL"),
+        member("start", node),
+        "etcdctl member promote ID");
+  }
+
+  static String quote(String word) {
+    return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}

@@ -1,0 +1,39 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.alarm.AlarmMsg;
+import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+
+/** Describes what only an etcd cluster reports. */
+final class EtcdEvents {
+  private EtcdEvents() {}
+
+  static EventText spaceAlarm(Fact.SpaceAlarm f) {
+    return EventText.of(
+        ClusterEvent.Category.STATE,
+        f.raised() ? ClusterEvent.Severity.ABNORMAL : ClusterEvent.Severity.NOTICE,
+        Text.of(
+            f.raised() ? EtcdMsg.SPACE_ALARM_RAISED : EtcdMsg.SPACE_ALARM_DISARMED,
+            f.storeBytes() / 1e6),
+        Text.of(AlarmMsg.NO_SPACE_CAUSE),
+        List.of());
+  }
+
+  static EventText historyRestarted(Fact.HistoryRestarted f) {
+    EtcdMsg title =
+        switch (f.origin()) {
+          case SNAPSHOT -> EtcdMsg.FROM_SNAPSHOT;
+          case SURVIVOR -> EtcdMsg.FROM_SURVIVOR;
+          case NOTHING -> EtcdMsg.FROM_NOTHING;
+          case EARLIER_FILES -> EtcdMsg.FROM_EARLIER_FILES;
+        };
+    return EventText.process(
+        f.node(),
+        ClusterEvent.Severity.NOTICE,
+        Text.of(title, f.node()),
+        Text.of(EtcdMsg.HISTORY_RESTARTED_WHY));
+  }
+}

@@ -1,0 +1,58 @@
+package io.lifeboat.console.cli.common;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.NotOffered;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.SurroundingsMsg;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Reads {@code --engine}, {@code --algorithm} and {@code --etcd}. */
+public final class EngineOptions {
+  @Option(names = "--engine", paramLabel = "NAME", description = "${etcd.option-engine}")
+  private @Nullable EngineKind engine;
+
+  @Option(names = "--algorithm", paramLabel = "NAME", description = "${cli.option-algorithm}")
+  private @Nullable Algorithm algorithm;
+
+  @Mixin private final Etcd etcd = new Etcd();
+
+  /** Reads {@code --etcd}, which applies to all clusters of this process. */
+  public static final class Etcd {
+    @Option(names = "--etcd", paramLabel = "PATH", description = "${etcd.option-etcd}")
+    private @Nullable String path;
+
+    public void apply() throws UserErrorException {
+      if (path != null) {
+        System.setProperty(EngineKind.ETCD_PATH, PathArgument.of(path).toString());
+      }
+    }
+  }
+
+  /** The engine that the user has asked for, or null. */
+  public @Nullable EngineKind asked() throws UserErrorException {
+    etcd.apply();
+    if (engine != null && algorithm != null && engine.algorithm() != algorithm) {
+      throw new UserErrorException(
+          SurroundingsMsg.PLAIN,
+          Phrases.toText(FileError.ENGINE_RUNS.of(engine.word(), engine.algorithm().word())));
+    }
+    return engine != null || algorithm == null ? engine : EngineKind.of(algorithm);
+  }
+
+  /** Refuses a cluster that cannot be started on this machine. */
+  public static ClusterConfig requireAvailable(ClusterConfig config) throws UserErrorException {
+    Optional<Phrase> reason =
+        NotOffered.cluster(config.engine(), config.tolerance(), config.hosting().placement());
+    if (reason.isPresent()) {
+      throw new UserErrorException(SurroundingsMsg.PLAIN, Phrases.toText(reason.get()));
+    }
+    return config;
+  }
+}

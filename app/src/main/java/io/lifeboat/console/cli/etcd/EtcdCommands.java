@@ -1,0 +1,134 @@
+package io.lifeboat.console.cli.etcd;
+
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.etcd.EtcdEnvironment;
+import io.lifeboat.console.application.etcd.TerminalSocket;
+import io.lifeboat.console.application.settings.UserDirectories;
+import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.cli.common.BaseCommand;
+import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.ExitCode;
+import io.lifeboat.console.cli.common.OptionValues;
+import io.lifeboat.console.cli.common.UserErrorException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Unmatched;
+
+/** The commands {@code env} and {@code member}. */
+public final class EtcdCommands {
+  private EtcdCommands() {}
+
+  private static TerminalSocket.Answer ask(io.lifeboat.cluster.command.@Nullable Command command)
+      throws UserErrorException {
+    Path data = UserDirectories.ofCurrentUser().data();
+    try {
+      return TerminalSocket.ask(data, command)
+          .orElseThrow(() -> new UserErrorException(EtcdMsg.NO_CLUSTER));
+    } catch (IOException e) {
+      throw UserErrorException.unreadable(data.toString(), e);
+    }
+  }
+
+  @Command(description = "${etcd.env-about}", footer = "${etcd.env-footer}")
+  public static final class Env extends BaseCommand {
+    @Option(names = "--shell", paramLabel = "NAME", description = "${etcd.option-shell}")
+    private EtcdEnvironment.Shell shell = EtcdEnvironment.Shell.usual();
+
+    @Option(names = "--prometheus", arity = "0", description = "${etcd.option-prometheus}")
+    private boolean prometheus;
+
+    public Env(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run() throws UserErrorException {
+      EtcdEnvironment environment = ask(null).environment();
+      if (environment == null) {
+        throw new UserErrorException(EtcdMsg.NO_CLUSTER);
+      }
+      List<String> lines =
+          prometheus
+              ? environment.scrapeConfiguration().lines().toList()
+              : environment.lines(shell);
+      lines.forEach(terminal.out()::println);
+      return ExitCode.HOLDS;
+    }
+  }
+
+  @Command(
+      description = "${etcd.member-about}",
+      exitCodeList = {
+        "0:${etcd.exit-done}",
+        "1:${etcd.exit-failed}",
+        "2:${cli.exit-usage}",
+        "3:${etcd.exit-not-known}"
+      },
+      footer = "${etcd.member-footer}")
+  public static final class Member extends BaseCommand {
+    private enum Action {
+      START,
+      STOP,
+      KILL
+    }
+
+    @Parameters(index = "0", paramLabel = "ACTION", description = "${etcd.parameter-action}")
+    private String action = "";
+
+    @Parameters(index = "1", paramLabel = "NODE", description = "${etcd.parameter-node}")
+    private String name = "";
+
+    @Unmatched private List<String> flags = new ArrayList<>();
+
+    public Member(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run() throws UserErrorException {
+      Action asked = OptionValues.constant("ACTION", Action.class, action);
+      String word = name.strip().toLowerCase(Locale.ROOT);
+      if (!word.matches("n[1-9]")) {
+        throw new UserErrorException(CliMsg.MISTAKE_ONE_OF, "NODE", "n1 … n9", name);
+      }
+      if (asked != Action.START && !flags.isEmpty()) {
+        throw new UserErrorException(EtcdMsg.FLAGS_ONLY_AT_START);
+      }
+      NodeId node = NodeId.named(word);
+      Outcome outcome =
+          Objects.requireNonNull(
+              ask(switch (asked) {
+                    case START -> new OperatorCommand.StartWithFlags(node, flags);
+                    case STOP -> new OperatorCommand.StopNode(node);
+                    case KILL -> new NemesisCommand.KillNode(node, 0);
+                  })
+                  .outcome());
+      if (outcome instanceof Outcome.Ok) {
+        terminal
+            .out()
+            .println(
+                messages.get(
+                    asked == Action.START ? EtcdMsg.MEMBER_STARTED : EtcdMsg.MEMBER_STOPPED, node));
+        return ExitCode.HOLDS;
+      }
+      terminal
+          .err()
+          .println(messages.get(SurroundingsMsg.PLAIN, Phrases.toText(outcome.explanation())));
+      return outcome instanceof Outcome.Fail ? ExitCode.BROKEN : ExitCode.NOT_KNOWN;
+    }
+  }
+}

@@ -1,0 +1,180 @@
+package io.lifeboat.console.ui.surroundings;
+
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.MemberSettings;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.console.application.etcd.EtcdEnvironment;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.action.ActionItem;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextField;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.DataFormat;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** The page for an etcd cluster: the line for a terminal, starts with flags, and the members. */
+public final class EtcdPanel extends ScrollPane {
+
+  private final Display display;
+  private final Actions actions;
+  private final I18n i18n;
+  private final Label summary = wrappingLabel("surroundings-summary");
+  private final Label preview = wrappingLabel("surroundings-preview");
+  private final Label files = wrappingLabel("muted");
+  private final Label copied = new Label();
+  private final Label flagsLabel = new Label();
+  private final TextField endpoints = new TextField();
+  private final TextField flags = new TextField();
+  private final ActionGrid buttons;
+  private final NodeTable table;
+
+  public EtcdPanel(Display display, Actions actions, I18n i18n) {
+    this.display = display;
+    this.actions = actions;
+    this.i18n = i18n;
+    setId("etcd");
+    table =
+        new NodeTable(
+            display,
+            i18n,
+            List.of(
+                EtcdMsg.COLUMN_ID,
+                EtcdMsg.COLUMN_CLIENT,
+                EtcdMsg.COLUMN_PEER,
+                EtcdMsg.COLUMN_FLAGS));
+    buttons = new ActionGrid(i18n, preview, this::items, item -> actions.submit(item.command()));
+    endpoints.setId("etcd-endpoints");
+    endpoints.setEditable(false);
+    endpoints.getStyleClass().add("command-line");
+    endpoints.accessibleTextProperty().bind(i18n.bind(EtcdMsg.ENDPOINTS));
+    flags.setId("etcd-flags");
+    flags.getStyleClass().add("command-line");
+    flags.setPromptText("--force-new-cluster");
+    flags.setOnAction(e -> actions.submit(start().command()));
+    flagsLabel.setLabelFor(flags);
+    flagsLabel.setMinWidth(USE_PREF_SIZE);
+    HBox.setHgrow(flags, Priority.ALWAYS);
+    HBox start = new HBox(8, flagsLabel, flags);
+    start.setAlignment(Pos.CENTER_LEFT);
+    EtcdEnvironment.Shell shell = EtcdEnvironment.Shell.usual();
+    FlowPane copies =
+        new FlowPane(
+            8,
+            6,
+            copyButton(EtcdMsg.COPY, each -> each.endpointsLine(shell)),
+            copyButton(EtcdMsg.COPY_ALL, each -> String.join("\n", each.lines(shell)) + "\n"),
+            copyButton(EtcdMsg.COPY_PROMETHEUS, EtcdEnvironment::scrapeConfiguration),
+            copied);
+    VBox body = new VBox(10, summary, endpoints, copies, table, start, buttons, preview, files);
+    body.getStyleClass().add("surroundings");
+    getStyleClass().add("detection-scroll");
+    setContent(body);
+    setFitToWidth(true);
+  }
+
+  private static Label wrappingLabel(String style) {
+    Label label = new Label();
+    label.getStyleClass().add(style);
+    label.setWrapText(true);
+    label.setMinHeight(USE_PREF_SIZE);
+    return label;
+  }
+
+  private Button copyButton(EtcdMsg name, Function<EtcdEnvironment, String> text) {
+    Button button = new Button();
+    button.setId("etcd-" + name.key());
+    button.textProperty().bind(i18n.bind(name));
+    button.setOnAction(e -> EtcdEnvironment.of(display.shown()).map(text).ifPresent(this::copy));
+    button.focusedProperty().addListener((o, was, is) -> copied.setText(""));
+    return button;
+  }
+
+  private void copy(String text) {
+    Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, text));
+    copied.setText(i18n.text(EtcdMsg.COPIED));
+  }
+
+  public void show(ConsoleState state) {
+    EtcdEnvironment.of(state).ifPresent(this::show);
+    flagsLabel.setText(i18n.text(EtcdMsg.FLAGS, selected()));
+    buttons.show();
+  }
+
+  private void show(EtcdEnvironment environment) {
+    summary.setText(i18n.text(EtcdMsg.SUMMARY, environment.setUp().version()));
+    files.setText(i18n.text(EtcdMsg.FILES, environment.setUp().directory()));
+    String line = environment.endpointsLine(EtcdEnvironment.Shell.usual());
+    if (!line.equals(endpoints.getText())) {
+      endpoints.setText(line);
+    }
+    Map<NodeId, Map<MessageKey, Text>> rows = new LinkedHashMap<>();
+    for (MemberSettings each : environment.setUp().nodes()) {
+      if (environment.members().contains(each.node())) {
+        rows.put(
+            each.node(),
+            Map.of(
+                EtcdMsg.COLUMN_ID,
+                plain(Objects.requireNonNullElse(each.id(), "–")),
+                EtcdMsg.COLUMN_CLIENT,
+                plain(each.clientUrl()),
+                EtcdMsg.COLUMN_PEER,
+                plain(each.peerUrl()),
+                EtcdMsg.COLUMN_FLAGS,
+                plain(each.folder() + " " + String.join(" ", each.flags()))));
+      }
+    }
+    table.show(rows);
+  }
+
+  private static Text plain(String text) {
+    return Text.of(SurroundingsMsg.PLAIN, text.strip());
+  }
+
+  private NodeId selected() {
+    return Objects.requireNonNullElse(display.selected(), NodeId.of(1));
+  }
+
+  private ActionItem start() {
+    List<String> typed =
+        Stream.of(flags.getText().split("\\s+", -1)).filter(word -> !word.isEmpty()).toList();
+    ActionItem item =
+        actions.item("start-with-flags", new OperatorCommand.StartWithFlags(selected(), typed));
+    return new ActionItem(
+        item.id(), Text.of(EtcdMsg.START), item.command(), item.refusal(), item.preview());
+  }
+
+  private List<ActionItem> items() {
+    NodeId node = selected();
+    boolean readsNeedQuorum = display.latest().switchesOn().contains(SwitchName.QUORUM_READS);
+    return List.of(
+        start(),
+        actions.item("etcd-stop", new OperatorCommand.StopNode(node)),
+        actions.item(
+            "etcd-reads", new SwitchCommand.SetSwitch(SwitchName.QUORUM_READS, !readsNeedQuorum)),
+        actions.hazard(Hazard.SMALL_QUOTA, node),
+        actions.wipeDisk(node),
+        actions.hazard(Hazard.REFUSE_CONNECTIONS, node));
+  }
+}

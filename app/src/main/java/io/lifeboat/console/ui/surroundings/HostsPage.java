@@ -1,0 +1,32 @@
+package io.lifeboat.console.ui.surroundings;
+
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Lazy;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.I18n;
+import javafx.scene.layout.BorderPane;
+
+/** Shows where the nodes run, in the way that suits the cluster's engine. */
+public final class HostsPage extends BorderPane {
+  private final Lazy<SurroundingsPanel> hosts;
+  private final Lazy<EtcdPanel> etcd;
+
+  public HostsPage(Display display, Actions actions, I18n i18n) {
+    hosts =
+        new Lazy<>(
+            () -> new SurroundingsPanel(SurroundingsPanel.Topic.HOSTS, display, actions, i18n));
+    etcd = new Lazy<>(() -> new EtcdPanel(display, actions, i18n));
+    show(display.shown());
+  }
+
+  public void show(ConsoleState state) {
+    if (state.run().engine().isExternal()) {
+      setCenter(etcd.get());
+      etcd.get().show(state);
+    } else {
+      setCenter(hosts.get());
+      hosts.get().show(state);
+    }
+  }
+}

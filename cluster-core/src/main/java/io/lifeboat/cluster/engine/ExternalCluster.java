@@ -1,0 +1,72 @@
+package io.lifeboat.cluster.engine;
+
+import io.lifeboat.cluster.model.NodeId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The members of one cluster of an {@link ExternalEngine}. Users can change them with that
+ * program's own tools, so the rest of the cluster follows what they report. Thread-safe.
+ */
+public interface ExternalCluster extends AutoCloseable {
+  /**
+   * A member as the cluster lists it.
+   *
+   * @param id changes when the node is removed and added again
+   */
+  record Listed(NodeId node, long id, boolean learner) {}
+
+  /** The hashes of the members that have reached this revision. */
+  record Hashes(long revision, Map<NodeId, String> byNode) {}
+
+  /** Learns that the cluster does not continue from its last state. */
+  interface HistoryListener {
+    /** Called before the first member of the new history starts. */
+    void onRestarted();
+
+    /** Called before its first leader is ready. Writes after this revision are lost. */
+    void onResumed(long revision);
+  }
+
+  /** Call this before a member is opened. */
+  void setHistoryListener(HistoryListener listener);
+
+  EngineClient client();
+
+  /** Adds a learner to the cluster's list, unless it has the node already. It blocks. */
+  void addLearner(NodeId node) throws IOException;
+
+  /**
+   * Sets the flags for the next starts of a node that does not run.
+   *
+   * @throws IOException if one is not accepted; the message can be shown to the user
+   */
+  void setFlags(NodeId node, List<String> flags) throws IOException;
+
+  /** Starts a member, and blocks until it answers or has exited. */
+  ObservedNodeProcess open(NodeSetup setup) throws IOException;
+
+  /** Stops a member gracefully. The future completes when its files are released. */
+  CompletableFuture<Void> stop(NodeProcess life);
+
+  /** The members according to the latest leader; empty until there has been one. */
+  Optional<List<Listed>> members();
+
+  /** Hashes the states of the running members at the latest revision. */
+  CompletableFuture<Hashes> hashStates();
+
+  /** Gives the node a small quota from its next start on, or the usual one again. */
+  void setSmallQuota(NodeId node, boolean small);
+
+  /** Writes through this member until the store refuses that for lack of space. */
+  CompletableFuture<Void> fillStore(NodeId node);
+
+  /** Lets the store accept writes again. */
+  CompletableFuture<Void> disarmSpaceAlarm();
+
+  @Override
+  void close();
+}

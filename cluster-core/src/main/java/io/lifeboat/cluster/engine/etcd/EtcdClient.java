@@ -1,0 +1,302 @@
+package io.lifeboat.cluster.engine.etcd;
+
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.EngineClient;
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.network.MessageClassifier;
+import io.lifeboat.cluster.network.MessageEnvelope;
+import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Sends operations to the leader, subject to the faults on the client's links. etcd cannot
+ * recognise a repeated write, so a write is sent once: without an answer, it is not known. Each
+ * operation has a virtual thread. Thread-safe.
+ */
+final class EtcdClient implements EngineClient {
+  private static final int IN_FLIGHT = 32;
+  private static final int MOST_OPERATIONS = 2_048;
+  private static final long RETRY_MS = 20;
+  private static final long READ_ATTEMPT_MS = 1_000;
+
+  /** After a handover, the old leader still answers what it has accepted. */
+  private static final long OLD_LEADER_MS = 100;
+
+  private static final MessageClassifier.Classification REQUEST =
+      new MessageClassifier.Classification(MessageKind.CLIENT, null);
+
+  private final ClusterNetwork network;
+  private final Function<NodeId, Optional<EtcdApi>> apis;
+  private final Supplier<List<NodeId>> members;
+  private final BooleanSupplier readsNeedQuorum;
+  private final BooleanSupplier isOutOfSpace;
+  private final Semaphore places = new Semaphore(MOST_OPERATIONS);
+  private final AtomicInteger turn = new AtomicInteger();
+  private final Set<Attempt> open = new HashSet<>();
+  private @Nullable NodeId leader;
+  private long term;
+  private int sentInTerm;
+  private boolean closed;
+
+  /** One request. Its term is 0 if it does not need the leader. */
+  private record Attempt(NodeId node, long term, CompletableFuture<JsonNode> answer) {
+    Attempt(NodeId node, long term) {
+      this(node, term, new CompletableFuture<>());
+    }
+  }
+
+  EtcdClient(
+      ClusterNetwork network,
+      Function<NodeId, Optional<EtcdApi>> apis,
+      Supplier<List<NodeId>> members,
+      BooleanSupplier readsNeedQuorum,
+      BooleanSupplier isOutOfSpace) {
+    this.network = network;
+    this.apis = apis;
+    this.members = members;
+    this.readsNeedQuorum = readsNeedQuorum;
+    this.isOutOfSpace = isOutOfSpace;
+  }
+
+  // The leader
+
+  @Override
+  public void onElected(NodeId node, long inTerm) {
+    // Requests wait until it is ready.
+  }
+
+  @Override
+  public synchronized void onReady(NodeId node, long inTerm) {
+    if (inTerm > term) {
+      abandonOpenAttempts(OLD_LEADER_MS);
+      leader = node;
+      term = inTerm;
+      sentInTerm = 0;
+      notifyAll();
+    }
+  }
+
+  @Override
+  public synchronized void onLeadershipLost(NodeId node, long inTerm) {
+    if (inTerm == term) {
+      leader = null;
+    }
+  }
+
+  @Override
+  public synchronized void abandonSessions() {
+    abandonOpenAttempts(0);
+    leader = null;
+    term = 0;
+  }
+
+  private void abandonOpenAttempts(long afterMs) {
+    open.forEach(attempt -> attempt.answer.orTimeout(afterMs, TimeUnit.MILLISECONDS));
+    open.clear();
+  }
+
+  /** Waits for a leader and a free place. Null when the time is over. */
+  private synchronized @Nullable Attempt begin(long deadline) throws InterruptedException {
+    while (!closed && remainingMs(deadline) > 0) {
+      if (leader != null && sentInTerm < IN_FLIGHT) {
+        Attempt attempt = new Attempt(leader, term);
+        open.add(attempt);
+        sentInTerm++;
+        return attempt;
+      }
+      wait(Math.max(1, remainingMs(deadline)));
+    }
+    return null;
+  }
+
+  private synchronized void end(Attempt attempt) {
+    if (open.remove(attempt)) {
+      sentInTerm--;
+      notifyAll();
+    }
+  }
+
+  private synchronized OperationResult notSent() {
+    if (closed) {
+      return new OperationResult.Fail(OperationResult.Reason.CLOSED);
+    }
+    return new OperationResult.Fail(
+        leader != null && sentInTerm == IN_FLIGHT
+            ? OperationResult.Reason.OVERLOADED
+            : OperationResult.Reason.NO_LEADER);
+  }
+
+  // Operations
+
+  @Override
+  public CompletableFuture<OperationResult> submit(Operation operation, long timeoutMs) {
+    long deadline = deadline(timeoutMs);
+    List<NodeId> any =
+        operation.isWrite() || readsNeedQuorum.getAsBoolean() ? List.of() : members.get();
+    if (any.isEmpty()) {
+      return run(() -> sendToLeader(operation, deadline));
+    }
+    NodeId node = any.get(Math.floorMod(turn.getAndIncrement(), any.size()));
+    return localRead(node, operation, Math.min(timeoutMs, READ_ATTEMPT_MS))
+        .thenApply(
+            result ->
+                result instanceof OperationResult.Stale stale
+                    ? new OperationResult.Ok(stale.entry(), node, 0)
+                    : result);
+  }
+
+  @Override
+  public CompletableFuture<OperationResult> localRead(NodeId node, Operation read, long timeoutMs) {
+    return run(
+        () -> {
+          KeyValueCall call = KeyValueCall.of(read, true);
+          try {
+            return new OperationResult.Stale(
+                call.entry().apply(send(new Attempt(node, 0), call, timeoutMs)), node);
+          } catch (IOException e) {
+            return e instanceof Http.NotSentException
+                ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)
+                : notKnown(e);
+          }
+        });
+  }
+
+  private CompletableFuture<OperationResult> run(ClusterChanges.Call<OperationResult> operation) {
+    if (!places.tryAcquire()) {
+      return CompletableFuture.completedFuture(
+          new OperationResult.Fail(OperationResult.Reason.OVERLOADED));
+    }
+    return ClusterChanges.async(operation)
+        .handle(
+            (result, error) -> {
+              places.release();
+              return error == null ? result : new OperationResult.NotKnown(Phrase.of(error));
+            });
+  }
+
+  private OperationResult sendToLeader(Operation operation, long deadline)
+      throws InterruptedException {
+    KeyValueCall call = KeyValueCall.of(operation, false);
+    OperationResult unanswered = null;
+    for (Attempt attempt = begin(deadline); attempt != null; attempt = begin(deadline)) {
+      boolean wasOutOfSpace = isOutOfSpace.getAsBoolean();
+      try {
+        long limitMs =
+            operation.isWrite()
+                ? remainingMs(deadline)
+                : Math.min(remainingMs(deadline), READ_ATTEMPT_MS);
+        return new OperationResult.Ok(
+            call.entry().apply(send(attempt, call, limitMs)), attempt.node, attempt.term);
+      } catch (IOException e) {
+        if (!(e instanceof Http.NotSentException)) {
+          if (operation.isWrite()) {
+            return toResultOfWrite(e, wasOutOfSpace);
+          }
+          unanswered = notKnown(e);
+        }
+        Polling.pause(RETRY_MS);
+      } finally {
+        end(attempt);
+      }
+    }
+    return unanswered == null ? notSent() : unanswered;
+  }
+
+  /** The write that exceeds the quota is applied, although it gets the same error as later ones. */
+  static OperationResult toResultOfWrite(IOException error, boolean wasOutOfSpace) {
+    if (error instanceof EtcdApi.ErrorAnswer answer) {
+      if (wasOutOfSpace && answer.says("space exceeded")) {
+        return new OperationResult.Fail(OperationResult.Reason.NO_SPACE);
+      }
+      if (answer.says("too many requests")) {
+        return new OperationResult.Fail(OperationResult.Reason.OVERLOADED);
+      }
+    }
+    return notKnown(error);
+  }
+
+  private static OperationResult notKnown(IOException error) {
+    return new OperationResult.NotKnown(
+        error instanceof EtcdApi.ErrorAnswer answer ? answer.phrase() : Explanation.NO_ANSWER.of());
+  }
+
+  // Links
+
+  private JsonNode send(Attempt attempt, KeyValueCall call, long timeoutMs)
+      throws IOException, InterruptedException {
+    NodeId node = attempt.node;
+    EtcdApi api = apis.apply(node).orElse(null);
+    if (api == null || network.refuses(NodeId.CLIENT, node)) {
+      network.counters().countSent(NodeId.CLIENT, node, MessageKind.CLIENT);
+      network.counters().countRefused(NodeId.CLIENT, node);
+      throw new Http.NotSentException(null);
+    }
+    AtomicBoolean isSent = new AtomicBoolean();
+    network.relay(
+        new MessageEnvelope(
+            NodeId.CLIENT, node, REQUEST, false, call.request().toString().length()),
+        () -> {
+          if (!attempt.answer.isDone() && !isSent.getAndSet(true)) {
+            Thread.ofVirtual()
+                .name("etcd-request")
+                .start(() -> exchange(api, attempt, call, timeoutMs));
+          }
+        });
+    try {
+      return attempt.answer.orTimeout(timeoutMs, TimeUnit.MILLISECONDS).get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw failure;
+      }
+      if (isSent.get()) {
+        network.counters().countUnanswered(NodeId.CLIENT, node);
+      }
+      throw new IOException("no answer", e);
+    }
+  }
+
+  private void exchange(EtcdApi api, Attempt attempt, KeyValueCall call, long timeoutMs) {
+    Runnable complete;
+    try {
+      JsonNode answer = api.post(call.path(), call.request(), timeoutMs);
+      complete = () -> attempt.answer.complete(answer);
+    } catch (IOException e) {
+      complete = () -> attempt.answer.completeExceptionally(e);
+    }
+    network.relay(new MessageEnvelope(attempt.node, NodeId.CLIENT, REQUEST, true, 0), complete);
+  }
+
+  private static long deadline(long timeoutMs) {
+    return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+  }
+
+  private static long remainingMs(long deadline) {
+    return TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    abandonOpenAttempts(0);
+    notifyAll();
+  }
+}

@@ -1,0 +1,280 @@
+package io.lifeboat.cluster.engine.etcd;
+
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.EngineClient;
+import io.lifeboat.cluster.engine.ExternalCluster;
+import io.lifeboat.cluster.engine.ExternalSetup;
+import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.engine.NodeSetup;
+import io.lifeboat.cluster.engine.ObservedNodeProcess;
+import io.lifeboat.cluster.engine.RefusedByNodeException;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.HistoryOrigin;
+import io.lifeboat.cluster.model.MemberSettings;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The etcd processes of one cluster, and what they share. Thread-safe. */
+final class EtcdCluster implements ExternalCluster {
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdCluster.class);
+  private static final long EXPIRE_MS = 100;
+  private static final long SAMPLE_MS = 400;
+
+  final EtcdPorts ports;
+  final MemberList list;
+  final ObservedKeys keys;
+  final ClusterChanges changes;
+  private final ExternalSetup setup;
+  private final EtcdProgram program;
+  private final MemberFlags flags;
+  private final History history = new History();
+  private final Map<NodeId, EtcdMember> processes = new ConcurrentHashMap<>();
+  private final HashSampler hashes = new HashSampler(this::runningMembers);
+  private final PeerProxy proxy;
+  private final EtcdClient client;
+  private final AtomicBoolean isOutOfSpace = new AtomicBoolean();
+  private final AtomicBoolean awaitsResumption = new AtomicBoolean();
+  private volatile @Nullable HistoryListener listener;
+  private volatile boolean closed;
+
+  EtcdCluster(ExternalSetup setup, EtcdProgram program) throws IOException {
+    this.setup = setup;
+    this.program = program;
+    this.ports = EtcdPorts.claim(setup.data().root());
+    this.list = new MemberList(ports, setup.members(), this::reportSettings);
+    this.flags = new MemberFlags(setup, ports, list);
+    this.keys = new ObservedKeys(setup.facts());
+    this.changes = new ClusterChanges(ports, list, this::leader);
+    this.client =
+        new EtcdClient(
+            setup.network(),
+            node -> find(node).map(member -> member.api),
+            list::nodes,
+            () -> setup.isOn().test(SwitchName.QUORUM_READS),
+            isOutOfSpace::get);
+    MessageMonitor messages =
+        new MessageMonitor(
+            setup.network(), node -> find(node).map(member -> member.monitor).orElse(null));
+    this.proxy = new PeerProxy(ports, setup.network(), messages);
+    repeat(EXPIRE_MS, messages::expire);
+    repeat(SAMPLE_MS, hashes::sample);
+    repeat(SAMPLE_MS, this::readKeys);
+    reportSettings();
+  }
+
+  private void repeat(long pauseMs, Runnable task) {
+    Thread.ofVirtual()
+        .name("etcd-sampler")
+        .start(
+            () -> {
+              while (!closed) {
+                try {
+                  task.run();
+                } catch (RuntimeException e) {
+                  LOG.error("A periodic task failed and is tried again", e);
+                }
+                Polling.pause(pauseMs);
+              }
+            });
+  }
+
+  private Optional<EtcdMember> find(NodeId node) {
+    return Optional.ofNullable(processes.get(node)).filter(member -> !member.hasEnded());
+  }
+
+  private List<EtcdMember> runningMembers() {
+    return processes.values().stream().filter(EtcdMember::isRunning).toList();
+  }
+
+  private Optional<EtcdMember> leader() {
+    return runningMembers().stream()
+        .filter(
+            member ->
+                member.lastReport().role() == Role.LEADER
+                    && member.lastReport().term() == list.highestLeaderTerm()
+                    && !member.monitor.awaitsReadiness())
+        .findFirst();
+  }
+
+  // Observing
+
+  private void readKeys() {
+    try {
+      Optional<EtcdMember> leader = leader();
+      if (leader.isPresent()) {
+        keys.read(leader.get());
+      } else {
+        keys.forget();
+      }
+    } catch (IOException e) {
+      LOG.debug("The leader has not answered: {}", e.toString());
+    }
+  }
+
+  void onLeadersStatus(MemberStatus status) {
+    if (status.appliedTerm() < list.highestLeaderTerm()) {
+      return;
+    }
+    if (awaitsResumption.getAndSet(false)) {
+      Objects.requireNonNull(listener).onResumed(status.revision());
+    }
+    if (isOutOfSpace.getAndSet(status.isOutOfSpace()) != status.isOutOfSpace()) {
+      setup
+          .facts()
+          .offer(
+              FactRecord.CONDUCTOR,
+              new Fact.SpaceAlarm(status.isOutOfSpace(), status.storeBytes()));
+    }
+  }
+
+  private void reportSettings() {
+    synchronized (flags) {
+      List<MemberSettings> nodes =
+          EtcdPorts.NODES.stream()
+              .map(
+                  node ->
+                      new MemberSettings(
+                          node,
+                          list.find(node).map(entry -> Long.toHexString(entry.id())).orElse(null),
+                          ports.clientUrl(node),
+                          ports.peerUrl(node),
+                          setup.data().of(node).getFileName().toString(),
+                          flags.additionalFlags(node).arguments()))
+              .toList();
+      setup
+          .facts()
+          .offer(
+              FactRecord.CONDUCTOR,
+              new Fact.MembersSetUp(program.version(), setup.data().root().toString(), nodes));
+    }
+  }
+
+  @Override
+  public void setHistoryListener(HistoryListener next) {
+    listener = next;
+  }
+
+  @Override
+  public EngineClient client() {
+    return client;
+  }
+
+  @Override
+  public Optional<List<Listed>> members() {
+    return list.entries()
+        .map(
+            entries ->
+                entries.stream()
+                    .map(entry -> new Listed(entry.node(), entry.id(), entry.learner()))
+                    .toList());
+  }
+
+  @Override
+  public CompletableFuture<Hashes> hashStates() {
+    return ClusterChanges.async(hashes::hashAll);
+  }
+
+  // Processes
+
+  @Override
+  public void setFlags(NodeId node, List<String> arguments) throws IOException {
+    flags.choose(node, arguments);
+  }
+
+  @Override
+  public ObservedNodeProcess open(NodeSetup node) throws IOException {
+    EtcdMember member = launch(node);
+    member.awaitStart();
+    try {
+      history.markStarted(member.node, node.directory());
+    } catch (IOException e) {
+      member.discard().join();
+      throw e;
+    }
+    member.onExit().thenAccept(reason -> node.onCrash().accept(new ExplainedIOException(reason)));
+    return member;
+  }
+
+  /** One start at a time, so that each knows which other members run. */
+  private synchronized EtcdMember launch(NodeSetup node) throws IOException {
+    ports.requireFree(node.node());
+    MemberFlags.Start start = flags.takeStart(node.node());
+    reportSettings();
+    List<NodeId> others =
+        EtcdPorts.NODES.stream().filter(other -> find(other).isPresent()).toList();
+    Optional<HistoryOrigin> origin = history.admit(node.node(), node.directory(), start, others);
+    if (origin.isPresent()) {
+      list.restart();
+      keys.forget();
+      awaitsResumption.set(true);
+      Objects.requireNonNull(listener).onRestarted();
+      setup
+          .facts()
+          .offer(FactRecord.CONDUCTOR, new Fact.HistoryRestarted(node.node(), origin.get()));
+    }
+    EtcdMember member =
+        new EtcdMember(node, this, setup.launcher(), program.command(start.arguments()));
+    processes.put(member.node, member);
+    return member;
+  }
+
+  @Override
+  public CompletableFuture<Void> stop(NodeProcess life) {
+    return ((EtcdMember) life).stop();
+  }
+
+  @Override
+  public void addLearner(NodeId node) throws IOException {
+    try {
+      changes.addLearner(node).join();
+    } catch (CompletionException e) {
+      throw new ExplainedIOException(Phrase.of(e), e);
+    }
+  }
+
+  // The quota
+
+  @Override
+  public void setSmallQuota(NodeId node, boolean small) {
+    flags.setSmallQuota(node, small);
+  }
+
+  @Override
+  public CompletableFuture<Void> fillStore(NodeId node) {
+    return find(node)
+        .map(changes::fillStore)
+        .orElseGet(
+            () ->
+                CompletableFuture.failedFuture(
+                    new RefusedByNodeException(Explanation.NOT_RUNNING.of(node))));
+  }
+
+  @Override
+  public CompletableFuture<Void> disarmSpaceAlarm() {
+    return changes.disarmSpaceAlarm();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    client.close();
+    processes.values().forEach(EtcdMember::discard);
+    proxy.close();
+  }
+}

@@ -1,0 +1,98 @@
+package io.lifeboat.cluster.engine.etcd;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.engine.EngineFiles;
+import io.lifeboat.cluster.engine.ExternalCluster;
+import io.lifeboat.cluster.engine.ExternalEngine;
+import io.lifeboat.cluster.engine.ExternalSetup;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Raft, as implemented by the etcd that is installed on this machine. */
+public final class EtcdEngine implements ExternalEngine {
+  @Override
+  public EngineKind kind() {
+    return EngineKind.ETCD;
+  }
+
+  @Override
+  public boolean has(Capability capability) {
+    return capability == Capability.MEMBERSHIP;
+  }
+
+  @Override
+  public Optional<Explanation> refusalReason(Command command) {
+    return Optional.ofNullable(
+        switch (command) {
+          case OperatorCommand.CompactLog _,
+              OperatorCommand.InspectLog _,
+              OperatorCommand.InspectRecords _,
+              OperatorCommand.RepairRecords _,
+              OperatorCommand.ScrubNode _,
+              NemesisCommand.DamageFiles _ ->
+              Explanation.ETCD_OWN_FILES;
+          case OperatorCommand.BackUp _,
+              OperatorCommand.VerifyBackup _,
+              OperatorCommand.RestoreBackup _ ->
+              Explanation.ETCD_OWN_BACKUPS;
+          case OperatorCommand.RecoverQuorum _ -> Explanation.ETCD_OWN_RECOVERY;
+          case OperatorCommand.RenewCertificates _ -> Explanation.ETCD_NO_TLS;
+          case NemesisCommand.StepDown _,
+              NemesisCommand.ForceElection _,
+              NemesisCommand.SplitVote _,
+              NemesisCommand.FlapLeader _ ->
+              Explanation.ETCD_NO_ELECTION_CALL;
+          case NemesisCommand.ChangeState _,
+              NemesisCommand.ApplyWrongly _,
+              NemesisCommand.SlowDisk _ ->
+              Explanation.ETCD_OWN_PROCESS;
+          case NemesisCommand.CauseHazard c ->
+              switch (c.hazard()) {
+                case EXHAUST_MEMORY, FILL_DISK -> Explanation.ETCD_OWN_PROCESS;
+                case SKEW_CLOCK, EXPIRE_CERTIFICATE, REPLACE_KEY, STRANGER ->
+                    Explanation.ETCD_NO_TLS;
+                case LOSE_HOST -> Explanation.ETCD_ONLY_HERE;
+                case REFUSE_CONNECTIONS, SMALL_QUOTA -> null;
+              };
+          case SwitchCommand.SetTolerance(ToleranceLevel level) ->
+              level.isSecure() ? Explanation.ETCD_NO_TLS : null;
+          case SwitchCommand.SetSwitch set ->
+              switch (set.name()) {
+                case VOTE_GUARD, CONFIGURATION_GUARD, CANDIDATE_GUARD, RECORD_GUARD ->
+                    Explanation.ETCD_NO_GUARDS;
+                case SCAN_BEFORE_START, SCRUBBING, AUTO_REPAIR -> Explanation.ETCD_OWN_FILES;
+                case SCHEDULED_BACKUP -> Explanation.ETCD_OWN_BACKUPS;
+                case PRE_VOTE -> Explanation.ETCD_PRE_VOTE_FLAG;
+                case QUORUM_READS -> null;
+              };
+          default -> null;
+        });
+  }
+
+  @Override
+  public Optional<Phrase> unavailableReason() {
+    try {
+      EtcdProgram.find();
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(Phrase.of(e));
+    }
+  }
+
+  @Override
+  public EngineFiles files() {
+    return new EtcdFiles();
+  }
+
+  @Override
+  public ExternalCluster prepare(ExternalSetup setup) throws IOException {
+    return new EtcdCluster(setup, EtcdProgram.find());
+  }
+}

@@ -1,0 +1,337 @@
+package io.lifeboat.cluster.engine.etcd;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.NodeSetup;
+import io.lifeboat.cluster.engine.ObservedNodeProcess;
+import io.lifeboat.cluster.engine.ProgramLauncher;
+import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
+import io.lifeboat.cluster.engine.RefusedByNodeException;
+import io.lifeboat.cluster.keyvalue.ReplicaView;
+import io.lifeboat.cluster.keyvalue.StateCorruptor;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.LinkSuspicion;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeReport;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One etcd process, from its start to its end. A separate thread asks it for its state. */
+final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess {
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdMember.class);
+  private static final long ANSWER_MS = 1_000;
+  private static final long LIST_EVERY_MS = 400;
+  private static final long EAGER_MS = 5;
+  private static final long START_SECONDS = 60;
+
+  /** A leader without a majority tries for seven seconds to hand over before it exits. */
+  private static final long STOP_SECONDS = 3;
+
+  final NodeId node;
+  final EtcdApi api;
+  final MemberMonitor monitor;
+  private final EtcdCluster cluster;
+  private final ProgramLauncher.Running process;
+  private final CompletableFuture<Phrase> exit;
+  private final Semaphore wake = new Semaphore(0);
+  private final AtomicBoolean isListDue = new AtomicBoolean();
+  private final AtomicLong answers = new AtomicLong();
+  private volatile boolean ended;
+  private volatile boolean frozen;
+  private long listedNanos;
+
+  /** The last term in which it was the ready leader; 0 if there is none. */
+  private long ledTerm;
+
+  EtcdMember(NodeSetup setup, EtcdCluster cluster, ProgramLauncher launcher, ProcessBuilder command)
+      throws IOException {
+    this.node = setup.node();
+    this.cluster = cluster;
+    this.api = new EtcdApi(cluster.ports, node);
+    this.monitor =
+        new MemberMonitor(
+            node, setup.facts(), setup.leaders(), cluster.list, setup.config().heartbeatMs());
+    MemberLog log =
+        new MemberLog(setup.directory().resolveSibling(node + ".log"), monitor, this::askForList);
+    this.process = launcher.launch(node.value(), command, log::accept);
+    this.exit =
+        process.onExit().thenApply(log::describeExit).whenComplete((reason, error) -> disconnect());
+  }
+
+  /** Blocks until the process serves its peers. If it exits first, the exception has its reason. */
+  void awaitStart() throws IOException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
+    while (!exit.isDone() && System.nanoTime() - deadline < 0) {
+      try {
+        api.getAsPeer("members", Map.of(), ANSWER_MS);
+        return;
+      } catch (IOException e) {
+        LOG.trace("{} does not answer yet", node, e);
+        Polling.pause(4 * EAGER_MS);
+      }
+    }
+    Phrase reason = exit.getNow(Explanation.NO_ANSWER_IN_SECONDS.of(START_SECONDS));
+    discard().join();
+    throw new ExplainedIOException(reason);
+  }
+
+  CompletableFuture<Phrase> onExit() {
+    return exit;
+  }
+
+  /** Whether it is expected to answer. */
+  boolean isRunning() {
+    return !ended && !frozen;
+  }
+
+  boolean hasEnded() {
+    return ended;
+  }
+
+  @Override
+  public void join(Collection<NodeId> members, @Nullable CommandId cause) {
+    if (!ended) {
+      monitor.start(cause);
+      askForList();
+      Thread.ofVirtual().name("etcd-" + node).start(this::observe);
+    }
+  }
+
+  // Observing
+
+  private void askForList() {
+    isListDue.set(true);
+    wake.release();
+  }
+
+  private void observe() {
+    try {
+      while (!ended) {
+        var _ =
+            wake.tryAcquire(
+                monitor.awaitsReadiness() ? EAGER_MS : LIST_EVERY_MS, TimeUnit.MILLISECONDS);
+        wake.drainPermits();
+        try {
+          if (!frozen) {
+            poll();
+          }
+        } catch (IOException | RuntimeException e) {
+          LOG.debug("{} has not answered: {}", node, e.toString());
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void poll() throws IOException {
+    long changes = monitor.changeCount();
+    MemberStatus status = askStatus();
+    boolean leads = status != null && monitor.onStatus(status, changes);
+    if (status != null && leads) {
+      ledTerm = status.appliedTerm();
+      cluster.onLeadersStatus(status);
+    }
+    if (isListDue.getAndSet(false)
+        || (leads && monitor.awaitsReadiness())
+        || System.nanoTime() - listedNanos > TimeUnit.MILLISECONDS.toNanos(LIST_EVERY_MS)) {
+      pollList();
+    }
+    if (status != null && leads) {
+      monitor.markReady(status);
+    }
+    monitor.reportLevels();
+  }
+
+  /**
+   * Null without an answer, as from a member that has not been part of a quorum since its start.
+   */
+  private @Nullable MemberStatus askStatus() {
+    try {
+      return MemberStatus.of(api.post("maintenance/status", Map.of(), ANSWER_MS));
+    } catch (IOException e) {
+      LOG.trace("{} has no status", node, e);
+      return null;
+    }
+  }
+
+  private void pollList() throws IOException {
+    listedNanos = System.nanoTime();
+    long changes = cluster.list.changeCount();
+    List<MemberList.Entry> listed =
+        cluster.list.parse(api.getAsPeer("members", Map.of(), ANSWER_MS));
+    answers.incrementAndGet();
+    // A leader that adds a second member loses its quorum with that, and no other leader follows.
+    if (ledTerm > 0 && !ended) {
+      MemberStatus after = askStatus();
+      cluster.list.onLeadersList(
+          listed, ledTerm, after == null ? 0 : after.appliedIndex(), changes);
+    }
+    monitor.reportConfiguration(listed);
+  }
+
+  @Override
+  public void sample() {
+    wake.release();
+    sampleContact();
+  }
+
+  @Override
+  public void sampleContact() {
+    monitor.reportContact();
+  }
+
+  @Override
+  public NodeReport lastReport() {
+    return monitor.report();
+  }
+
+  @Override
+  public ReplicaView probe() {
+    return new EtcdReplica(monitor, cluster.keys);
+  }
+
+  @Override
+  public List<LinkSuspicion> suspicions(Collection<NodeId> members) {
+    return monitor.suspicions(members);
+  }
+
+  @Override
+  public OptionalLong sentMessageCount() {
+    return OptionalLong.of(answers.get());
+  }
+
+  @Override
+  public boolean hasKnownLeader() {
+    return monitor.report().leader() != null;
+  }
+
+  @Override
+  public void reconnectMember(NodeId member) {
+    // etcd does that ten times a second.
+  }
+
+  // Changing the cluster
+
+  @Override
+  public CompletableFuture<Void> joinAsLearner(
+      Collection<NodeId> contacts, @Nullable CommandId cause) {
+    join(contacts, cause);
+    return cluster.changes.promote(this);
+  }
+
+  @Override
+  public CompletableFuture<Void> removeMember(NodeId member) {
+    return cluster.changes.remove(this, member);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> hasMember(NodeId member) {
+    return cluster.changes.isMember(this, member);
+  }
+
+  @Override
+  public CompletableFuture<?> acquireLeadership() {
+    return cluster.changes.moveLeader(node);
+  }
+
+  // The process
+
+  @Override
+  public Optional<Phrase> refusalReason(FaultKind fault) {
+    return fault == FaultKind.FREEZE && !process.canSuspend()
+        ? Optional.of(Explanation.ETCD_CANNOT_SUSPEND.of())
+        : Optional.empty();
+  }
+
+  @Override
+  public void freeze() {
+    setFrozen(true);
+  }
+
+  @Override
+  public void unfreeze() {
+    setFrozen(false);
+  }
+
+  private void setFrozen(boolean on) {
+    frozen = on;
+    monitor.setFrozen(on);
+    process.setSuspended(on);
+  }
+
+  @Override
+  public void disconnect() {
+    ended = true;
+    monitor.end();
+    api.close();
+    wake.release();
+  }
+
+  @Override
+  public CompletableFuture<Void> discard() {
+    disconnect();
+    process.kill();
+    return exit.thenRun(() -> {});
+  }
+
+  CompletableFuture<Void> stop() {
+    disconnect();
+    process.terminate();
+    process.setSuspended(false);
+    return exit.copy()
+        .completeOnTimeout(Phrase.EMPTY, STOP_SECONDS, TimeUnit.SECONDS)
+        .thenCompose(over -> discard());
+  }
+
+  // What the engine does not offer
+
+  @Override
+  public CompletableFuture<Void> stepDown() {
+    return refuse(Explanation.ETCD_NO_ELECTION_CALL);
+  }
+
+  @Override
+  public CompletableFuture<Void> startElection() {
+    return refuse(Explanation.ETCD_NO_ELECTION_CALL);
+  }
+
+  @Override
+  public CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(String key, long seed) {
+    return refuse(Explanation.ETCD_OWN_PROCESS);
+  }
+
+  @Override
+  public void corruptNextPut(@Nullable String key, Consumer<StateCorruptor.Change> then) {
+    throw new UnsupportedOperationException(Explanation.ETCD_OWN_PROCESS.with());
+  }
+
+  @Override
+  public CompletableFuture<Boolean> cancelPutCorruption() {
+    return refuse(Explanation.ETCD_OWN_PROCESS);
+  }
+
+  @Override
+  public CompletableFuture<Long> delayDiskWrites(int delayMs) {
+    return refuse(Explanation.ETCD_OWN_PROCESS);
+  }
+
+  private static <T> CompletableFuture<T> refuse(Explanation why) {
+    return CompletableFuture.failedFuture(new RefusedByNodeException(why.of()));
+  }
+}

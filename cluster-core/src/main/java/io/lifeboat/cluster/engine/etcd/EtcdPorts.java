@@ -1,0 +1,138 @@
+package io.lifeboat.cluster.engine.etcd;
+
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.datadir.DurableFile;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.TextFile;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The ports of one cluster on 127.0.0.1, for all nine possible nodes. etcd stores them in its
+ * files, so they never change. They lie below the range that systems give to outgoing connections,
+ * so that a port stays free while its member is down. Holding the proxy's ports claims the whole
+ * block.
+ */
+final class EtcdPorts implements AutoCloseable {
+  static final String HOST = "127.0.0.1";
+  static final List<NodeId> NODES = IntStream.rangeClosed(1, 9).mapToObj(NodeId::of).toList();
+
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdPorts.class);
+  private static final String FILE = "etcd-ports";
+  private static final int FIRST_BASE = 20_000;
+  private static final int BLOCK = 100;
+  private static final int BLOCKS = 120;
+
+  private final int base;
+  private final Map<NodeId, ServerSocket> proxies = new TreeMap<>();
+
+  private EtcdPorts(int base) throws IOException {
+    this.base = base;
+    try {
+      for (NodeId node : NODES) {
+        proxies.put(node, listen(proxyPort(node)));
+        requireFree(node);
+      }
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** Claims the ports that this data directory has had, or else free ones. */
+  static EtcdPorts claim(Path root) throws IOException {
+    Path file = root.resolve(FILE);
+    if (Files.exists(file)) {
+      String stored = TextFile.read(file, BLOCK).strip();
+      if (!stored.matches("[23]\\d{4}")) {
+        throw new IOException(file + " has an impossible value: " + stored);
+      }
+      return new EtcdPorts(Integer.parseInt(stored));
+    }
+    int first = ThreadLocalRandom.current().nextInt(BLOCKS);
+    for (int i = 0; i < BLOCKS; i++) {
+      EtcdPorts ports;
+      try {
+        ports = new EtcdPorts(FIRST_BASE + (first + i) % BLOCKS * BLOCK);
+      } catch (ExplainedIOException taken) {
+        LOG.debug("The next block is tried", taken);
+        continue;
+      }
+      try {
+        DurableFile.replace(file, (ports.base + "\n").getBytes(StandardCharsets.UTF_8));
+      } catch (IOException e) {
+        ports.close();
+        throw e;
+      }
+      return ports;
+    }
+    throw new ExplainedIOException(Explanation.ETCD_NO_PORTS.of());
+  }
+
+  private static ServerSocket listen(int port) throws IOException {
+    try {
+      return new ServerSocket(port, 128, InetAddress.ofLiteral(HOST));
+    } catch (IOException e) {
+      throw new ExplainedIOException(Explanation.ETCD_PORT_TAKEN.of(Integer.toString(port)), e);
+    }
+  }
+
+  /** Call this before a member starts, so that no other program is taken for it. */
+  void requireFree(NodeId node) throws IOException {
+    listen(clientPort(node)).close();
+    listen(peerPort(node)).close();
+  }
+
+  int clientPort(NodeId node) {
+    return base + node.number();
+  }
+
+  private int proxyPort(NodeId node) {
+    return base + 10 + node.number();
+  }
+
+  /** Where the member itself listens for its peers. Only Lifeboat connects there. */
+  int peerPort(NodeId node) {
+    return base + 20 + node.number();
+  }
+
+  String clientUrl(NodeId node) {
+    return url(clientPort(node));
+  }
+
+  /** The URL that the member advertises to its peers, which is that of its proxy. */
+  String peerUrl(NodeId node) {
+    return url(proxyPort(node));
+  }
+
+  static String url(int port) {
+    return "http://" + HOST + ":" + port;
+  }
+
+  Optional<NodeId> nodeWithPeerUrl(String url) {
+    return NODES.stream().filter(node -> peerUrl(node).equals(url)).findFirst();
+  }
+
+  Map<NodeId, ServerSocket> proxySockets() {
+    return Collections.unmodifiableMap(proxies);
+  }
+
+  @Override
+  public void close() {
+    proxies.values().forEach(Http::close);
+  }
+}

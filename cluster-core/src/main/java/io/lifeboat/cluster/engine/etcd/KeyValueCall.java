@@ -1,0 +1,62 @@
+package io.lifeboat.cluster.engine.etcd;
+
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.keyvalue.Versioned;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** An operation as a call of etcd's gateway, and the entry in its answer. */
+record KeyValueCall(
+    String path, Map<String, ?> request, Function<JsonNode, @Nullable Versioned> entry) {
+  /**
+   * @param serializable whether the member answers a read from its own state
+   */
+  static KeyValueCall of(Operation operation, boolean serializable) {
+    String key = EtcdApi.toBase64(operation.key());
+    return switch (operation) {
+      case Operation.Put put ->
+          new KeyValueCall(
+              "kv/put",
+              Map.of("key", key, "value", EtcdApi.toBase64(put.value()), "prev_kv", true),
+              answer ->
+                  new Versioned(
+                      put.value(),
+                      revision(answer),
+                      EtcdApi.number(answer.path("prev_kv").path("version")) + 1));
+      case Operation.Get _ ->
+          new KeyValueCall(
+              "kv/range",
+              Map.of("key", key, "serializable", serializable),
+              answer ->
+                  answer.path("kvs").isEmpty()
+                      ? null
+                      : EtcdApi.toEntry(answer.path("kvs").path(0)));
+      case Operation.Scan scan ->
+          new KeyValueCall(
+              "kv/range",
+              Map.of(
+                  "key",
+                  key,
+                  "range_end",
+                  EtcdApi.rangeEnd(scan.key()),
+                  "count_only",
+                  true,
+                  "serializable",
+                  serializable),
+              KeyValueCall::toCount);
+      case Operation.CompareAndSet _, Operation.Delete _, Operation.Mark _, Operation.Restore _ ->
+          throw new IllegalArgumentException("No client of etcd sends " + operation);
+    };
+  }
+
+  private static Versioned toCount(JsonNode answer) {
+    long count = EtcdApi.number(answer.path("count"));
+    return new Versioned(Long.toString(count), revision(answer), count);
+  }
+
+  private static long revision(JsonNode answer) {
+    return EtcdApi.number(answer.path("header").path("revision"));
+  }
+}

@@ -1,0 +1,281 @@
+package io.lifeboat.cluster.engine.etcd;
+
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.network.MessageClassifier;
+import io.lifeboat.cluster.network.MessageEnvelope;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stands between the members, and applies the faults of their links to each single message. A
+ * member fetches its messages from each peer as the response to a long-lived request, so the caller
+ * of a stream is its receiver. Without a stream, the sender posts them.
+ */
+final class PeerProxy implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerProxy.class);
+
+  /**
+   * After this time on a cut link, etcd must see its connection fail. Else it takes the peer for
+   * active, and accepts changes of members that are not safe.
+   */
+  private static final int STALL_MS = 5_000;
+
+  private static final int CHECK_MS = 20;
+  private static final int SNAPSHOT_WAIT_SECONDS = 60;
+  private static final int MOST_CONNECTIONS = 2_048;
+  private static final int MOST_FRAMES = 1_024;
+  private static final byte[] ACCEPTED =
+      new Http.Head("HTTP/1.1 204 No Content", List.of()).toClosingBytes();
+
+  private final EtcdPorts ports;
+  private final ClusterNetwork network;
+  private final MessageMonitor monitor;
+  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+
+  private interface Exchange {
+    void run() throws IOException, InterruptedException;
+  }
+
+  PeerProxy(EtcdPorts ports, ClusterNetwork network, MessageMonitor monitor) {
+    this.ports = ports;
+    this.network = network;
+    this.monitor = monitor;
+    ports.proxySockets().forEach((node, server) -> spawn(() -> accept(node, server)));
+  }
+
+  /** Runs an exchange on a new thread, and closes these sockets when it ends. */
+  private Thread spawn(Exchange exchange, Socket... sockets) {
+    return Thread.ofVirtual()
+        .name("etcd-proxy")
+        .start(
+            () -> {
+              try {
+                exchange.run();
+              } catch (IOException e) {
+                LOG.trace("A connection between members has ended", e);
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              } finally {
+                for (Socket socket : sockets) {
+                  Http.close(socket);
+                  open.remove(socket);
+                }
+              }
+            });
+  }
+
+  private void accept(NodeId node, ServerSocket server) throws IOException {
+    while (!server.isClosed()) {
+      Socket caller = server.accept();
+      if (open.size() < MOST_CONNECTIONS) {
+        open.add(caller);
+        spawn(() -> serve(node, caller), caller);
+      } else {
+        Http.close(caller);
+      }
+    }
+  }
+
+  private void serve(NodeId callee, Socket socket) throws IOException, InterruptedException {
+    socket.setTcpNoDelay(true);
+    socket.setSoTimeout(STALL_MS);
+    InputStream in = new BufferedInputStream(socket.getInputStream());
+    Request request = new Request(callee, socket, Http.Head.read(in), in);
+    NodeId caller = ports.nodeWithPeerUrl(request.head.header("X-PeerURLs")).orElse(null);
+    String path = request.head.subject();
+    if (caller == null) {
+      // Probes and questions about members and versions do not name their sender.
+      if (!network.refuses(callee, callee)) {
+        pass(request, new byte[0]);
+      }
+    } else if (path.startsWith("/raft/stream/")) {
+      stream(request, caller);
+    } else if (path.equals("/raft/snapshot")) {
+      passSnapshot(request, caller);
+    } else {
+      post(request, caller);
+    }
+  }
+
+  private record Request(NodeId callee, Socket socket, Http.Head head, InputStream in) {}
+
+  /** Passes on a request and its response as they are. {@code read} is its body so far. */
+  private void pass(Request request, byte[] read) throws IOException {
+    try (Socket member = Http.connect(ports.peerPort(request.callee))) {
+      request.socket.setSoTimeout(0);
+      OutputStream out = member.getOutputStream();
+      out.write(request.head.toClosingBytes());
+      out.write(read);
+      spawn(() -> request.in.transferTo(out), member);
+      member.getInputStream().transferTo(request.socket.getOutputStream());
+    }
+  }
+
+  /** Waits as a connection over a cut link would. Returns whether the link has healed. */
+  private boolean stallWhileCut(NodeId from, NodeId to) {
+    for (int waited = 0;
+        waited < STALL_MS && network.matrix().isCut(from, to);
+        waited += CHECK_MS) {
+      Polling.pause(CHECK_MS);
+    }
+    return !network.matrix().isCut(from, to);
+  }
+
+  // Streams
+
+  private void stream(Request request, NodeId receiver) throws IOException {
+    NodeId sender = request.callee;
+    if (network.refuses(receiver, sender)) {
+      network.counters().countRefused(receiver, sender);
+      return;
+    }
+    if (!stallWhileCut(sender, receiver) || network.refuses(receiver, sender)) {
+      return;
+    }
+    try (Socket member = Http.connect(ports.peerPort(sender))) {
+      request.socket.setSoTimeout(0);
+      member.getOutputStream().write(request.head.toClosingBytes());
+      // The sender must notice at once when the receiver has gone.
+      spawn(() -> request.in.transferTo(OutputStream.nullOutputStream()), member);
+      InputStream in = new BufferedInputStream(member.getInputStream());
+      Http.Head response = Http.Head.read(in);
+      OutputStream out = request.socket.getOutputStream();
+      out.write(response.without("Transfer-Encoding").toClosingBytes());
+      if (!response.subject().equals("200")) {
+        response.body(in).transferTo(out);
+        return;
+      }
+      BlockingQueue<byte[]> frames = new ArrayBlockingQueue<>(MOST_FRAMES);
+      Thread writer =
+          spawn(
+              () -> {
+                while (!member.isClosed()) {
+                  out.write(frames.take());
+                }
+              },
+              member);
+      try {
+        forward(
+            new RaftStream(response.body(in), request.head.subject().contains("/msgapp/")),
+            sender,
+            receiver,
+            frames);
+      } finally {
+        writer.interrupt();
+      }
+    }
+  }
+
+  /** A full queue loses messages, as etcd's own does. */
+  private void forward(RaftStream stream, NodeId from, NodeId to, BlockingQueue<byte[]> frames)
+      throws IOException {
+    long wholeNanos = System.nanoTime();
+    while (System.nanoTime() - wholeNanos < TimeUnit.MILLISECONDS.toNanos(STALL_MS)) {
+      RaftMessage message = stream.read();
+      boolean isCut = network.matrix().isCut(from, to);
+      if (message.type() != 0) {
+        relay(from, to, message, () -> frames.offer(stream.frame(message)));
+      } else if (!isCut) {
+        var _ = frames.offer(stream.frame(message));
+      }
+      wholeNanos = isCut ? wholeNanos : System.nanoTime();
+    }
+  }
+
+  private void relay(NodeId from, NodeId to, RaftMessage message, Runnable deliver) {
+    monitor.onSent(from, to, message);
+    // A forwarded write would be applied twice. TCP never duplicates it, so no fault may.
+    boolean isNeverDuplicated = message.isResponse() || message.kind() == MessageKind.CLIENT;
+    MessageClassifier.Classification what =
+        new MessageClassifier.Classification(
+            message.kind(), message.term() == 0 ? null : (Long) message.term());
+    network.relay(
+        new MessageEnvelope(from, to, what, isNeverDuplicated, message.bytes().length),
+        () -> {
+          monitor.onDelivered(from, to, message);
+          deliver.run();
+        });
+  }
+
+  // Single requests
+
+  private void post(Request request, NodeId from) throws IOException {
+    NodeId to = request.callee;
+    byte[] body = request.head.body(request.in).readNBytes(RaftStream.MOST_BYTES);
+    RaftMessage message = RaftMessage.parse(body);
+    if (network.refuses(from, to)) {
+      monitor.onRefused(from, to, message);
+      return;
+    }
+    boolean isCut = network.matrix().isCut(from, to);
+    if (network.isFaultFree(from, to)) {
+      relay(from, to, message, () -> {});
+      pass(request, body);
+    } else {
+      relay(from, to, message, () -> spawn(() -> postLater(request, body)));
+      if (isCut) {
+        stallWhileCut(from, to);
+      } else {
+        request.socket.getOutputStream().write(ACCEPTED);
+      }
+    }
+  }
+
+  private void postLater(Request request, byte[] body) throws IOException {
+    if (network.refuses(request.callee, request.callee)) {
+      return;
+    }
+    try (Socket member = Http.connect(ports.peerPort(request.callee))) {
+      member.setSoTimeout(STALL_MS);
+      member.getOutputStream().write(request.head.toClosingBytes());
+      member.getOutputStream().write(body);
+      member.getInputStream().transferTo(OutputStream.nullOutputStream());
+    }
+  }
+
+  /** A snapshot may be large, so it waits at its sender while a fault delays or holds it. */
+  private void passSnapshot(Request request, NodeId from) throws IOException, InterruptedException {
+    NodeId to = request.callee;
+    RaftMessage message =
+        new RaftMessage(RaftMessage.SNAPSHOT, monitor.termOf(from), 0, 0, false, new byte[0]);
+    if (network.refuses(from, to)) {
+      monitor.onRefused(from, to, message);
+      return;
+    }
+    CountDownLatch released = new CountDownLatch(1);
+    relay(from, to, message, released::countDown);
+    for (int waited = 0; waited < SNAPSHOT_WAIT_SECONDS; waited++) {
+      if (released.await(1, TimeUnit.SECONDS)) {
+        if (!network.refuses(from, to)) {
+          pass(request, new byte[0]);
+        }
+        return;
+      }
+      if (network.inFlight().oldest().stream()
+          .noneMatch(each -> each.kind() == MessageKind.INSTALL)) {
+        return; // it was dropped
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    ports.close();
+    open.forEach(Http::close);
+  }
+}

@@ -1,0 +1,117 @@
+package io.lifeboat.cluster.membership;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.engine.ExternalCluster;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.NodeHandle;
+import io.lifeboat.cluster.node.Outcomes;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Follows the changes of members that users make with an external engine's own tools, and starts
+ * its members with other flags. Runs on the conductor's thread.
+ */
+public final class ExternalMembers {
+  /** The cause of the faults that end with a member, and of those that extend to a new one. */
+  private static final CommandId OUTSIDE = new CommandId("outside");
+
+  private final ClusterContext context;
+  private final ExternalCluster cluster;
+  private final NodeProcesses processes;
+  private final MembershipChanges changes;
+  private final Map<NodeId, Long> ids = new HashMap<>();
+
+  public ExternalMembers(
+      ClusterContext context,
+      ExternalCluster cluster,
+      NodeProcesses processes,
+      MembershipChanges changes) {
+    this.context = context;
+    this.cluster = cluster;
+    this.processes = processes;
+    this.changes = changes;
+  }
+
+  /** Makes the nodes match the cluster's own list. Call it a few times a second. */
+  public void reconcile() {
+    List<ExternalCluster.Listed> listed = cluster.members().orElse(null);
+    if (listed == null || changes.isChanging()) {
+      ids.clear();
+      return;
+    }
+    List<NodeId> before = context.members();
+    for (NodeId node : before) {
+      NodeHandle slot = context.nodeHandle(node);
+      boolean stays =
+          listed.stream()
+              .anyMatch(member -> member.node().equals(node) && !isReplaced(slot, member));
+      if (!stays && slot.status != NodeStatus.STARTING) {
+        processes.retire(slot, OUTSIDE);
+      }
+    }
+    for (ExternalCluster.Listed member : listed) {
+      ids.put(member.node(), member.id());
+      if (!context.members().contains(member.node())) {
+        admit(member.node());
+        context.publish(
+            new Fact.NodeStartRefused(member.node(), Explanation.ETCD_ADDED_OUTSIDE.of()), null);
+      }
+      context.nodeHandle(member.node()).learning = member.learner();
+    }
+    if (!context.members().equals(before)) {
+      changes.persistMembers();
+    }
+  }
+
+  /** Whether the node was removed and added again between two calls. */
+  private boolean isReplaced(NodeHandle slot, ExternalCluster.Listed member) {
+    return slot.life == null && ids.getOrDefault(slot.node, member.id()) != member.id();
+  }
+
+  private void admit(NodeId node) {
+    changes.reserveEndpoint(node, OUTSIDE);
+    NodeHandle slot = context.addNode(node);
+    slot.status = NodeStatus.STOPPED;
+    slot.added = false;
+  }
+
+  /**
+   * A restored directory brings its own members, so any node may start before a leader has listed
+   * them.
+   */
+  public CompletableFuture<Outcome> start(CommandId id, OperatorCommand.StartWithFlags command) {
+    reconcile();
+    NodeId node = command.node();
+    boolean isMember = context.members().contains(node);
+    if (node.isClient()
+        || (!isMember && cluster.members().isPresent() && !context.runningNodes().isEmpty())) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ETCD_ADD_FIRST, node);
+    }
+    if (isMember
+        && (context.nodeHandle(node).life != null
+            || context.nodeHandle(node).status == NodeStatus.STARTING)) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_RUNNING, node);
+    }
+    try {
+      cluster.setFlags(node, command.flags());
+    } catch (IOException e) {
+      return CompletableFuture.completedFuture(
+          new Outcome.Fail(FailReason.BAD_ARGUMENT, Outcomes.reasonOf(e)));
+    }
+    if (!isMember) {
+      admit(node);
+    }
+    return processes.startManually(id, context.nodeHandle(node));
+  }
+}

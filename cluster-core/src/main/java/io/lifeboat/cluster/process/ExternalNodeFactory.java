@@ -1,0 +1,68 @@
+package io.lifeboat.cluster.process;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.engine.ExternalCluster;
+import io.lifeboat.cluster.engine.LeaderListener;
+import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.engine.NodeSetup;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.NodeFactory;
+import io.lifeboat.cluster.node.NodeHandle;
+import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the members of an external engine.
+ *
+ * @param machine what the cluster starts its processes with
+ */
+public record ExternalNodeFactory(
+    ClusterContext context,
+    ExternalCluster cluster,
+    LocalMachine machine,
+    LeaderListener leaders,
+    Predicate<SwitchName> isOn)
+    implements NodeFactory {
+  @Override
+  public NodeProcess open(NodeHandle slot, @Nullable CommandId cause, Consumer<Phrase> whenDead)
+      throws IOException {
+    if (slot.added && slot.learning) {
+      cluster.addLearner(slot.node);
+    }
+    return cluster.open(
+        new NodeSetup(
+            slot.node,
+            context.config,
+            context.network,
+            context.tcp,
+            context.data.of(slot.node),
+            slot.tookPart,
+            context.facts,
+            leaders,
+            isOn,
+            error -> whenDead.accept(Outcomes.reasonOf(error))));
+  }
+
+  @Override
+  public CompletableFuture<Void> close(NodeId node, NodeProcess life) {
+    return cluster.stop(life);
+  }
+
+  @Override
+  public boolean hasLog(NodeId node) throws IOException {
+    return context.engine.files().hasLog(context.data.of(node));
+  }
+
+  @Override
+  public void closeAll() {
+    cluster.close();
+    machine.close();
+  }
+}
