@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.OperatorCommand.ClientRead;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
@@ -138,7 +139,7 @@ class SessionManagerTest {
   @Test
   void newClusterClosesPreviousCluster() {
     try (Session next =
-        sessions.replaceOwn(own, new NewClusterSettings(Algorithm.PAXOS, 3, false))) {
+        sessions.replaceOwn(own, new NewClusterSettings(EngineKind.PAXOS, 3, false))) {
       assertThat(next.visibleCluster().config().algorithm()).isEqualTo(Algorithm.PAXOS);
       assertThat(phase(own)).isEqualTo(Phase.STOPPED);
       assertThat(sessions.hasBackgroundSession()).isFalse();

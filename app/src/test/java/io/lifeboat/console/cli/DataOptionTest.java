@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.datadir.StoredCluster;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
@@ -45,9 +45,9 @@ class DataOptionTest {
     assertThat(opened)
         .map(DataOptionTest::kind)
         .containsExactly(
-            new StoredCluster(3, Algorithm.PAXOS, ToleranceLevel.HIGH),
-            new StoredCluster(3, Algorithm.PAXOS, ToleranceLevel.HIGH),
-            new StoredCluster(3, Algorithm.PAXOS, ToleranceLevel.NONE));
+            new StoredCluster(3, EngineKind.PAXOS, ToleranceLevel.HIGH),
+            new StoredCluster(3, EngineKind.PAXOS, ToleranceLevel.HIGH),
+            new StoredCluster(3, EngineKind.PAXOS, ToleranceLevel.NONE));
   }
 
   @ParameterizedTest
@@ -84,7 +84,7 @@ class DataOptionTest {
     Files.writeString(file, "\ufeffnodes = 3 \r\ntolerance=High \r\n", StandardCharsets.UTF_16LE);
     open();
     assertThat(kind(opened.getFirst()))
-        .isEqualTo(new StoredCluster(3, Algorithm.RAFT, ToleranceLevel.HIGH));
+        .isEqualTo(new StoredCluster(3, EngineKind.ATOMIX, ToleranceLevel.HIGH));
 
     note("nodes=3\ntolerance=hihg\n");
     assertThat(open()).isEqualTo(ExitCode.USAGE);
@@ -108,11 +108,11 @@ class DataOptionTest {
     assertThat(first.code()).as(first.output()).isZero();
     assertThat(second.code()).as(second.output()).isZero();
     assertThat(StoredCluster.read(data))
-        .contains(new StoredCluster(1, Algorithm.RAFT, ToleranceLevel.HIGH));
+        .contains(new StoredCluster(1, EngineKind.ATOMIX, ToleranceLevel.HIGH));
   }
 
   private static StoredCluster kind(ClusterConfig config) {
-    return new StoredCluster(config.size(), config.algorithm(), config.tolerance());
+    return new StoredCluster(config.size(), config.engine(), config.tolerance());
   }
 
   private Path note(String text) throws IOException {

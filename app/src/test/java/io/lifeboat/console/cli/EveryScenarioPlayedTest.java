@@ -1,9 +1,11 @@
 package io.lifeboat.console.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.hunt.PlanGenerator;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.state.headline.SentenceCheck;
@@ -50,7 +52,8 @@ class EveryScenarioPlayedTest {
   @Test
   @Tag("slow")
   void everyScenarioHolds() throws IOException {
-    assertAllHold(run(BuiltInScenarios.NAMES));
+    assertAllHold(
+        run(BuiltInScenarios.NAMES.stream().filter(name -> !name.startsWith("etcd-")).toList()));
     assertSentencesAreTrue();
   }
 
@@ -65,8 +68,9 @@ class EveryScenarioPlayedTest {
   @ParameterizedTest
   @EnumSource
   @Tag("slow")
-  void narrationIsAccurateForGeneratedRuns(Algorithm algorithm) throws IOException {
-    PlanGenerator generator = new PlanGenerator(algorithm, false, null);
+  void narrationIsAccurateForGeneratedRuns(EngineKind engine) throws IOException {
+    assumeTrue(CommandSupport.of(engine).unavailableReason().isEmpty(), "etcd is not installed");
+    PlanGenerator generator = new PlanGenerator(engine, false, null);
     List<String> files = new ArrayList<>();
     for (long seed = FIRST_DRAWN_SEED; seed < FIRST_DRAWN_SEED + DRAWN; seed++) {
       Path file = folder.resolve("seed-" + seed + ".json");
@@ -75,6 +79,28 @@ class EveryScenarioPlayedTest {
     }
     run(files);
     assertSentencesAreTrue();
+  }
+
+  /** {@code -Detcd.runs=10} repeats them. */
+  @Test
+  @Tag("slow")
+  void scenariosHoldOnEtcd() throws IOException {
+    assumeTrue(
+        CommandSupport.of(EngineKind.ETCD).unavailableReason().isEmpty(), "etcd is not installed");
+    for (int round = 0; round < Integer.getInteger("etcd.runs", 1); round++) {
+      assertAllHold(
+          run(
+              List.of(
+                  "relentless",
+                  "leader-loss",
+                  "leader-isolated",
+                  "minority-partition",
+                  "bridge",
+                  "etcd-stale-read"),
+              "--engine",
+              "etcd"));
+      assertSentencesAreTrue();
+    }
   }
 
   /** A run that the others kept from reaching a verdict is repeated alone. */

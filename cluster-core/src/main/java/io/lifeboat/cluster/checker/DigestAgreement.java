@@ -39,11 +39,14 @@ public final class DigestAgreement {
       };
   private Fact.@Nullable ReplicasAgree agreed;
   private @Nullable Difference difference;
-private String unit = "index";
+  private String unit = "index";
 
   public void accept(FactRecord record) {
     switch (record.fact()) {
-      case Fact.ClusterStarting starting -> { members.addAll(starting.nodes()); unit = starting.runsOn().isExternal() ? "revision" : "index"; }
+      case Fact.ClusterStarting starting -> {
+        members.addAll(starting.nodes());
+        unit = starting.runsOn().isExternal() ? "revision" : "index";
+      }
       // A node that starts replays its log, so its earlier reports no longer describe it.
       case Fact.NodeStarting starting -> {
         latest.remove(starting.node());
@@ -126,7 +129,9 @@ private String unit = "index";
         members.size() <= 1
             ? "There is one replica, at " + unit + " " + index + "."
             : running.size()
-                + " replicas have the same digest at " + unit + " "
+                + " replicas have the same digest at "
+                + unit
+                + " "
                 + index
                 + describeAbsentNodes()
                 + ".");
@@ -190,7 +195,9 @@ private String unit = "index";
 
   private record Difference(Fact.ReplicaDigest one, Fact.ReplicaDigest other) {
     String describe(String unit) {
-      return "At " + unit + " "
+      return "At "
+          + unit
+          + " "
           + one.index()
           + " the digests differ: "
           + one.node()

@@ -53,7 +53,8 @@ final class CommandLimits {
       case NemesisCommand.StepDown c -> Optional.of(c.node());
       case NemesisCommand.ForceElection c -> Optional.of(c.node());
       case NemesisCommand.ChangeState c -> Optional.of(c.node());
-      case NemesisCommand.CauseHazard c when c.hazard() != Hazard.LOSE_HOST ->
+      case NemesisCommand.CauseHazard c
+          when c.hazard() != Hazard.LOSE_HOST && c.hazard() != Hazard.SMALL_QUOTA ->
           Optional.of(c.node());
       default -> Optional.empty();
     };

@@ -28,6 +28,7 @@ import tools.jackson.databind.ObjectWriter;
  * @param clients how client requests ended; null when it is not known
  * @param startupMs from the start of the cluster to its first acknowledged write
  * @param algorithm "raft" or "paxos"; null in older reports, which all used Raft
+ * @param engine "etcd"; null for the usual engine of the algorithm
  */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record ScenarioReport(
@@ -50,7 +51,8 @@ public record ScenarioReport(
     Reaction reaction,
     @Nullable ClientSummary clients,
     @Nullable String algorithm,
-    @Nullable UnansweredWrites unansweredWrites) {
+    @Nullable UnansweredWrites unansweredWrites,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String engine) {
 
   private static final ObjectWriter WRITER =
       JsonMappers.INDENTED
@@ -66,6 +68,52 @@ public record ScenarioReport(
     failovers = List.copyOf(failovers);
     checks = List.copyOf(checks);
     steps = List.copyOf(steps);
+  }
+
+  /** A report of a run on the usual engine of its algorithm. */
+  public ScenarioReport(
+      String scenario,
+      long seed,
+      int nodes,
+      long durationMs,
+      Operations operations,
+      List<Failover> failovers,
+      @Nullable Long unavailableMs,
+      DigestAgreement.Agreement digests,
+      List<CheckResult> checks,
+      Verdict verdict,
+      @Nullable String obstacle,
+      int electionTimeoutMs,
+      int heartbeatMs,
+      boolean flushOnCommit,
+      @Nullable Long startupMs,
+      List<StepReport> steps,
+      Reaction reaction,
+      @Nullable ClientSummary clients,
+      @Nullable String algorithm,
+      @Nullable UnansweredWrites unansweredWrites) {
+    this(
+        scenario,
+        seed,
+        nodes,
+        durationMs,
+        operations,
+        failovers,
+        unavailableMs,
+        digests,
+        checks,
+        verdict,
+        obstacle,
+        electionTimeoutMs,
+        heartbeatMs,
+        flushOnCommit,
+        startupMs,
+        steps,
+        reaction,
+        clients,
+        algorithm,
+        unansweredWrites,
+        null);
   }
 
   /** A report without the algorithm and the unanswered writes. */
@@ -107,6 +155,7 @@ public record ScenarioReport(
         steps,
         reaction,
         clients,
+        null,
         null,
         null);
   }

@@ -520,7 +520,7 @@ final class ScenarioRun {
         obstacle,
         scenario.electionTimeoutMs(),
         scenario.heartbeatMs(),
-        scenario.flushOnCommit(),
+        scenario.flushOnCommit() || scenario.engine().isExternal(),
         startupMs,
         stepReports,
         state.reaction(),
@@ -529,7 +529,8 @@ final class ScenarioRun {
         audit == null || audit.unreadable() > 0
             ? null
             : new ScenarioReport.UnansweredWrites(
-                audit.notKnownApplied(), audit.notKnown() - audit.notKnownApplied()));
+                audit.notKnownApplied(), audit.notKnown() - audit.notKnownApplied()),
+        scenario.engine().isExternal() ? scenario.engine().word() : null);
   }
 
   private ScenarioReport.Operations operations(OperationCounter.Totals totals) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.checker.Verdict;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,7 +116,7 @@ class HuntTest implements HuntListener {
 
   @Test
   void abandonsRunAtTimeLimit() throws Exception {
-    Plan plan = new PlanGenerator(Algorithm.RAFT, false, null).generate(1);
+    Plan plan = new PlanGenerator(EngineKind.ATOMIX, false, null).generate(1);
     TrialPool.Runner endless =
         (_, _) -> {
           new CountDownLatch(1).await();
@@ -174,7 +174,8 @@ class HuntTest implements HuntListener {
   private HuntProgress hunt(Duration time, Integer runs, int atOnce, TrialPool.Runner runner)
       throws Exception {
     HuntSettings settings =
-        new HuntSettings(1, time, runs, Algorithm.RAFT, null, false, Set.of(SwitchName.VOTE_GUARD));
+        new HuntSettings(
+            1, time, runs, EngineKind.ATOMIX, null, false, Set.of(SwitchName.VOTE_GUARD));
     Hunt hunt = new Hunt(settings, this, runner, atOnce, () -> true, nanos::get);
     hunt.run();
     return hunt.progress();

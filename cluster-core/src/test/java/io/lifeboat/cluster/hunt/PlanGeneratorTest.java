@@ -2,7 +2,7 @@ package io.lifeboat.cluster.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.Check;
@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 
 class PlanGeneratorTest {
   private static final List<Plan> RAFT =
-      plans(new PlanGenerator(Algorithm.RAFT, true, null), 1_000);
+      plans(new PlanGenerator(EngineKind.ATOMIX, true, null), 1_000);
 
   @Test
   void sameSeedGivesSamePlan() {
-    Plan again = new PlanGenerator(Algorithm.RAFT, true, null).generate(7);
+    Plan again = new PlanGenerator(EngineKind.ATOMIX, true, null).generate(7);
 
     assertThat(again).isEqualTo(RAFT.get(7));
     assertThat(again.steps()).isNotEqualTo(RAFT.get(8).steps());
@@ -78,13 +78,13 @@ class PlanGeneratorTest {
   @Test
   void generatesOnlySupportedStepsForEveryClusterSize() {
     for (int nodes = 1; nodes <= 9; nodes++) {
-      for (Plan plan : plans(new PlanGenerator(Algorithm.PAXOS, false, nodes), 15)) {
+      for (Plan plan : plans(new PlanGenerator(EngineKind.PAXOS, false, nodes), 15)) {
         assertThat(plan.scenario().nodes()).isEqualTo(nodes);
         assertThat(words(plan))
             .contains("heal-all")
             .doesNotContain("add-node", "remove-node", "replace-node", "fill-disk");
       }
-      for (Plan plan : plans(new PlanGenerator(Algorithm.RAFT, false, nodes), 15)) {
+      for (Plan plan : plans(new PlanGenerator(EngineKind.ATOMIX, false, nodes), 15)) {
         assertThat(plan.scenario().nodes()).isEqualTo(nodes);
       }
     }

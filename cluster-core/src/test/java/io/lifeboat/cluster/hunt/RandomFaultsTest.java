@@ -3,7 +3,7 @@ package io.lifeboat.cluster.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.Seeds;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.RunResult;
@@ -28,8 +28,8 @@ class RandomFaultsTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void randomFaultsViolateNoGuarantee(long seed) throws Exception {
-    Algorithm algorithm = seed % 3 == 0 ? Algorithm.PAXOS : Algorithm.RAFT;
-    Plan plan = new PlanGenerator(algorithm, false, null).generate(seed);
+    EngineKind engine = seed % 3 == 0 ? EngineKind.PAXOS : EngineKind.ATOMIX;
+    Plan plan = new PlanGenerator(engine, false, null).generate(seed);
     Scenario scenario = plan.scenario();
 
     RunResult result =

@@ -2,7 +2,7 @@ package io.lifeboat.cluster.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.scenario.StepAction;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ class ShrinkerTest {
 
   @Test
   void leavesNonReproduciblePlanUnchanged() throws Exception {
-    Plan plan = new PlanGenerator(Algorithm.RAFT, false, null).generate(1);
+    Plan plan = new PlanGenerator(EngineKind.ATOMIX, false, null).generate(1);
 
     assertThat(shrink(plan, _ -> false)).isEqualTo(plan);
     assertThat(improvements).isEmpty();

@@ -20,6 +20,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.journal.ScanOptions;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
@@ -199,7 +200,7 @@ class QuorumRecoveryTest {
       PendingRecovery recovery = prepare(data);
       recovery.commit(data);
       // The next start repeats this step, and moves the other nodes' files.
-      Engine.of(Algorithm.RAFT)
+      Engine.of(EngineKind.ATOMIX)
           .files()
           .makeSoleMember(N2, data.of(N2), recovery.lastIndex(), recovery.term());
     }
@@ -252,7 +253,7 @@ class QuorumRecoveryTest {
 
   private static PendingRecovery prepare(DataDirectory data) throws Exception {
     long last =
-        Engine.of(Algorithm.RAFT)
+        Engine.of(EngineKind.ATOMIX)
             .files()
             .scanStopped(N2, data.of(N2), ScanOptions.forStoppedNode(), true)
             .readableIndex();

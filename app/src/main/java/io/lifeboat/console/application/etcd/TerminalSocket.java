@@ -7,8 +7,8 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.history.FactJson;
 import io.lifeboat.cluster.text.ExplainedIOException;
-import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.ConsoleState;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Lets {@code lifeboat env} and {@code lifeboat member} reach a console's etcd cluster, through a
@@ -38,6 +39,7 @@ import tools.jackson.core.JacksonException;
  */
 public final class TerminalSocket implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(TerminalSocket.class);
+  private static final JsonMapper MAPPER = FactJson.with();
   private static final int MOST_BYTES = 64 * 1024;
   private static final int MOST_CALLERS = 16;
   private static final long LIMIT_SECONDS = 120;
@@ -121,14 +123,13 @@ public final class TerminalSocket implements AutoCloseable {
   }
 
   private static void write(SocketChannel channel, Object message) throws IOException {
-    Channels.newOutputStream(channel).write(JsonMappers.ONE_LINE.writeValueAsBytes(message));
+    Channels.newOutputStream(channel).write(MAPPER.writeValueAsBytes(message));
     channel.shutdownOutput();
   }
 
   private static <T> T read(SocketChannel channel, Class<T> type) throws IOException {
     try {
-      return JsonMappers.ONE_LINE.readValue(
-          Channels.newInputStream(channel).readNBytes(MOST_BYTES), type);
+      return MAPPER.readValue(Channels.newInputStream(channel).readNBytes(MOST_BYTES), type);
     } catch (JacksonException e) {
       throw new ExplainedIOException(Explanation.NO_ANSWER.of(), e);
     }

@@ -1,11 +1,15 @@
 package io.lifeboat.console.ui.detection;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.narration.SwitchFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -13,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
@@ -78,9 +83,14 @@ final class SwitchList {
     }
 
     void show(boolean on, EngineKind engine) {
-      toggle.setDisable(NotOffered.by(engine, new SetSwitch(name, true)).isPresent());
+      Optional<Explanation> missing = NotOffered.by(engine, new SetSwitch(name, true));
+      toggle.setDisable(missing.isPresent());
       toggle.setSelected(on);
-      words.setText(i18n.text(SwitchFormatter.effect(name, on)));
+      words.setText(
+          i18n.text(
+              missing
+                  .map(why -> Text.of(FactsMsg.CANNOT_NOT_OFFERED, new Phrases.Key(why)))
+                  .orElse(Text.of(SwitchFormatter.effect(name, on)))));
     }
   }
 }

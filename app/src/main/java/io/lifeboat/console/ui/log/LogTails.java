@@ -111,6 +111,12 @@ record LogTails(List<Row> rows, boolean isBroken) {
     if (state.run().algorithm() == Algorithm.PAXOS) {
       return slot(state.logs().slots().rows().get(node.node()), node, index, leader != null);
     }
+    if (state.run().engine().isExternal()) {
+      // The terms of its entries are not known.
+      return index > node.commitIndex()
+          ? Entry.UNCOMMITTED
+          : slot(null, node, index, leader != null);
+    }
     OptionalLong term = state.logs().log(node.node()).termAt(index);
     if (index > node.commitIndex()) {
       OptionalLong leaders = leader == null ? term : state.logs().log(leader).termAt(index);

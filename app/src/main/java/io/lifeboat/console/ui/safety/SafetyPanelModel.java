@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.safety;
 
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.recording.linearizability.ConflictDiagramModel;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 record SafetyPanelModel(
     List<PropertyResult> judgements,
     Set<SwitchName> switchesOn,
+    boolean hasGuards,
     @Nullable Long originMicros,
     @Nullable ConflictDiagramModel conflict) {
 
@@ -42,6 +44,7 @@ record SafetyPanelModel(
     return new SafetyPanelModel(
         List.copyOf(all),
         state.switchesOn(),
+        state.run().engine() == EngineKind.ATOMIX,
         Clock.lastFaultMicros(state),
         ConflictDiagramModel.of(state));
   }
@@ -53,11 +56,6 @@ record SafetyPanelModel(
 
   boolean has(Property property) {
     return judgements.stream().anyMatch(judgement -> judgement.property() == property);
-  }
-
-  /** Only Raft has guards. */
-  boolean hasGuards() {
-    return has(Property.ELECTION_SAFETY);
   }
 
   private long count(Verdict verdict) {

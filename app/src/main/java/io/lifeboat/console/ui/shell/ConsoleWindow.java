@@ -344,7 +344,8 @@ public final class ConsoleWindow {
                   new NewClusterSettings(
                       now.run().engine(),
                       now.members().voters().size(),
-                      now.run().surroundings().placement() != Placement.THREADS),
+                      now.run().surroundings().placement() != Placement.THREADS
+                          && !now.run().engine().isExternal()),
                   start,
                   overlays::close);
           overlays.showForm(form);

@@ -1,10 +1,9 @@
 package io.lifeboat.console.application.text;
-import io.lifeboat.cluster.model.EngineKind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.text;
-import io.lifeboat.cluster.model.EngineKind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import java.text.MessageFormat;
 import java.util.ResourceBundle;
 import org.junit.jupiter.api.Test;

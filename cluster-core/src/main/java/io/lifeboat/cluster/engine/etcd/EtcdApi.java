@@ -2,7 +2,6 @@ package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.keyvalue.Versioned;
-import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.JsonMappers;
 import java.io.BufferedInputStream;
@@ -38,13 +37,13 @@ final class EtcdApi implements AutoCloseable {
 
   /** An answer that is an error, with its gRPC code; 0 if it has none. */
   static final class ErrorAnswer extends ExplainedIOException {
-    static final int RESOURCE_EXHAUSTED = 8;
-    static final int UNAVAILABLE = 14;
+
+    private static final int UNAVAILABLE = 14;
     private static final long serialVersionUID = 1L;
     private static final int UNKNOWN = 2;
     private static final int DEADLINE_EXCEEDED = 4;
 
-    final int code;
+    private final int code;
     private final String text;
 
     ErrorAnswer(int code, String text) {
@@ -64,9 +63,9 @@ final class EtcdApi implements AutoCloseable {
     }
   }
 
-  EtcdApi(EtcdPorts ports, NodeId node) {
-    client = new Port(ports.clientPort(node), new ConcurrentLinkedDeque<>());
-    peer = new Port(ports.peerPort(node), new ConcurrentLinkedDeque<>());
+  EtcdApi(int clientPort, int peerPort) {
+    client = new Port(clientPort, new ConcurrentLinkedDeque<>());
+    peer = new Port(peerPort, new ConcurrentLinkedDeque<>());
   }
 
   /** Calls the gRPC gateway. A member serves it only once it has been part of a quorum. */

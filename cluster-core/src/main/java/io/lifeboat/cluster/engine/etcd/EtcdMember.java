@@ -62,7 +62,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
       throws IOException {
     this.node = setup.node();
     this.cluster = cluster;
-    this.api = new EtcdApi(cluster.ports, node);
+    this.api = new EtcdApi(cluster.ports.clientPort(node), cluster.ports.peerPort(node));
     this.monitor =
         new MemberMonitor(
             node, setup.facts(), setup.leaders(), cluster.list, setup.config().heartbeatMs());

@@ -46,6 +46,7 @@ class AlarmCatalogueTest {
           LEADER_FLAPPING,
           SERVICE_UNAVAILABLE,
           CANNOT_TELL,
+          NO_SPACE,
           EMERGENCY,
           DEGRADED,
           SHED_RATE,

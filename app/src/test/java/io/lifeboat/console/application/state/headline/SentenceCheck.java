@@ -188,9 +188,7 @@ public final class SentenceCheck {
   }
 
   private String english(Text text) {
-    return Messages.of(Language.ENGLISH)
-        .forAlgorithm(reducer.state().run().algorithm())
-        .format(text);
+    return Messages.of(Language.ENGLISH).forEngine(reducer.state().run().engine()).format(text);
   }
 
   private void require(boolean holds, String claim) {

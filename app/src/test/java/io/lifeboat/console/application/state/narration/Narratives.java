@@ -24,7 +24,7 @@ final class Narratives {
   }
 
   static List<String> of(ConsoleState state, int fromSequence, Language language) {
-    Messages messages = Messages.strict(language).forAlgorithm(state.run().algorithm());
+    Messages messages = Messages.strict(language).forEngine(state.run().engine());
     List<String> lines = new ArrayList<>();
     for (ClusterEvent o : state.events()) {
       boolean ofAnotherBundle = o.category() == ClusterEvent.Category.ALARM;

@@ -86,6 +86,7 @@ class AlarmDataExtractorTest {
             DegradationConditions.NONE,
             Set.of(),
             Set.of(),
+            false,
             SurroundingsView.NONE.certificates(),
             Set.of());
     Fact told = new Fact.ReplicaDigest(NodeId.of(1), 7, "00");

@@ -1,0 +1,96 @@
+package io.lifeboat.console.application.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.MemberSettings;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.Facts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TerminalSocketTest {
+  private static final NodeId N2 = NodeId.of(2);
+  private static final Fact.MembersSetUp SET_UP =
+      new Fact.MembersSetUp(
+          "3.4.23",
+          "/tmp/it's here",
+          IntStream.rangeClosed(1, 4)
+              .mapToObj(
+                  i ->
+                      new MemberSettings(
+                          NodeId.of(i),
+                          i < 4 ? "a" + i : null,
+                          "http://127.0.0.1:2000" + i,
+                          "http://127.0.0.1:2001" + i,
+                          "n" + i,
+                          List.of()))
+              .toList());
+  private static final ConsoleState STATE =
+      Facts.healthy(3)
+          .fold()
+          .next(new FactRecord(1_000, 9_000_000, FactRecord.CONDUCTOR, null, SET_UP))
+          .state();
+
+  @TempDir Path data;
+
+  @Test
+  void terminalGetsEnvironmentAndOnlyCommandsForMembers() throws IOException {
+    try (Cluster notStarted = new EmbeddedCluster(ClusterConfig.defaults(1));
+        var _ = new TerminalSocket(data, notStarted, () -> STATE)) {
+      assertThat(TerminalSocket.ask(data, null).orElseThrow().environment())
+          .isEqualTo(EtcdEnvironment.of(STATE).orElseThrow());
+      assertThat(outcomeOf(new OperatorCommand.StartWithFlags(N2, List.of("--pre-vote"))))
+          .isEqualTo(new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_NOT_RUNNING.of()));
+      assertThat(outcomeOf(new NemesisCommand.HealAll("")))
+          .isEqualTo(new Outcome.Fail(FailReason.NOT_ALLOWED, Explanation.NEEDS_INSTRUCTOR.of()));
+    }
+    assertThat(TerminalSocket.ask(data, null)).isEmpty();
+  }
+
+  private Outcome outcomeOf(Command command) throws IOException {
+    return TerminalSocket.ask(data, command).orElseThrow().outcome();
+  }
+
+  @Test
+  void environmentListsOnlyMembersAsEndpointsAndQuotesPaths() {
+    EtcdEnvironment environment = EtcdEnvironment.of(STATE).orElseThrow();
+
+    assertThat(environment.lines(EtcdEnvironment.Shell.SH))
+        .contains(
+            "export"
+                + " ETCDCTL_ENDPOINTS=http://127.0.0.1:20001,http://127.0.0.1:20002,http://127.0.0.1:20003",
+            "export LIFEBOAT_DATA='/tmp/it'\\''s here'",
+            "export N4_PEER=http://127.0.0.1:20014");
+    assertThat(environment.lines(EtcdEnvironment.Shell.POWERSHELL))
+        .contains("$env:LIFEBOAT_DATA = '/tmp/it''s here'");
+    assertThat(environment.scrapeConfiguration())
+        .contains("job_name: lifeboat-etcd", "'127.0.0.1:20003'")
+        .doesNotContain("20004");
+  }
+
+  @Test
+  void actionsShowTheirCommandsOnlyWithEtcd() {
+    assertThat(EtcdctlCommands.of(new OperatorCommand.TransferLeadership(N2), STATE))
+        .containsExactly("etcdctl move-leader a2");
+    assertThat(EtcdctlCommands.of(new OperatorCommand.ClientWrite("k", "$(x)"), STATE))
+        .containsExactly("etcdctl put -- k '$(x)'");
+    assertThat(EtcdctlCommands.of(new OperatorCommand.RemoveNode(N2), Facts.healthy(3).state()))
+        .isEmpty();
+  }
+}

@@ -1,0 +1,248 @@
+package io.lifeboat.cluster.engine.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.DelayShape;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkShapes;
+import io.lifeboat.cluster.model.MemberSettings;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.cluster.runtime.FactWatch;
+import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real etcd processes, changed by commands and by the real etcdctl. */
+@Timeout(300)
+class EtcdClusterTest {
+  private static final NodeId N1 = NodeId.of(1);
+  private static final NodeId N4 = NodeId.of(4);
+  private static final ClusterConfig CONFIG =
+      ClusterConfig.defaults(36).withEngine(EngineKind.ETCD).withSize(3).withTimeouts(1_000, 100);
+
+  private EmbeddedCluster cluster;
+  private FactWatch facts;
+  private NodeId leader;
+
+  @BeforeAll
+  static void requireEtcd() {
+    Optional<Phrase> missing = new EtcdEngine().unavailableReason();
+    assumeTrue(missing.isEmpty(), missing::toString);
+  }
+
+  private void start(ClusterConfig config) {
+    cluster = new EmbeddedCluster(config);
+    facts = new FactWatch(cluster);
+    cluster.start().toCompletableFuture().join();
+    leader = facts.await(Fact.FirstWriteAcknowledged.class, first -> true).leader();
+  }
+
+  @AfterEach
+  void close() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  private Outcome run(Command command) {
+    return cluster.submit(command).outcome().toCompletableFuture().join();
+  }
+
+  private void carryOut(Command command) {
+    assertThat(run(command)).as(command.toString()).isInstanceOf(Outcome.Ok.class);
+  }
+
+  private MemberSettings settings(NodeId node) {
+    return facts.all(Fact.MembersSetUp.class).getLast().nodes().get(node.number() - 1);
+  }
+
+  private boolean etcdctl(NodeId via, String... arguments)
+      throws IOException, InterruptedException {
+    ProcessBuilder builder =
+        new ProcessBuilder("etcdctl")
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    builder.command().addAll(List.of(arguments));
+    builder.environment().put("ETCDCTL_ENDPOINTS", settings(via).clientUrl());
+    return builder.start().waitFor() == 0;
+  }
+
+  private WriteAudit audit() {
+    carryOut(new OperatorCommand.SetWorkload(CONFIG.workload().withEnabled(false)));
+    return cluster.auditWrites().toCompletableFuture().join();
+  }
+
+  private static List<ProcessHandle> etcdProcesses() {
+    return ProcessHandle.current()
+        .children()
+        .filter(child -> child.info().command().orElse("").endsWith("etcd"))
+        .toList();
+  }
+
+  @Test
+  void faultsOfLinksAndProcessesLoseAndDoubleNoWrite() {
+    start(CONFIG);
+    Set<Link> links = new HashSet<>(LinkShapes.between(Set.of(NodeId.CLIENT), CONFIG.nodes()));
+    LinkEffect twice = new LinkEffect(false, 0, 0, DelayShape.UNIFORM, 0, 100, 0, 0, 0);
+    carryOut(new NemesisCommand.DisturbLinks(links, Set.of(), twice, 0));
+    facts.await(Fact.FaultChanged.class, fault -> fault.phase() == FaultPhase.VERIFIED);
+
+    for (Function<NodeId, Command> fault :
+        List.<Function<NodeId, Command>>of(
+            node -> new NemesisCommand.IsolateNode(node, 0),
+            node -> new NemesisCommand.FreezeNode(node, 0),
+            node -> new NemesisCommand.KillNode(node, 0))) {
+      long before = facts.lastSequence();
+      NodeId lost = facts.all(Fact.FirstWriteAcknowledged.class).getLast().leader();
+      carryOut(fault.apply(lost));
+      facts.awaitAfter(
+          before, Fact.FirstWriteAcknowledged.class, first -> !first.leader().equals(lost));
+      String id =
+          facts
+              .awaitAfter(
+                  before,
+                  Fact.FaultChanged.class,
+                  changed -> changed.phase() == FaultPhase.VERIFIED)
+              .id();
+      carryOut(new NemesisCommand.RevertFault(id));
+      facts.awaitAfter(
+          facts.lastSequence(), Fact.ReplicaDigest.class, digest -> digest.node().equals(lost));
+    }
+
+    assertThat(audit()).extracting(WriteAudit::lost, WriteAudit::doubled).containsExactly(0L, 0L);
+    assertThat(cluster.judgeOperations().toCompletableFuture().join().linearizable()).isTrue();
+    assertThat(facts.all(Fact.MessageAnswered.class))
+        .anyMatch(vote -> vote.message() == MessageKind.VOTE && vote.granted());
+  }
+
+  @Test
+  void changesWithEtcdctlBecomeFactsAndCloseLeavesNothing() throws Exception {
+    start(CONFIG);
+    NodeId other = FactWatch.otherThan(leader, 3);
+    assertThat(etcdctl(leader, "move-leader", settings(other).id())).isTrue();
+    facts.await(Fact.LeaderReady.class, ready -> ready.node().equals(other));
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () ->
+                etcdctl(
+                    other,
+                    "member",
+                    "add",
+                    "n4",
+                    "--learner",
+                    "--peer-urls",
+                    settings(N4).peerUrl()));
+    facts.await(Fact.NodeStartRefused.class, waiting -> waiting.node().equals(N4));
+    assertThat(
+            run(new OperatorCommand.StartWithFlags(N4, List.of("--data-dir", "/tmp/n4")))
+                .explanation()
+                .is(Explanation.ETCD_BAD_DIRECTORY))
+        .isTrue();
+    carryOut(new OperatorCommand.StartWithFlags(N4, List.of("--data-dir", "n4-new")));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> etcdctl(other, "member", "promote", settings(N4).id()));
+    facts.await(
+        Fact.RoleChanged.class, role -> role.node().equals(N4) && role.role() == Role.FOLLOWER);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> etcdctl(other, "member", "remove", settings(leader).id()));
+    facts.await(Fact.NodeRemoved.class, removed -> removed.node().equals(leader));
+
+    List<ProcessHandle> processes = etcdProcesses();
+    carryOut(new NemesisCommand.FreezeNode(N4, 0));
+    cluster.close();
+    assertThat(processes).isNotEmpty().noneMatch(ProcessHandle::isAlive);
+    assertThat(Path.of(facts.all(Fact.MembersSetUp.class).getLast().directory())).doesNotExist();
+  }
+
+  @Test
+  void statusShowsLeaderWhenLogIsSilent() {
+    start(CONFIG.withSize(1));
+    long term = facts.all(Fact.LeaderReady.class).getLast().term();
+
+    carryOut(new OperatorCommand.StopNode(N1));
+    carryOut(new OperatorCommand.StartWithFlags(N1, List.of("--log-level=error")));
+
+    assertThat(facts.await(Fact.FirstWriteAcknowledged.class, first -> first.term() > term).term())
+        .isEqualTo(term + 1);
+  }
+
+  @Test
+  @Tag("slow")
+  void wipedMemberIsRefusedUntilRebuilt() {
+    start(CONFIG);
+    NodeId wiped = FactWatch.otherThan(leader, 3);
+    carryOut(new NemesisCommand.WipeDisk(wiped, false));
+
+    assertThat(run(new OperatorCommand.StartNode(wiped)).explanation().toString())
+        .contains("already been bootstrapped");
+    carryOut(new OperatorCommand.RebuildNode(wiped));
+
+    assertThat(audit().lost()).isZero();
+    carryOut(new OperatorCommand.CompareReplicas());
+    assertThat(facts.await(Fact.ReplicasAgree.class, agree -> true).nodes()).hasSize(3);
+  }
+
+  @Test
+  @Tag("slow")
+  void smallQuotaRefusesWritesUntilReverted() {
+    start(CONFIG);
+    carryOut(new NemesisCommand.CauseHazard(leader, Hazard.SMALL_QUOTA, 0, 0));
+    facts.await(Fact.SpaceAlarm.class, Fact.SpaceAlarm::raised);
+    assertThat(run(new OperatorCommand.ClientWrite("a", "1"))).isInstanceOf(Outcome.Fail.class);
+
+    carryOut(new NemesisCommand.HealAll(""));
+    facts.await(Fact.SpaceAlarm.class, alarm -> !alarm.raised());
+    carryOut(new OperatorCommand.ClientWrite("a", "2"));
+    assertThat(audit()).extracting(WriteAudit::lost, WriteAudit::doubled).containsExactly(0L, 0L);
+  }
+
+  @Test
+  @Tag("slow")
+  void keptDirectoryContinuesWithItsMembersAndPorts(@TempDir Path data) {
+    start(CONFIG.withDataDirectory(data));
+    carryOut(new OperatorCommand.ClientWrite("a", "kept"));
+    carryOut(new OperatorCommand.ReplaceNode(leader, N4));
+    String url = settings(N4).clientUrl();
+    cluster.close();
+
+    start(CONFIG.withDataDirectory(data));
+
+    assertThat(ReadAnswer.of(run(new OperatorCommand.ClientRead("a"))).value()).isEqualTo("kept");
+    assertThat(settings(N4).clientUrl()).isEqualTo(url);
+    assertThat(facts.all(Fact.HistoryRestarted.class)).isEmpty();
+  }
+}

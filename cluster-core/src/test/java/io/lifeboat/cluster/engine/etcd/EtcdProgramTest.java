@@ -1,0 +1,69 @@
+package io.lifeboat.cluster.engine.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lifeboat.cluster.engine.OperationResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EtcdProgramTest {
+  @TempDir Path folder;
+
+  @Test
+  void missingProgramSaysHowToInstallIt() {
+    assertThatThrownBy(() -> EtcdProgram.find(null, folder.toString()))
+        .hasMessageContaining("apt install etcd-server");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"etcd Version: 3.3.25", "something else"})
+  void oldOrOtherProgramIsRefused(String output) throws IOException {
+    Path program = Files.writeString(folder.resolve("etcd"), "#!/bin/sh\necho " + output + "\n");
+    program.toFile().setExecutable(true);
+
+    assertThatThrownBy(() -> EtcdProgram.find(program.toString(), ""))
+        .hasMessageContaining("3.4 or later");
+  }
+
+  @Test
+  void flagsAreReadAsEtcdReadsThem() throws IOException {
+    assertThat(
+            MemberFlags.parse(
+                List.of("--force-new-cluster", "--data-dir", "n1-x", "-pre-vote=false")))
+        .isEqualTo(Map.of("force-new-cluster", "true", "data-dir", "n1-x", "pre-vote", "false"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--log-outputs=/etc/x",
+        "--listen-client-urls=http://0.0.0.0:1",
+        "--wal-dir=x",
+        "--discovery=x",
+        "--log-level",
+        "--pre-vote=maybe",
+        "n1"
+      })
+  void flagThatNamesFileOrHostOrLacksValueIsRefused(String flag) {
+    assertThatThrownBy(() -> MemberFlags.parse(List.of(flag)))
+        .hasMessageStartingWith(flag + " is not accepted");
+  }
+
+  @Test
+  void writeThatExceedsQuotaIsNotKnown() {
+    IOException error = new EtcdApi.ErrorAnswer(8, "etcdserver: mvcc: database space exceeded");
+
+    assertThat(EtcdClient.toResultOfWrite(error, false))
+        .isInstanceOf(OperationResult.NotKnown.class);
+    assertThat(EtcdClient.toResultOfWrite(error, true))
+        .isEqualTo(new OperationResult.Fail(OperationResult.Reason.NO_SPACE));
+  }
+}
