@@ -102,6 +102,11 @@ public final class CommandService {
     return ever.apply(command).andThen(() -> CommandCheck.check(command, state));
   }
 
+  /** Whether the command is possible in this state for a user with every permission. */
+  public static boolean isPossible(Command command, ConsoleState state) {
+    return CommandCheck.check(command, state).isAllowed();
+  }
+
   /** Describes what the command would do in this state. */
   public Text preview(Command command, ConsoleState state) {
     return CommandPreview.preview(command, state);

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.training.drill.StepExecutor;
@@ -87,7 +88,10 @@ final class DemoActions {
         break;
       }
       due.remove();
-      commands.stream().filter(each -> !isNoOp(each, state)).forEach(now::add);
+      // A command that the console refuses leaves no fact, so its end would be awaited in vain.
+      commands.stream()
+          .filter(each -> !isNoOp(each, state) && CommandService.isPossible(each, state))
+          .forEach(now::add);
     }
     for (Command command : now) {
       given.add(new PendingCommand(command, state.nowMicros()));

@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +109,18 @@ class DemoTest {
     assertThat(run.isWaiting()).as("nothing tells that it acted").isTrue();
     after(run, healthy, 30);
     assertThat(run.hasTimedOut()).isTrue();
+  }
+
+  @Test
+  void skipsTransferToNodeThatAlreadyLeads() {
+    DemoRun run = new DemoRun(BuiltInIncidents.load("dead-connection").demo(), 7);
+    ConsoleState ledByN1 = picture(Facts.healthy(3));
+    after(run, ledByN1, 0);
+
+    assertThat(after(run, ledByN1, 0.1)).isEmpty();
+
+    assertThat(run.number()).isEqualTo(1);
+    assertThat(run.isWaiting()).isFalse();
   }
 
   /** The same picture, in which this command has been carried out. */

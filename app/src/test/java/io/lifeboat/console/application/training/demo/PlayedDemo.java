@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
@@ -18,6 +19,8 @@ import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,15 +88,20 @@ final class PlayedDemo implements AutoCloseable {
         });
   }
 
-  /** On a cluster such as a console begins with. */
+  /** On the demonstration's own cluster, or on one such as a console begins with. */
   static PlayedDemo on(Demo demo, long seed) throws Exception {
+    Drill setting = demo.setting();
+    ClusterConfig usual =
+        ClusterConfig.defaults(seed)
+            .withAlgorithm(demo.algorithm())
+            .withTolerance(ToleranceLevel.MEDIUM)
+            .withPolicy(
+                BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA));
     EmbeddedCluster cluster =
         new EmbeddedCluster(
-            ClusterConfig.defaults(seed)
-                .withAlgorithm(demo.algorithm())
-                .withTolerance(ToleranceLevel.MEDIUM)
-                .withPolicy(
-                    BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA)));
+            setting == null
+                ? usual
+                : DrillCluster.config(setting, seed).orElseThrow().withAccess(Access.FULL));
     PlayedDemo played = new PlayedDemo(new DemoRun(demo, seed), cluster);
     cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
     played.await("a leader", Duration.ofMinutes(1), state -> state.service().leaderReady());
