@@ -23,6 +23,8 @@ public interface ProgramLauncher {
   }
 
   /**
+   * Starts the program.
+   *
    * @param output receives each line of both its output streams, on one thread
    */
   Running launch(String name, ProcessBuilder program, Consumer<String> output) throws IOException;
