@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.JudgementLimit;
 import io.lifeboat.cluster.model.Link;
@@ -24,6 +25,7 @@ import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
@@ -161,6 +163,25 @@ public final class SampleFacts {
         new Fact.CommandRequested(new CommandId("c92"), new OperatorCommand.RecoverQuorum(N2)));
     facts.add(new Fact.CommandRequested(new CommandId("c93"), new NemesisCommand.KillNewMember(0)));
     facts.add(new Fact.QuorumRecovered(N2, 40, List.of(N1, N3), 7, "before-recovery-1"));
+    List<String> flags = List.of("--data-dir=n2-restored");
+    facts.add(
+        new Fact.CommandRequested(
+            new CommandId("c94"), new OperatorCommand.StartWithFlags(N2, flags)));
+    facts.add(
+        new Fact.MembersSetUp(
+            "3.4.23",
+            "data",
+            List.of(
+                new MemberSettings(
+                    N2,
+                    "8e9e05c52164694d",
+                    "http://127.0.0.1:2379",
+                    "http://127.0.0.1:2380",
+                    "n2-restored",
+                    flags))));
+    facts.add(new Fact.KeysObserved(Map.of("drill/leader", "n1")));
+    facts.add(new Fact.SpaceAlarm(true, 2_097_152));
+    facts.add(new Fact.HistoryRestarted(N2, HistoryOrigin.SNAPSHOT));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

@@ -31,6 +31,8 @@ class PlanGeneratorTest {
   void generatesEveryStepAndEventKind() {
     // Not drawn: it needs hosts; it may lose writes; a kill that waits for an event does the same.
     Set<String> words = new HashSet<>(Set.of("lose-host", "recover-quorum", "kill-new-member"));
+    // These belong to the drills on etcd: only a trainee's commands undo them.
+    words.addAll(Set.of("start-with-flags", "small-quota"));
     Set<Object> events = new HashSet<>();
     for (DrawnStep step : steps(RAFT)) {
       words.add(step.word());

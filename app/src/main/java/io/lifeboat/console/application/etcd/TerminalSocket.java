@@ -56,6 +56,8 @@ public final class TerminalSocket implements AutoCloseable {
   record Request(@Nullable Command command) {}
 
   /**
+   * The console's answer to a request.
+   *
    * @param environment null while the cluster has not reported it
    * @param outcome null without a command
    */

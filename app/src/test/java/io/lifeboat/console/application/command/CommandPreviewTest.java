@@ -80,7 +80,8 @@ class CommandPreviewTest {
             leadership(),
             others(),
             degradation(),
-            logbook())
+            logbook(),
+            etcd())
         .flatMap(List::stream)
         .toList();
   }
@@ -393,6 +394,23 @@ class CommandPreviewTest {
             Facts.healthy(3),
             new SwitchCommand.SetSwitch(SwitchName.SCHEDULED_BACKUP, false)),
         of("n1 leads 3", Facts.healthy(3)));
+  }
+
+  private static List<Case> etcd() {
+    Facts stopped = Facts.healthyEtcd(3).killed(2);
+    return List.of(
+        of(
+            "etcd, n2 is killed",
+            stopped,
+            new OperatorCommand.StartWithFlags(N2, List.of("--data-dir=n2-restored"))),
+        of(
+            "etcd, n2 is killed",
+            stopped,
+            new NemesisCommand.CauseHazard(N1, Hazard.SMALL_QUOTA, 0, 0)),
+        of(
+            "etcd, n2 is killed",
+            stopped,
+            new SwitchCommand.SetSwitch(SwitchName.QUORUM_READS, false)));
   }
 
   private static List<Case> logbook() {

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.MessageKind;
@@ -28,11 +29,20 @@ public final class Facts {
     return facts;
   }
 
+  /** As {@link #healthy}, with etcd as the engine. */
+  public static Facts healthyEtcd(int nodes) {
+    return starting(nodes, EngineKind.ETCD).ready(1, 1);
+  }
+
   /** So many nodes are up as followers of term 0. */
   public static Facts starting(int nodes) {
+    return starting(nodes, EngineKind.ATOMIX);
+  }
+
+  private static Facts starting(int nodes, EngineKind engine) {
     Facts facts = new Facts();
     List<NodeId> ids = IntStream.rangeClosed(1, nodes).mapToObj(NodeId::of).toList();
-    facts.add(new Fact.ClusterStarting(ids, 500, 100, false, 42));
+    facts.add(new Fact.ClusterStarting(ids, 500, 100, false, 42, null, engine));
     for (NodeId id : ids) {
       facts.add(new Fact.NodeStarting(id));
       facts.add(new Fact.RoleChanged(id, Role.FOLLOWER, 0));

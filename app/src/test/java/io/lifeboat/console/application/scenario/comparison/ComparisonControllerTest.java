@@ -260,6 +260,7 @@ class ComparisonControllerTest {
             "backup",
             "backup+retry+degrade",
             "raft",
-            "paxos");
+            "paxos",
+            "etcd");
   }
 }

@@ -15,6 +15,7 @@ import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
@@ -104,6 +105,21 @@ class NarrativeTest {
         .add(new Fact.QuorumRecovered(N2, 40, List.of(N1, N3), 7, "before-recovery-1"), "c1")
         .add(new Fact.NodeRemoved(N1), "c1")
         .add(new Fact.NodeRemoved(N3), "c1");
+  }
+
+  private static Facts etcd() {
+    Facts facts =
+        Facts.healthyEtcd(3)
+            .add(new Fact.SpaceAlarm(true, 2_097_152))
+            .add(new Fact.SpaceAlarm(false, 65_536))
+            .killed(1)
+            .killed(2)
+            .killed(3)
+            .requested(
+                "c1", new OperatorCommand.StartWithFlags(N2, List.of("--force-new-cluster")));
+    Stream.of(HistoryOrigin.values())
+        .forEach(origin -> facts.add(new Fact.HistoryRestarted(N2, origin), "c1"));
+    return facts;
   }
 
   /** Whatever else can happen, one after the other. */
@@ -281,6 +297,13 @@ class NarrativeTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
+  void narratesEtcdAlarmsAndRestores(Language language) {
+    Golden.compare(
+        "narratives", "etcd." + language.tag() + ".txt", Narratives.of(etcd(), 12, language));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
   void narratesNemesisActions(Language language) {
     Golden.compare(
         "narratives", "nemesis." + language.tag() + ".txt", Narratives.of(nemesis(), 20, language));
@@ -330,6 +353,7 @@ class NarrativeTest {
                 everythingElse(),
                 nemesis(),
                 recovery(),
+                etcd(),
                 DamageRun.facts(),
                 DegradationRun.facts())
             .flatMap(facts -> facts.records().stream())

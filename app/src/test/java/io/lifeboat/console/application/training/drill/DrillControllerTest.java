@@ -51,7 +51,7 @@ class DrillControllerTest {
         DrillRun.text().replace("\"the-leader-dies\"", "\"mine\""));
     desk.refresh();
     work();
-    assertThat(desk.entries()).hasSize(BuiltInDrills.NAMES.size() + 1);
+    assertThat(desk.entries()).hasSize(BuiltInDrills.ALL.size() + 1);
     assertThat(desk.entries().getLast().own()).isTrue();
     assertThat(desk.entries().getFirst().best()).isNull();
     desk.start(desk.entries().getLast().drill(), 9);
