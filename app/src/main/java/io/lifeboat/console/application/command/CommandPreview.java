@@ -4,6 +4,7 @@ import static io.lifeboat.console.application.state.narration.Wording.joinSenten
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.console.application.etcd.EtcdctlCommands;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.CommandMsg;
@@ -68,6 +69,12 @@ final class CommandPreview {
   }
 
   private static Text describeQuorum(List<Command> commands, ConsoleState state) {
+    if (commands.stream()
+        .anyMatch(
+            command ->
+                command instanceof OperatorCommand.StartWithFlags c && !c.flags().isEmpty())) {
+      return Text.of(EtcdMsg.PREVIEW_FLAGS_DECIDE);
+    }
     QuorumForecast forecast = QuorumForecast.of(commands, state);
     if (!forecast.isKnown() && forecast.hasQuorum()) {
       return Text.of(FactsMsg.QUORUM_NOT_KNOWN);

@@ -25,6 +25,7 @@ import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.state.narration.SwitchFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -84,7 +85,10 @@ final class PreviewFormatter {
       OperatorCommand command, List<NodeId> nodes, ConsoleState state) {
     return switch (command) {
       case OperatorCommand.StartNode _ -> Text.of(CommandMsg.PREVIEW_START, Wording.of(nodes));
-      case OperatorCommand.StartWithFlags c -> Text.of(CommandMsg.PREVIEW_START, c.node());
+      case OperatorCommand.StartWithFlags c ->
+          c.flags().isEmpty()
+              ? Text.of(CommandMsg.PREVIEW_START, c.node())
+              : Text.of(EtcdMsg.PREVIEW_START_WITH_FLAGS, c.node(), String.join(" ", c.flags()));
       case OperatorCommand.StopNode _ ->
           withLeader(
               Text.of(CommandMsg.PREVIEW_STOP, nodeNames(nodes, state)),

@@ -93,8 +93,8 @@ record QuorumChange(Effect effect, Topology after) {
                 new QuorumChange(Effect.LOSS, now.withoutRunning(c.node()));
             case EXPIRE_CERTIFICATE, REPLACE_KEY ->
                 new QuorumChange(Effect.LOSS, now.withIsolated(c.node()));
-            case SKEW_CLOCK, STRANGER, REFUSE_CONNECTIONS, SMALL_QUOTA ->
-                new QuorumChange(Effect.NONE, now);
+            case SMALL_QUOTA -> new QuorumChange(Effect.PAUSE, now.withoutRunning(c.node()));
+            case SKEW_CLOCK, STRANGER, REFUSE_CONNECTIONS -> new QuorumChange(Effect.NONE, now);
           };
       case NemesisCommand.UnfreezeNode c ->
           new QuorumChange(Effect.BACK, now.withRunning(c.node()));
