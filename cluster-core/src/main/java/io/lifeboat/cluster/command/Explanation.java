@@ -242,6 +242,7 @@ public enum Explanation implements Template {
   NOT_VOTING_YET("{0} does not vote after {1#} ms; it goes on trying"),
   ENDED_BEFORE_VOTING(
       "{0} was ended before it voted; it may be a member already: start it, or remove it"),
+  MAY_BE_LEARNER("{0}; {1} may already be a learner, so start it or remove it"),
   FILES_NOT_DELETED("its files could not be deleted: {0}"),
 
   // Rolling restart

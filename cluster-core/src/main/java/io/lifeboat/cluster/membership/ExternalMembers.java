@@ -14,8 +14,10 @@ import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -31,6 +33,9 @@ public final class ExternalMembers {
   private final NodeProcesses processes;
   private final MembershipChanges changes;
   private final Map<NodeId, Long> ids = new HashMap<>();
+
+  /** Nodes whose addition got no answer. A later leader may commit it; then they are started. */
+  private final Set<NodeId> awaited = new HashSet<>();
 
   public ExternalMembers(
       ClusterContext context,
@@ -51,12 +56,18 @@ public final class ExternalMembers {
       return;
     }
     List<NodeId> before = context.members();
+    awaited.retainAll(before);
     for (NodeId node : before) {
       NodeHandle slot = context.nodeHandle(node);
       boolean stays =
           listed.stream()
               .anyMatch(member -> member.node().equals(node) && !isReplaced(slot, member));
-      if (!stays && slot.status != NodeStatus.STARTING) {
+      if (stays || slot.status == NodeStatus.STARTING) {
+        continue;
+      }
+      if (slot.added && slot.learning && slot.life == null && !ids.containsKey(node)) {
+        awaited.add(node);
+      } else {
         processes.retire(slot, OUTSIDE);
       }
     }
@@ -67,7 +78,11 @@ public final class ExternalMembers {
         context.publish(
             new Fact.NodeStartRefused(member.node(), Explanation.ETCD_ADDED_OUTSIDE.of()), null);
       }
-      context.nodeHandle(member.node()).learning = member.learner();
+      NodeHandle slot = context.nodeHandle(member.node());
+      slot.learning = member.learner();
+      if (awaited.remove(member.node()) && slot.status == NodeStatus.STOPPED) {
+        var _ = processes.start(slot, OUTSIDE);
+      }
     }
     if (!context.members().equals(before)) {
       changes.persistMembers();

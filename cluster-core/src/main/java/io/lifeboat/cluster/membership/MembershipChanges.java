@@ -20,10 +20,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -196,14 +196,28 @@ public final class MembershipChanges {
     if (refused) {
       return Outcomes.ofStartFailure(error);
     }
+    if (isStartFailure(error)) {
+      return new Outcome.Info(Explanation.MAY_BE_LEARNER.of(Outcomes.reasonOf(error), node));
+    }
     return Outcomes.isTimeout(error)
         ? new Outcome.Info(Explanation.NOT_VOTING_YET.of(node, ADD_LIMIT_MS))
         : new Outcome.Info(Explanation.ENDED_BEFORE_VOTING.of(node));
   }
 
-  /** Whether the node's log could not be opened, so that it never asked to be added. */
-  private static boolean wasRefused(Throwable error) {
-    Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+  /**
+   * Whether the node is certainly not a member. An embedded node asks to be added after it has
+   * opened its log. An external engine adds it before it starts, so only its refusal rules that
+   * out.
+   */
+  private boolean wasRefused(Throwable error) {
+    return isStartFailure(error)
+        && (!context.config.engine().isExternal()
+            || Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+                .anyMatch(Outcomes::isRefused));
+  }
+
+  private static boolean isStartFailure(Throwable error) {
+    Throwable cause = Outcomes.unwrap(error);
     return cause instanceof IOException && !(cause instanceof SupersededException);
   }
 

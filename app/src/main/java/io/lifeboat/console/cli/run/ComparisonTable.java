@@ -4,6 +4,7 @@ import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.ComparisonReport;
 import io.lifeboat.console.application.scenario.comparison.ComparisonMetric;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
+import io.lifeboat.console.application.scenario.comparison.RingTimeline;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -41,7 +42,10 @@ final class ComparisonTable {
             run -> messages.get(RunTable.label(run.report().verdict()))));
     Columns.formatTable(rows).forEach(out::println);
     out.println();
-    view.rings().forEach(ring -> out.println(messages.get(ring.eligibilityRule())));
+    view.rings().stream()
+        .map(RingTimeline::eligibilityRule)
+        .distinct()
+        .forEach(rule -> out.println(messages.get(rule)));
     String policy = report.policy();
     if (policy != null) {
       out.println(messages.get(CliMsg.COMPARE_POLICY, policy));

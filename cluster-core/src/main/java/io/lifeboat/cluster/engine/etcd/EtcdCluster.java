@@ -71,7 +71,8 @@ final class EtcdCluster implements ExternalCluster {
     MessageMonitor messages =
         new MessageMonitor(
             setup.network(), node -> find(node).map(member -> member.monitor).orElse(null));
-    this.proxy = new PeerProxy(ports, setup.network(), messages);
+    this.proxy =
+        new PeerProxy(ports, setup.network(), messages, () -> leader().map(member -> member.node));
     repeat(EXPIRE_MS, messages::expire);
     repeat(SAMPLE_MS, hashes::sample);
     repeat(SAMPLE_MS, this::readKeys);

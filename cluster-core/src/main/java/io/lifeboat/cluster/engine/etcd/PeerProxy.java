@@ -12,12 +12,14 @@ import java.io.OutputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,16 +47,22 @@ final class PeerProxy implements AutoCloseable {
   private final EtcdPorts ports;
   private final ClusterNetwork network;
   private final MessageMonitor monitor;
+  private final Supplier<Optional<NodeId>> leader;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
   private interface Exchange {
     void run() throws IOException, InterruptedException;
   }
 
-  PeerProxy(EtcdPorts ports, ClusterNetwork network, MessageMonitor monitor) {
+  PeerProxy(
+      EtcdPorts ports,
+      ClusterNetwork network,
+      MessageMonitor monitor,
+      Supplier<Optional<NodeId>> leader) {
     this.ports = ports;
     this.network = network;
     this.monitor = monitor;
+    this.leader = leader;
     ports.proxySockets().forEach((node, server) -> spawn(() -> accept(node, server)));
   }
 
@@ -100,7 +108,8 @@ final class PeerProxy implements AutoCloseable {
     String path = request.head.subject();
     if (caller == null) {
       // Probes and questions about members and versions do not name their sender.
-      if (!network.refuses(callee, callee)) {
+      if (!network.refuses(callee, callee)
+          && !(path.equals("/members") && isCutFromLeader(callee))) {
         pass(request, new byte[0]);
       }
     } else if (path.startsWith("/raft/stream/")) {
@@ -110,6 +119,17 @@ final class PeerProxy implements AutoCloseable {
     } else {
       post(request, caller);
     }
+  }
+
+  /**
+   * A joining member exits if the first peer that answers does not list it yet. It stands on the
+   * leader's side of a cut, so the other side must not answer.
+   */
+  private boolean isCutFromLeader(NodeId node) {
+    return leader
+        .get()
+        .filter(from -> !from.equals(node) && network.matrix().isCut(from, node))
+        .isPresent();
   }
 
   private record Request(NodeId callee, Socket socket, Http.Head head, InputStream in) {}

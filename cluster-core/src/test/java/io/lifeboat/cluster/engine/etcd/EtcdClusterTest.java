@@ -20,7 +20,9 @@ import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
+import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberSettings;
+import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
@@ -28,6 +30,9 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -198,6 +203,38 @@ class EtcdClusterTest {
 
     assertThat(facts.await(Fact.FirstWriteAcknowledged.class, first -> first.term() > term).term())
         .isEqualTo(term + 1);
+  }
+
+  @Test
+  @Tag("slow")
+  void memberJoinsWhileTheFirstPeerIsCutOff() {
+    start(CONFIG);
+    // A joining member asks its peers in the order of their URLs.
+    if (leader.equals(N1)) {
+      carryOut(new OperatorCommand.TransferLeadership(NodeId.of(2)));
+    }
+    carryOut(new NemesisCommand.IsolateNode(N1, 0));
+    Outcome added = run(new OperatorCommand.AddNode(N4));
+
+    // etcd may refuse the change, once it has noticed that n1 is inactive.
+    assertThat(added.explanation().toString()).doesNotContain("peerURLs");
+    assertThat(settings(N4).id() != null).isEqualTo(added instanceof Outcome.Ok);
+  }
+
+  @Test
+  @Tag("slow")
+  void learnerThatCannotStartIsNotReportedAsFailedAdd() throws IOException {
+    start(CONFIG);
+    int port = URI.create(settings(N4).clientUrl()).getPort();
+    try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      assertThat(run(new OperatorCommand.AddNode(N4))).isInstanceOf(Outcome.Info.class);
+    }
+
+    carryOut(new OperatorCommand.StartNode(N4));
+
+    facts.await(
+        Fact.ConfigurationChanged.class,
+        now -> now.members().contains(new Member(N4, MemberType.VOTER)));
   }
 
   @Test
