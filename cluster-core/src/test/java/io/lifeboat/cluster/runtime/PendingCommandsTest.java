@@ -88,6 +88,7 @@ class PendingCommandsTest {
   private static boolean needsNoAnswerOfItsNode(Command command) {
     return switch (command) {
       case OperatorCommand.StartNode _,
+          OperatorCommand.StartWithFlags _,
           OperatorCommand.StopNode _,
           OperatorCommand.RestartNode _,
           OperatorCommand.AddNode _,
@@ -108,7 +109,8 @@ class PendingCommandsTest {
           NemesisCommand.ApplyWrongly _,
           LogbookCommand _ ->
           true;
-      case NemesisCommand.CauseHazard cause -> cause.hazard() == Hazard.LOSE_HOST;
+      case NemesisCommand.CauseHazard cause ->
+          cause.hazard() == Hazard.LOSE_HOST || cause.hazard() == Hazard.SMALL_QUOTA;
       default -> false;
     };
   }
