@@ -64,8 +64,11 @@ public interface ExternalCluster extends AutoCloseable {
   /** Writes through this member until the store refuses that for lack of space. */
   CompletableFuture<Void> fillStore(NodeId node);
 
-  /** Lets the store accept writes again. */
-  CompletableFuture<Void> disarmSpaceAlarm();
+  /** Whether the node has a process that was started with the small quota. */
+  boolean runsWithSmallQuota(NodeId node);
+
+  /** Lets the store accept writes again, as soon as it has a leader. */
+  void disarmSpaceAlarm();
 
   @Override
   void close();

@@ -25,6 +25,8 @@ public record QuotaFaults(
     FaultLifecycle faults,
     ProcessControl processes,
     ExternalCluster cluster) {
+  private static final long RETRY_MS = 200;
+
   public CompletableFuture<Outcome> inject(CommandId id, NodeHandle slot, long durationMs) {
     if (slot.status != NodeStatus.RUNNING || slot.busyWith != null) {
       return Outcomes.unavailable(slot);
@@ -62,14 +64,31 @@ public record QuotaFaults(
       implements FaultLifecycle.Injection {
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      return injected
-          .thenComposeAsync(outcome -> restoreQuota(cause), owner.context::run)
-          .thenCompose(restarted -> owner.cluster.disarmSpaceAlarm());
+      CompletableFuture<Void> reverted = new CompletableFuture<>();
+      injected.thenRunAsync(
+          () -> {
+            owner.cluster.setSmallQuota(slot.node, false);
+            restoreQuota(cause, reverted);
+          },
+          owner.context::run);
+      return reverted;
     }
 
-    private CompletableFuture<Outcome> restoreQuota(CommandId cause) {
-      owner.cluster.setSmallQuota(slot.node, false);
-      return owner.processes.restart(cause, slot, 0);
+    /** A member that is frozen, starting or busy cannot be restarted yet, so this tries again. */
+    private void restoreQuota(CommandId cause, CompletableFuture<Void> reverted) {
+      if (owner.cluster.runsWithSmallQuota(slot.node)) {
+        owner
+            .processes
+            .restart(cause, slot, 0)
+            .whenComplete(
+                (outcome, error) ->
+                    owner.context.schedule(
+                        outcome instanceof Outcome.Ok ? 0 : RETRY_MS,
+                        () -> restoreQuota(cause, reverted)));
+      } else {
+        owner.cluster.disarmSpaceAlarm();
+        reverted.complete(null);
+      }
     }
 
     @Override

@@ -31,7 +31,7 @@ class PlanGeneratorTest {
   void generatesEveryStepAndEventKind() {
     // Not drawn: it needs hosts; it may lose writes; a kill that waits for an event does the same.
     Set<String> words = new HashSet<>(Set.of("lose-host", "recover-quorum", "kill-new-member"));
-    // These belong to the drills on etcd: only a trainee's commands undo them.
+    // Only etcd offers these.
     words.addAll(Set.of("start-with-flags", "small-quota"));
     Set<Object> events = new HashSet<>();
     for (DrawnStep step : steps(RAFT)) {

@@ -181,25 +181,7 @@ final class ClusterChanges {
         .thenRun(() -> {});
   }
 
-  /** Waits for a leader, because the members may be starting. */
-  CompletableFuture<Void> disarmSpaceAlarm() {
-    return async(
-            () -> {
-              for (long waited = 0; ; waited += RETRY_MS) {
-                try {
-                  return disarmVia(requireLeader());
-                } catch (IOException | RefusedByNodeException e) {
-                  if (waited >= PATIENCE_MS) {
-                    throw e;
-                  }
-                  Polling.pause(RETRY_MS);
-                }
-              }
-            })
-        .thenRun(() -> {});
-  }
-
-  private static EtcdMember disarmVia(EtcdMember member) throws IOException {
+  static void disarmSpaceAlarm(EtcdMember member) throws IOException {
     for (JsonNode alarm :
         member
             .api
@@ -216,6 +198,5 @@ final class ClusterChanges {
               alarm.path("memberID").asString("0")),
           ANSWER_MS);
     }
-    return member;
   }
 }

@@ -50,6 +50,7 @@ final class EtcdCluster implements ExternalCluster {
   private final EtcdClient client;
   private final AtomicBoolean isOutOfSpace = new AtomicBoolean();
   private final AtomicBoolean awaitsResumption = new AtomicBoolean();
+  private final AtomicBoolean isDisarmDue = new AtomicBoolean();
   private volatile @Nullable HistoryListener listener;
   private volatile boolean closed;
 
@@ -76,6 +77,7 @@ final class EtcdCluster implements ExternalCluster {
     repeat(EXPIRE_MS, messages::expire);
     repeat(SAMPLE_MS, hashes::sample);
     repeat(SAMPLE_MS, this::readKeys);
+    repeat(SAMPLE_MS, this::disarmIfDue);
     reportSettings();
   }
 
@@ -253,6 +255,7 @@ final class EtcdCluster implements ExternalCluster {
 
   @Override
   public void setSmallQuota(NodeId node, boolean small) {
+    isDisarmDue.set(false);
     flags.setSmallQuota(node, small);
   }
 
@@ -267,8 +270,25 @@ final class EtcdCluster implements ExternalCluster {
   }
 
   @Override
-  public CompletableFuture<Void> disarmSpaceAlarm() {
-    return changes.disarmSpaceAlarm();
+  public synchronized boolean runsWithSmallQuota(NodeId node) {
+    return find(node).isPresent() && flags.wasStartedWithSmallQuota(node);
+  }
+
+  @Override
+  public void disarmSpaceAlarm() {
+    isDisarmDue.set(true);
+  }
+
+  private void disarmIfDue() {
+    try {
+      Optional<EtcdMember> leader = leader();
+      if (isDisarmDue.get() && leader.isPresent()) {
+        ClusterChanges.disarmSpaceAlarm(leader.get());
+        isDisarmDue.set(false);
+      }
+    } catch (IOException e) {
+      LOG.debug("The alarm is not disarmed yet: {}", e.toString());
+    }
   }
 
   @Override

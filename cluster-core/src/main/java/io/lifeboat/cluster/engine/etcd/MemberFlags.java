@@ -59,6 +59,7 @@ final class MemberFlags {
   private final MemberList list;
   private final Map<NodeId, Map<String, String>> chosen = new HashMap<>();
   private final Set<NodeId> smallQuota = new HashSet<>();
+  private final Set<NodeId> startedSmall = new HashSet<>();
 
   /** The command line of one start. */
   record Start(Map<String, String> flags) {
@@ -160,6 +161,10 @@ final class MemberFlags {
     }
   }
 
+  synchronized boolean wasStartedWithSmallQuota(NodeId node) {
+    return startedSmall.contains(node);
+  }
+
   /** The flags that this node has in addition to the usual ones. */
   synchronized Start additionalFlags(NodeId node) {
     Map<String, String> flags = new LinkedHashMap<>(chosen.getOrDefault(node, Map.of()));
@@ -190,6 +195,11 @@ final class MemberFlags {
     flags.put("log-outputs", "stderr");
     flags.putAll(additionalFlags(node).flags);
     chosen.getOrDefault(node, new HashMap<>()).remove(FORCE_NEW_CLUSTER);
+    if (smallQuota.contains(node)) {
+      startedSmall.add(node);
+    } else {
+      startedSmall.remove(node);
+    }
     Start start = new Start(flags);
     flags.putIfAbsent(INITIAL_CLUSTER, initialCluster(node, start.joins()));
     return start;

@@ -269,6 +269,24 @@ class EtcdClusterTest {
 
   @Test
   @Tag("slow")
+  void quotaRevertedWithoutQuorumIsDisarmedByTheNextLeader() {
+    start(CONFIG);
+    carryOut(new NemesisCommand.CauseHazard(N1, Hazard.SMALL_QUOTA, 0, 0));
+    facts.await(Fact.SpaceAlarm.class, Fact.SpaceAlarm::raised);
+    List<NodeId> others = List.of(NodeId.of(2), NodeId.of(3));
+    others.forEach(node -> carryOut(new OperatorCommand.StopNode(node)));
+    carryOut(new NemesisCommand.FreezeNode(N1, 0));
+
+    carryOut(new NemesisCommand.HealAll(""));
+    others.forEach(node -> carryOut(new OperatorCommand.StartNode(node)));
+
+    facts.await(Fact.SpaceAlarm.class, alarm -> !alarm.raised());
+    carryOut(new OperatorCommand.ClientWrite("a", "1"));
+    assertThat(settings(N1).flags()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
   void keptDirectoryContinuesWithItsMembersAndPorts(@TempDir Path data) {
     start(CONFIG.withDataDirectory(data));
     carryOut(new OperatorCommand.ClientWrite("a", "kept"));
