@@ -81,9 +81,15 @@ public final class EtcdCommands {
       footer = "${etcd.member-footer}")
   public static final class Member extends BaseCommand {
     private enum Action {
-      START,
-      STOP,
-      KILL
+      START(EtcdMsg.MEMBER_STARTED),
+      STOP(EtcdMsg.MEMBER_STOPPED),
+      KILL(EtcdMsg.MEMBER_KILLED);
+
+      private final EtcdMsg done;
+
+      Action(EtcdMsg done) {
+        this.done = done;
+      }
     }
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "${etcd.parameter-action}")
@@ -118,11 +124,7 @@ public final class EtcdCommands {
                   })
                   .outcome());
       if (outcome instanceof Outcome.Ok) {
-        terminal
-            .out()
-            .println(
-                messages.get(
-                    asked == Action.START ? EtcdMsg.MEMBER_STARTED : EtcdMsg.MEMBER_STOPPED, node));
+        terminal.out().println(messages.get(asked.done, node));
         return ExitCode.HOLDS;
       }
       terminal

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +51,10 @@ final class EtcdCluster implements ExternalCluster {
   private final EtcdClient client;
   private final AtomicBoolean isOutOfSpace = new AtomicBoolean();
   private final AtomicBoolean awaitsResumption = new AtomicBoolean();
-  private final AtomicBoolean isDisarmDue = new AtomicBoolean();
+
+  /** Identifies the pending request, so that the end of an earlier disarm cannot clear it. */
+  private final AtomicReference<@Nullable Object> disarmRequest = new AtomicReference<>();
+
   private volatile @Nullable HistoryListener listener;
   private volatile boolean closed;
 
@@ -255,7 +259,7 @@ final class EtcdCluster implements ExternalCluster {
 
   @Override
   public void setSmallQuota(NodeId node, boolean small) {
-    isDisarmDue.set(false);
+    disarmRequest.set(null);
     flags.setSmallQuota(node, small);
   }
 
@@ -276,15 +280,16 @@ final class EtcdCluster implements ExternalCluster {
 
   @Override
   public void disarmSpaceAlarm() {
-    isDisarmDue.set(true);
+    disarmRequest.set(new Object());
   }
 
   private void disarmIfDue() {
     try {
       Optional<EtcdMember> leader = leader();
-      if (isDisarmDue.get() && leader.isPresent()) {
+      Object request = disarmRequest.get();
+      if (request != null && leader.isPresent()) {
         ClusterChanges.disarmSpaceAlarm(leader.get());
-        isDisarmDue.set(false);
+        disarmRequest.compareAndSet(request, null);
       }
     } catch (IOException e) {
       LOG.debug("The alarm is not disarmed yet: {}", e.toString());
