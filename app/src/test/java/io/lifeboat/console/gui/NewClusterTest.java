@@ -10,6 +10,7 @@ import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.bootstrap.VisitedConsole;
 import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxToolkit;
 
@@ -38,6 +39,12 @@ class NewClusterTest extends GuiTest {
       click("etcd-copy");
       assertThat(onFx(() -> Clipboard.getSystemClipboard().getString()))
           .matches("export ETCDCTL_ENDPOINTS=(http://127.0.0.1:\\d+,?){3}");
+
+      press(KeyCode.DIGIT1);
+      hover("action-kill");
+      await(
+          "the same in a terminal",
+          () -> textOf("face-terminal").equals("$ lifeboat member kill n1"));
 
       click("action-etcd-stop");
       await("that n1 can start", () -> !find("action-start-with-flags").isDisabled());

@@ -493,7 +493,10 @@ public sealed interface Fact {
     }
   }
 
-  /** The node left the cluster. Its files were deleted, or set aside by a quorum recovery. */
+  /**
+   * The node left the cluster, or was refused as a new member. Its files were deleted, or set aside
+   * by a quorum recovery.
+   */
   @JsonTypeName("node-removed")
   record NodeRemoved(NodeId node) implements Fact {}
 

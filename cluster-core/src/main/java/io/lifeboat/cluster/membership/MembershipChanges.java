@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.NoSuchMemberException;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
@@ -184,6 +185,7 @@ public final class MembershipChanges {
         () -> {
           if (refused) {
             processes.terminate(context.nodeHandle(node), NodeStatus.REMOVED);
+            context.publish(new Fact.NodeRemoved(node), null);
           }
           persistMembers();
           if (error == null) {

@@ -33,6 +33,16 @@ final class CommandPreview {
    * the quorum.
    */
   static Text preview(List<? extends Command> commands, ConsoleState state) {
+    Text effect = describeEffect(commands, state);
+    List<String> lines =
+        commands.stream().flatMap(command -> EtcdctlCommands.of(command, state).stream()).toList();
+    return lines.isEmpty()
+        ? effect
+        : joinSentences(effect, Text.of(EtcdMsg.IN_A_TERMINAL, String.join("; ", lines)));
+  }
+
+  /** The preview without the commands for a terminal. */
+  static Text describeEffect(List<? extends Command> commands, ConsoleState state) {
     if (commands.isEmpty()) {
       return Text.of(CommandMsg.PREVIEW_NOTHING);
     }
@@ -43,12 +53,7 @@ final class CommandPreview {
       said = said == null ? next : joinSentences(said, next);
     }
     Text what = joinSentences(Objects.requireNonNull(said), describeQuorum(all, state));
-    Text whole = withRevert(what, all);
-    List<String> lines =
-        all.stream().flatMap(command -> EtcdctlCommands.of(command, state).stream()).toList();
-    return lines.isEmpty()
-        ? whole
-        : joinSentences(whole, Text.of(EtcdMsg.IN_A_TERMINAL, String.join("; ", lines)));
+    return withRevert(what, all);
   }
 
   /** Groups of successive commands that do the same to different nodes. */

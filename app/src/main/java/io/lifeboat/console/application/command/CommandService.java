@@ -117,6 +117,11 @@ public final class CommandService {
     return CommandPreview.preview(commands, state);
   }
 
+  /** The preview without the commands for a terminal. */
+  public Text describeEffect(Command command, ConsoleState state) {
+    return CommandPreview.describeEffect(List.of(command), state);
+  }
+
   /**
    * Submits the command and returns at once. The stage never completes exceptionally. A refused
    * command gets a different kind of id ("r1"), because the cluster does not know it.

@@ -6,6 +6,7 @@ import static io.lifeboat.console.application.command.Availability.refused;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -14,8 +15,10 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import java.util.List;
+import java.util.Optional;
 
 /** Raft's rules for membership changes (§6): one at a time, and never without a quorum. */
 final class MemberChecks {
@@ -32,7 +35,25 @@ final class MemberChecks {
     if (state.members().isMember(node)) {
       return refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_MEMBER_ALREADY, node);
     }
-    return checkChangeAllowed(state);
+    return checkChangeAllowed(state).andThen(() -> checkEtcdAdds(state));
+  }
+
+  /**
+   * etcd adds no member while a voter is down, unless a flag of its leader turns that check off.
+   */
+  private static Availability checkEtcdAdds(ConsoleState state) {
+    boolean isStrict =
+        state.run().engine() == EngineKind.ETCD
+            && Optional.ofNullable(state.service().leader())
+                .flatMap(state.run().surroundings().etcd()::settingsOf)
+                .filter(leader -> leader.flags().contains("--strict-reconfig-check=false"))
+                .isEmpty();
+    Topology now = state.topology();
+    List<NodeId> down =
+        now.members().stream().filter(voter -> !now.running().contains(voter)).sorted().toList();
+    return isStrict && !down.isEmpty()
+        ? refused(FailReason.UNSAFE, EtcdMsg.CANNOT_ADD_WHILE_DOWN, Wording.of(down))
+        : ALLOWED;
   }
 
   static Availability checkRemove(OperatorCommand.RemoveNode command, ConsoleState state) {

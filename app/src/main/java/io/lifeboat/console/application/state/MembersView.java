@@ -47,7 +47,11 @@ public record MembersView(
    * @param node the node that it adds, removes or replaces
    * @param with the new node of a replacement, else null
    */
-  public record Change(CommandId command, ChangeKind kind, NodeId node, @Nullable NodeId with) {}
+  public record Change(CommandId command, ChangeKind kind, NodeId node, @Nullable NodeId with) {
+    public boolean adds(NodeId other) {
+      return other.equals(kind == ChangeKind.ADD ? node : with);
+    }
+  }
 
   public Set<NodeId> voters() {
     return current.voters();

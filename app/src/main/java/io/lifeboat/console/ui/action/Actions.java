@@ -53,6 +53,7 @@ import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.command.healing.HealingProcedure;
 import io.lifeboat.console.application.command.healing.NodeRepair;
+import io.lifeboat.console.application.etcd.EtcdctlCommands;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.CommandMsg;
@@ -210,6 +211,18 @@ public final class Actions {
         command,
         service.check(command, state).reason(),
         service.preview(command, state));
+  }
+
+  /** The item's status text without the commands for a terminal. */
+  public Text effectOf(ActionItem item) {
+    return item.isPossible()
+        ? service.describeEffect(item.command(), latest.get())
+        : item.statusText();
+  }
+
+  /** The commands for a terminal that do the same; none if the item is not possible. */
+  public List<String> terminalLinesOf(ActionItem item) {
+    return item.isPossible() ? EtcdctlCommands.of(item.command(), latest.get()) : List.of();
   }
 
   /** The Heal all action with its current preview. */

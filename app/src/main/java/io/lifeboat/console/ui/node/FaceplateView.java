@@ -83,6 +83,7 @@ public final class FaceplateView extends VBox {
   private final ToggleButton more = new ToggleButton();
   private final Label preview = new Label();
   private final Tooltip wholePreview = new Tooltip();
+  private final Label terminal = new Label();
   private final VBox body;
   private final Map<String, ActionButton> byId = new LinkedHashMap<>();
   private List<ActionItem> items = List.of();
@@ -118,6 +119,12 @@ public final class FaceplateView extends VBox {
     wholePreview.setWrapText(true);
     wholePreview.setMaxWidth(420);
     preview.setMaxWidth(Double.MAX_VALUE);
+    terminal.setId("face-terminal");
+    terminal.getStyleClass().addAll("preview-terminal", "command-line");
+    terminal.setWrapText(true);
+    terminal.setMinHeight(USE_PREF_SIZE);
+    terminal.setMaxWidth(Double.MAX_VALUE);
+    setTextOrHide(terminal, null);
     Label revert = new Label();
     revert.textProperty().bind(i18n.bind(UiMsg.FAULT_DURATION));
     revert.getStyleClass().add("column-head");
@@ -140,7 +147,18 @@ public final class FaceplateView extends VBox {
     rows.getStyleClass().add("value-rows");
     buildButtons();
     // Figures can grow, so they go below the buttons.
-    body = new VBox(head, preview, buttons, rest, disagreement, reason, comparison, indexes, rows);
+    body =
+        new VBox(
+            head,
+            preview,
+            buttons,
+            rest,
+            terminal,
+            disagreement,
+            reason,
+            comparison,
+            indexes,
+            rows);
     body.getStyleClass().add("faceplate-body");
     getChildren().addAll(empty, body);
     i18n.languageProperty().addListener((o, was, is) -> refresh());
@@ -398,11 +416,13 @@ public final class FaceplateView extends VBox {
   }
 
   private void showPreview() {
+    Optional<ActionItem> looked =
+        items.stream().filter(item -> item.id().equals(lookedAt)).findFirst();
+    List<String> lines = looked.map(actions::terminalLinesOf).orElse(List.of());
+    setTextOrHide(terminal, lines.isEmpty() ? null : "$ " + String.join("\n$ ", lines));
     preview.setText(
-        items.stream()
-            .filter(item -> item.id().equals(lookedAt))
-            .findFirst()
-            .map(item -> i18n.text(item.statusText()))
+        looked
+            .map(item -> i18n.text(actions.effectOf(item)))
             .orElseGet(
                 () ->
                     i18n.text(

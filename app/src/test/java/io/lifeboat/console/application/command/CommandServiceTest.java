@@ -232,6 +232,13 @@ class CommandServiceTest {
             "This would leave 1 of 2 voters, and 2 are needed."),
         Arguments.of(Facts.healthy(3).killed(3), new RemoveNode(N3), null, "allowed"),
         Arguments.of(healthy, new ReplaceNode(N2, N4), null, "allowed"),
+        Arguments.of(Facts.healthyEtcd(3), new ReplaceNode(N2, N4), null, "allowed"),
+        Arguments.of(
+            Facts.healthyEtcd(3).killed(2),
+            new ReplaceNode(N2, N4),
+            FailReason.UNSAFE,
+            "etcd adds no member while a voter is down (n2). Start or remove it first."),
+        Arguments.of(Facts.healthyEtcd(3).killed(2), new RemoveNode(N2), null, "allowed"),
         Arguments.of(
             healthy, new ReplaceNode(N2, N3), FailReason.NOTHING_TO_DO, "n3 is already a member."),
         Arguments.of(healthy, new ReplaceNode(N5, N4), FailReason.NO_SUCH_NODE, "There is no n5."),

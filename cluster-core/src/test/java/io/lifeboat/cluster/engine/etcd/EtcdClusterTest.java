@@ -246,6 +246,8 @@ class EtcdClusterTest {
 
     assertThat(run(new OperatorCommand.StartNode(wiped)).explanation().toString())
         .contains("already been bootstrapped");
+    assertThat(run(new OperatorCommand.AddNode(N4))).isInstanceOf(Outcome.Fail.class);
+    facts.await(Fact.NodeRemoved.class, removed -> removed.node().equals(N4));
     carryOut(new OperatorCommand.RebuildNode(wiped));
 
     assertThat(audit().lost()).isZero();

@@ -31,6 +31,12 @@ public final class NodeRepair {
     if (node.cutOff() || node.partlyCut()) {
       return new RejoinNode(id);
     }
-    return Deviation.isDamaged(node, state) ? new RebuildNode(id) : null;
+    return Deviation.isDamaged(node, state) || hasLostFiles(node) ? new RebuildNode(id) : null;
+  }
+
+  /** etcd has no scan. It exits with one of these errors when a member's files are gone. */
+  private static boolean hasLostFiles(NodeView node) {
+    String reason = String.valueOf(node.statusReason());
+    return reason.contains("has already been bootstrapped") || reason.contains("tocommit(");
   }
 }

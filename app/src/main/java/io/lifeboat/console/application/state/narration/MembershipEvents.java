@@ -154,13 +154,18 @@ final class MembershipEvents {
         .withGroup(group);
   }
 
-  /** Null for a member that a quorum recovery has retired, because that event covers it. */
+  /**
+   * Null for a member that a quorum recovery has retired, and for a new node that was refused,
+   * because other events cover them.
+   */
   static @Nullable EventText removed(NarrationContext context, Fact.NodeRemoved f) {
-    if (context
-        .before()
-        .node(f.node())
-        .filter(was -> was.status() == NodeStatus.REMOVED)
-        .isPresent()) {
+    MembersView.Change change = context.before().members().change();
+    if ((change != null && change.adds(f.node()))
+        || context
+            .before()
+            .node(f.node())
+            .filter(was -> was.status() == NodeStatus.REMOVED)
+            .isPresent()) {
       return null;
     }
     return EventText.process(
