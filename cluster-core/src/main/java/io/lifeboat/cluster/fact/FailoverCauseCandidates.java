@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 record FailoverCauseCandidates(List<Candidate> list) {
   private static final int KEPT = 64;
   private static final String CERTIFICATES = "certificates";
+  private static final String HANDOVER = "handover";
 
   static final FailoverCauseCandidates NONE = new FailoverCauseCandidates(List.of());
 
@@ -137,6 +138,16 @@ record FailoverCauseCandidates(List<Candidate> list) {
       next.remove(
           next.stream().filter(one -> one.endedMicros != null).findFirst().orElse(next.getFirst()));
     }
+    return new FailoverCauseCandidates(List.copyOf(next));
+  }
+
+  /**
+   * Adds a handover that only the leader's message shows, as after {@code etcdctl move-leader}. It
+   * counts as the oldest candidate, because the command that led to it is the better cause.
+   */
+  FailoverCauseCandidates withHandover(NodeId leader, long at) {
+    List<Candidate> next = new ArrayList<>(without(HANDOVER).list);
+    next.addFirst(new Candidate(HANDOVER, FailoverCause.TRANSFER, leader, true, at));
     return new FailoverCauseCandidates(List.copyOf(next));
   }
 

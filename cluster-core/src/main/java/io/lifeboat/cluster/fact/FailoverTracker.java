@@ -427,6 +427,9 @@ public final class FailoverTracker {
   // The next leader
 
   private FailoverTracker onMessageSent(NodeId from, MessageKind message, long at) {
+    if (message == MessageKind.TRANSFER && from.equals(leadership.leader)) {
+      return with(suspects.withHandover(from, at));
+    }
     boolean asksForVotes = message == MessageKind.POLL || message == MessageKind.VOTE;
     if (!asksForVotes || from.equals(leadership.leader)) {
       return this;

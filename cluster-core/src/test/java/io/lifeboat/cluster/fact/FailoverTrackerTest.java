@@ -274,6 +274,18 @@ class FailoverTrackerTest {
             """,
             "#1 unknown n1/1 at 1000 -> n2/2: 0 20 30 -"),
         Arguments.of(
+            "a handover that no command asked for is a transfer",
+            "990 handover n1 n2\n1000 stepped-down n1 1",
+            "#1 transfer n1/1 at 1000 -> nobody: 0 - - -"),
+        Arguments.of(
+            "the command that led to a handover is its cause",
+            "900 remove c7 n1\n990 handover n1 n2\n1000 stepped-down n1 1",
+            "#1 remove n1/1 at 1000 -> nobody: 0 - - -"),
+        Arguments.of(
+            "an old handover explains nothing",
+            "990 handover n1 n2\n9000 stepped-down n1 1",
+            "#1 unknown n1/1 at 9000 -> nobody: 0 - - -"),
+        Arguments.of(
             "stepping down is a loss, too",
             "1000 stepped-down n1 1",
             "#1 unknown n1/1 at 1000 -> nobody: 0 - - -"),
@@ -719,6 +731,8 @@ class FailoverTrackerTest {
           new Fact.FirstWriteAcknowledged(new NodeId(w[2]), Long.parseLong(w[3]));
       case "poll" -> new Fact.MessageSent(new NodeId(w[2]), new NodeId(w[3]), MessageKind.POLL, 1);
       case "vote" -> new Fact.MessageSent(new NodeId(w[2]), new NodeId(w[3]), MessageKind.VOTE, 2);
+      case "handover" ->
+          new Fact.MessageSent(new NodeId(w[2]), new NodeId(w[3]), MessageKind.TRANSFER, 1);
       case "cut" -> new Fact.LinkCut(new NodeId(w[2]), new NodeId(w[3]));
       case "heal" -> new Fact.LinkHealed(new NodeId(w[2]), new NodeId(w[3]));
       case "fault" ->

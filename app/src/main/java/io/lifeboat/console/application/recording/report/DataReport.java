@@ -58,6 +58,9 @@ public final class DataReport {
     tree.put("startedAt", report.startedAt() == null ? null : report.startedAt().toString());
     tree.put("lengthMs", ms(report.lengthMicros()));
     tree.put("nodes", report.last().nodes().stream().map(n -> n.node().toString()).toList());
+    if (report.last().run().engine().isExternal()) {
+      tree.put("engine", report.last().run().engine().word());
+    }
     tree.put("electionTimeoutMs", report.last().electionTimeoutMs());
     tree.put("heartbeatMs", report.last().heartbeatMs());
     tree.put("seed", report.last().seed());

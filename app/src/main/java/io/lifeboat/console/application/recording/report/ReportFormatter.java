@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.recording.report;
 
 import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.Failover;
@@ -212,7 +213,8 @@ final class ReportFormatter {
         report.last().nodes().size(),
         report.last().electionTimeoutMs(),
         report.last().heartbeatMs(),
-        String.valueOf(report.last().seed()));
+        String.valueOf(report.last().seed()),
+        report.last().run().engine().title());
   }
 
   /** "n1 (1) → n2 (2)". */
@@ -244,6 +246,9 @@ final class ReportFormatter {
     return switch (deed.outcome()) {
       case null -> get(ReportMsg.OUTCOME_OPEN);
       case Outcome.Ok _ -> get(ReportMsg.OUTCOME_OK);
+      // This reason also covers every failed start, so only the explanation is accurate.
+      case Outcome.Fail fail when fail.reason() == FailReason.UNSAFE ->
+          get(ReportMsg.OUTCOME_FAILED, Phrases.toText(fail.explanation()));
       case Outcome.Fail fail -> get(ReportMsg.OUTCOME_FAILED, Wording.of(fail.reason()));
       case Outcome.Info info ->
           get(
