@@ -23,6 +23,7 @@ final class RejoinTask {
 
   private final NodeId node;
   private final BooleanSupplier isMissing;
+  private final BooleanSupplier isVoter;
   private final Supplier<CompletableFuture<Outcome>> add;
   private final Scheduler later;
   private final CompletableFuture<Outcome> result = new CompletableFuture<>();
@@ -40,10 +41,12 @@ final class RejoinTask {
   RejoinTask(
       NodeId node,
       BooleanSupplier isMissing,
+      BooleanSupplier isVoter,
       Supplier<CompletableFuture<Outcome>> add,
       Scheduler later) {
     this.node = node;
     this.isMissing = isMissing;
+    this.isVoter = isVoter;
     this.add = add;
     this.later = later;
   }
@@ -68,13 +71,29 @@ final class RejoinTask {
     }
   }
 
+  /** The node itself keeps asking to be added, until it votes or is removed. */
+  private void awaitPromotion() {
+    later.schedule(
+        PAUSE_MS,
+        () -> {
+          if (isVoter.getAsBoolean()) {
+            joined.complete(null);
+          } else if (!isMissing.getAsBoolean()) {
+            awaitPromotion();
+          }
+        });
+  }
+
   private void onAttemptFinished(Outcome outcome, int triesLeft) {
     switch (outcome) {
       case Outcome.Ok _ -> {
         joined.complete(null);
         result.complete(new Outcome.Ok(Explanation.JOINED_AGAIN.of()));
       }
-      case Outcome.Info unknown -> result.complete(unknown); // the node itself asks to be added
+      case Outcome.Info unknown -> {
+        result.complete(unknown);
+        awaitPromotion();
+      }
       case Outcome.Fail fail -> {
         boolean passing =
             fail.reason() == FailReason.NO_LEADER || fail.reason() == FailReason.WRONG_STATE;

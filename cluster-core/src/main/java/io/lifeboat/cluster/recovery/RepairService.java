@@ -151,11 +151,11 @@ public final class RepairService {
             ? new StateCopyRebuild(context, processes, this::isKnownDamaged, this::forgetDamage)
                 .rebuild(id, slot)
             : membership
-                .remove(id, slot.node, () -> joinAsNewMember(id, slot, found))
+                .remove(id, slot.node, () -> joinAsNewMember(id, slot, found, true))
                 .thenCompose(
                     removed ->
                         removed instanceof Outcome.Ok
-                            ? joinAsNewMember(id, slot, found)
+                            ? joinAsNewMember(id, slot, found, false)
                             : CompletableFuture.completedFuture(removed));
     return trackRepair(id, slot, RepairKind.REBUILD, rebuilt, found);
   }
@@ -165,9 +165,13 @@ public final class RepairService {
     suspects.remove(node);
   }
 
-  /** The rebuilt node has forgotten its earlier votes, so it joins as a new member. */
+  /**
+   * The rebuilt node has forgotten its earlier votes, so it joins as a new member.
+   *
+   * @param isLate whether the rebuild has already been reported as failed
+   */
   private CompletableFuture<Outcome> joinAsNewMember(
-      CommandId id, NodeHandle slot, @Nullable Long found) {
+      CommandId id, NodeHandle slot, @Nullable Long found, boolean isLate) {
     boolean cameLater = slot.added;
     return runOnConductor(
         () -> {
@@ -176,6 +180,7 @@ public final class RepairService {
               new RejoinTask(
                   slot.node,
                   () -> slot.status == NodeStatus.REMOVED,
+                  () -> slot.status == NodeStatus.RUNNING && !slot.learning,
                   () -> membership.add(id, slot.node),
                   context::schedule);
           // It has the committed configuration on disk and starts with it as before.
@@ -184,7 +189,7 @@ public final class RepairService {
               .start()
               .whenComplete(
                   (outcome, error) -> {
-                    if (outcome instanceof Outcome.Fail) {
+                    if (isLate || !(outcome instanceof Outcome.Ok)) {
                       Phrase joined = Explanation.JOINED_AGAIN.of();
                       rejoining
                           .whenJoined()

@@ -18,10 +18,12 @@ class RejoinTaskTest {
   private Outcome answer =
       new Outcome.Fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_ADD.with(N3));
   private boolean missing = true;
+  private boolean votes;
   private final RejoinTask rejoining =
       new RejoinTask(
           N3,
           () -> missing,
+          () -> votes,
           () -> CompletableFuture.completedFuture(answer),
           (ms, task) -> planned.add(task));
 
@@ -36,6 +38,20 @@ class RejoinTaskTest {
 
     planned.remove().run();
     answer = Outcome.Ok.PLAIN;
+    planned.remove().run();
+    assertThat(rejoining.whenJoined()).isCompleted();
+    assertThat(planned).isEmpty();
+  }
+
+  @Test
+  void noticesPromotionAfterOutcomeWasNotKnown() {
+    answer = new Outcome.Info(Explanation.NOT_VOTING_YET.of(N3, 30_000));
+    assertThat(rejoining.start()).isCompletedWithValue(answer);
+    missing = false;
+    planned.remove().run();
+    assertThat(rejoining.whenJoined()).isNotDone();
+
+    votes = true;
     planned.remove().run();
     assertThat(rejoining.whenJoined()).isCompleted();
     assertThat(planned).isEmpty();
