@@ -98,7 +98,8 @@ record QuorumChange(Effect effect, Topology after) {
           };
       case NemesisCommand.UnfreezeNode c ->
           new QuorumChange(Effect.BACK, now.withRunning(c.node()));
-      case NemesisCommand.RejoinNode c -> new QuorumChange(Effect.BACK, now.withRejoined(c.node()));
+      case NemesisCommand.RejoinNode c ->
+          new QuorumChange(Effect.BACK, afterRejoin(c.node(), now, state));
       case NemesisCommand.RevertFault c ->
           new QuorumChange(Effect.BACK, afterRevert(c.fault(), now, state));
       case NemesisCommand.HealAll _ -> new QuorumChange(Effect.BACK, afterHealing(now, state));
@@ -116,6 +117,15 @@ record QuorumChange(Effect effect, Topology after) {
         .map(now::withoutRunning)
         .min(Comparator.comparingInt(left -> left.availableCount(leader)))
         .orElse(now);
+  }
+
+  /** Rejoining reverts only the isolation, if that fault is known. */
+  private static Topology afterRejoin(NodeId node, Topology now, ConsoleState state) {
+    return state.faults().stream()
+        .filter(fault -> fault.kind() == FaultKind.ISOLATE && fault.targets().contains(node))
+        .findFirst()
+        .map(fault -> afterRevert(fault.id(), now, state))
+        .orElseGet(() -> now.withRejoined(node));
   }
 
   /** The state without the effects of one fault. Links that other active faults cut stay cut. */

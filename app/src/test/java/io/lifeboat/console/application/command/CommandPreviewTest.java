@@ -276,6 +276,7 @@ class CommandPreviewTest {
         of("n2 is killed", killed, new NemesisCommand.HealAll("")),
         of("n3 is isolated, n2 and n3 are split off", both, new NemesisCommand.RevertFault("f1")),
         of("n3 is isolated, n2 and n3 are split off", both, new NemesisCommand.RevertFault("f2")),
+        of("n3 is isolated, n2 and n3 are split off", both, new NemesisCommand.RejoinNode(N3)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.RearmFaults()),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.LoadBurst(2_000, 5_000)),
         of("no load", idle, new NemesisCommand.LoadBurst(2_000, 0)),
