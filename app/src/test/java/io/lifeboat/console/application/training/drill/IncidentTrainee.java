@@ -124,6 +124,9 @@ final class IncidentTrainee implements FactListener {
   }
 
   private void diagnose(ConsoleState seen) {
+    if (!seen.run().surroundings().slowDisks().isEmpty()) {
+      return; // a slow disk also silences links; the general rules name it
+    }
     List<Set<NodeId>> silent = silentLinks();
     NodeId leader = seen.service().leader();
     List<NodeId> unreached =
