@@ -47,6 +47,7 @@ final class ConsoleRules {
                         resideInAnyPackage(
                             cluster,
                             cluster + ".model..",
+                            cluster + ".quorum..",
                             cluster + ".command..",
                             cluster + ".fact.."))))
         .because("the window shows facts and submits commands, of any cluster or recording")

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.state.headline.SentenceCheck;
 import io.lifeboat.console.cli.common.ExitCode;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,6 +56,49 @@ class EveryScenarioPlayedTest {
     assertAllHold(
         run(BuiltInScenarios.NAMES.stream().filter(name -> !name.startsWith("etcd-")).toList()));
     assertSentencesAreTrue();
+  }
+
+  @Test
+  void repairsKeepLastGoodCopy() throws Exception {
+    assertAllHold(
+        run(
+            repairScenarios(
+                "wrong-snapshot-spreads", "learner-counts-as-copy", "dispute-deletes-nothing")));
+    assertSentencesAreTrue();
+  }
+
+  @Test
+  @Tag("slow")
+  void everyRepairScenarioHolds() throws Exception {
+    try (Stream<Path> files = Files.list(repairFolder())) {
+      assertAllHold(run(files.map(Path::toString).sorted().toList()));
+    }
+    assertSentencesAreTrue();
+  }
+
+  @Test
+  @Tag("slow")
+  void repairScenariosHoldOnPaxos() throws Exception {
+    assertAllHold(
+        run(
+            repairScenarios(
+                "wrong-leader-rebuilt-follower",
+                "dispute-deletes-nothing",
+                "repair-waits-for-entries",
+                "empty-stale-read",
+                "restore-resets-switches"),
+            "--algorithm",
+            "paxos"));
+    assertSentencesAreTrue();
+  }
+
+  private static Path repairFolder() throws URISyntaxException {
+    return Path.of(EveryScenarioPlayedTest.class.getResource("/repair").toURI());
+  }
+
+  private static List<String> repairScenarios(String... names) throws URISyntaxException {
+    Path files = repairFolder();
+    return Stream.of(names).map(name -> files.resolve(name + ".json").toString()).toList();
   }
 
   /** Scenarios with steps that Paxos does not offer are refused, and leave no recording. */

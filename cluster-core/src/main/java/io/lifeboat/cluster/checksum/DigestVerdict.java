@@ -2,12 +2,15 @@ package io.lifeboat.cluster.checksum;
 
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Quorum;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * that did not report does not count and is not suspected.
  *
  * @param groups replicas with equal digests, the largest group first
- * @param majority the group that contains more than half of all members; null when there is none,
- *     because then it is not known which replicas are wrong
+ * @param majority the group that more than half of all independent witnesses confirm; null when
+ *     there is none, because then it is not known which replicas are wrong
  */
 public record DigestVerdict(List<DigestGroup> groups, @Nullable DigestGroup majority) {
 
@@ -39,6 +42,16 @@ public record DigestVerdict(List<DigestGroup> groups, @Nullable DigestGroup majo
    * @param members how many replicas there are
    */
   public static DigestVerdict of(Map<NodeId, String> digests, int members) {
+    return of(digests, members, Set.of());
+  }
+
+  /**
+   * Compares the digests of replicas that are not all independent.
+   *
+   * @param copies the replicas that took the data in question from another one. They add no weight
+   *     to a group, but a group of copies alone stands for their source
+   */
+  static DigestVerdict of(Map<NodeId, String> digests, int members, Set<NodeId> copies) {
     Map<String, List<NodeId>> byDigest = new TreeMap<>();
     new TreeMap<>(digests)
         .forEach(
@@ -50,9 +63,16 @@ public record DigestVerdict(List<DigestGroup> groups, @Nullable DigestGroup majo
                 Comparator.comparingInt((DigestGroup group) -> -group.nodes().size())
                     .thenComparing(group -> group.nodes().getFirst()))
             .toList();
-    DigestGroup largest = groups.isEmpty() ? null : groups.getFirst();
-    boolean most = largest != null && largest.nodes().size() >= Quorum.of(members);
-    return new DigestVerdict(groups, most ? largest : null);
+    ToIntFunction<DigestGroup> witnesses =
+        group -> Math.max(1, NodeSet.copyOf(group.nodes()).minusAll(copies).size());
+    int absent = members - digests.size();
+    int needed = Quorum.of(groups.stream().mapToInt(witnesses).sum() + absent);
+    return new DigestVerdict(
+        groups,
+        groups.stream()
+            .filter(group -> witnesses.applyAsInt(group) >= needed)
+            .findFirst()
+            .orElse(null));
   }
 
   public Kind kind() {

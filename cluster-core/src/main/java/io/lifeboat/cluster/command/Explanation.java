@@ -352,6 +352,18 @@ public enum Explanation implements Template {
   REPAIR_IN_PROGRESS("{0} is being repaired"),
   JOINED_AGAIN("joined anew and votes"),
   ADDED_LATER("{0?}; Lifeboat keeps trying to add {1*} again"),
+  REPAIR_NEEDS_QUORUM(
+      "there is no quorum without {0}; waiting for {1*} to run, be connected and catch up"),
+  REPAIR_NEEDS_VOTERS("the other voters are too few for a quorum without {0}"),
+  REPAIR_NEEDS_LEADER("there is no leader"),
+  REPAIR_NEEDS_SOURCE("{0} cannot reach a running member with an intact copy"),
+  LAST_INTACT_COPY("{0} has the last intact copy; repair the other members first"),
+  STATE_DISPUTED(
+      "the states of {0*} differ, and it is not known which one is right; bring back any missing"
+          + " member, or write the keys that differ again"),
+  STATE_NOT_SNAPSHOTTED(
+      "the state of {0} differs from that of other replicas, and a snapshot would make it"
+          + " permanent"),
   MUST_BE_STOPPED("{0} must be stopped or quarantined for that"),
   NO_DAMAGE("no damage was found"),
   REBUILD_INSTEAD("{0?}; rebuild it"),

@@ -22,6 +22,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,6 +54,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final Pattern HISTORY_NAME = Pattern.compile("run-[0-9-]+\\.jsonl");
   private static final int MOST_NOTE_BYTES = 64 * 1024;
   private static final String FOLDER = "folder.";
+  private static final String COPIED = "copied.";
   static final String MEMBERS = "members";
   static final String NOTE = "lifeboat-cluster.properties";
 
@@ -261,6 +263,32 @@ public final class DataDirectory implements AutoCloseable {
     properties.setProperty(
         MEMBERS, members.stream().map(NodeId::value).collect(Collectors.joining(",")));
     store(root, properties);
+  }
+
+  /** For each node that has received another node's state, the index of that state. */
+  public Map<NodeId, Long> copiedIndices() throws IOException {
+    Properties properties = loadProperties(root);
+    Map<NodeId, Long> indices = new HashMap<>();
+    for (int number = 1; number <= 9; number++) {
+      String key = COPIED + NodeId.of(number);
+      String index = properties.getProperty(key, "").strip();
+      if (index.matches("[0-9]{1,18}")) {
+        indices.put(NodeId.of(number), Long.parseLong(index));
+      } else if (!index.isEmpty()) {
+        throw StoredCluster.invalidValue(root, key, index);
+      }
+    }
+    return indices;
+  }
+
+  /** Stores one of the {@link #copiedIndices}; 0 for a node that starts empty again. */
+  public synchronized void storeCopiedIndex(NodeId node, long index) throws IOException {
+    Properties properties = loadProperties(root);
+    String value = Long.toString(index);
+    if (!properties.getProperty(COPIED + node, "0").equals(value)) {
+      properties.setProperty(COPIED + node, value);
+      store(root, properties);
+    }
   }
 
   /** Stores the tolerance level for the next start. */

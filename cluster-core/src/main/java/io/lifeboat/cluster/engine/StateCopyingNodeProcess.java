@@ -7,4 +7,7 @@ import java.util.concurrent.CompletableFuture;
 public interface StateCopyingNodeProcess extends NodeProcess {
   /** Replaces the replica's state by that of another node, in memory and on disk. */
   CompletableFuture<Void> copyStateOf(NodeId donor);
+
+  /** While its state is withheld, the node neither sends it nor replaces its log by it. */
+  CompletableFuture<Void> withholdState(boolean withheld);
 }

@@ -715,6 +715,14 @@ public sealed interface Fact {
 
   // Recovery
 
+  /** A node received another node's state, in place of the log entries up to this index. */
+  @JsonTypeName("state-received")
+  record StateReceived(NodeId node, NodeId from, long index) implements Fact {}
+
+  /** An automatic repair is due but not safe yet. It is reported again if the reason changes. */
+  @JsonTypeName("repair-waiting")
+  record RepairWaiting(NodeId node, Phrase explanation) implements Fact {}
+
   /**
    * A repair reached another phase.
    *

@@ -87,9 +87,18 @@ record FailoverCauseCandidates(List<Candidate> list) {
               : withStarted(diskKey(f.node()), FailoverCause.RESTART, f.node(), false);
       case Fact.RecordWithheld f ->
           withStarted(logKey(f.node()), FailoverCause.DAMAGE, f.node(), true);
+      case Fact.ReplicasDiffer f -> withOutvoted(f.suspects());
       case Fact.NodeStarting f -> without(diskKey(f.node())).without(logKey(f.node()));
       default -> this;
     };
+  }
+
+  private FailoverCauseCandidates withOutvoted(List<NodeId> suspects) {
+    FailoverCauseCandidates next = this;
+    for (NodeId node : suspects) {
+      next = next.withStarted(logKey(node), FailoverCause.DAMAGE, node, true);
+    }
+    return next;
   }
 
   private static String logKey(NodeId node) {

@@ -199,6 +199,8 @@ public final class FailoverTracker {
           Fact.ReplicasDiffer _,
           Fact.KeysDiffer _,
           Fact.RepairChanged _,
+          Fact.RepairWaiting _,
+          Fact.StateReceived _,
           Fact.BackupWritten _,
           Fact.BackupChecked _,
           Fact.BackupRestored _,

@@ -9,7 +9,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
-import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.quorum.Topology;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -75,15 +75,8 @@ record LeaderLossContext(
    * Whether this member runs and can communicate with enough running members in both directions.
    */
   boolean canReachQuorum(NodeId node) {
-    if (members.isEmpty()) {
-      return true;
-    }
-    long reached = members.stream().filter(m -> !down.contains(m) && isLinked(node, m)).count();
-    return !down.contains(node) && reached >= Quorum.of(members.size());
-  }
-
-  private boolean isLinked(NodeId a, NodeId b) {
-    return !cut.contains(new Link(a, b)) && !cut.contains(new Link(b, a));
+    return members.isEmpty()
+        || new Topology(members, NodeSet.copyOf(members).minusAll(down), cut).canReachQuorum(node);
   }
 
   boolean isInjectedBy(@Nullable CommandId command) {

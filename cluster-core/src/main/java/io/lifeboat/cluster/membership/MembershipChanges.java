@@ -10,14 +10,13 @@ import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SupersededException;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -120,7 +119,7 @@ public final class MembershipChanges {
     if (member) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_MEMBER, node);
     }
-    if (isQuorumLost()) {
+    if (!context.topology().hasQuorum()) {
       return rejectWithoutMajority(FailReason.NO_LEADER, Explanation.CANNOT_ADD_WITHOUT_QUORUM);
     }
     return context.leader().isEmpty()
@@ -235,16 +234,17 @@ public final class MembershipChanges {
    * @param whenLate runs if the outcome was not known, and the node is removed afterwards
    */
   public CompletableFuture<Outcome> remove(CommandId id, NodeId node, Runnable whenLate) {
-    if (underWay != null) {
-      return rejectAsBusy();
-    }
     CompletableFuture<Outcome> refused = validateRemove(node);
     return refused != null
         ? refused
         : trackChange(Explanation.REMOVING.of(node), leave(id, context.nodeHandle(node), whenLate));
   }
 
-  private @Nullable CompletableFuture<Outcome> validateRemove(NodeId node) {
+  /** The refusal that a removal of this node would get now, or null. */
+  public @Nullable CompletableFuture<Outcome> validateRemove(NodeId node) {
+    if (underWay != null) {
+      return rejectAsBusy();
+    }
     NodeHandle slot = context.nodeHandle(node);
     if (slot.status == NodeStatus.REMOVED) {
       return Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.ALREADY_REMOVED, node);
@@ -252,29 +252,28 @@ public final class MembershipChanges {
     if (slot.busyWith != null) {
       return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, node);
     }
-    int left = context.members().size() - 1;
-    long up = context.runningNodes().stream().filter(other -> other != slot).count();
-    if (left == 0) {
+    Topology now = context.topology();
+    Topology left = now.withoutMember(node);
+    if (left.voters().isEmpty()) {
       return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_MEMBER, node);
     }
-    if (isQuorumLost()) {
+    if (!now.hasQuorum()) {
       return rejectWithoutMajority(FailReason.UNSAFE, Explanation.CANNOT_REMOVE_WITHOUT_QUORUM);
     }
-    if (up < Quorum.of(left)) {
-      return Outcomes.fail(FailReason.UNSAFE, Explanation.WOULD_LOSE_QUORUM, node, up, left);
+    if (!left.hasQuorum()) {
+      return Outcomes.fail(
+          FailReason.UNSAFE,
+          Explanation.WOULD_LOSE_QUORUM,
+          node,
+          left.availableCount(null),
+          left.voters().size());
+    }
+    if (now.isLastCopy(node)) {
+      return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_INTACT_COPY, node);
     }
     return context.leader().isEmpty()
         ? Outcomes.fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_REMOVE, node)
         : null;
-  }
-
-  private boolean isQuorumLost() {
-    return countVoters(context.runningNodes()) < Quorum.of(countVoters(context.nodeHandles()));
-  }
-
-  private static int countVoters(Collection<NodeHandle> slots) {
-    return (int)
-        slots.stream().filter(slot -> slot.status != NodeStatus.REMOVED && !slot.learning).count();
   }
 
   /**
@@ -282,13 +281,14 @@ public final class MembershipChanges {
    * must acknowledge it.
    */
   private CompletableFuture<Outcome> rejectWithoutMajority(FailReason reason, Explanation refusal) {
-    return Outcomes.fail(
-        reason, refusal, countVoters(context.runningNodes()), countVoters(context.nodeHandles()));
+    Topology now = context.topology();
+    return Outcomes.fail(reason, refusal, now.availableCount(null), now.voters().size());
   }
 
   /** Removes a node. If it is the leader, it first hands over, and the new leader removes it. */
   private CompletableFuture<Outcome> leave(CommandId id, NodeHandle slot, Runnable whenLate) {
     Runnable resumeEarlier = unsettled.suspend(slot.node);
+    slot.leaving = true;
     NodeProcess life = slot.life;
     CompletableFuture<?> handedOver =
         life == null
@@ -306,6 +306,7 @@ public final class MembershipChanges {
             inTime,
             (end, told) -> {
               if (!(end instanceof Outcome.Ok)) {
+                context.run(() -> slot.leaving = false);
                 context.run(resumeEarlier);
               } else if (told.equals(notKnown)) {
                 context.run(whenLate);
@@ -398,8 +399,9 @@ public final class MembershipChanges {
     context.schedule(LOOK_MS, () -> removeWhenLeaderKnown(id, slot, leftMs - LOOK_MS, result));
   }
 
-  /** Stops the node and deletes its files, once the configuration without it is committed. */
+  /** Stops the node and sets its files aside, once the configuration without it is committed. */
   private void retireNode(CommandId id, NodeHandle slot, CompletableFuture<Outcome> result) {
+    slot.leaving = false;
     processes.retire(slot, id);
     persistMembers();
     slot.filesFree.whenComplete(

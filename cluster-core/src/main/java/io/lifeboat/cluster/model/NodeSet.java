@@ -50,6 +50,11 @@ public final class NodeSet extends AbstractSet<NodeId> {
     return ALL[bits & ~(1 << node.number())];
   }
 
+  /** The set without these nodes. */
+  public NodeSet minusAll(Collection<NodeId> nodes) {
+    return ALL[bits & ~copyOf(nodes).bits];
+  }
+
   /** The nodes that are in both sets. */
   public NodeSet and(NodeSet other) {
     return ALL[bits & other.bits];

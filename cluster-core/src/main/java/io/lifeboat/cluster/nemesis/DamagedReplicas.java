@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.nemesis;
 
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.Quorum;
-import java.util.Collection;
+import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.quorum.Topology;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -13,16 +13,24 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class DamagedReplicas {
   private final Set<NodeId> badFiles = ConcurrentHashMap.newKeySet();
   private final Set<NodeId> badState = ConcurrentHashMap.newKeySet();
+  private final Set<NodeId> badNextWrite = ConcurrentHashMap.newKeySet();
 
-  /** Whether a majority of the members would remain undamaged. */
-  boolean canDamage(NodeId node, Collection<NodeId> members) {
-    long sound =
-        members.stream().filter(member -> !member.equals(node) && !isDamaged(member)).count();
-    return sound >= Quorum.of(members.size());
+  /** Whether a majority of the voters would still have an intact copy. */
+  boolean canDamage(NodeId node, Topology now) {
+    return now.withSuspects(damaged().plus(node)).hasIntactMajority();
   }
 
-  boolean isDamaged(NodeId node) {
-    return badFiles.contains(node) || badState.contains(node);
+  public NodeSet damaged() {
+    return NodeSet.copyOf(badFiles).or(NodeSet.copyOf(badState)).or(NodeSet.copyOf(badNextWrite));
+  }
+
+  /** Marks a node that will apply a write wrongly, however intact a comparison finds it. */
+  void markWrongWritePending(NodeId node) {
+    badNextWrite.add(node);
+  }
+
+  void clearWrongWritePending(NodeId node) {
+    badNextWrite.remove(node);
   }
 
   boolean areFilesDamaged(NodeId node) {
@@ -39,7 +47,7 @@ public final class DamagedReplicas {
     badFiles.remove(node);
   }
 
-  boolean isStateDamaged(NodeId node) {
+  public boolean isStateDamaged(NodeId node) {
     return badState.contains(node);
   }
 

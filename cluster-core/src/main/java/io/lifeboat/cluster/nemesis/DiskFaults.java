@@ -35,7 +35,7 @@ public record DiskFaults(
     if (!faults.faultsOn(slot.node, FaultKind.WIPED_DISK).isEmpty()) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, slot.node);
     }
-    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.members())) {
+    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.topology())) {
       return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
     }
     copies.markFilesDamaged(slot.node);

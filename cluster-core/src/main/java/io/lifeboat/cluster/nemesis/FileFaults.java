@@ -49,7 +49,7 @@ public final class FileFaults {
     if (slot.status == NodeStatus.REMOVED || slot.status == NodeStatus.STARTING) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.NO_FILES_TO_DAMAGE, slot.node);
     }
-    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.members())) {
+    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.topology())) {
       return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_SOUND_FILES);
     }
     boolean soundBefore = !copies.areFilesDamaged(slot.node);

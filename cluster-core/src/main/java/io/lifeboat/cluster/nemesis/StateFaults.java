@@ -42,7 +42,7 @@ public final class StateFaults {
     if (life == null) {
       return Outcomes.unavailable(slot);
     }
-    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.members())) {
+    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.topology())) {
       return rejectAsUnsafe(slot);
     }
     ActiveFault fault =
@@ -104,15 +104,14 @@ public final class StateFaults {
     if (life == null) {
       return Outcomes.unavailable(slot);
     }
-    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.members())) {
+    if (!command.evenIfLast() && !copies.canDamage(slot.node, context.topology())) {
       return rejectAsUnsafe(slot);
     }
     if (!faults.faultsOn(slot.node, FaultKind.WRONG_APPLY).isEmpty()) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WRONG_WRITE_PENDING, slot.node);
     }
-    CorruptWriteInjection injection =
-        new CorruptWriteInjection(slot, life, !copies.isStateDamaged(slot.node));
-    copies.markStateDamaged(slot.node);
+    CorruptWriteInjection injection = new CorruptWriteInjection(slot, life);
+    copies.markWrongWritePending(slot.node);
     ActiveFault fault =
         faults.register(FaultKind.WRONG_APPLY, List.of(slot.node), id, 0, injection);
     life.corruptNextPut(
@@ -124,6 +123,7 @@ public final class StateFaults {
   private void onWriteCorrupted(
       CommandId id, NodeHandle slot, ActiveFault fault, StateCorruptor.Change change) {
     copies.markStateDamaged(slot.node);
+    copies.clearWrongWritePending(slot.node);
     faults.markVerified(
         fault.id(),
         Explanation.APPLIED_WRONGLY.of(
@@ -139,12 +139,10 @@ public final class StateFaults {
   private final class CorruptWriteInjection implements FaultLifecycle.Injection {
     private final NodeHandle slot;
     private final NodeProcess life;
-    private final boolean soundBefore;
 
-    CorruptWriteInjection(NodeHandle slot, NodeProcess life, boolean soundBefore) {
+    CorruptWriteInjection(NodeHandle slot, NodeProcess life) {
       this.slot = slot;
       this.life = life;
-      this.soundBefore = soundBefore;
     }
 
     @Override
@@ -154,14 +152,8 @@ public final class StateFaults {
     }
 
     private void cancel() {
-      life.cancelPutCorruption()
-          .thenAcceptAsync(
-              inTime -> {
-                if (inTime && soundBefore) {
-                  copies.markStateIntact(slot.node);
-                }
-              },
-              context::run);
+      copies.clearWrongWritePending(slot.node);
+      var _ = life.cancelPutCorruption(); // if it is too late, the replica reports the write
     }
 
     /**

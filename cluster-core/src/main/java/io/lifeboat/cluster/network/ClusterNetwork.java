@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterNetwork {
   private static final int SHOWN = 200;
 
+  /** With this loss in both directions, every second request fails. */
+  private static final double UNRELIABLE_LOSS_PERCENT = 30;
+
   private final Map<NodeId, Address> addresses = new ConcurrentHashMap<>();
   private final Map<Integer, NodeId> endpointsByPort = new ConcurrentHashMap<>();
   private final Set<NodeId> refusing = ConcurrentHashMap.newKeySet();
@@ -376,6 +379,25 @@ public final class ClusterNetwork {
   public void setRefusedLinks(Set<Link> links) {
     refusedLinks = Set.copyOf(links);
     onChange.run();
+  }
+
+  /** The links that are not cut, but refuse connections or block messages between members. */
+  public Set<Link> unreliableLinks() {
+    Set<Link> links = new HashSet<>(refusedLinks);
+    matrix
+        .disturbances()
+        .forEach(
+            (link, faults) -> {
+              if (faults.stream()
+                  .anyMatch(
+                      fault ->
+                          fault.hold()
+                              || fault.effect().cut()
+                              || fault.effect().lossPercent() >= UNRELIABLE_LOSS_PERCENT)) {
+                links.add(link);
+              }
+            });
+    return links;
   }
 
   boolean isLinkRefused(NodeId from, NodeId to) {

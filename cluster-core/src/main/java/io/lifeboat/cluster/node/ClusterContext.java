@@ -8,11 +8,13 @@ import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.fact.ObservedFactSink;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
+import io.lifeboat.cluster.quorum.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,13 +37,15 @@ public final class ClusterContext {
 
   public final ClusterConfig config;
   public final Engine engine;
-  public final FactSink facts;
+  public final ObservedFactSink facts;
   public final DataDirectory data;
   public final TcpEndpoints tcp;
   public final ClusterNetwork network;
   public final CommandEffects effects = new CommandEffects();
   private final ScheduledThreadPoolExecutor thread;
   private volatile @Nullable CurrentLeader leading;
+  private final TopologyMonitor monitor = new TopologyMonitor();
+  private volatile Predicate<NodeId> isDamaged = node -> false;
   private volatile boolean ready;
   private volatile long highestTerm;
   private final ConcurrentSkipListMap<NodeId, NodeHandle> slots = new ConcurrentSkipListMap<>();
@@ -54,7 +59,8 @@ public final class ClusterContext {
       ScheduledThreadPoolExecutor thread) {
     this.config = config;
     this.engine = Engine.of(config.engine());
-    this.facts = facts;
+    this.facts = new ObservedFactSink(facts);
+    this.facts.observe(monitor::onFact);
     this.data = data;
     this.tcp = tcp;
     this.network = network;
@@ -97,6 +103,16 @@ public final class ClusterContext {
     return slots.values().stream()
         .filter(slot -> slot.status == NodeStatus.RUNNING && slot.life != null)
         .toList();
+  }
+
+  /** The members, their links and their known damage. Call this on the conductor's thread. */
+  public Topology topology() {
+    return monitor.topology(this, isDamaged);
+  }
+
+  /** Sets how the {@link #topology} learns of damage. */
+  public void setDamageCheck(Predicate<NodeId> check) {
+    isDamaged = check;
   }
 
   /** The states of the running nodes. */

@@ -42,6 +42,9 @@ public final class NodeHandle {
   /** Whether it was added and does not vote yet, so that it does not count for a majority. */
   public boolean learning;
 
+  /** Whether it is being removed or rebuilt, so that its copy cannot be relied on. */
+  public boolean leaving;
+
   /**
    * Whether it has joined the cluster and has not been removed since. It may have voted, so its
    * files must exist.

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.datadir.ReplacedFiles;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.Outcomes;
 import java.io.IOException;
@@ -103,7 +104,7 @@ public final class Agent {
 
   private void delete(NodeId node) {
     try {
-      data.delete(node);
+      ReplacedFiles.move(data, node);
     } catch (IOException e) {
       LOG.warn("The files of {} could not be deleted", node, e);
     }

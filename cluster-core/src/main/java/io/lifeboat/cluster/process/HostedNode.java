@@ -161,6 +161,8 @@ final class HostedNode implements LeaderListener {
       case NodeRequest.CompactionNeed _ -> journal().compactionNeed();
       case NodeRequest.Compact(Compaction.Extent extent) -> journal().compact(extent);
       case NodeRequest.Says _ -> journal().acknowledgedVote();
+      case NodeRequest.WithholdState(boolean withheld) ->
+          ((StateCopyingNodeProcess) life).withholdState(withheld);
       case NodeRequest.CopyState(NodeId donor) ->
           ((StateCopyingNodeProcess) life).copyStateOf(donor);
     };

@@ -40,5 +40,7 @@ sealed interface NodeRequest {
 
   record Says() implements NodeRequest {}
 
+  record WithholdState(boolean withheld) implements NodeRequest {}
+
   record CopyState(NodeId donor) implements NodeRequest {}
 }

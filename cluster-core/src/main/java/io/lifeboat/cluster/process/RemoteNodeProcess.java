@@ -246,5 +246,10 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
     public CompletableFuture<Void> copyStateOf(NodeId donor) {
       return line.request(new NodeRequest.CopyState(donor), Void.class);
     }
+
+    @Override
+    public CompletableFuture<Void> withholdState(boolean withheld) {
+      return line.request(new NodeRequest.WithholdState(withheld), Void.class);
+    }
   }
 }

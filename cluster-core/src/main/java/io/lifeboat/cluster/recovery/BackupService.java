@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.recovery;
 
-import io.lifeboat.cluster.checksum.DigestVerdict;
+import io.lifeboat.cluster.checksum.ReplicaArbiter;
 import io.lifeboat.cluster.checksum.ReplicaTree;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -48,6 +48,7 @@ public final class BackupService {
 
   private final ClusterContext context;
   private final DigestBarrier marks;
+  private final ReplicaArbiter arbiter;
   private final Executor thread;
   private final Predicate<SwitchName> isOn;
   private final Path folder;
@@ -60,12 +61,14 @@ public final class BackupService {
   public BackupService(
       ClusterContext context,
       DigestBarrier marks,
+      ReplicaArbiter arbiter,
       Gateway.Sessions sessions,
       Executor thread,
       Predicate<SwitchName> isOn,
       RestoreClientGate clients) {
     this.context = context;
     this.marks = marks;
+    this.arbiter = arbiter;
     this.thread = thread;
     this.isOn = isOn;
     this.folder = context.data.root().resolve(FOLDER);
@@ -197,7 +200,7 @@ public final class BackupService {
   }
 
   private @Nullable NodeId trustedReplica(DigestBarrier.MarkResult marked) {
-    return DigestVerdict.of(marked.intactRoots(), context.members().size()).trustedReplica();
+    return arbiter.trustedReplica(marked.replicas(), context.members().size());
   }
 
   /** Writes and verifies a backup. One that fails is deleted, or it would be the newest. */

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 
 /**
  * Compares the states of all running replicas at one index. A command without effect, the mark,
@@ -64,18 +63,6 @@ public final class DigestBarrier {
     /** The log index of the mark, 0 when no replica applied it. */
     long index() {
       return replicas.values().stream().mapToLong(ReplicaTree::index).findAny().orElse(0);
-    }
-
-    Map<NodeId, String> roots() {
-      return replicas.entrySet().stream()
-          .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().root()));
-    }
-
-    /** The digests of replicas whose entries in memory were not changed after they were applied. */
-    Map<NodeId, String> intactRoots() {
-      Map<NodeId, String> roots = new TreeMap<>(roots());
-      roots.keySet().removeIf(node -> !replica(node).state().corruptedEntries().isEmpty());
-      return roots;
     }
 
     ReplicaTree replica(NodeId node) {

@@ -74,7 +74,7 @@ public final class DiskSpaceMonitor {
     /** The running nodes, the leader first. */
     List<NodeId> running();
 
-    /** Whether all members run, so that one of them can be restarted. */
+    /** Whether all members run, vote and are connected, so that one of them can be restarted. */
     boolean areAllRunning();
 
     /** Whether there is a leader that can serve clients. */
@@ -135,6 +135,8 @@ public final class DiskSpaceMonitor {
     @Override
     public boolean areAllRunning() {
       return context.runningNodes().size() == context.members().size()
+          && !context.network.matrix().isPartitioned(context.members())
+          && context.topology().learners().isEmpty()
           && !repairs.isRepairInProgress();
     }
 

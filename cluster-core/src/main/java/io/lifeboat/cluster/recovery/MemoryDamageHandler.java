@@ -95,6 +95,7 @@ public final class MemoryDamageHandler {
 
   /** Call this a few times a second: the node may have been elected again or restarted. */
   public void tick() {
+    context.leader().filter(repairs::shouldHandOver).ifPresent(this::replaceWrongLeader);
     known
         .entrySet()
         .removeIf(
@@ -108,6 +109,16 @@ public final class MemoryDamageHandler {
               repairs.onNodeRestarted(each.getKey());
               return true;
             });
+  }
+
+  /**
+   * An outvoted leader serves wrong values. Unlike a corrupted one, it stays if the transfer fails.
+   */
+  private void replaceWrongLeader(NodeHandle leader) {
+    NodeProcess life = leader.life;
+    if (life != null && handingOver.isDone()) {
+      handingOver = processes.transferLeadership(null, leader, life);
+    }
   }
 
   private void transferLeadership(NodeHandle slot, NodeProcess life) {

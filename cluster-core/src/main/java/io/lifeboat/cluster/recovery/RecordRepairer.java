@@ -62,10 +62,12 @@ public final class RecordRepairer {
    * Repairs the damage that a scan found.
    *
    * @param members the members of the cluster, including the damaged one
+   * @param beforeWriting runs once it is certain that files will change
    */
-  public static Result repair(Path directory, ScanResult scan, List<Peer> peers, int members)
+  public static Result repair(
+      Path directory, ScanResult scan, List<Peer> peers, int members, Runnable beforeWriting)
       throws IOException {
-    return new RecordRepairer(directory, scan, peers, members).run();
+    return new RecordRepairer(directory, scan, peers, members).run(beforeWriting);
   }
 
   /** The first damage that no copy of a record can repair. */
@@ -76,7 +78,7 @@ public final class RecordRepairer {
         .findFirst();
   }
 
-  private Result run() throws IOException {
+  private Result run(Runnable beforeWriting) throws IOException {
     Optional<Finding> other = findUnrepairableDamage(scan);
     if (other.isPresent()) {
       return refusal(Explanation.MORE_THAN_RECORDS_DAMAGED.of(ScanFindings.describe(other.get())));
@@ -113,6 +115,7 @@ public final class RecordRepairer {
         }
       }
     }
+    beforeWriting.run();
     for (Patch patch : patches) {
       RecordAccess.write(patch.file(), patch.offset(), patch.bytes());
     }

@@ -1,9 +1,11 @@
 package io.lifeboat.cluster.recovery;
 
+import io.lifeboat.cluster.checksum.ReplicaArbiter;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.datadir.ReplacedFiles;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.filescan.BackgroundScanner;
@@ -13,22 +15,24 @@ import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Placement;
-import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,8 +43,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Repairs replicas, one at a time: single records where that is provably safe ({@link
  * RecordRepairer}), or the whole replica, which leaves the cluster, loses its files and joins again
- * as a learner. A repair never takes the cluster below its quorum. Repairs are manual, or automatic
- * while the switch is on. Runs on the conductor's thread, except for work with files.
+ * as a learner. It starts only if its {@link RepairPreconditions} hold, and keeps the files that it
+ * replaces. Repairs are manual, or automatic while the switch is on. Runs on the conductor's
+ * thread, except for work with files.
  */
 public final class RepairService {
   private static final long FIRST_PAUSE_MICROS = 2_000_000;
@@ -51,6 +56,11 @@ public final class RepairService {
   private final NodeProcesses processes;
   private final BackgroundScanner scrubbing;
   private final ScanFindings scans;
+  private final DamagedReplicas injected;
+  private final ReplicaArbiter arbiter;
+  private final StateCopyGuard states;
+  private final RepairPreconditions preconditions;
+  private final Map<NodeId, Long> outvotedMicros = new HashMap<>();
   private final Predicate<SwitchName> isOn;
   private final Map<NodeId, Long> suspects = new ConcurrentHashMap<>();
   private final Map<NodeId, Backoff> pauses = new HashMap<>();
@@ -68,12 +78,19 @@ public final class RepairService {
       NodeProcesses processes,
       BackgroundScanner scrubbing,
       ScanFindings scans,
+      DamagedReplicas injected,
+      ReplicaArbiter arbiter,
+      StateCopyGuard states,
       Predicate<SwitchName> isOn) {
     this.context = context;
     this.membership = membership;
     this.processes = processes;
     this.scrubbing = scrubbing;
     this.scans = scans;
+    this.injected = injected;
+    this.arbiter = arbiter;
+    this.states = states;
+    this.preconditions = new RepairPreconditions(context, arbiter);
     this.isOn = isOn;
   }
 
@@ -94,7 +111,7 @@ public final class RepairService {
 
   /** When the node's damage was found; null when no damage is known. */
   private @Nullable Long foundMicros(NodeId node) {
-    Long suspected = suspects.get(node);
+    Long suspected = suspects.getOrDefault(node, outvotedMicros.get(node));
     return scans.damage(node).map(ScanFindings.Damage::foundMicros).orElse(suspected);
   }
 
@@ -116,6 +133,7 @@ public final class RepairService {
                   boolean done = end instanceof Outcome.Ok;
                   if (done) {
                     pauses.remove(slot.node);
+                    var _ = states.settle();
                   }
                   publishPhase(
                       slot,
@@ -131,12 +149,40 @@ public final class RepairService {
 
   // Rebuild
 
+  /** Rebuilds a node at an operator's request. */
   public CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle slot) {
+    return states
+        .settle()
+        .thenCompose(
+            settled -> {
+              // The cluster cannot tell, but the user who caused the error can.
+              if (underWay == null
+                  && arbiter.disputed().contains(slot.node)
+                  && injected.isStateDamaged(slot.node)) {
+                arbiter.decideAgainst(slot.node);
+                states.tick();
+              }
+              return startRebuild(id, slot);
+            });
+  }
+
+  private CompletableFuture<Outcome> startRebuild(CommandId id, NodeHandle slot) {
     if (underWay != null) {
       return rejectAsBusy();
     }
     if (slot.status == NodeStatus.REMOVED) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, slot.node);
+    }
+    Optional<Phrase> risk = preconditions.riskToData(slot.node);
+    if (risk.isPresent()) {
+      return CompletableFuture.completedFuture(new Outcome.Fail(FailReason.UNSAFE, risk.get()));
+    }
+    boolean copiesState = context.engine.has(Engine.Capability.STATE_COPY);
+    StateCopyRebuild copy = new StateCopyRebuild(context, processes, this::forgetDamage);
+    CompletableFuture<Outcome> refused =
+        copiesState ? copy.validate(slot) : membership.validateRemove(slot.node);
+    if (refused != null) {
+      return refused;
     }
     Long found = foundMicros(slot.node);
     underWay = slot.node;
@@ -147,9 +193,8 @@ public final class RepairService {
             .orElse(Phrase.EMPTY);
     publishPhase(slot, RepairKind.REBUILD, RepairPhase.STARTED, why, id, found);
     CompletableFuture<Outcome> rebuilt =
-        context.engine.has(Engine.Capability.STATE_COPY)
-            ? new StateCopyRebuild(context, processes, this::isKnownDamaged, this::forgetDamage)
-                .rebuild(id, slot)
+        copiesState
+            ? copy.rebuild(id, slot)
             : membership
                 .remove(id, slot.node, () -> joinAsNewMember(id, slot, found, true))
                 .thenCompose(
@@ -162,7 +207,8 @@ public final class RepairService {
 
   private void forgetDamage(NodeId node) {
     scans.clearDamage(node);
-    suspects.remove(node);
+    injected.markStateIntact(node);
+    onNodeRestarted(node);
   }
 
   /**
@@ -262,7 +308,13 @@ public final class RepairService {
   private RecordRepairer.Result repairFromPeers(
       NodeHandle slot, ScanResult scan, List<RecordRepairer.Peer> peers, int members)
       throws IOException {
-    return RecordRepairer.repair(context.data.of(slot.node), scan, peers, members);
+
+    return RecordRepairer.repair(
+        context.data.of(slot.node),
+        scan,
+        peers,
+        members,
+        () -> ReplacedFiles.copy(context.data, slot.node));
   }
 
   private <T> CompletableFuture<T> runOnConductor(Supplier<CompletableFuture<T>> task) {
@@ -299,8 +351,8 @@ public final class RepairService {
 
   // Automatic repairs
 
-  /** The state of a replica differs from the majority. Runs on the conductor's thread. */
-  public void markSuspect(NodeId node, long foundMicros) {
+  /** A replica has found damage in itself. Runs on the conductor's thread. */
+  void markSuspect(NodeId node, long foundMicros) {
     suspects.putIfAbsent(node, foundMicros);
   }
 
@@ -309,12 +361,15 @@ public final class RepairService {
    * thread.
    */
   public boolean isKnownDamaged(NodeId node) {
-    return suspects.containsKey(node) || scans.damage(node).isPresent();
+    return suspects.containsKey(node)
+        || arbiter.outvoted().contains(node)
+        || scans.damage(node).isPresent();
   }
 
   /** The node was restarted, so its memory was rebuilt from its log. */
   void onNodeRestarted(NodeId node) {
     suspects.remove(node);
+    arbiter.onStateReplaced(node);
   }
 
   /** A scan found damage. Runs on the conductor's thread. */
@@ -358,41 +413,55 @@ public final class RepairService {
     return underWay != null || repairing;
   }
 
+  /** Call this a few times a second. */
+  public void tick() {
+    outvotedMicros.keySet().retainAll(arbiter.outvoted());
+    arbiter.outvoted().forEach(node -> outvotedMicros.putIfAbsent(node, context.facts.nowMicros()));
+    preconditions.tick(node -> isDue(context.nodeHandle(node)));
+    startNext();
+  }
+
+  /** Whether the leader's state is wrong, and an intact voter is ready to take over. */
+  boolean shouldHandOver(NodeHandle leader) {
+    if (!arbiter.outvoted().contains(leader.node) || leader.node.equals(underWay)) {
+      return false;
+    }
+    Topology now = preconditions.replicating();
+    return now.sourcesFor(leader.node).stream().anyMatch(now::canReachQuorum);
+  }
+
   /** Starts the next repair, if there is one and it is allowed. */
-  public void startNext() {
-    boolean mayBegin = underWay == null && !repairing && context.leader().isPresent();
-    boolean all = isOn.test(SwitchName.AUTO_REPAIR);
+  void startNext() {
     context.nodeHandles().stream()
         .filter(slot -> slot.filesLost)
         .forEach(slot -> evenWithoutSwitch.add(slot.node));
     evenWithoutSwitch.removeIf(node -> context.find(node).filter(this::needsRepair).isEmpty());
-    if (!mayBegin || (!all && evenWithoutSwitch.isEmpty())) {
+    if (isRepairInProgress()) {
       return;
     }
-    long now = context.facts.nowMicros();
-    for (NodeHandle slot : context.nodeHandles()) {
-      Backoff pause = pauses.get(slot.node);
-      boolean waits =
-          (pause != null && now < pause.untilMicros)
-              || (membership.isChanging() && needsRebuild(slot));
-      boolean asked = all || evenWithoutSwitch.contains(slot.node);
-      if (asked && !waits && slot.busyWith == null && needsRepair(slot) && hasQuorumWithout(slot)) {
-        automatic++;
-        repair(new CommandId("repair-" + automatic), slot);
-        return;
-      }
-    }
+    context.nodeHandles().stream()
+        .filter(this::mayStart)
+        .findFirst()
+        .ifPresent(this::startAutomatically);
+  }
+
+  private boolean isDue(NodeHandle slot) {
+    return needsRepair(slot)
+        && (isOn.test(SwitchName.AUTO_REPAIR) || evenWithoutSwitch.contains(slot.node));
   }
 
   private boolean needsRepair(NodeHandle slot) {
     boolean up = slot.status == NodeStatus.RUNNING && slot.life != null;
-    return slot.status == NodeStatus.QUARANTINED
-        || (up && (scans.damage(slot.node).isPresent() || suspects.containsKey(slot.node)));
+    return slot.status == NodeStatus.QUARANTINED || (up && isKnownDamaged(slot.node));
   }
 
-  private boolean hasQuorumWithout(NodeHandle slot) {
-    long others = context.runningNodes().stream().filter(other -> other != slot).count();
-    return others >= Quorum.of(context.members().size());
+  private boolean mayStart(NodeHandle slot) {
+    Backoff pause = pauses.get(slot.node);
+    return isDue(slot)
+        && preconditions.mayStart(slot.node)
+        && (pause == null || context.facts.nowMicros() >= pause.untilMicros)
+        && !(membership.isChanging() && needsRebuild(slot))
+        && slot.busyWith == null;
   }
 
   /** Whether it is known in advance that copies of single records cannot repair the node. */
@@ -409,34 +478,41 @@ public final class RepairService {
         && context.engine.has(Engine.Capability.JOURNAL);
   }
 
-  private void repair(CommandId id, NodeHandle slot) {
-    CompletableFuture<Outcome> repaired;
-    repairing = true;
-    if (!supportsRecordRepair()) {
-      repaired = rebuild(id, slot);
-    } else if (slot.status == NodeStatus.QUARANTINED) {
-      repaired = repairRecordsOrRebuild(id, slot);
-    } else if (scans.damage(slot.node).isPresent()) {
-      repaired =
-          processes
-              .stop(id, slot)
-              .thenCompose(
-                  stopped ->
-                      stopped instanceof Outcome.Ok
-                          ? runOnConductor(() -> quarantineAndRepair(id, slot))
-                          : CompletableFuture.completedFuture(stopped));
-    } else {
-      repaired = rebuild(id, slot);
+  private CompletableFuture<Outcome> repair(CommandId id, NodeHandle slot) {
+    if (supportsRecordRepair() && slot.status == NodeStatus.QUARANTINED) {
+      return repairRecordsOrRebuild(id, slot);
     }
-    repaired.whenComplete(
-        (outcome, error) ->
-            context.run(
-                () -> {
-                  repairing = false;
-                  if (!(outcome instanceof Outcome.Ok)) {
-                    backOff(slot.node);
-                  }
-                }));
+    if (!supportsRecordRepair() || scans.damage(slot.node).isEmpty()) {
+      return startRebuild(id, slot);
+    }
+    return processes
+        .stop(id, slot)
+        .thenCompose(
+            stopped ->
+                stopped instanceof Outcome.Ok
+                    ? runOnConductor(() -> quarantineAndRepair(id, slot))
+                    : CompletableFuture.completedFuture(stopped));
+  }
+
+  /** The cluster may change while its states are compared, so the conditions are checked again. */
+  private void startAutomatically(NodeHandle slot) {
+    repairing = true;
+    states
+        .settle()
+        .thenCompose(
+            settled ->
+                underWay == null && mayStart(slot)
+                    ? repair(new CommandId("repair-" + ++automatic), slot)
+                    : Outcomes.ok())
+        .whenComplete(
+            (outcome, error) ->
+                context.run(
+                    () -> {
+                      repairing = false;
+                      if (!(outcome instanceof Outcome.Ok)) {
+                        backOff(slot.node);
+                      }
+                    }));
   }
 
   /**
@@ -455,7 +531,7 @@ public final class RepairService {
 
   private CompletableFuture<Outcome> repairRecordsOrRebuild(CommandId id, NodeHandle slot) {
     if (needsRebuild(slot)) {
-      return rebuild(id, slot);
+      return startRebuild(id, slot);
     }
     return repairRecords(id, slot)
         .thenCompose(
@@ -464,7 +540,7 @@ public final class RepairService {
                     () ->
                         outcome instanceof Outcome.Ok
                             ? processes.startManually(id, slot)
-                            : rebuild(id, slot)));
+                            : startRebuild(id, slot)));
   }
 
   private void backOff(NodeId node) {

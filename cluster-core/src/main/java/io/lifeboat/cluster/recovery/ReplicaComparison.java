@@ -2,6 +2,7 @@ package io.lifeboat.cluster.recovery;
 
 import io.lifeboat.cluster.checksum.DigestVerdict;
 import io.lifeboat.cluster.checksum.KeyDifferences;
+import io.lifeboat.cluster.checksum.ReplicaArbiter;
 import io.lifeboat.cluster.checksum.ReplicaTree;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -11,17 +12,19 @@ import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.node.Replica;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,13 +41,16 @@ public final class ReplicaComparison {
   /** The shortest pause between comparisons, because recomputing a digest takes time. */
   private static final long NOT_MORE_OFTEN_THAN_MS = 1_000;
 
+  /** A returning member or a new write can end a dispute at any time. */
+  private static final long WHILE_DISPUTED_MS = 2_000;
+
   private static final int KEYS_TOLD = 50;
   private static final int PAIRS_TOLD = 6;
 
   private final ClusterContext context;
   private final DigestBarrier marks;
   private final DamagedReplicas copies;
-  private Consumer<NodeId> suspected = node -> {};
+  private final ReplicaArbiter arbiter;
   private final Predicate<SwitchName> isOn;
   private CompletableFuture<?> underWay = CompletableFuture.completedFuture(null);
   private long lastIndex;
@@ -53,19 +59,16 @@ public final class ReplicaComparison {
   /** The difference that was reported last, or null when the replicas have agreed since. */
   private @Nullable ReportedDifference told;
 
-  /** Sets a listener for replicas that differ from a majority. */
-  public void onSuspect(Consumer<NodeId> listener) {
-    suspected = listener;
-  }
-
   public ReplicaComparison(
       ClusterContext context,
       DigestBarrier marks,
       DamagedReplicas copies,
+      ReplicaArbiter arbiter,
       Predicate<SwitchName> isOn) {
     this.context = context;
     this.marks = marks;
     this.copies = copies;
+    this.arbiter = arbiter;
     this.isOn = isOn;
   }
 
@@ -102,7 +105,7 @@ public final class ReplicaComparison {
             .orElse(0);
     long sinceMs = (context.facts.nowMicros() - lastMicros) / 1_000;
     boolean due =
-        sinceMs >= EVERY_MS
+        sinceMs >= (arbiter.disputed().isEmpty() ? EVERY_MS : WHILE_DISPUTED_MS)
             || (applied - lastIndex >= EVERY_ENTRIES && sinceMs >= NOT_MORE_OFTEN_THAN_MS);
     if (applied > 0 && due) {
       lastIndex = applied;
@@ -110,7 +113,7 @@ public final class ReplicaComparison {
     }
   }
 
-  public CompletableFuture<Outcome> compare(CommandId id) {
+  public CompletableFuture<Outcome> compare(@Nullable CommandId id) {
     if (underWay.isDone()) {
       return startComparison(id);
     }
@@ -129,16 +132,16 @@ public final class ReplicaComparison {
     lastMicros = context.facts.nowMicros();
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     underWay = result;
+    List<Replica> processes = context.replicas();
     marks
         .mark()
-        .thenApply(this::evaluate)
         .whenComplete(
-            (judged, error) ->
+            (marked, error) ->
                 context.run(
                     () ->
                         result.complete(
                             error == null
-                                ? publishResult(judged, cause)
+                                ? publishResult(evaluate(marked, processes), cause)
                                 : new Outcome.Info(Outcomes.reasonOf(error)))));
     return result;
   }
@@ -149,13 +152,18 @@ public final class ReplicaComparison {
   private record ComparisonResult(
       DigestBarrier.MarkResult marked, DigestVerdict verdict, List<PairDifference> pairs) {}
 
-  private ComparisonResult evaluate(DigestBarrier.MarkResult marked) {
-    DigestVerdict verdict = verdict(marked);
+  private ComparisonResult evaluate(DigestBarrier.MarkResult all, List<Replica> processes) {
+    // The state of a process that has ended meanwhile says nothing about its successor.
+    Map<NodeId, ReplicaTree> states = new TreeMap<>(all.replicas());
+    states
+        .keySet()
+        .retainAll(
+            context.replicas().stream().filter(processes::contains).map(Replica::node).toList());
+    var marked = new DigestBarrier.MarkResult(all.answer(), states, all.absent());
+    NodeSet witnesses =
+        NodeSet.copyOf(context.topology().voters()).or(NodeSet.copyOf(states.keySet()));
+    DigestVerdict verdict = arbiter.judge(states, witnesses.size());
     return new ComparisonResult(marked, verdict, comparePairs(marked, verdict));
-  }
-
-  DigestVerdict verdict(DigestBarrier.MarkResult marked) {
-    return DigestVerdict.of(marked.roots(), context.members().size());
   }
 
   private static List<PairDifference> comparePairs(
@@ -236,7 +244,7 @@ public final class ReplicaComparison {
     told = now;
     long index = judged.marked.index();
     context.publish(new Fact.ReplicasDiffer(index, verdict.groups(), verdict.suspects()), cause);
-    verdict.suspects().forEach(suspected);
+
     judged.pairs.forEach(pair -> context.publish(pair.asFact(index), cause));
   }
 

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.datadir.ReplacedFiles;
 import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
@@ -13,14 +14,15 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.cluster.text.Phrase;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rebuilds a replica of an engine with fixed members. A running voter still has its promises in
@@ -30,25 +32,39 @@ import java.util.stream.Stream;
  * @param whenReplaced called when the node runs with its new file
  */
 record StateCopyRebuild(
-    ClusterContext context,
-    NodeProcesses processes,
-    Predicate<NodeId> isDamaged,
-    Consumer<NodeId> whenReplaced) {
+    ClusterContext context, NodeProcesses processes, Consumer<NodeId> whenReplaced) {
+
   private static final long LOOK_MS = 50;
   private static final int LOOKS = 400;
 
-  CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle slot) {
+  /** The refusal that a rebuild of this node gets now, or null. */
+  @Nullable CompletableFuture<Outcome> validate(NodeHandle slot) {
     if (slot.busyWith != null) {
       return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, slot.node);
     }
     if (slot.status == NodeStatus.FROZEN || slot.status == NodeStatus.STARTING) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.PAXOS_NOT_READY, slot.node);
     }
+    Topology now = context.topology();
+    if (!now.running().contains(slot.node)) {
+      return validateWipe(slot, now);
+    }
+    return now.sourcesFor(slot.node).isEmpty()
+        ? Outcomes.fail(FailReason.UNSAFE, Explanation.REPAIR_NEEDS_SOURCE, slot.node)
+        : null;
+  }
+
+  /** Call this only if {@link #validate} has no objection. */
+  CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle slot) {
     CompletableFuture<Outcome> rebuilt =
-        slot.life instanceof StateCopyingNodeProcess host && slot.report().role() != Role.PROMOTABLE
+        slot.life instanceof StateCopyingNodeProcess host
+                && context.topology().running().contains(slot.node)
             ? copyState(id, slot, host)
             : wipe(id, slot);
-    return rebuilt.exceptionally(Outcomes::ofError);
+    slot.leaving = true;
+    return rebuilt
+        .exceptionally(Outcomes::ofError)
+        .whenCompleteAsync((outcome, error) -> slot.leaving = false, context::run);
   }
 
   private Stream<NodeHandle> otherNodes(NodeHandle slot) {
@@ -60,40 +76,26 @@ record StateCopyRebuild(
     return slot.status == NodeStatus.RUNNING && role != Role.PROMOTABLE && role != Role.INACTIVE;
   }
 
-  private boolean areLinked(NodeHandle one, NodeHandle other) {
-    return !context.network.matrix().isCut(one.node, other.node)
-        && !context.network.matrix().isCut(other.node, one.node);
-  }
-
   // With its promises
 
   private CompletableFuture<Outcome> copyState(
       CommandId id, NodeHandle slot, StateCopyingNodeProcess host) {
-    Optional<NodeId> donor =
-        otherNodes(slot)
-            .filter(other -> isActiveVoter(other) && !isDamaged.test(other.node))
-            .max(
-                Comparator.comparing((NodeHandle other) -> areLinked(slot, other))
-                    .thenComparingLong(other -> other.report().appliedIndex()))
-            .map(other -> other.node);
-    if (donor.isEmpty()) {
-      return Outcomes.fail(FailReason.UNSAFE, Explanation.NO_REPLICA_TO_COPY);
-    }
-    return host.copyStateOf(donor.get())
+    NodeId donor =
+        Collections.max(
+            context.topology().sourcesFor(slot.node),
+            Comparator.comparingLong(other -> context.nodeHandle(other).report().appliedIndex()));
+    return CompletableFuture.runAsync(() -> ReplacedFiles.copy(context.data, slot.node))
+        .thenCompose(kept -> host.copyStateOf(donor))
         .thenRun(() -> context.effects.recordChange(id, Explanation.DID_REPLACE_FILE, slot.node))
         .thenComposeAsync(copied -> processes.restart(id, slot, 0), context::run)
         .thenComposeAsync(
-            started -> awaitVote(slot, started, Explanation.STATE_COPIED.of(donor.get())),
-            context::run);
+            started -> awaitVote(slot, started, Explanation.STATE_COPIED.of(donor)), context::run);
   }
 
   // Without its promises
 
   private CompletableFuture<Outcome> wipe(CommandId id, NodeHandle slot) {
-    Optional<Outcome> refusal = refusal(slot);
-    if (refusal.isPresent()) {
-      return CompletableFuture.completedFuture(refusal.get());
-    }
+
     CompletableFuture<Outcome> ended =
         slot.life == null
             ? slot.filesFree.handle((free, error) -> Outcome.Ok.PLAIN)
@@ -107,24 +109,22 @@ record StateCopyRebuild(
   }
 
   /** The files are deleted only if the node can rejoin as things stand. */
-  private Optional<Outcome> refusal(NodeHandle slot) {
-    int needed = Quorum.blockingSize(context.members().size());
-    long voters = otherNodes(slot).filter(StateCopyRebuild::isActiveVoter).count();
-    if (voters < needed) {
-      return Optional.of(
-          new Outcome.Fail(FailReason.UNSAFE, Explanation.PAXOS_TOO_FEW_VOTERS.of(needed, voters)));
+  private @Nullable CompletableFuture<Outcome> validateWipe(NodeHandle slot, Topology now) {
+    int needed = Quorum.blockingSize(now.voters().size());
+    if (now.running().size() < needed) {
+      return Outcomes.fail(
+          FailReason.UNSAFE, Explanation.PAXOS_TOO_FEW_VOTERS, needed, now.running().size());
     }
     List<NodeId> silent =
         otherNodes(slot)
             .filter(other -> !hasNoProcess(other))
-            .filter(other -> other.status == NodeStatus.FROZEN || !areLinked(slot, other))
+            .filter(
+                other -> other.status == NodeStatus.FROZEN || !now.isLinked(slot.node, other.node))
             .map(other -> other.node)
             .toList();
     return silent.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Outcome.Fail(
-                FailReason.UNSAFE, Explanation.PAXOS_MEMBERS_SILENT.of(slot.node, silent)));
+        ? null
+        : Outcomes.fail(FailReason.UNSAFE, Explanation.PAXOS_MEMBERS_SILENT, slot.node, silent);
   }
 
   private static boolean hasNoProcess(NodeHandle slot) {

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.checksum.ReplicaArbiter;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.degradation.control.DegradationController;
@@ -64,6 +65,7 @@ import io.lifeboat.cluster.recovery.QuorumRecovery;
 import io.lifeboat.cluster.recovery.RepairService;
 import io.lifeboat.cluster.recovery.ReplicaComparison;
 import io.lifeboat.cluster.recovery.RestoreClientGate;
+import io.lifeboat.cluster.recovery.StateCopyGuard;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
@@ -100,6 +102,7 @@ final class ClusterComponents {
   final RecordChecksumWriter checksums;
   final BackgroundScanner scans;
   final ReplicaComparison comparison;
+  final StateCopyGuard states;
   final RepairService repairs;
   final AutoCompaction compaction;
   final MemoryDamageHandler memory;
@@ -117,6 +120,7 @@ final class ClusterComponents {
     this.data = data;
     QuorumRecovery.completeInterrupted(data, Engine.of(config.engine()).files());
     List<NodeId> members = data.members(config.nodes());
+    Map<NodeId, Long> copiedIndices = data.copiedIndices();
     boolean inThisProcess = ClusterContext.runsNodesAsThreads(config);
     List<NodeId> endpoints = new ArrayList<>(inThisProcess ? members : List.of());
     endpoints.add(NodeId.CLIENT);
@@ -190,22 +194,38 @@ final class ClusterComponents {
     this.scans = new BackgroundScanner(context, findings, switchesOn::contains);
     FileFaults fileFaults = new FileFaults(context, faults, copies);
     StateFaults stateFaults = new StateFaults(context, faults, copies);
+    ReplicaArbiter arbiter = new ReplicaArbiter();
+    copiedIndices.forEach(arbiter::onStateCopied);
+    DigestBarrier digestBarrier = new DigestBarrier(context, sessions::submit, threads.copies);
+    this.comparison =
+        new ReplicaComparison(context, digestBarrier, copies, arbiter, switchesOn::contains);
+    this.states = new StateCopyGuard(context, comparison, arbiter);
+    context.facts.observe(states::onFact);
     this.repairs =
-        new RepairService(context, membership, processes, scans, findings, switchesOn::contains);
+        new RepairService(
+            context,
+            membership,
+            processes,
+            scans,
+            findings,
+            copies,
+            arbiter,
+            states,
+            switchesOn::contains);
+    context.setDamageCheck(repairs::isKnownDamaged);
     this.disks = DiskSpaceMonitor.of(context, processes, repairs);
     this.compaction = new AutoCompaction(context, scans, this::isKnownDamaged);
     scans.onDamage(repairs::onDamageFound);
     leaders.onWithheld(repairs::onRecordWithheld);
     this.memory = new MemoryDamageHandler(context, processes, copies, repairs);
-    DigestBarrier digestBarrier = new DigestBarrier(context, sessions::submit, threads.copies);
-    this.comparison = new ReplicaComparison(context, digestBarrier, copies, switchesOn::contains);
-    comparison.onSuspect(node -> repairs.markSuspect(node, context.facts.nowMicros()));
+
     ReplicatedSettings settings =
         new ReplicatedSettings(context::replicas, sessions::submit, facts::nowMicros, context::run);
     this.backups =
         new BackupService(
             context,
             digestBarrier,
+            arbiter,
             sessions::submit,
             threads.backups,
             switchesOn::contains,

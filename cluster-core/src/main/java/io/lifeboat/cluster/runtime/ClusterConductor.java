@@ -116,7 +116,8 @@ final class ClusterConductor implements AutoCloseable {
             threads.scheduleEvery(LEVELS_MS, external.members()::reconcile);
           }
           threads.scheduleEvery(CARE_MS, parts.scans::startIfDue);
-          threads.scheduleEvery(CARE_MS, parts.repairs::startNext);
+          threads.scheduleEvery(CARE_MS, parts.states::tick);
+          threads.scheduleEvery(CARE_MS, parts.repairs::tick);
           threads.scheduleEvery(CARE_MS, parts.compaction::tick);
           threads.scheduleEvery(CARE_MS, parts.memory::tick);
           threads.scheduleEvery(DIGESTS_MS, parts.sampler::sampleSuspicions);

@@ -9,10 +9,10 @@ import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.quorum.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -209,9 +209,9 @@ final class RecoveryState {
       needed.add(picture.members());
     }
     for (Collection<NodeId> voters : needed) {
-      long present = voters.stream().filter(up::contains).count();
-      if (!voters.isEmpty() && present < Quorum.of(voters.size())) {
-        return Optional.of(present + " of " + voters.size());
+      Topology present = new Topology(Set.copyOf(voters), up, Set.of());
+      if (!voters.isEmpty() && !present.hasQuorum()) {
+        return Optional.of(present.running().size() + " of " + voters.size());
       }
     }
     return Optional.empty();

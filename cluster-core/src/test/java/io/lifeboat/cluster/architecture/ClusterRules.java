@@ -113,7 +113,12 @@ final class ClusterRules {
 
   private static String[] portAndValues(String root) {
     return new String[] {
-      root, root + ".model..", root + ".command..", root + ".fact..", root + ".text.."
+      root,
+      root + ".model..",
+      root + ".quorum..",
+      root + ".command..",
+      root + ".fact..",
+      root + ".text.."
     };
   }
 }

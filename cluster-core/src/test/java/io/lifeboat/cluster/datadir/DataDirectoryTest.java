@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -146,6 +147,16 @@ class DataDirectoryTest {
       for (Future<Path> root : threads.invokeAll(Collections.nCopies(STARTS, start))) {
         assertThat(root.get()).doesNotExist();
       }
+    }
+  }
+
+  @Test
+  void copiedIndexSurvivesRestart(@TempDir Path root) throws IOException {
+    try (DataDirectory data = DataDirectory.open(root, 3)) {
+      data.storeCopiedIndex(NodeId.of(2), 150);
+    }
+    try (DataDirectory data = DataDirectory.open(root, 3)) {
+      assertThat(data.copiedIndices()).isEqualTo(Map.of(NodeId.of(2), 150L));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.history;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -182,6 +183,8 @@ public final class SampleFacts {
     facts.add(new Fact.KeysObserved(Map.of("drill/leader", "n1")));
     facts.add(new Fact.SpaceAlarm(true, 2_097_152));
     facts.add(new Fact.HistoryRestarted(N2, HistoryOrigin.SNAPSHOT));
+    facts.add(new Fact.StateReceived(N2, N1, 40));
+    facts.add(new Fact.RepairWaiting(N2, Explanation.REPAIR_NEEDS_LEADER.of()));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

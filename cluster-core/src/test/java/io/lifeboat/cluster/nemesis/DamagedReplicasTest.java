@@ -3,7 +3,9 @@ package io.lifeboat.cluster.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Topology;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -22,18 +24,31 @@ class DamagedReplicasTest {
     List<NodeId> members = IntStream.rangeClosed(1, size).mapToObj(NodeId::of).toList();
     for (int attempt : attempts) {
       NodeId node = NodeId.of((attempt - 1) % size + 1);
-      if (copies.canDamage(node, members)) {
+      if (copies.canDamage(node, running(members))) {
         copies.markFilesDamaged(node);
       }
     }
-    long sound = members.stream().filter(node -> !copies.isDamaged(node)).count();
+    long sound = members.stream().filter(node -> !copies.damaged().contains(node)).count();
     assertThat(2 * sound).isGreaterThan(size);
+  }
+
+  private static Topology running(List<NodeId> voters) {
+    return new Topology(Set.copyOf(voters), Set.copyOf(voters), Set.of());
+  }
+
+  @Test
+  void pendingWrongWriteCountsAfterCleanComparison() {
+    DamagedReplicas copies = new DamagedReplicas();
+    copies.markWrongWritePending(N1);
+    copies.markStateIntact(N1);
+
+    assertThat(copies.canDamage(N2, running(List.of(N1, N2, NodeId.of(3))))).isFalse();
   }
 
   @Test
   void tracksStateAndFileDamageSeparately() {
     DamagedReplicas copies = new DamagedReplicas();
-    List<NodeId> members = List.of(N1, N2, NodeId.of(3));
+    Topology members = running(List.of(N1, N2, NodeId.of(3)));
     copies.markStateDamaged(N1);
     assertThat(copies.canDamage(N1, members)).as("the same once more").isTrue();
     assertThat(copies.canDamage(N2, members)).isFalse();

@@ -4,8 +4,8 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Text;
@@ -123,7 +123,7 @@ final class LinkPreview {
   private static Text effectOnReplication(NodeId leader, Set<NodeId> without, Topology topology) {
     Set<NodeId> reached = new TreeSet<>(topology.reachableFrom(leader));
     reached.removeAll(without);
-    int voters = topology.members().size();
+    int voters = topology.voters().size();
     int quorum = topology.quorum();
     return Text.of(
         reached.size() >= quorum ? CommandMsg.PREVIEW_NO_ENTRIES : CommandMsg.PREVIEW_NO_COMMITS,

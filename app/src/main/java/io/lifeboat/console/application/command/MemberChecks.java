@@ -4,19 +4,22 @@ import static io.lifeboat.console.application.command.Availability.ALLOWED;
 import static io.lifeboat.console.application.command.Availability.refused;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Phrases;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,13 +38,13 @@ final class MemberChecks {
     if (state.members().isMember(node)) {
       return refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_MEMBER_ALREADY, node);
     }
-    return checkChangeAllowed(state).andThen(() -> checkEtcdAdds(state));
+    return checkChangeAllowed(state).andThen(() -> checkEtcdAdds(node, state));
   }
 
   /**
    * etcd adds no member while a voter is down, unless a flag of its leader turns that check off.
    */
-  private static Availability checkEtcdAdds(ConsoleState state) {
+  static Availability checkEtcdAdds(NodeId node, ConsoleState state) {
     boolean isStrict =
         state.run().engine() == EngineKind.ETCD
             && Optional.ofNullable(state.service().leader())
@@ -49,8 +52,7 @@ final class MemberChecks {
                 .filter(leader -> leader.flags().contains("--strict-reconfig-check=false"))
                 .isEmpty();
     Topology now = state.topology();
-    List<NodeId> down =
-        now.members().stream().filter(voter -> !now.running().contains(voter)).sorted().toList();
+    NodeSet down = NodeSet.copyOf(now.voters()).minus(node).minusAll(now.running());
     return isStrict && !down.isEmpty()
         ? refused(FailReason.UNSAFE, EtcdMsg.CANNOT_ADD_WHILE_DOWN, Wording.of(down))
         : ALLOWED;
@@ -64,7 +66,14 @@ final class MemberChecks {
                     ? refused(FailReason.UNSAFE, FactsMsg.CANNOT_LAST_VOTER, command.node())
                     : ALLOWED)
         .andThen(() -> checkChangeAllowed(state))
-        .andThen(() -> requireQuorumAfter(command, state));
+        .andThen(() -> requireQuorumAfter(command, state))
+        .andThen(() -> requireOtherCopy(command.node(), state));
+  }
+
+  static Availability requireOtherCopy(NodeId node, ConsoleState state) {
+    return state.topology().isLastCopy(node)
+        ? refused(FailReason.UNSAFE, new Phrases.Key(Explanation.LAST_INTACT_COPY), node)
+        : ALLOWED;
   }
 
   static Availability checkReplace(OperatorCommand.ReplaceNode command, ConsoleState state) {
@@ -108,7 +117,7 @@ final class MemberChecks {
           FailReason.UNSAFE,
           FactsMsg.CANNOT_QUORUM_LOST,
           available,
-          now.members().size(),
+          now.voters().size(),
           now.quorum());
     }
     return state.service().leader() == null

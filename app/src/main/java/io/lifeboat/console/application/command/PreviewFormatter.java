@@ -14,9 +14,9 @@ import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
-import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.HazardTexts;
@@ -265,11 +265,11 @@ final class PreviewFormatter {
     Topology now = state.topology();
     NodeId leader = state.service().leader();
     Set<NodeId> available = leader == null ? now.running() : now.reachableFrom(leader);
-    List<NodeId> dead = now.members().stream().filter(node -> !available.contains(node)).toList();
+    List<NodeId> dead = now.voters().stream().filter(node -> !available.contains(node)).toList();
     if (dead.isEmpty()) {
       return what;
     }
-    int raised = Quorum.of(now.members().size() + 1);
+    int raised = Quorum.of(now.voters().size() + 1);
     return joinSentences(
         what,
         raised > now.quorum()
@@ -311,7 +311,7 @@ final class PreviewFormatter {
   private static Text describeSplitVote(Topology now, @Nullable NodeId leader) {
     return leader == null
         ? Text.of(CommandMsg.PREVIEW_SPLIT_VOTE_LEADERLESS, now.quorum())
-        : LinkShapes.splitVoteGroups(now.members(), leader).stream()
+        : LinkShapes.splitVoteGroups(now.voters(), leader).stream()
             .<Object>map(Wording::of)
             .reduce((said, next) -> Text.of(CommandMsg.PREVIEW_VOTE_GROUPS, said, next))
             .map(groups -> Text.of(CommandMsg.PREVIEW_SPLIT_VOTE, groups, now.quorum()))
@@ -324,7 +324,7 @@ final class PreviewFormatter {
    */
   private static Text describeForcedElection(NodeId node, ConsoleState state) {
     Text what = Text.of(CommandMsg.PREVIEW_FORCE_ELECTION, node);
-    Set<NodeId> voters = state.topology().members();
+    Set<NodeId> voters = state.topology().voters();
     long last = state.node(node).map(view -> view.lastLogIndex()).orElse(0L);
     long ahead =
         state.nodes().stream()

@@ -8,10 +8,10 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
-import io.lifeboat.console.application.state.Topology;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -125,7 +125,7 @@ record QuorumChange(Effect effect, Topology after) {
         .filter(fault -> fault.kind() == FaultKind.ISOLATE && fault.targets().contains(node))
         .findFirst()
         .map(fault -> afterRevert(fault.id(), now, state))
-        .orElseGet(() -> now.withRejoined(node));
+        .orElseGet(() -> state.ledger().hidden() ? now.withRejoined(node) : now);
   }
 
   /** The state without the effects of one fault. Links that other active faults cut stay cut. */
@@ -144,7 +144,7 @@ record QuorumChange(Effect effect, Topology after) {
       }
     }
     staysCut.retainAll(now.cut());
-    return new Topology(next.members(), next.running(), staysCut);
+    return next.withOnlyCut(staysCut);
   }
 
   private static @Nullable Command commandOf(FaultView fault, ConsoleState state) {
@@ -157,7 +157,7 @@ record QuorumChange(Effect effect, Topology after) {
 
   /** The state without any fault: all links work, and killed and frozen nodes run again. */
   private static Topology afterHealing(Topology now, ConsoleState state) {
-    Topology next = new Topology(now.members(), now.running(), Set.of());
+    Topology next = now.withOnlyCut(Set.of());
     for (FaultView fault : state.faults()) {
       next = withProcessesRestored(next, fault);
     }
@@ -183,7 +183,7 @@ record QuorumChange(Effect effect, Topology after) {
    * not yet valid.
    */
   private static QuorumChange afterRenewal(Topology now, ConsoleState state) {
-    Topology next = new Topology(now.members(), now.running(), state.cutLinks());
+    Topology next = now.withOnlyCut(state.cutLinks());
     for (Map.Entry<NodeId, Long> clock :
         state.run().surroundings().certificates().clocksAhead().entrySet()) {
       if (Math.abs(clock.getValue()) > Duration.ofHours(1).toSeconds()) {

@@ -3,9 +3,8 @@ package io.lifeboat.console.application.command;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.Topology;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +48,7 @@ public record QuorumForecast(
   }
 
   public int voters() {
-    return after.members().size();
+    return after.voters().size();
   }
 
   public int quorum() {
@@ -62,20 +61,16 @@ public record QuorumForecast(
   }
 
   public int margin() {
-    return Quorum.margin(voters(), available());
+    return after.margin(leader);
   }
 
   public boolean hasQuorum() {
-    return margin() >= 0;
+    return after.hasQuorum();
   }
 
   /** The members with the quorum; empty when there is none. */
   public Set<NodeId> majority() {
-    if (leader != null && after.canReachQuorum(leader)) {
-      return after.reachableFrom(leader);
-    }
-    Set<NodeId> group = after.largestGroup(leader);
-    return group.size() >= quorum() ? group : Set.of();
+    return hasQuorum() ? after.workingGroup(leader) : Set.of();
   }
 
   /** Whether members that the leader does not reach could form a second quorum. */

@@ -4,7 +4,7 @@ import static io.lifeboat.console.application.state.narration.Wording.joinSenten
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
-import io.lifeboat.console.application.state.Topology;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -90,7 +90,7 @@ final class QuorumFormatter {
   }
 
   private static Text describeVoters(Topology topology, @Nullable NodeId leader) {
-    int voters = topology.members().size();
+    int voters = topology.voters().size();
     int available = voters == 0 ? 0 : topology.availableCount(leader);
     Text count =
         available == voters

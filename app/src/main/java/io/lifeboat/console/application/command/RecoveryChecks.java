@@ -11,12 +11,13 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
-import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
+import java.util.Set;
 
 /** Checks for damage, scans, repairs and restores. */
 final class RecoveryChecks {
@@ -36,7 +37,8 @@ final class RecoveryChecks {
       case OperatorCommand.RebuildNode c ->
           NodeChecks.of(c.node(), state, NodeChecks::requireLog)
               .andThen(
-                  () -> MemberChecks.checkRemove(new OperatorCommand.RemoveNode(c.node()), state));
+                  () -> MemberChecks.checkRemove(new OperatorCommand.RemoveNode(c.node()), state))
+              .andThen(() -> MemberChecks.checkEtcdAdds(c.node(), state));
       case OperatorCommand.RepairRecords c ->
           NodeChecks.of(c.node(), state, node -> checkRepairable(node, state));
       case OperatorCommand.VerifyBackup c -> requireBackupName(c.name());
@@ -53,19 +55,16 @@ final class RecoveryChecks {
       return refused(
           FailReason.WRONG_STATE, new Phrases.Key(Explanation.PAXOS_NOT_READY), node.node());
     }
-    if (isRunningVoter(node)) {
-      return ALLOWED;
+    Topology now = state.topology();
+    if (node.status() == NodeStatus.RUNNING && !now.learners().contains(node.node())) {
+      return MemberChecks.requireOtherCopy(node.node(), state);
     }
-    int needed = Quorum.blockingSize(state.nodes().size());
-    long voters = state.nodes().stream().filter(RecoveryChecks::isRunningVoter).count();
+    int needed = Quorum.blockingSize(now.voters().size());
+    int voters = now.running().size();
     return voters >= needed
-        ? ALLOWED
+        ? MemberChecks.requireOtherCopy(node.node(), state)
         : refused(
             FailReason.UNSAFE, new Phrases.Key(Explanation.PAXOS_TOO_FEW_VOTERS), needed, voters);
-  }
-
-  private static boolean isRunningVoter(NodeView node) {
-    return node.status() == NodeStatus.RUNNING && node.role() != Role.PROMOTABLE;
   }
 
   private static Availability requireBackupName(String backup) {
@@ -102,13 +101,13 @@ final class RecoveryChecks {
 
   /** A fault must not damage the last majority of intact copies, unless the user confirms it. */
   static Availability requireIntactMajority(NodeId node, boolean evenIfLast, ConsoleState state) {
-    int sound = state.detection().intactCountWithout(state.topology().members(), node);
-    return evenIfLast || sound >= state.topology().quorum()
+    Topology left = state.topology().withSuspects(Set.of(node));
+    return evenIfLast || left.hasIntactMajority()
         ? ALLOWED
         : refused(
             FailReason.UNSAFE,
             DetectionMsg.CANNOT_LAST_SOUND,
-            sound,
-            state.topology().members().size());
+            left.intactCopies().size(),
+            left.voters().size());
   }
 }

@@ -6,9 +6,11 @@ import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Text;
+import java.util.Set;
 
 /** Describes what commands for damage, detection and repair would do. */
 final class RecoveryPreview {
@@ -73,13 +75,10 @@ final class RecoveryPreview {
   }
 
   private static Text describeIntactCopies(NodeId node, ConsoleState state) {
-    int all = state.topology().members().size();
-    int sound = state.detection().intactCountWithout(state.topology().members(), node);
+    Topology left = state.topology().withSuspects(Set.of(node));
     return Text.of(
-        sound >= state.topology().quorum()
-            ? CommandMsg.PREVIEW_SOUND_LEFT
-            : CommandMsg.PREVIEW_NOT_SOUND,
-        sound,
-        all);
+        left.hasIntactMajority() ? CommandMsg.PREVIEW_SOUND_LEFT : CommandMsg.PREVIEW_NOT_SOUND,
+        left.intactCopies().size(),
+        left.voters().size());
   }
 }

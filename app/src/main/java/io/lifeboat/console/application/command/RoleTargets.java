@@ -56,7 +56,7 @@ public final class RoleTargets {
     TargetRole.View cluster =
         new TargetRole.View(
             state.nodes().stream().filter(canBeMeant).map(NodeView::node).sorted().toList(),
-            state.topology().members(),
+            state.topology().voters(),
             state.service().leader());
     List<NodeId> nodes = role.choose(cluster, new Random(seed));
     return new Targets(nodes, nodes.isEmpty() ? whyNone(role, cluster) : null);

@@ -1,17 +1,22 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.state.timeline.TimelineView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -191,14 +196,40 @@ public record ConsoleState(
     return Optional.empty();
   }
 
-  /** The current voters, running nodes and connections. */
+  /** The members, their links and their damage, as far as this console may know them. */
   public Topology topology() {
+    NodeSet learners = NodeSet.copyOf(members.learners());
+    NodeSet running = NodeSet.NONE;
+    NodeSet suspects = NodeSet.NONE;
+    for (NodeView view : nodes) {
+      NodeId node = view.node();
+      if (view.canCountTowardQuorum(run.algorithm())) {
+        running = running.plus(node);
+      } else if (run.algorithm() == Algorithm.PAXOS && view.role() == Role.PROMOTABLE) {
+        learners = learners.plus(node);
+      }
+      suspects = isDamaged(view) ? suspects.plus(node) : suspects;
+    }
+    for (FaultView fault : faults()) {
+      if (fault.kind() == FaultKind.WIPED_DISK || fault.kind() == FaultKind.WRONG_APPLY) {
+        suspects = suspects.or(NodeSet.copyOf(fault.targets()));
+      }
+    }
     return new Topology(
         members.voters(),
-        nodes.stream()
-            .filter(node -> node.canCountTowardQuorum(run.algorithm()))
-            .map(NodeView::node)
-            .collect(Collectors.toSet()),
-        run.surroundings().unusableLinks(links.cut()));
+        learners,
+        running,
+        run.surroundings().unusableLinks(links.cut()),
+        suspects);
+  }
+
+  /** Whether a node's data is known to be damaged, or a visible fault has damaged it. */
+  public boolean isDamaged(NodeView node) {
+    if (node.status() == NodeStatus.REMOVED || node.status() == NodeStatus.NEW) {
+      return false;
+    }
+    return node.status() == NodeStatus.QUARANTINED
+        || detection.isDamaged(node.node())
+        || ledger.damage().stream().anyMatch(left -> left.node().equals(node.node()));
   }
 }

@@ -8,7 +8,6 @@ import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -131,10 +130,5 @@ public record DetectionView(
   /** Whether this node has known damage that is not repaired. */
   public boolean isDamaged(NodeId node) {
     return filesOf(node).isDamaged() || stateOf(node).soundness() == Integrity.DAMAGED;
-  }
-
-  /** How many of these nodes would have no known damage if one more were damaged. */
-  public int intactCountWithout(Collection<NodeId> members, NodeId without) {
-    return (int) members.stream().filter(node -> !node.equals(without) && !isDamaged(node)).count();
   }
 }

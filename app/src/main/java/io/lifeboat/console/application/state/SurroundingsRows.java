@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.quorum.Topology;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

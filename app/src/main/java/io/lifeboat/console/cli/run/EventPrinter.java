@@ -229,7 +229,7 @@ final class EventPrinter implements RunListener, AutoCloseable {
       case Fact.JournalRecords f -> false;
       case Fact.ReplicasDiffer f -> true;
       case Fact.KeysDiffer f -> true;
-      case Fact.RepairChanged f -> true;
+      case Fact.RepairChanged _, Fact.RepairWaiting _, Fact.StateReceived _ -> true;
       case Fact.BackupWritten f -> true;
       case Fact.BackupChecked f -> true;
       case Fact.BackupRestored f -> true;

@@ -42,7 +42,7 @@ public final class LinkFaultEntries {
   }
 
   private static boolean affects(Command command, Link link, ConsoleState state) {
-    Set<NodeId> members = state.topology().members();
+    Set<NodeId> members = state.topology().voters();
     return switch (command) {
       case IsolateNode c -> link.from().equals(c.node()) || link.to().equals(c.node());
       case PartitionNodes c -> LinkShapes.between(c.groupA(), c.groupB()).contains(link);

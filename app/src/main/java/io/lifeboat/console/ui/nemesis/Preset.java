@@ -66,7 +66,7 @@ public enum Preset {
   }
 
   private static List<NodeId> voters(ConsoleState state) {
-    return state.topology().members().stream().sorted().toList();
+    return state.topology().voters().stream().sorted().toList();
   }
 
   private static int quorum(ConsoleState state) {

@@ -2,9 +2,9 @@ package io.lifeboat.console.ui.overview;
 
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceView;
-import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.PictureMsg;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ record PartitionSides(List<Group> groups, int voters) {
       return NONE;
     }
     List<Group> groups = new ArrayList<>();
-    Set<NodeId> left = new TreeSet<>(topology.members());
+    Set<NodeId> left = new TreeSet<>(topology.voters());
     while (!left.isEmpty()) {
       Set<NodeId> members = removeConnectedGroup(left, topology);
       int running = (int) members.stream().filter(topology.running()::contains).count();
@@ -68,7 +68,7 @@ record PartitionSides(List<Group> groups, int voters) {
                 group.endpoints.stream().anyMatch(node -> topology.isLinked(NodeId.CLIENT, node)))
         .findFirst()
         .ifPresent(group -> group.endpoints.add(NodeId.CLIENT));
-    return new PartitionSides(List.copyOf(groups), topology.members().size());
+    return new PartitionSides(List.copyOf(groups), topology.voters().size());
   }
 
   /** A link that is cut in one direction only does not separate two sides. */

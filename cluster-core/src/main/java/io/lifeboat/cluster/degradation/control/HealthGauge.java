@@ -4,18 +4,16 @@ import io.lifeboat.cluster.degradation.QueuePeak;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.Health;
-import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
-import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
+import io.lifeboat.cluster.quorum.Topology;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,16 +48,10 @@ public final class HealthGauge {
     long now = context.facts.nowMicros();
     sample(now);
     List<NodeHandle> running = context.runningNodes();
-    Set<Link> cut = context.network.matrix().cutLinks();
-    int together =
-        running.stream().mapToInt(slot -> countReachable(slot, running, cut)).max().orElse(0);
-    int margin = Quorum.margin(context.members().size(), together);
+    Topology topology = context.topology();
     NodeHandle leader =
-        context
-            .leader()
-            .filter(
-                slot -> countReachable(slot, running, cut) >= Quorum.of(context.members().size()))
-            .orElse(null);
+        context.leader().filter(slot -> topology.canReachQuorum(slot.node)).orElse(null);
+    int margin = topology.margin(leader == null ? null : leader.node);
     boolean leaderKnown = leader != null;
     if (leaderKnown) {
       confirmedMicros = now;
@@ -96,18 +88,6 @@ public final class HealthGauge {
         LOG.warn("How full the disk is cannot be told", e);
       }
     }
-  }
-
-  /** How many running nodes this one can reach in both directions, itself included. */
-  private static int countReachable(NodeHandle slot, List<NodeHandle> running, Set<Link> cut) {
-    int together = 0;
-    for (NodeHandle other : running) {
-      boolean whole =
-          !cut.contains(new Link(slot.node, other.node))
-              && !cut.contains(new Link(other.node, slot.node));
-      together += other.node.equals(slot.node) || whole ? 1 : 0;
-    }
-    return together;
   }
 
   private boolean isCorrupted(NodeHandle slot) {

@@ -402,12 +402,20 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   public void registerInstallHandler(
       Function<InstallRequest, CompletableFuture<InstallResponse>> handler) {
     delegate.registerInstallHandler(
-        request ->
-            observeLeaderMessage(
-                request.leader(),
-                request.term(),
-                notifyBeforeResponse(watch.onInstall(request)),
-                ObservedRaftProtocol::isOk));
+        request -> {
+          // Reported before it is saved, so that no crash leaves a copy that is not known as one.
+          if (request.complete()) {
+            facts.offer(
+                self.value(),
+                new Fact.StateReceived(
+                    self, new NodeId(request.leader().id()), request.snapshotIndex()));
+          }
+          return observeLeaderMessage(
+              request.leader(),
+              request.term(),
+              notifyBeforeResponse(watch.onInstall(request)),
+              ObservedRaftProtocol::isOk);
+        });
   }
 
   /**

@@ -78,6 +78,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   private long compactAt = COMPACT_AT;
   private volatile @Nullable CountDownLatch frozen;
   private volatile boolean ended;
+  private volatile boolean isStateWithheld;
   private @Nullable StateCopy copy;
   private @Nullable CompletableFuture<Void> takingOver;
 
@@ -280,7 +281,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   }
 
   private void compactIfNeeded() {
-    if (disk.size() < compactAt) {
+    if (disk.size() < compactAt || isStateWithheld) {
       return;
     }
     try {
@@ -328,6 +329,9 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   }
 
   private void sendState(NodeId to) {
+    if (isStateWithheld) {
+      return;
+    }
     try {
       send(to, new PaxosMessage.State(node.decidedSlot(), store.state()));
     } catch (ChangedInMemoryException e) {
@@ -542,6 +546,12 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
           copy = new StateCopy(donor, answer);
           send(donor, StateCopy.REQUEST);
         });
+  }
+
+  @Override
+  public CompletableFuture<Void> withholdState(boolean withheld) {
+    isStateWithheld = withheld;
+    return CompletableFuture.completedFuture(null);
   }
 
   // Faults and shutdown

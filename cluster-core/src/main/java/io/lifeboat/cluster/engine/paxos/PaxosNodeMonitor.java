@@ -126,6 +126,7 @@ final class PaxosNodeMonitor {
           reportResponse(from, MessageKind.VOTE, rejected.ballot(), false);
         }
       }
+      case PaxosMessage.State state -> offer(new Fact.StateReceived(self, from, state.slot()));
       case PaxosMessage.Heartbeat heartbeat -> recordLeaderContact(from, heartbeat.ballot());
       case PaxosMessage.Accept accept -> recordLeaderContact(from, accept.ballot());
       default -> {

@@ -65,7 +65,7 @@ record Deviation(Kind kind, String what, Command command) {
     }
     for (NodeView node : state.nodes()) {
       boolean down = node.status() == NodeStatus.KILLED || node.status() == NodeStatus.STOPPED;
-      if (down && !isDamaged(node, state)) {
+      if (down && !state.isDamaged(node)) {
         all.add(new Deviation(Kind.DOWN, node.node().toString(), new StartNode(node.node())));
       }
     }
@@ -86,21 +86,11 @@ record Deviation(Kind kind, String what, Command command) {
       all.add(new Deviation(Kind.LEVEL, "", new ChooseLevel(null, by, reason, null, false)));
     }
     for (NodeView node : state.nodes()) {
-      if (isDamaged(node, state) || isUnderRepair(node.node(), state)) {
+      if (state.isDamaged(node) || isUnderRepair(node.node(), state)) {
         all.add(new Deviation(Kind.DAMAGE, node.node().toString(), new RebuildNode(node.node())));
       }
     }
     return all;
-  }
-
-  /** Whether its data is known to be damaged, or a fault has damaged it. */
-  static boolean isDamaged(NodeView node, ConsoleState state) {
-    if (node.status() == NodeStatus.REMOVED || node.status() == NodeStatus.NEW) {
-      return false;
-    }
-    return node.status() == NodeStatus.QUARANTINED
-        || state.detection().isDamaged(node.node())
-        || state.ledger().damage().stream().anyMatch(left -> left.node().equals(node.node()));
   }
 
   /**

@@ -31,7 +31,7 @@ public final class NodeRepair {
     if (node.cutOff() || node.partlyCut()) {
       return new RejoinNode(id);
     }
-    return Deviation.isDamaged(node, state) || hasLostFiles(node) ? new RebuildNode(id) : null;
+    return state.isDamaged(node) || hasLostFiles(node) ? new RebuildNode(id) : null;
   }
 
   /** etcd has no scan. It exits with one of these errors when a member's files are gone. */

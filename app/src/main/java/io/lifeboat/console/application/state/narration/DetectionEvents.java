@@ -3,11 +3,11 @@ package io.lifeboat.console.application.state.narration;
 import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
@@ -16,7 +16,6 @@ import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -101,11 +100,7 @@ final class DetectionEvents {
           Text.of(DetectionMsg.REPLICAS_CANNOT_TELL_WHY),
           all);
     }
-    List<NodeId> majority =
-        f.groups().stream()
-            .max(Comparator.comparingInt(group -> group.nodes().size()))
-            .map(DigestGroup::nodes)
-            .orElse(List.of());
+    Set<NodeId> majority = NodeSet.copyOf(all).minusAll(f.suspects());
     List<Object> suspects = Wording.of(f.suspects());
     return EventText.of(
             Category.DETECTION,
@@ -125,6 +120,24 @@ final class DetectionEvents {
             Set.of(f.node()))
         .withCauses(
             context.causeFinder().withLast(Fact.ReplicasDiffer.class, d -> d.index() == f.index()));
+  }
+
+  static EventText stateReceived(Fact.StateReceived f) {
+    return EventText.of(
+        Category.DETECTION,
+        Severity.NORMAL,
+        Text.of(DetectionMsg.STATE_RECEIVED, f.node(), f.from(), f.index()),
+        Text.of(DetectionMsg.STATE_RECEIVED_WHY, f.node()),
+        Set.of(f.node(), f.from()));
+  }
+
+  static EventText repairWaiting(Fact.RepairWaiting f) {
+    return EventText.of(
+        Category.DETECTION,
+        Severity.NOTICE,
+        Text.of(DetectionMsg.REPAIR_WAITING, f.node(), Phrases.toText(f.explanation())),
+        Text.of(DetectionMsg.REPAIR_WAITING_WHY),
+        Set.of(f.node()));
   }
 
   static EventText repairChanged(NarrationContext context, Fact.RepairChanged f) {

@@ -9,11 +9,11 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.state.VoteRoundView;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -323,7 +323,7 @@ final class ElectionEvents {
         ? Text.of(
             FactsMsg.STEPPED_DOWN_QUORUM,
             topology.reachableFrom(f.node()).size(),
-            topology.members().size(),
+            topology.voters().size(),
             topology.quorum())
         : null;
   }

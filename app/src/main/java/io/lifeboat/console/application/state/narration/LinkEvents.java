@@ -6,10 +6,10 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.HashSet;
@@ -103,8 +103,8 @@ final class LinkEvents {
     Text counted =
         Text.of(
             FactsMsg.REACH_QUORUM,
-            topology.members().isEmpty() ? 0 : topology.availableCount(leader),
-            topology.members().size(),
+            topology.voters().isEmpty() ? 0 : topology.availableCount(leader),
+            topology.voters().size(),
             topology.quorum());
     if (links.size() == 1) {
       Link only = links.iterator().next();

@@ -129,6 +129,8 @@ public final class Narrator {
       case Fact.JournalRecords f -> DetectionEvents.recordsRead(context, f);
       case Fact.ReplicasDiffer f -> DetectionEvents.replicasDiffer(context, f);
       case Fact.KeysDiffer f -> DetectionEvents.keysDiffer(context, f);
+      case Fact.StateReceived f -> DetectionEvents.stateReceived(f);
+      case Fact.RepairWaiting f -> DetectionEvents.repairWaiting(f);
       case Fact.RepairChanged f -> DetectionEvents.repairChanged(context, f);
       case Fact.BackupWritten f -> DetectionEvents.backupWritten(context, f);
       case Fact.BackupChecked f -> DetectionEvents.backupChecked(context, f);

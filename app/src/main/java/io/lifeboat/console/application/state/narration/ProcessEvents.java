@@ -2,9 +2,9 @@ package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
-import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
@@ -129,7 +129,7 @@ final class ProcessEvents {
             node,
             Severity.ABNORMAL,
             Text.of(led ? leaderTitle : title, node),
-            Text.of(why, node, left.running().size(), left.members().size(), left.quorum()))
+            Text.of(why, node, left.running().size(), left.voters().size(), left.quorum()))
         .withCauses(context.causeFinder().withCommand());
   }
 

@@ -2,10 +2,10 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.ServiceView;
-import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.state.timeline.IsolationSpan;
 import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import io.lifeboat.console.application.state.timeline.NodeMoment;
@@ -49,7 +49,7 @@ public final class LeaderResolver {
     NodeView leader = currentLeader(nodes, topology, elected);
     NodeId leaderId = leader == null ? null : leader.node();
     boolean ready = leader != null && leader.ready();
-    int voters = topology.members().size();
+    int voters = topology.voters().size();
     int available = voters == 0 ? 0 : topology.availableCount(leaderId);
     int quorum = voters == 0 ? 0 : topology.quorum();
     int margin = available - quorum;

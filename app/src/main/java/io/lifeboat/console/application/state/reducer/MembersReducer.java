@@ -6,11 +6,11 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.MemberConfiguration;
 import io.lifeboat.console.application.state.MembersView;
 import io.lifeboat.console.application.state.MembersView.Change;
 import io.lifeboat.console.application.state.MembersView.ChangeKind;
-import io.lifeboat.console.application.state.Topology;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,7 @@ final class MembersReducer {
     MemberConfiguration own = leader == null ? null : before.reported().get(leader);
     MemberConfiguration current = own == null ? before.committed() : own;
     NodeId from = own == null ? null : leader;
-    if (new Topology(current.voters(), running, cut).margin(leader) < 0) {
+    if (!new Topology(current.voters(), running, cut).hasQuorum()) {
       for (NodeId node : running) {
         MemberConfiguration other = before.reported().get(node);
         if (other != null && canElectSuccessor(before, other, leader, running, cut)) {
@@ -100,7 +100,7 @@ final class MembersReducer {
         running.stream()
             .filter(node -> configuration.equals(members.reported().get(node)))
             .collect(Collectors.toSet());
-    return new Topology(voters, holders, cut).margin(null) >= 0;
+    return new Topology(voters, holders, cut).hasQuorum();
   }
 
   /**

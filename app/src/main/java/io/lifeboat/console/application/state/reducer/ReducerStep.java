@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
@@ -20,7 +21,6 @@ import io.lifeboat.console.application.state.DigestMatch;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.SurroundingsView;
-import io.lifeboat.console.application.state.Topology;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import io.lifeboat.console.application.state.timeline.TimelineReducer;
 import java.util.HashSet;
@@ -160,6 +160,9 @@ final class ReducerStep {
           setSurroundings(draft.run.surroundings().withSlowDisk(f.node(), f.slow()));
       case Fact.DiskSpace f -> draft.logs = LogsReducer.onDiskSpace(draft.logs, f);
       case Fact.VoteRefused f -> draft.addMark(TimelineMark.Kind.VOTE_REFUSED, f.node());
+      case Fact.RepairWaiting _, Fact.StateReceived _ -> {
+        // They appear only in the event log.
+      }
       case Fact.RecordWithheld f -> draft.addMark(TimelineMark.Kind.DAMAGE, f.node());
       case Fact.ConfigurationChanged f -> RaftReducer.onConfigurationChanged(draft, f);
       case Fact.MessageUnanswered f -> VotesReducer.onNoResponse(draft, f);

@@ -6,8 +6,8 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.quorum.Topology;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -61,8 +61,9 @@ record IntactReplicaTracker(Map<NodeId, Defect> lacking, Map<CommandId, Damage> 
    * @param mayRecover whether the quorum may be recovered, for which one copy is enough
    */
   boolean isAtRisk(Set<NodeId> voters, boolean mayRecover) {
-    long sound = voters.stream().filter(node -> !lacking.containsKey(node)).count();
-    return !voters.isEmpty() && sound < (mayRecover ? 1 : Quorum.of(voters.size()));
+    Topology copies = new Topology(voters, voters, Set.of()).withSuspects(lacking.keySet());
+    return !voters.isEmpty()
+        && (mayRecover ? copies.intactCopies().isEmpty() : !copies.hasIntactMajority());
   }
 
   private IntactReplicaTracker asked(CommandId id, Command command) {

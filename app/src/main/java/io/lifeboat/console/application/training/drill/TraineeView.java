@@ -173,6 +173,8 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
           Fact.ReplicasDiffer _,
           Fact.KeysDiffer _,
           Fact.RepairChanged _,
+          Fact.RepairWaiting _,
+          Fact.StateReceived _,
           Fact.BackupWritten _,
           Fact.BackupChecked _,
           Fact.BackupRestored _,

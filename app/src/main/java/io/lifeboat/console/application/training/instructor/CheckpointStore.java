@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.instructor;
 
 import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.datadir.ReplacedFiles;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;
@@ -40,7 +41,7 @@ public final class CheckpointStore {
 
   /** The lock belongs to the instance, histories to runs, and private keys are never copied. */
   private static final List<String> LEFT_OUT =
-      List.of("lifeboat.lock", "history", "identities", "audit");
+      List.of(ReplacedFiles.FOLDER, "lifeboat.lock", "history", "identities", "audit");
 
   private final Path folder;
 

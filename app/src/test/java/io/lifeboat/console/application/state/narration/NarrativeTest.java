@@ -261,6 +261,8 @@ class NarrativeTest {
         .add(new Fact.MessageActedOn(write, MessageAction.DUPLICATE))
         .add(new Fact.VoteRefused(N3, N2, 3, N1))
         .add(new Fact.RecordWithheld(N1, 50))
+        .add(new Fact.RepairWaiting(N1, Explanation.REPAIR_NEEDS_QUORUM.of(N1, List.of(N3))))
+        .add(new Fact.StateReceived(N3, N2, 40))
         .add(
             new Fact.ConfigurationChanged(
                 N1, 0, 0, List.of(voter(1), voter(2), voter(3), voter(4), voter(5))))

@@ -55,7 +55,7 @@ class DetectionReducerTest {
 
     assertThat(view.integrity(N2, FilePart.JOURNAL)).isEqualTo(Integrity.DAMAGED);
     assertThat(view.integrity(N2, FilePart.VOTE)).isEqualTo(Integrity.SOUND);
-    assertThat(view.intactCountWithout(List.of(N1, N2, N3), N1)).isEqualTo(1);
+    assertThat(List.of(N1, N2, N3)).filteredOn(view::isDamaged).containsExactly(N2);
     assertThat(view.filesOf(N2).foundMicros()).isNotNull();
   }
 

@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.state;
+package io.lifeboat.cluster.quorum;
 
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
@@ -6,29 +6,53 @@ import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Quorum;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The running nodes and their connections, real or in a forecast. It is the basis for the failure
- * margin. Two nodes are connected when neither direction is cut.
+ * The members of a cluster, their links and their copies of the data, now or in a forecast. The
+ * cluster and the console each build one from what they know, and ask it all questions about
+ * quorums. Two nodes are connected when neither direction is cut.
  *
- * @param members all voters, running or not
- * @param running the running members that are not frozen; others are ignored
+ * @param voters the members that determine the size of a majority, running or not
+ * @param learners the members that have not caught up since they started empty. They neither vote
+ *     nor count as a copy. Paxos has fixed members, so its learners are also among the voters
+ * @param running the voters that run, are not frozen and may vote; others are ignored
  * @param cut the links that are cut, including the client's
+ * @param suspects the members whose copy is damaged, or is about to be given up
  */
-public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) {
+public record Topology(
+    Set<NodeId> voters,
+    Set<NodeId> learners,
+    Set<NodeId> running,
+    Set<Link> cut,
+    Set<NodeId> suspects) {
+
   public Topology {
-    NodeSet voting = NodeSet.copyOf(members);
-    members = voting;
-    running = NodeSet.copyOf(running).and(voting);
+    voters = NodeSet.copyOf(voters);
+    learners = NodeSet.copyOf(learners);
+    running = NodeSet.copyOf(running).and(NodeSet.copyOf(voters)).minusAll(learners);
     cut = Set.copyOf(cut);
+    suspects = NodeSet.copyOf(suspects);
   }
 
+  /** A cluster without learners and without damage. */
+  public Topology(Set<NodeId> voters, Set<NodeId> running, Set<Link> cut) {
+    this(voters, NodeSet.NONE, running, cut, NodeSet.NONE);
+  }
+
+  // Quorum
+
   public int quorum() {
-    return Quorum.of(members.size());
+    return Quorum.of(voters.size());
+  }
+
+  /** Whether some voter reaches a majority, so that it can lead. */
+  public boolean hasQuorum() {
+    return running.stream().anyMatch(this::canReachQuorum);
   }
 
   public boolean isLinked(NodeId a, NodeId b) {
@@ -117,16 +141,30 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
   }
 
   /**
-   * How many members can work together: the largest fully connected group, or the members that the
-   * leader reaches if they are more, because Raft only needs connections to the leader.
+   * The voters that can work together. A leader needs only its own links, so these are the voters
+   * that it reaches if they are a majority. Otherwise a fully connected majority is preferred to
+   * one that depends on a single node. Without a quorum, it is the group that comes closest.
    */
+  public Set<NodeId> workingGroup(@Nullable NodeId leader) {
+    if (leader != null && canReachQuorum(leader)) {
+      return reachableFrom(leader);
+    }
+    Set<NodeId> group = largestGroup(leader);
+    return group.size() >= quorum()
+        ? group
+        : running.stream()
+            .map(this::reachableFrom)
+            .max(Comparator.comparingInt(Set::size))
+            .orElse(group);
+  }
+
+  /** How many voters can work together, under this leader or under another one. */
   public int availableCount(@Nullable NodeId leader) {
-    int reached = leader == null ? 0 : reachableFrom(leader).size();
-    return Math.max(reached, largestGroup(leader).size());
+    return Math.max(workingGroup(leader).size(), largestGroup(leader).size());
   }
 
   public int margin(@Nullable NodeId leader) {
-    return Quorum.margin(members.size(), availableCount(leader));
+    return Quorum.margin(voters.size(), availableCount(leader));
   }
 
   /** Whether all links between this node and the other members are cut in both directions. */
@@ -134,7 +172,7 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
     if (cut.isEmpty()) {
       return false;
     }
-    List<NodeId> others = members.stream().filter(m -> !m.equals(node)).toList();
+    List<NodeId> others = voters.stream().filter(m -> !m.equals(node)).toList();
     List<NodeId> counted = others.isEmpty() ? List.of(NodeId.CLIENT) : others;
     return counted.stream()
         .allMatch(m -> cut.contains(new Link(node, m)) && cut.contains(new Link(m, node)));
@@ -146,16 +184,51 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
         && cut.stream().anyMatch(link -> link.from().equals(node) || link.to().equals(node));
   }
 
+  // Copies
+
+  /**
+   * The voters with an undamaged copy, running or not. One of them may lack recent writes, but a
+   * majority of the voters has them all (Raft §5.4).
+   */
+  public NodeSet intactCopies() {
+    return NodeSet.copyOf(voters).minusAll(learners).minusAll(suspects);
+  }
+
+  /** Whether the intact copies certainly contain every acknowledged write. */
+  public boolean hasIntactMajority() {
+    return intactCopies().size() >= quorum();
+  }
+
+  public boolean isLastCopy(NodeId node) {
+    return intactCopies().equals(NodeSet.NONE.plus(node));
+  }
+
+  /** The other intact copies that run and are connected with this node, which need not run. */
+  public NodeSet sourcesFor(NodeId node) {
+    return NodeSet.copyOf(
+        intactCopies().minus(node).stream()
+            .filter(other -> running.contains(other) && isLinked(node, other))
+            .toList());
+  }
+
+  // Forecasts
+
+  public Topology withSuspects(Collection<NodeId> more) {
+    return new Topology(
+        voters, learners, running, cut, NodeSet.copyOf(suspects).or(NodeSet.copyOf(more)));
+  }
+
   public Topology withRunning(NodeId node) {
-    Set<NodeId> next = new HashSet<>(running);
-    next.add(node);
-    return new Topology(members, next, cut);
+    return new Topology(voters, learners, NodeSet.copyOf(running).plus(node), cut, suspects);
   }
 
   public Topology withoutRunning(NodeId node) {
-    Set<NodeId> next = new HashSet<>(running);
-    next.remove(node);
-    return new Topology(members, next, cut);
+    return new Topology(voters, learners, NodeSet.copyOf(running).minus(node), cut, suspects);
+  }
+
+  /** Cuts these links, and restores all others. */
+  public Topology withOnlyCut(Set<Link> links) {
+    return new Topology(voters, learners, running, links, suspects);
   }
 
   /** Cuts all links between the two groups in both directions. */
@@ -169,33 +242,39 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
         }
       }
     }
-    return new Topology(members, running, next);
+    return withOnlyCut(next);
   }
 
   /** Cuts these links. */
   public Topology withCutLinks(Collection<Link> links) {
     Set<Link> next = new HashSet<>(cut);
     next.addAll(links);
-    return new Topology(members, running, next);
+    return withOnlyCut(next);
   }
 
-  /** Adds a running voter. */
+  /** Adds a running voter that has caught up. */
   public Topology withMember(NodeId node) {
-    Set<NodeId> next = new HashSet<>(members);
-    next.add(node);
-    return new Topology(next, running, cut).withRunning(node);
+    return withVoters(NodeSet.copyOf(voters).plus(node), node).withRunning(node);
   }
 
   /** Removes this member. */
   public Topology withoutMember(NodeId node) {
-    Set<NodeId> next = new HashSet<>(members);
-    next.remove(node);
-    return new Topology(next, running, cut).withoutRunning(node);
+    return withVoters(NodeSet.copyOf(voters).minus(node), node);
+  }
+
+  private Topology withVoters(NodeSet next, NodeId changed) {
+    return new Topology(
+        next,
+        NodeSet.copyOf(learners).minus(changed),
+        running,
+        cut,
+        NodeSet.copyOf(suspects).minus(changed));
   }
 
   /** Cuts all links of this node, including the client's. */
   public Topology withIsolated(NodeId node) {
-    List<NodeId> others = new ArrayList<>(members);
+    List<NodeId> others = new ArrayList<>(voters);
+    others.addAll(learners);
     others.add(NodeId.CLIENT);
     return withCut(List.of(node), others);
   }
@@ -204,6 +283,6 @@ public record Topology(Set<NodeId> members, Set<NodeId> running, Set<Link> cut) 
   public Topology withRejoined(NodeId node) {
     Set<Link> next = new HashSet<>(cut);
     next.removeIf(link -> link.from().equals(node) || link.to().equals(node));
-    return new Topology(members, running, next);
+    return withOnlyCut(next);
   }
 }

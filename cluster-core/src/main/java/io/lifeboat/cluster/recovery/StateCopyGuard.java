@@ -1,0 +1,156 @@
+package io.lifeboat.cluster.recovery;
+
+import io.lifeboat.cluster.checksum.ReplicaArbiter;
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.keyvalue.ReplicaView;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.NodeHandle;
+import io.lifeboat.cluster.node.Replica;
+import io.lifeboat.cluster.quorum.Topology;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a wrong or disputed state out of snapshots and of other replicas (decision 32). It reads
+ * the digests that the replicas keep anyway, and starts a comparison only if they differ. Runs on
+ * the conductor's thread.
+ */
+public final class StateCopyGuard {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StateCopyGuard.class);
+  private static final long LOOK_MS = 10;
+
+  /** A follower learns of a commit with the next heartbeat, and a process reports it later. */
+  private static final long REPORT_LIMIT_MS = 1_000;
+
+  private final ClusterContext context;
+  private final ReplicaComparison comparison;
+  private final ReplicaArbiter arbiter;
+
+  /** The processes that have been told to keep their state to themselves. */
+  private final Map<NodeId, NodeProcess> withholding = new HashMap<>();
+
+  public StateCopyGuard(
+      ClusterContext context, ReplicaComparison comparison, ReplicaArbiter arbiter) {
+    this.context = context;
+    this.comparison = comparison;
+    this.arbiter = arbiter;
+  }
+
+  /** Follows which replicas are copies. Callable from any thread. */
+  public void onFact(Fact fact) {
+    if (fact instanceof Fact.StateReceived received) {
+      storeCopiedIndex(received.node(), arbiter.onStateCopied(received.node(), received.index()));
+    } else if (fact instanceof Fact.NodeRemoved removed) {
+      arbiter.onRemoved(removed.node());
+      storeCopiedIndex(removed.node(), 0);
+    }
+  }
+
+  private void storeCopiedIndex(NodeId node, long index) {
+    context.run(
+        () -> {
+          try {
+            context.data.storeCopiedIndex(node, index);
+          } catch (IOException e) {
+            LOG.warn("The origin of the state of {} could not be stored: {}", node, e.toString());
+          }
+        });
+  }
+
+  /** Call this a few times a second. It informs the nodes that copy their state by themselves. */
+  public void tick() {
+    for (NodeHandle member : context.runningNodes()) {
+      if (member.life instanceof StateCopyingNodeProcess life) {
+        boolean inDoubt = arbiter.isInDoubt(member.node);
+        NodeProcess informed =
+            inDoubt ? withholding.put(member.node, life) : withholding.remove(member.node);
+        if (inDoubt != life.equals(informed)) {
+          var _ = life.withholdState(inDoubt);
+        }
+      }
+    }
+  }
+
+  /** Whether a node's state at this index may become a snapshot. */
+  public CompletableFuture<Boolean> maySnapshot(NodeId node, long index) {
+    return awaitDigests(node, index)
+        .thenCompose(reported -> compareIf(arbiter.isInDoubt(node) || isContradicted(node)))
+        .thenApply(compared -> !arbiter.isInDoubt(node) && !isContradicted(node));
+  }
+
+  /** Completes when the arbiter has seen every difference that the digests show. */
+  CompletableFuture<Void> settle() {
+    if (context.config.engine().isExternal()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return context.replicas().stream()
+        .max(Comparator.comparingLong(replica -> replica.probe().lastIndex()))
+        // Only such an engine copies a state that has not passed the check for snapshots.
+        .filter(newest -> context.engine.has(Engine.Capability.STATE_COPY))
+        .map(newest -> awaitDigests(newest.node(), newest.probe().lastIndex()))
+        .orElseGet(() -> CompletableFuture.completedFuture(null))
+        .thenCompose(
+            reported ->
+                compareIf(
+                    !arbiter.disputed().isEmpty()
+                        || witnesses().anyMatch(each -> isContradicted(each.node()))));
+  }
+
+  private CompletableFuture<Void> compareIf(boolean isNeeded) {
+    return isNeeded && context.leader().isPresent()
+        ? comparison.compare(null).thenRun(this::tick)
+        : CompletableFuture.completedFuture(null);
+  }
+
+  private Stream<Replica> witnesses() {
+    return context.replicas().stream()
+        .filter(each -> !arbiter.outvoted().contains(each.node()) && !each.probe().isCorrupted());
+  }
+
+  private boolean isContradicted(NodeId node) {
+    NodeProcess life = context.nodeHandle(node).life;
+    return life != null && witnesses().anyMatch(other -> differ(life.probe(), other.probe()));
+  }
+
+  private static boolean differ(ReplicaView one, ReplicaView other) {
+    long index = Math.min(one.lastIndex(), other.lastIndex());
+    OptionalLong first = one.digestAt(index);
+    OptionalLong second = other.digestAt(index);
+    return first.isPresent() && second.isPresent() && !first.equals(second);
+  }
+
+  private CompletableFuture<Void> awaitDigests(NodeId node, long index) {
+    CompletableFuture<Void> reported = new CompletableFuture<>();
+    pollDigests(node, index, context.config.heartbeatMs() + REPORT_LIMIT_MS, reported);
+    return reported;
+  }
+
+  /** Waits for the node and for a majority, or for all that it reaches if they are fewer. */
+  private void pollDigests(NodeId node, long index, long leftMs, CompletableFuture<Void> reported) {
+    Topology topology = context.topology();
+    List<NodeId> arrived =
+        context.replicas().stream()
+            .filter(each -> each.probe().lastIndex() >= index)
+            .map(Replica::node)
+            .toList();
+    int needed = Math.min(topology.quorum(), topology.reachableFrom(node).size());
+    if (leftMs <= 0 || (arrived.contains(node) && arrived.size() >= needed)) {
+      reported.complete(null);
+    } else {
+      context.schedule(LOOK_MS, () -> pollDigests(node, index, leftMs - LOOK_MS, reported));
+    }
+  }
+}
