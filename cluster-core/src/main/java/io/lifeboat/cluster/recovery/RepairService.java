@@ -60,7 +60,7 @@ public final class RepairService {
   private final ReplicaArbiter arbiter;
   private final StateCopyGuard states;
   private final RepairPreconditions preconditions;
-  private final Map<NodeId, Long> outvotedMicros = new HashMap<>();
+  private final Map<NodeId, Long> outvotedMicros = new ConcurrentHashMap<>();
   private final Predicate<SwitchName> isOn;
   private final Map<NodeId, Long> suspects = new ConcurrentHashMap<>();
   private final Map<NodeId, Backoff> pauses = new HashMap<>();
@@ -413,10 +413,15 @@ public final class RepairService {
     return underWay != null || repairing;
   }
 
-  /** Call this a few times a second. */
+  /** Notes when a comparison outvotes a replica. Callable from any thread. */
+public void onFact(Fact fact) {
+if (fact instanceof Fact.ReplicasDiffer differ) { differ.suspects().forEach(node -> outvotedMicros.putIfAbsent(node, context.facts.nowMicros())); }
+}
+
+/** Call this a few times a second. */
   public void tick() {
     outvotedMicros.keySet().retainAll(arbiter.outvoted());
-    arbiter.outvoted().forEach(node -> outvotedMicros.putIfAbsent(node, context.facts.nowMicros()));
+    
     preconditions.tick(node -> isDue(context.nodeHandle(node)));
     startNext();
   }

@@ -212,7 +212,8 @@ final class ClusterComponents {
             arbiter,
             states,
             switchesOn::contains);
-    context.setDamageCheck(repairs::isKnownDamaged);
+    context.facts.observe(repairs::onFact);
+context.setDamageCheck(repairs::isKnownDamaged);
     this.disks = DiskSpaceMonitor.of(context, processes, repairs);
     this.compaction = new AutoCompaction(context, scans, this::isKnownDamaged);
     scans.onDamage(repairs::onDamageFound);
