@@ -17,17 +17,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that every released public member still exists. The list has the format of javap. */
 class ReleasedApiTest {
   private static final String ROOT = "io.lifeboat.cluster.";
 
-  @Test
-  void keepsEveryReleasedMember() throws IOException {
-    try (InputStream list = getClass().getResourceAsStream("/released/34639ca-api.txt")) {
+  @ParameterizedTest
+  @CsvSource({"34639ca, 3143", "a9149d1, 3649"})
+  void keepsEveryReleasedMember(String version, int members) throws IOException {
+    try (InputStream list = getClass().getResourceAsStream("/released/" + version + "-api.txt")) {
       List<String> released = new String(list.readAllBytes(), UTF_8).lines().toList();
 
-      assertThat(released).hasSize(3_143);
+      assertThat(released).hasSize(members);
       assertThat(missing(released)).isEmpty();
     }
   }

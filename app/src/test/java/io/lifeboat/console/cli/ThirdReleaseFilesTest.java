@@ -1,0 +1,98 @@
+package io.lifeboat.console.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.lifeboat.cluster.command.CommandSupport;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.console.OpenFileRules;
+import io.lifeboat.console.application.Released;
+import io.lifeboat.console.application.settings.PreferencesStore;
+import io.lifeboat.console.application.training.drill.DrillHistory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Everything that version a9149d1 has stored opens, whole. */
+@Timeout(300)
+@ExtendWith(OpenFileRules.class)
+class ThirdReleaseFilesTest {
+  @TempDir static Path directory;
+
+  /** Once, because etcd's files take 200 MB. No two tests use the same files. */
+  @BeforeAll
+  static void unpack() throws IOException {
+    Released.unpack("a9149d1", directory);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"data-atomix", "data-paxos", "data-recovered"})
+  void directoryIsIntactAndKeepsItsKeys(String data) {
+    output("scrub", file(data));
+    output("run", file("read-sample.json"), "--data", file(data));
+  }
+
+  @Test
+  void etcdDirectoryKeepsItsKeys() {
+    assumeTrue(
+        CommandSupport.of(EngineKind.ETCD).unavailableReason().isEmpty(), "etcd is not installed");
+    output("run", file("read-sample.json"), "--data", file("data-etcd"));
+  }
+
+  @Test
+  void backupIsIntact() {
+    assertThat(output("backup", "verify", file("data-recovered/backups/20261228-092728-i535")))
+        .contains("at index 535");
+  }
+
+  @Test
+  void recordingsAreScored() {
+    assertThat(output("score", file("recordings/2026-12-28_08-08-15_411195.lifeboat")))
+        .containsPattern("Score +80 +of 80");
+    assertThat(output("score", file("recordings/2026-12-28_08-32-50_176956.lifeboat")))
+        .containsPattern("Score +60 +of 60");
+  }
+
+  @Test
+  void classIsScoredAndFileWithoutDrillIsNamed() {
+    assertThat(output("score", file("class-results")))
+        .contains("=1+1 <b>x</b> 张伟", "03-Ada_2_friday-night")
+        .containsPattern("67\\D+70");
+  }
+
+  @Test
+  void userFilesAreLoaded() throws IOException {
+    for (String user : List.of("trainee", "instructor")) {
+      PreferencesStore.LoadResult loaded =
+          new PreferencesStore(directory.resolve(user + "/preferences.json")).load(Locale.ENGLISH);
+      assertThat(loaded.problem()).isNull();
+      assertThat(loaded.preferences().decks())
+          .containsEntry("centre", user.equals("trainee") ? "cluster" : "class");
+    }
+    DrillHistory.LoadResult drills =
+        new DrillHistory(directory.resolve("trainee/drill-history.jsonl")).load();
+    assertThat(drills.done()).hasSize(7);
+    assertThat(drills.unreadable()).isZero();
+    assertThat(output("drill", "check", file("instructor/drills/friday-night-fd0e7c2f.drill.json")))
+        .contains("70 points");
+  }
+
+  /** What a command prints; it must succeed. */
+  private static String output(String... arguments) {
+    CommandRun run = CommandRun.of(arguments);
+    assertThat(run.code()).as(run.output()).isZero();
+    return run.output();
+  }
+
+  private static String file(String name) {
+    return directory.resolve(name).toString();
+  }
+}
