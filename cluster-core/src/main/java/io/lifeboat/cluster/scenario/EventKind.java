@@ -21,6 +21,7 @@ public enum EventKind {
   CONFIGURATION_APPENDED(false),
   /** The node sends a snapshot, or a part of it, to its peer. */
   SNAPSHOT_SENT(true),
+  /** The node has compacted its log, on request or automatically. */
   LOG_COMPACTED(false),
   NODE_STARTED(false),
   DAMAGE_FOUND(false),

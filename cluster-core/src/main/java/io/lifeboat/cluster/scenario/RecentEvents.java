@@ -24,6 +24,7 @@ final class RecentEvents {
   private final ClusterPicture picture;
   private final Deque<Event> events = new ArrayDeque<>();
   private final Set<CommandId> restores = new HashSet<>();
+  private final Compactions compactions = new Compactions();
   private long configurationTerm;
   private long configurationIndex;
 
@@ -40,6 +41,9 @@ final class RecentEvents {
   }
 
   void accept(FactRecord record) {
+    compactions
+        .accept(record.fact())
+        .ifPresent(node -> add(record, EventKind.LOG_COMPACTED, node, null));
     switch (record.fact()) {
       case Fact.RoleChanged changed when changed.role() == Role.CANDIDATE ->
           add(record, EventKind.ELECTION_STARTED, changed.node(), null);
@@ -55,7 +59,6 @@ final class RecentEvents {
       }
       case Fact.MessageSent sent when sent.message() == MessageKind.INSTALL ->
           add(record, EventKind.SNAPSHOT_SENT, sent.from(), sent.to());
-      case Fact.LogCompacted log -> add(record, EventKind.LOG_COMPACTED, log.node(), null);
       case Fact.NodeStarted started -> add(record, EventKind.NODE_STARTED, started.node(), null);
       case Fact.DamageFound found -> add(record, EventKind.DAMAGE_FOUND, found.node(), null);
       case Fact.RepairChanged repair when repair.phase() == RepairPhase.STARTED ->

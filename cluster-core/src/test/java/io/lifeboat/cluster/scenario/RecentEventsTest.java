@@ -63,4 +63,26 @@ class RecentEventsTest {
     events.accept(record);
     return sequence;
   }
+
+  @Test
+  void automaticCompactionCountsOnceAndReceivedSnapshotNever() {
+    tell(new Fact.LogShape(N1, 1, 90, 80, List.of()), null);
+    long compacted = tell(new Fact.LogShape(N1, 30, 90, 80, List.of()), null);
+    tell(new Fact.LogShape(N1, 60, 90, 80, List.of()), null);
+    tell(new Fact.LogShape(N1, 201, 210, 200, List.of()), null);
+
+    assertThat(first(EventKind.LOG_COMPACTED, 0).sequence()).isEqualTo(compacted);
+    assertThat(first(EventKind.LOG_COMPACTED, compacted)).isNull();
+  }
+
+  @Test
+  void requestedCompactionCountsWhenItIsVerified() {
+    CommandId id = new CommandId("c1");
+    tell(new Fact.LogShape(N1, 1, 90, 0, List.of()), null);
+    tell(new Fact.CommandRequested(id, new OperatorCommand.CompactLog(N1)), id);
+    tell(new Fact.LogShape(N1, 30, 90, 80, List.of()), null);
+    long verified = tell(new Fact.LogCompacted(N1, 60, 80), id);
+
+    assertThat(first(EventKind.LOG_COMPACTED, 0).sequence()).isEqualTo(verified);
+  }
 }
