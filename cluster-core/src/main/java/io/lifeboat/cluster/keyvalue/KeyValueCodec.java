@@ -58,6 +58,7 @@ public final class KeyValueCodec {
               out.writeLong(commit.id());
               out.writeLong(commit.digest());
               out.writeLong(commit.unchangedSince());
+              out.writeBoolean(commit.keepsSettings());
             }
             case RestoreStep.Abort abort -> {
               string(out, "abort");
@@ -72,7 +73,9 @@ public final class KeyValueCodec {
     return switch (name) {
       case "begin" -> new RestoreStep.Begin();
       case "stage" -> new RestoreStep.Stage(in.readLong(), entries(in));
-      case "commit" -> new RestoreStep.Commit(in.readLong(), in.readLong(), in.readLong());
+      case "commit" ->
+          new RestoreStep.Commit(
+              in.readLong(), in.readLong(), in.readLong(), in.available() > 0 && in.readBoolean());
       case "abort" -> new RestoreStep.Abort(in.readLong());
       default -> throw new IOException("a restore has no step " + name);
     };

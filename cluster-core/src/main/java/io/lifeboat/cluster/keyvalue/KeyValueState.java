@@ -161,6 +161,30 @@ final class KeyValueState {
     return entries.size();
   }
 
+  /** The number of keys that are not settings. */
+  int clientKeys() {
+    return size() - settings().size();
+  }
+
+  /** Adds the settings of another state with their checksums, so that damage stays detectable. */
+  void adoptSettings(KeyValueState other) {
+    other
+        .settings()
+        .forEach(
+            (key, kept) -> {
+              restore(key, kept.entry());
+              entries.put(key, kept);
+              if (other.changed.contains(key)) {
+                changed.add(key);
+              }
+            });
+  }
+
+  private Map<String, ChecksummedEntry> settings() {
+    return entries.subMap(
+        KeyValueEntry.SETTINGS_PREFIX, KeyValueEntry.SETTINGS_PREFIX + Character.MAX_VALUE);
+  }
+
   /**
    * Passes all entries to a function.
    *

@@ -91,8 +91,11 @@ public final class KeyValueStateMachine {
         staged.apply(
             index,
             step,
-            state.size(),
+            state.clientKeys(),
             restored -> {
+              if (step instanceof RestoreStep.Commit commit && commit.keepsSettings()) {
+                restored.adoptSettings(state);
+              }
               // One reference changes, so a local read never sees a part of the backup.
               state = restored;
               probe.attach(restored);

@@ -22,8 +22,14 @@ public sealed interface RestoreStep {
    *
    * @param digest the digest that they must have, see {@link #digestOf}
    * @param unchangedSince refused if a client has written after this index
+   * @param keepsSettings whether the operator's settings stay; false in logs of earlier versions
    */
-  record Commit(long id, long digest, long unchangedSince) implements RestoreStep {}
+  record Commit(long id, long digest, long unchangedSince, boolean keepsSettings)
+      implements RestoreStep {
+    public Commit(long id, long digest, long unchangedSince) {
+      this(id, digest, unchangedSince, true);
+    }
+  }
 
   /** Drops the staged entries. The answer is final: the restore has happened, or never will. */
   record Abort(long id) implements RestoreStep {}

@@ -37,7 +37,7 @@ final class StagedRestore {
   /**
    * Applies a step.
    *
-   * @param keys the size of the current state
+   * @param keys the number of keys in the current state, without settings
    * @param replaceState receives the new state when a restore is committed
    */
   RestoreAnswer apply(

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Restores a backup through the log, whole or not at all (decision 27). Its entries are staged in
  * the replicated state, and one log entry replaces the state by them, unless that would remove a
- * write that is in no backup. This class blocks, and is confined to the backup thread.
+ * write that is in no backup. The operator's settings stay. This class blocks, and is confined to
+ * the backup thread.
  */
 final class RestoreCoordinator {
   private static final long STEP_LIMIT_MS = 5_000;
@@ -107,6 +108,7 @@ final class RestoreCoordinator {
     BackupFolder backup = BackupFolder.open(folder);
     List<KeyValueEntry> entries = new ArrayList<>();
     backup.read(entries::add);
+    entries.removeIf(each -> each.key().startsWith(KeyValueEntry.SETTINGS_PREFIX));
     try {
       Attempt earlier = unsettled;
       if (earlier != null) {

@@ -178,4 +178,36 @@ class StagedRestoreTest {
     snapshot.accept(new DefaultBackupOutput(buffer, service.serializer()));
     service.restore(new DefaultBackupInput(buffer.flip(), service.serializer()));
   }
+
+  @Test
+  void settingsStayAndDoNotCountAsKeys() {
+    put("lifeboat/level");
+    KeyValueEntry level = machine.entries().getFirst();
+    assertThat(apply(new RestoreStep.Begin()).keys()).isZero();
+    long id = staged();
+
+    apply(new RestoreStep.Commit(id, DIGEST, id));
+
+    assertThat(machine.entries()).containsExactly(A, B, level);
+    assertThat(probe.digestAt(index)).hasValue(RestoreStep.digestOf(List.of(A, B, level)));
+  }
+
+  @Test
+  void releasedCommitStillReplacesSettings() {
+    put("lifeboat/level");
+    long id = staged();
+
+    machine.apply(
+        ++index,
+        "restore",
+        KeyValueCodec.write(
+            out -> {
+              KeyValueCodec.string(out, "commit");
+              out.writeLong(id);
+              out.writeLong(DIGEST);
+              out.writeLong(id);
+            }));
+
+    assertThat(machine.entries()).containsExactly(A, B);
+  }
 }

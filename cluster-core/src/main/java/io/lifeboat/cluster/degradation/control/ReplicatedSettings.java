@@ -10,6 +10,7 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
+import io.lifeboat.cluster.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.DegradeSwitch;
@@ -35,7 +36,7 @@ import tools.jackson.core.JacksonException;
  */
 public final class ReplicatedSettings {
   /** Keys with this prefix are reserved. Clients cannot write them. */
-  public static final String PREFIX = "lifeboat/";
+  public static final String PREFIX = KeyValueEntry.SETTINGS_PREFIX;
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedSettings.class);
   private static final long WRITE_LIMIT_MS = 3_000;
