@@ -4,7 +4,10 @@ import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
 import io.lifeboat.cluster.keyvalue.KeyValueCodec;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,18 +19,44 @@ public final class LocalReads {
   public static final String SCAN = "lifeboat-local-scan";
   private static final Logger LOG = LoggerFactory.getLogger(LocalReads.class);
 
+  /** Only a leader can tell the replica what is committed. No result starts with this byte. */
+  private static final byte[] NOT_LOADED = {3};
+
   private LocalReads() {}
 
-  /** The handler for each of these requests, by type. Call the handlers on the node's thread. */
-  public static Map<String, Function<byte[], byte[]>> handlers(ReplicaProbe probe) {
+  /**
+   * The handler for each of these requests, by type. Call the handlers on the thread that applies
+   * entries.
+   *
+   * @param isLoaded whether the replica has a state, and has applied what it stored when it
+   *     started; until then it does not say that a key has no value
+   */
+  public static Map<String, Function<byte[], byte[]>> handlers(
+      ReplicaProbe probe, BooleanSupplier isLoaded) {
     return Map.of(
-        READ, key -> handleRead(key, probe::get),
-        SCAN, key -> handleRead(key, probe::scan));
+        READ,
+        key -> handleRead(key, probe::get, isLoaded),
+        SCAN,
+        key -> handleRead(key, probe::scan, isLoaded));
   }
 
-  private static byte[] handleRead(byte[] key, Replica replica) {
+  /** Decodes the answer of a handler. */
+  public static OperationResult resultOf(byte[] answer, NodeId node) {
+    if (Arrays.equals(answer, NOT_LOADED)) {
+      return new OperationResult.Fail(OperationResult.Reason.NO_LEADER);
+    }
+    return KeyValueCodec.isRefusal(answer)
+        ? new OperationResult.Fail(OperationResult.Reason.DAMAGED)
+        : new OperationResult.Stale(KeyValueCodec.decodeResult(answer), node);
+  }
+
+  private static byte[] handleRead(byte[] key, Replica replica, BooleanSupplier isLoaded) {
     try {
-      return KeyValueCodec.encodeResult(replica.get(KeyValueCodec.decodeKey(key)));
+      Versioned found = replica.get(KeyValueCodec.decodeKey(key));
+      boolean isEmpty = found == null || found.revision() == 0;
+      return isEmpty && !isLoaded.getAsBoolean()
+          ? NOT_LOADED.clone()
+          : KeyValueCodec.encodeResult(found);
     } catch (ChangedInMemoryException e) {
       LOG.debug("This replica does not answer", e);
       return KeyValueCodec.encodeRefusal();

@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.journal.AcknowledgedState;
+import io.lifeboat.cluster.journal.SegmentFile;
+import java.util.List;
 
 /** A node in this process that reports the records it writes, so that checksums can be stored. */
 public interface RecordSource {
@@ -12,4 +14,7 @@ public interface RecordSource {
 
   /** Sets the listener that runs on the node's thread whenever there may be {@link #newRecords}. */
   void onNewRecords(Runnable listener);
+
+  /** The files of the log as the engine knows them. Their headers may be damaged by now. */
+  List<SegmentFile.Name> segments();
 }

@@ -86,7 +86,9 @@ public final class RecordChecksumWriter implements AutoCloseable {
     try {
       NodeChecksums now = kept.get(node);
       if (now == null) {
-        now = new NodeChecksums(life, RecordChecksums.open(node, context.data.of(node)));
+        now =
+            new NodeChecksums(
+                life, RecordChecksums.open(node, context.data.of(node), life::segments));
         kept.put(node, now);
         life.onNewRecords(this::scheduleWrite);
       }

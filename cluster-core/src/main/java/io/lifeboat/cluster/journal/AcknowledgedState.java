@@ -31,13 +31,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A slot also holds the first index whose {@link RecordChecksums} may be outdated. Those are
  * written later, so a process can end after it replaced an entry and before they follow. The index
- * has a separate checksum, because files of earlier versions lack it.
+ * has a separate checksum, because files of earlier versions lack it. For the same reason, a third
+ * checksum covers the last {@link Commit}, and whether the engine's term or vote is being written.
  */
 public final class AcknowledgedState implements AutoCloseable {
   private static final int PLACES = 2;
   private static final int PLACE = 64;
   private static final int CONTENT = 36;
-  private static final int EXTENSION = Long.BYTES + Integer.BYTES;
+  private static final int COMMIT_AT = 48;
 
   /** No term was stored yet. */
   private static final long NO_TERM = -1;
@@ -53,6 +54,8 @@ public final class AcknowledgedState implements AutoCloseable {
   private boolean closed;
   private long changedFrom;
   private long outdatedFrom;
+  private Commit commit;
+  private boolean changingTerm;
   private Runnable newsListener = () -> {};
 
   /**
@@ -69,17 +72,41 @@ public final class AcknowledgedState implements AutoCloseable {
     }
   }
 
+  /**
+   * The last entry that the node knew to be committed.
+   *
+   * @param term only its lower 31 bits are kept
+   */
+  public record Commit(long index, long term) {
+    static final Commit NONE = new Commit(0, 0);
+
+    public Commit {
+      term &= Integer.MAX_VALUE;
+    }
+  }
+
+  private record Slot(
+      long sequence,
+      long acknowledged,
+      long term,
+      long vote,
+      long outdatedFrom,
+      Commit commit,
+      boolean changingTerm) {
+    static final Slot NONE = new Slot(0, 0, NO_TERM, 0, Long.MAX_VALUE, Commit.NONE, false);
+  }
+
   private AcknowledgedState(FileChannel channel) throws IOException {
     this.bytes =
         channel.map(FileChannel.MapMode.READ_WRITE, 0, (long) PLACES * PLACE, arena).asByteBuffer();
-    long[] newest =
-        Objects.requireNonNullElse(
-            readNewestSlot(bytes), new long[] {0, 0, NO_TERM, 0, Long.MAX_VALUE});
-    this.sequence = newest[0];
-    this.acknowledged = newest[1];
-    this.term = newest[2];
-    this.vote = newest[3];
-    this.outdatedFrom = newest[4];
+    Slot newest = readNewestSlot(bytes);
+    this.sequence = newest.sequence;
+    this.acknowledged = newest.acknowledged;
+    this.term = newest.term;
+    this.vote = newest.vote;
+    this.commit = newest.commit;
+    this.changingTerm = newest.changingTerm;
+    this.outdatedFrom = newest.outdatedFrom;
     this.changedFrom = outdatedFrom;
   }
 
@@ -109,20 +136,15 @@ public final class AcknowledgedState implements AutoCloseable {
    * @throws MarkDamagedException when both slots are damaged
    */
   public static Optional<State> read(NodeId node, Path directory) throws IOException {
-    ByteBuffer bytes;
-    try {
-      bytes = ByteBuffer.wrap(FileLease.readAllBytes(file(node, directory)));
-    } catch (NoSuchFileException never) {
-      return Optional.empty();
-    }
-    long[] newest = bytes.capacity() < PLACES * PLACE ? null : readNewestSlot(bytes);
-    if (newest == null) {
+    ByteBuffer bytes = readFile(node, directory);
+    Slot newest = readNewestSlot(bytes);
+    if (newest.sequence == 0) {
       if (isEmpty(bytes)) {
         return Optional.empty();
       }
       throw new MarkDamagedException(file(node, directory));
     }
-    return Optional.of(state(newest[1], newest[2], newest[3]));
+    return Optional.of(state(newest.acknowledged, newest.term, newest.vote));
   }
 
   /**
@@ -130,17 +152,25 @@ public final class AcknowledgedState implements AutoCloseable {
    * when there is none, or the file is missing or damaged.
    */
   static long readOutdatedFrom(NodeId node, Path directory) throws IOException {
+    return readNewestSlot(readFile(node, directory)).outdatedFrom;
+  }
+
+  /** Whether the process ended between {@link #beginTermChange} and {@link #recordTermAndVote}. */
+  static boolean wasChangingTerm(NodeId node, Path directory) throws IOException {
+    return readNewestSlot(readFile(node, directory)).changingTerm;
+  }
+
+  private static ByteBuffer readFile(NodeId node, Path directory) throws IOException {
     try {
-      ByteBuffer bytes = ByteBuffer.wrap(FileLease.readAllBytes(file(node, directory)));
-      long[] newest = bytes.capacity() < PLACES * PLACE ? null : readNewestSlot(bytes);
-      return newest == null ? Long.MAX_VALUE : newest[4];
+      return ByteBuffer.wrap(FileLease.readAllBytes(file(node, directory)));
     } catch (NoSuchFileException never) {
-      return Long.MAX_VALUE;
+      return ByteBuffer.allocate(0);
     }
   }
 
+  /** The very first write begins with the end of the second slot, and may have got no further. */
   private static boolean isEmpty(ByteBuffer bytes) {
-    for (int at = 0; at < bytes.capacity(); at++) {
+    for (int at = 0; at < Math.min(bytes.capacity(), PLACE + CONTENT); at++) {
       if (bytes.get(at) != 0) {
         return false;
       }
@@ -148,29 +178,39 @@ public final class AcknowledgedState implements AutoCloseable {
     return true;
   }
 
-  /**
-   * Sequence, index, term, vote and first outdated checksum of the slot that was written last; null
-   * when none is valid.
-   */
-  private static long @Nullable [] readNewestSlot(ByteBuffer bytes) {
-    long[] newest = null;
-    for (int at = 0; at < PLACES * PLACE; at += PLACE) {
-      byte[] content = new byte[CONTENT - Integer.BYTES];
-      bytes.duplicate().position(at).get(content);
-      CRC32C crc = new CRC32C();
-      crc.update(content);
-      ByteBuffer read = ByteBuffer.wrap(content);
-      long sequence = read.getLong();
-      boolean sound =
-          sequence > 0 && bytes.getInt(at + CONTENT - Integer.BYTES) == (int) crc.getValue();
-      if (sound && (newest == null || sequence > newest[0])) {
-        crc.update(bytes.slice(at + CONTENT, Long.BYTES));
-        boolean extended = bytes.getInt(at + CONTENT + Long.BYTES) == (int) crc.getValue();
-        long outdated = extended ? bytes.getLong(at + CONTENT) : Long.MAX_VALUE;
-        newest = new long[] {sequence, read.getLong(), read.getLong(), read.getLong(), outdated};
-      }
+  /** The valid slot that was written last, or {@link Slot#NONE}. */
+  private static Slot readNewestSlot(ByteBuffer bytes) {
+    if (bytes.capacity() < PLACES * PLACE) {
+      return Slot.NONE;
     }
-    return newest;
+    Slot first = readSlot(bytes.slice(0, PLACE));
+    Slot second = readSlot(bytes.slice(PLACE, PLACE));
+    return second.sequence > first.sequence ? second : first;
+  }
+
+  private static Slot readSlot(ByteBuffer slot) {
+    CRC32C crc = new CRC32C();
+    if (!isIntact(slot, 0, CONTENT, crc) || slot.getLong(0) <= 0) {
+      return Slot.NONE;
+    }
+    long outdated =
+        isIntact(slot, CONTENT, COMMIT_AT, crc) ? slot.getLong(CONTENT) : Long.MAX_VALUE;
+    boolean hasCommit = isIntact(slot, COMMIT_AT, PLACE, crc);
+    int termAndFlag = slot.getInt(COMMIT_AT + Long.BYTES);
+    return new Slot(
+        slot.getLong(),
+        slot.getLong(),
+        slot.getLong(),
+        slot.getLong(),
+        outdated,
+        hasCommit ? new Commit(slot.getLong(COMMIT_AT), termAndFlag) : Commit.NONE,
+        hasCommit && termAndFlag < 0);
+  }
+
+  /** Each part of a slot ends with a checksum that continues the one of the part before it. */
+  private static boolean isIntact(ByteBuffer slot, int from, int to, CRC32C crc) {
+    crc.update(slot.slice(from, to - from - Integer.BYTES));
+    return slot.getInt(to - Integer.BYTES) == (int) crc.getValue();
   }
 
   /**
@@ -179,12 +219,12 @@ public final class AcknowledgedState implements AutoCloseable {
    * @param lastIndex the end of its log, which may have been truncated since the last call
    */
   public synchronized void recordAcknowledged(long index, long lastIndex) {
-    persist(Math.min(Math.max(acknowledged, index), lastIndex), term, vote);
+    persist(Math.min(Math.max(acknowledged, index), lastIndex));
   }
 
   /** The node is about to send entries up to this index, or counts them as its own. */
   public synchronized void recordAppended(long lastIndex) {
-    persist(Math.max(acknowledged, lastIndex), term, vote);
+    persist(Math.max(acknowledged, lastIndex));
   }
 
   /** Entries from this index on may have been replaced. */
@@ -224,12 +264,32 @@ public final class AcknowledgedState implements AutoCloseable {
   /** Entries after this index are about to be removed, because a new leader requires it. */
   public synchronized void recordTruncation(long lastKept) {
     invalidateFrom(lastKept + 1);
-    persist(Math.min(acknowledged, lastKept), term, vote);
+    persist(Math.min(acknowledged, lastKept));
   }
 
-  /** The engine is in this term and has this vote. */
+  /** The engine's file is about to get a later term or another vote. */
+  public synchronized void beginTermChange() {
+    changingTerm = true;
+    writeSlot();
+  }
+
+  /** The engine's file has this term and this vote. */
   public synchronized void recordTermAndVote(long engineTerm, @Nullable NodeId votedFor) {
-    persist(acknowledged, engineTerm, votedFor == null ? 0 : votedFor.number());
+    term = engineTerm;
+    vote = votedFor == null ? 0 : votedFor.number();
+    changingTerm = false;
+    writeSlot();
+  }
+
+  /** The node is about to apply the entries up to this one. */
+  public synchronized void recordCommit(Commit last) {
+    commit = last;
+    writeSlot();
+  }
+
+  /** Its index is 0 when none was stored. */
+  public synchronized Commit lastCommit() {
+    return commit;
   }
 
   /** The current state. */
@@ -242,16 +302,15 @@ public final class AcknowledgedState implements AutoCloseable {
         acknowledged, term == NO_TERM ? null : term, vote == 0 ? null : NodeId.of((int) vote));
   }
 
-  private void persist(long index, long inTerm, long votedFor) {
-    if (closed || (sequence > 0 && index == acknowledged && inTerm == term && votedFor == vote)) {
+  private void persist(long index) {
+    if (closed || (sequence > 0 && index == acknowledged)) {
       return;
     }
     if (index != acknowledged) {
       newsListener.run();
     }
     acknowledged = index;
-    term = inTerm;
-    vote = votedFor;
+
     writeSlot();
   }
 
@@ -263,6 +322,9 @@ public final class AcknowledgedState implements AutoCloseable {
   }
 
   private void writeSlot() {
+    if (closed) {
+      return;
+    }
     sequence++;
     place.clear().putLong(sequence).putLong(acknowledged).putLong(term).putLong(vote);
     crc.reset();
@@ -271,9 +333,12 @@ public final class AcknowledgedState implements AutoCloseable {
     place.putInt((int) crc.getValue()).putLong(outdatedFrom);
     crc.update(place.array(), CONTENT, Long.BYTES);
     place.putInt((int) crc.getValue());
+    place.putLong(commit.index).putInt((int) commit.term | (changingTerm ? Integer.MIN_VALUE : 0));
+    crc.update(place.array(), COMMIT_AT, Long.BYTES + Integer.BYTES);
+    place.putInt((int) crc.getValue());
     int at = (int) (sequence % PLACES) * PLACE;
-    // The extension comes first, so that the newest valid slot never lacks it.
-    bytes.put(at + CONTENT, place, CONTENT, EXTENSION);
+    // The later parts come first, so that the newest valid slot never lacks them.
+    bytes.put(at + CONTENT, place, CONTENT, PLACE - CONTENT);
     VarHandle.storeStoreFence();
     bytes.put(at, place, 0, CONTENT);
   }

@@ -147,11 +147,14 @@ final class MappedSegment implements AutoCloseable {
     return SingleBitError.canExplain(checksumAt(at) ^ computeChecksumAt(at, length), length);
   }
 
-  /** Whether the content looks incomplete: its end or one of its sectors is zero. */
+  /**
+   * Whether a record looks incomplete: its end, one of its sectors, or its checksum, which the
+   * engine writes last, is zero.
+   */
   boolean isLikelyTornAt(long at) {
     long begin = at + RECORD_HEADER;
     long end = begin + lengthAt(at);
-    if (bytes.get(ValueLayout.JAVA_BYTE, end - 1) == 0) {
+    if (bytes.get(ValueLayout.JAVA_BYTE, end - 1) == 0 || checksumAt(at) == 0) {
       return true;
     }
     long sector = (begin + SECTOR - 1) / SECTOR * SECTOR;

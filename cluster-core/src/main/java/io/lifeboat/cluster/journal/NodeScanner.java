@@ -35,7 +35,7 @@ public final class NodeScanner {
       if (kept.isEmpty()) {
         return evaluateWithoutAcknowledgedState(node, directory, scan, mustHaveLog);
       }
-      said = kept.get();
+      said = withInterruptedChange(node, directory, kept.get());
     } catch (AcknowledgedState.MarkDamagedException e) {
       return withFinding(
           scan, finding(FilePart.SEALS, FindingKind.BAD_SEALS, node + ".mark", null));
@@ -50,6 +50,26 @@ public final class NodeScanner {
     return term.isPresent() && !hasFindingIn(judged, FilePart.VOTE)
         ? withFinding(judged, term.get())
         : judged;
+  }
+
+  /**
+   * If the process ended while it wrote its term or vote, the engine's file may be ahead of the
+   * mark. No message has told of that change yet.
+   */
+  private static AcknowledgedState.State withInterruptedChange(
+      NodeId node, Path directory, AcknowledgedState.State said) throws IOException {
+    Long term = said.term();
+    if (term == null || !AcknowledgedState.wasChangingTerm(node, directory)) {
+      return said;
+    }
+    TermFiles kept = TermFiles.read(NodeFiles.list(directory));
+    String vote = kept.vote();
+    boolean isNextStep =
+        vote == null ? kept.term() > term : kept.term() == term && said.vote() == null;
+    return isNextStep && !kept.metaIsImpossible()
+        ? new AcknowledgedState.State(
+            said.acknowledged(), kept.term(), vote == null ? null : new NodeId(vote))
+        : said;
   }
 
   /** Compares the records before the first damage with their stored checksums. */

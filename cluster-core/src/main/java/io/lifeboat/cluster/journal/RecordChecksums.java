@@ -34,7 +34,7 @@ public final class RecordChecksums {
   private static final int UNIT = 16_384;
   private static final Pattern NUMBERED = Pattern.compile("(n[1-9]-)([0-9]{1,18})\\.log");
 
-  private final Path directory;
+  private final SegmentFile.Source segments;
   private final Path file;
   private SegmentFile.@Nullable Bookmark place;
   private @Nullable Path follower;
@@ -43,8 +43,8 @@ public final class RecordChecksums {
   private long next;
   private boolean hasOutdatedTail;
 
-  private RecordChecksums(Path directory, Path file) throws IOException {
-    this.directory = directory;
+  private RecordChecksums(SegmentFile.Source segments, Path file) throws IOException {
+    this.segments = segments;
     this.file = file;
     try (var _ = FileLease.acquireForOpen(file);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -82,10 +82,12 @@ public final class RecordChecksums {
   /**
    * Opens the file to append checksums.
    *
+   * @param segments nothing is stored for a file whose header contradicts them
    * @throws NoSuchFileException when the node was stopped and its files were deleted
    */
-  public static RecordChecksums open(NodeId node, Path directory) throws IOException {
-    return new RecordChecksums(directory, file(node, directory));
+  public static RecordChecksums open(NodeId node, Path directory, SegmentFile.Source segments)
+      throws IOException {
+    return new RecordChecksums(segments, file(node, directory));
   }
 
   /**
@@ -153,7 +155,7 @@ public final class RecordChecksums {
 
   /** The segment with the next record, or null if there is none, for example after a compaction. */
   private SegmentFile.@Nullable Bookmark findSegment() throws IOException {
-    List<SegmentFile.Name> names = SegmentFile.list(directory);
+    List<SegmentFile.Name> names = segments.list();
     if (!names.isEmpty()) {
       discardBefore(Math.min(next, names.getFirst().firstIndex()));
       next = Math.max(next, names.getFirst().firstIndex());

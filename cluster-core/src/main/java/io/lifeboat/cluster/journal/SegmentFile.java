@@ -50,6 +50,12 @@ public final class SegmentFile implements AutoCloseable {
    */
   public record Name(Path file, long firstIndex) {}
 
+  /** Names the files of a log, in the order of their entries. */
+  @FunctionalInterface
+  public interface Source {
+    List<Name> list() throws IOException;
+  }
+
   private final MappedFile mapped;
   private final MemorySegment bytes;
   private final Name name;
@@ -133,19 +139,28 @@ public final class SegmentFile implements AutoCloseable {
   }
 
   /**
-   * Writes zeros. Call this only while the engine's log is blocked, and only where it has no
-   * entries.
+   * Writes zeros over a range that starts with an entry, the last entry first. Call this only while
+   * the engine's log is blocked.
    */
   public static void wipe(Name name, Range range) throws IOException {
     if (range.to() <= range.from()) {
       return;
     }
-    try (FileChannel channel =
+    try (SegmentFile entries = new SegmentFile(new Bookmark(name, 0, (int) range.from()));
+        FileChannel channel =
             FileChannel.open(name.file(), StandardOpenOption.READ, StandardOpenOption.WRITE);
         Arena arena = Arena.ofConfined()) {
-      channel
-          .map(FileChannel.MapMode.READ_WRITE, range.from(), range.to() - range.from(), arena)
-          .fill((byte) 0);
+      MemorySegment file = channel.map(FileChannel.MapMode.READ_WRITE, 0, range.to(), arena);
+      entries.seekTo(Integer.MAX_VALUE);
+      long end = range.to();
+      for (int i = entries.found - 1; i >= 0; i--) {
+        long start = Math.min(entries.positions[i], end);
+        if (start + ENTRY_HEADER <= end) {
+          file.set(LONG, start, 0); // one store ends the log here
+        }
+        file.asSlice(start, end - start).fill((byte) 0);
+        end = start;
+      }
     }
   }
 

@@ -28,7 +28,8 @@ class GrowingFilesTest {
     try (TestJournal journal = new TestJournal(node, 256 * 1024)) {
       for (long last = 10_000; last <= 60_000; last += 10_000) {
         journal.put(1, 10_000, 8, 8);
-        RecordChecksums.open(N1, node).storeUpTo(Long.MAX_VALUE, last);
+        RecordChecksums.open(N1, node, () -> SegmentFile.list(node))
+            .storeUpTo(Long.MAX_VALUE, last);
         journal.compact(last - 1_000);
       }
     }

@@ -8,7 +8,10 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,7 +84,7 @@ class NodeScannerTest {
     TestJournal.write(node);
     mark(LAST, 3);
     RecordChecksums.prepare(N1, node);
-    RecordChecksums marks = RecordChecksums.open(N1, node);
+    RecordChecksums marks = RecordChecksums.open(N1, node, () -> SegmentFile.list(node));
     marks.storeUpTo(Long.MAX_VALUE, 100);
     marks.storeUpTo(Long.MAX_VALUE, LAST);
     marks.storeUpTo(300, LAST);
@@ -112,5 +115,37 @@ class NodeScannerTest {
         .mapToLong(RecordLocations.Location::index)
         .findFirst()
         .orElse(0);
+  }
+
+  @Test
+  void storesNoChecksumsUnderDamagedFirstIndex() throws IOException {
+    TestJournal.write(node);
+    mark(LAST, 3);
+    List<SegmentFile.Name> segments = SegmentFile.list(node);
+    Path file = segments.getFirst().file();
+    byte[] intact = Files.readAllBytes(file);
+    RecordChecksums.prepare(N1, node);
+    RecordChecksums checksums = RecordChecksums.open(N1, node, () -> segments);
+
+    for (int bit = 0; bit < Long.SIZE; bit++) {
+      byte[] damaged = intact.clone();
+      ByteBuffer.wrap(damaged).putLong(12, 1 ^ (1L << bit));
+      Files.write(file, damaged);
+      checksums.storeUpTo(1, LAST);
+      assertThat(node.resolve("n1.crcs")).isEmptyFile();
+      assertThat(scan().verdict()).as("bit %d", bit).isEqualTo(ScanVerdict.DAMAGED);
+    }
+  }
+
+  @Test
+  void recordWithoutChecksumIsTornUnlessAcknowledged() throws IOException {
+    TestJournal.write(node);
+    RecordLocations.Location last = RecordLocations.of(node).getLast();
+    RecordAccess.write(last.file(), last.offset() + Integer.BYTES, ByteBuffer.allocate(4));
+
+    mark(LAST - 1, 3);
+    assertThat(scan().verdict()).isEqualTo(ScanVerdict.TORN_TAIL);
+    mark(LAST, 3);
+    assertThat(scan().verdict()).isEqualTo(ScanVerdict.DAMAGED);
   }
 }

@@ -119,7 +119,7 @@ class ReplacedRecordsTest {
 
   private void start() throws IOException {
     mark = AcknowledgedState.open(N1, node);
-    checksums = RecordChecksums.open(N1, node);
+    checksums = RecordChecksums.open(N1, node, () -> SegmentFile.list(node));
   }
 
   private void append(long term, int count) {

@@ -51,20 +51,28 @@ public final class StaleReader implements Gateway.StaleReads {
 
   @Override
   public CompletableFuture<OperationResult> read(Operation read) {
-    return tryNextCandidate(read, candidates(), 0);
+    return tryNextCandidate(read, candidates(), 0, Reason.NO_SOUND_REPLICA);
   }
 
   private CompletableFuture<OperationResult> tryNextCandidate(
-      Operation read, List<Candidate> candidates, int from) {
+      Operation read, List<Candidate> candidates, int from, Reason ifNone) {
     if (from >= candidates.size()) {
-      return CompletableFuture.completedFuture(new OperationResult.Fail(Reason.NO_SOUND_REPLICA));
+      return CompletableFuture.completedFuture(new OperationResult.Fail(ifNone));
     }
     return readFrom(candidates.get(from).node, read)
         .thenCompose(
             answer ->
                 answer instanceof OperationResult.Stale
                     ? CompletableFuture.completedFuture(answer)
-                    : tryNextCandidate(read, candidates, from + 1));
+                    : tryNextCandidate(
+                        read,
+                        candidates,
+                        from + 1,
+                        needsLeader(answer) ? Reason.NO_LEADER : ifNone));
+  }
+
+  private static boolean needsLeader(OperationResult answer) {
+    return answer instanceof OperationResult.Fail fail && fail.reason() == Reason.NO_LEADER;
   }
 
   /** If one replica fails, the next one may still answer. */

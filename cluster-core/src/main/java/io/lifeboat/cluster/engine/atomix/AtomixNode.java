@@ -40,6 +40,7 @@ import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.journal.AcknowledgedState;
 import io.lifeboat.cluster.journal.ChecksumWriter;
 import io.lifeboat.cluster.journal.RecordChecksums;
+import io.lifeboat.cluster.journal.SegmentFile;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.LogEntry;
@@ -113,6 +114,7 @@ public final class AtomixNode
   private final RecordGuard records;
   private final SnapshotReceiver receiver;
   private final Compactor compactor;
+  private final long lastIndexAtStart;
   private final AtomicBoolean looking = new AtomicBoolean();
   private volatile @Nullable CountDownLatch frozen;
   private volatile boolean ended;
@@ -188,11 +190,20 @@ public final class AtomixNode
       LogMonitor log = new LogMonitor(self, this.facts);
       opened =
           new GuardedContext(
-              self, config, directory, endpoint.membership(), protocol, probe, log, disk, isOn);
+              self,
+              config,
+              directory,
+              endpoint.membership(),
+              protocol,
+              probe,
+              log,
+              mark,
+              disk,
+              isOn);
       this.context = opened;
       raiseTermToLastVote();
-      storeTermAndVote();
-      mark.invalidateFrom(context.getLogWriter().getLastIndex() + 1);
+      this.lastIndexAtStart = context.getLogWriter().getLastIndex();
+      mark.invalidateFrom(lastIndexAtStart + 1);
       this.thread = new RaftThread(context.getThreadContext(), () -> ended);
       this.leader = new LeaderContactTracker(self, this.facts);
       this.roles = new RoleMonitor(self, context, thread, this.facts, leaders);
@@ -204,10 +215,10 @@ public final class AtomixNode
               new EngineFollower(context, thread, leader),
               Duration.ofMillis(config.heartbeatMs()),
               Duration.ofMillis(config.electionTimeoutMs() / 2));
-      this.journal = new JournalFiles(directory);
+      this.journal = new JournalFiles(this::segments);
       this.watch = new RaftNodeMonitor(self, context, log, leader, this.facts);
       CleanTruncation truncation =
-          new CleanTruncation(context.getLog(), directory, GuardedContext.maxEntryBytes(config));
+          new CleanTruncation(context.getLog(), GuardedContext.maxEntryBytes(config));
       this.appends = new AppendGuard(context, log, truncation, mark, watch::beforeRemoval);
       this.candidates = new CandidateGuard(context, () -> isOn.test(SwitchName.CANDIDATE_GUARD));
       this.records =
@@ -225,7 +236,7 @@ public final class AtomixNode
       context.addRoleChangeListener(this::onRoleChanged);
       context.addLeaderElectionListener(elected -> roles.reportNewTerm());
       this.server = new DefaultRaftServer(context);
-      LocalReads.handlers(probe)
+      LocalReads.handlers(probe, this::hasAppliedStoredEntries)
           .forEach(
               (type, answer) ->
                   endpoint
@@ -269,27 +280,26 @@ public final class AtomixNode
     }
   }
 
-  /** Stores the engine's term and vote. Runs on the Raft thread, or before that thread exists. */
-  private void storeTermAndVote() {
-    MemberId vote = context.getLastVotedFor();
-    mark.recordTermAndVote(context.getTerm(), vote == null ? null : new NodeId(vote.id()));
-  }
-
   /**
-   * Answers from this replica's own state, on the Raft thread, so that a frozen node does not
-   * answer.
+   * Answers from this replica's own state. The request passes the Raft thread, so that a frozen
+   * node does not answer, and then waits for the entries that are being applied.
    */
   private CompletableFuture<byte[]> serveLocalRead(byte[] key, Function<byte[], byte[]> replica) {
-    CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    context.getThreadContext().execute(() -> answer.complete(replica.apply(key)));
-    return answer;
+    return CompletableFuture.supplyAsync(() -> key, context.getThreadContext())
+        .thenApplyAsync(replica, context.getServiceManager().executor());
+  }
+
+  /** A leader may have removed some of the entries that the node started with. */
+  private boolean hasAppliedStoredEntries() {
+    long applied = context.getLastApplied();
+    boolean hasNoState = probe.lastIndex() == 0 && applied <= context.getSnapshotStore().index();
+    return !hasNoState && applied >= Math.min(lastIndexAtStart, watch.lastReport().lastLogIndex());
   }
 
   private void onRoleChanged(RaftServer.Role role) {
     if (ended) {
       return;
     }
-    storeTermAndVote();
     if (role == RaftServer.Role.LEADER) {
       reads.onElected(context.getTerm(), context.getLogWriter().getLastIndex());
     } else {
@@ -358,6 +368,7 @@ public final class AtomixNode
         self.value(),
         cause,
         new Fact.NodeStarted(self, context.getTerm(), context.getLogWriter().getLastIndex()));
+    context.replayCommitted();
     watch.sample();
     pauses.start();
   }
@@ -378,7 +389,6 @@ public final class AtomixNode
             () -> {
               looking.set(false);
               if (!ended) {
-                storeTermAndVote();
                 mark.recordAppended(context.getCommitIndex());
                 roles.reportNewTerm();
                 watch.sample();
@@ -612,12 +622,8 @@ public final class AtomixNode
     try {
       context.transition(RaftServer.Role.INACTIVE);
     } finally {
-      try {
-        storeTermAndVote();
-        committed = context.getCommitIndex();
-      } finally {
-        context.close();
-      }
+      committed = context.getCommitIndex();
+      context.close();
     }
   }
 
@@ -625,16 +631,17 @@ public final class AtomixNode
   @Override
   public CompletableFuture<AcknowledgedState.State> acknowledgedVote() {
     return thread.callWithTimeout(
-        READ_LIMIT,
-        () -> {
-          storeTermAndVote();
-          return CompletableFuture.completedFuture(mark.state());
-        });
+        READ_LIMIT, () -> CompletableFuture.completedFuture(mark.state()));
   }
 
   @Override
   public AcknowledgedState.PendingRange newRecords() {
     return mark.takePendingRange();
+  }
+
+  @Override
+  public List<SegmentFile.Name> segments() {
+    return IndexedLog.filesOf(context.getLog());
   }
 
   @Override
@@ -770,18 +777,12 @@ public final class AtomixNode
 
     @Override
     public void beforeAppendResponse(AppendRequest request, AppendResponse response) {
-      storeTermAndVote();
       if (!request.entries().isEmpty()) {
         mark.invalidateFrom(request.prevLogIndex() + 1);
       }
       if (response.succeeded()) {
         mark.recordAcknowledged(response.lastLogIndex(), context.getLog().expectedLastIndex());
       }
-    }
-
-    @Override
-    public void beforeResponse() {
-      storeTermAndVote();
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.lifeboat.cluster.engine.atomix;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.lifeboat.cluster.journal.SegmentFile;
 import java.io.IOException;
-import java.nio.file.Path;
 
 /**
  * Removes entries from the end of a log without leaving stale bytes. The engine only overwrites the
@@ -13,16 +12,14 @@ import java.nio.file.Path;
  */
 final class CleanTruncation {
   private final RaftLog log;
-  private final Path directory;
   private final long longestEntry;
 
   /**
    * @param longestEntry the longest possible entry in bytes
    */
-  CleanTruncation(RaftLog log, Path directory, long longestEntry) {
+  CleanTruncation(RaftLog log, long longestEntry) {
     this.log = log;
     this.longestEntry = longestEntry;
-    this.directory = directory;
   }
 
   /** Truncates the log as the engine does, and overwrites the remaining bytes. */
@@ -33,7 +30,7 @@ final class CleanTruncation {
     }
     SegmentFile.Name file = null;
     long end = last;
-    for (SegmentFile.Name name : SegmentFile.list(directory)) {
+    for (SegmentFile.Name name : IndexedLog.filesOf(log)) {
       if (file == null || name.firstIndex() <= lastKept) {
         file = name;
       } else {
@@ -41,12 +38,14 @@ final class CleanTruncation {
       }
     }
     if (file == null) {
-      throw new IOException("there are no files of the log in " + directory);
+      throw new IOException("the log has no files");
     }
-    // The range is located while the length fields still exist, and overwritten after the engine
-    // has released the entries.
+    // The log shrinks from its end. If a kill left records after a gap, they would count as damage.
     SegmentFile.Range rest = SegmentFile.range(file, lastKept + 1, end, longestEntry);
-    log.writer().truncate(lastKept);
+    if (end < last) {
+      log.writer().truncate(end);
+    }
     SegmentFile.wipe(file, rest);
+    log.writer().truncate(lastKept);
   }
 }

@@ -1,15 +1,19 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.protocols.raft.cluster.impl.RaftClusterContext;
+import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.impl.RaftServiceManager;
 import io.atomix.protocols.raft.session.RaftSession;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
+import io.atomix.protocols.raft.storage.snapshot.Snapshot;
 import io.atomix.protocols.raft.storage.system.Configuration;
+import io.atomix.protocols.raft.storage.system.MetaStore;
 import io.atomix.storage.journal.JournalReader;
 import io.atomix.storage.journal.SegmentedJournal;
 import io.atomix.storage.journal.SegmentedJournalReader;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 
 /**
  * The private fields of Atomix 3.1.12 that Lifeboat needs. Without them, the cost of an election,
@@ -23,7 +27,29 @@ final class EngineFields {
   private static final Field LAST_APPLIED = field(RaftSession.class, "lastApplied");
   private static final Field CONFIGURATION = field(RaftClusterContext.class, "configuration");
 
+  private static final Field META = field(RaftContext.class, "meta");
+
   private EngineFields() {}
+
+  /** Makes the engine write its term and vote to this store (decision 5). */
+  static void replaceMetaStore(RaftContext context, MetaStore store) {
+    ((MetaStore) read(META, context)).close();
+    write(META, context, store);
+  }
+
+  /**
+   * The engine installs a snapshot only before the entry that follows it. Call this on the state
+   * thread.
+   */
+  static void install(RaftServiceManager applier, Snapshot snapshot) {
+    try {
+      Method install = RaftServiceManager.class.getDeclaredMethod("install", Snapshot.class);
+      install.setAccessible(true);
+      install.invoke(applier, snapshot);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("the engine did not install its snapshot", e);
+    }
+  }
 
   @SuppressWarnings("unchecked") // This is the declared type of the field.
   static SegmentedJournal<RaftLogEntry> journal(RaftLog log) {

@@ -8,11 +8,13 @@ import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
 import io.atomix.protocols.raft.storage.log.RaftLogWriter;
+import io.atomix.protocols.raft.storage.snapshot.Snapshot;
 import io.atomix.protocols.raft.storage.system.MetaStore;
 import io.atomix.storage.StorageLevel;
 import io.atomix.utils.concurrent.ThreadModel;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.engine.DiskMonitor;
+import io.lifeboat.cluster.journal.AcknowledgedState;
 import io.lifeboat.cluster.journal.SnapshotFiles;
 import io.lifeboat.cluster.keyvalue.KeyValueType;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
@@ -39,6 +41,9 @@ final class GuardedContext extends RaftContext {
   private final ConfigurationGuard configurations;
   private final Predicate<SwitchName> isOn;
   private final DiskMonitor monitor;
+  private final LogMonitor terms;
+  private final AcknowledgedState mark;
+  private boolean replaying;
 
   /** Null while the engine's constructor runs. */
   private final @Nullable GuardedMetaStore metaStore;
@@ -55,11 +60,15 @@ final class GuardedContext extends RaftContext {
       ClusterMembershipService membership,
       RaftServerProtocol protocol,
       ReplicaProbe probe,
-      LogListener watch,
+      LogMonitor watch,
+      AcknowledgedState mark,
       DiskMonitor monitor,
       Predicate<SwitchName> isOn)
       throws IOException {
     RaftStorage storage = storage(self, config, directory);
+    if (!storage.lock(self.value())) {
+      storage.unlock(); // a kill at the first start left the file without the name
+    }
     LatestSnapshotStore stored =
         new LatestSnapshotStore(storage, new SnapshotFiles(self, directory));
     this.monitor = monitor; // the engine's constructor already asks for the log
@@ -77,7 +86,10 @@ final class GuardedContext extends RaftContext {
     super.getLogReader().close();
     this.reader = getLog().openReader(1);
     this.isOn = isOn;
-    MetaStore disk = super.getMetaStore();
+    this.terms = watch;
+    this.mark = mark;
+    MetaStore disk = new AtomicMetaStore(storage, mark);
+    EngineFields.replaceMetaStore(this, disk);
     this.configurations =
         new ConfigurationGuard(this, disk, () -> isOn.test(SwitchName.CONFIGURATION_GUARD));
     this.metaStore = new GuardedMetaStore(storage, disk, configurations);
@@ -160,7 +172,43 @@ final class GuardedContext extends RaftContext {
   @Override
   public long setCommitIndex(long index) {
     configurations.beforeCommit(index);
+    if (index > getCommitIndex()) {
+      mark.recordCommit(new AcknowledgedState.Commit(index, terms.termAt(index)));
+    }
     return super.setCommitIndex(index);
+  }
+
+  /**
+   * Applies what the previous process knew to be committed. The engine would have an empty state
+   * until it hears from a leader. The term shows that the log still has the same entries (Raft
+   * §5.3).
+   */
+  void replayCommitted() {
+    AcknowledgedState.Commit known = mark.lastCommit();
+    long index = known.index();
+    if (index > getCommitIndex()
+        && known.term() > 0
+        && getCluster().getConfiguration() != null
+        && known.equals(new AcknowledgedState.Commit(index, terms.termAt(index)))) {
+      replaying = true;
+      setCommitIndex(index);
+      replaying = false;
+      getServiceManager().applyAll(index);
+    }
+    Snapshot snapshot = snapshots.getCurrentSnapshot();
+    if (snapshot != null && getCommitIndex() <= snapshot.index()) {
+      getServiceManager()
+          .executor()
+          .execute(() -> EngineFields.install(getServiceManager(), snapshot));
+    }
+  }
+
+  /** For the engine this is what the cluster had committed when the node came back. */
+  @Override
+  public void setFirstCommitIndex(long index) {
+    if (!replaying) {
+      super.setFirstCommitIndex(index);
+    }
   }
 
   /**

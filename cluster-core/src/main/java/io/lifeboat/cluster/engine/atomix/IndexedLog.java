@@ -10,6 +10,7 @@ import io.atomix.storage.journal.JournalSegment;
 import io.atomix.storage.journal.SegmentedJournal;
 import io.lifeboat.cluster.datadir.FileLease;
 import io.lifeboat.cluster.engine.DiskMonitor;
+import io.lifeboat.cluster.journal.SegmentFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,6 +156,15 @@ final class IndexedLog extends RaftLog {
 
   long firstIndex() {
     return journal.segments().iterator().next().index();
+  }
+
+  /** The files of an open log, without reading their headers. Callable from any thread. */
+  static List<SegmentFile.Name> filesOf(RaftLog log) {
+    List<SegmentFile.Name> files = new ArrayList<>();
+    for (JournalSegment<RaftLogEntry> segment : EngineFields.journal(log).segments()) {
+      files.add(new SegmentFile.Name(segment.file().file().toPath(), segment.index()));
+    }
+    return files;
   }
 
   /** The segments that start at or before this index, the oldest first. */

@@ -23,10 +23,15 @@ final class JournalFiles {
 
   private static final int ENTRY_HEADER = 8;
 
-  private final Path directory;
+  private final SegmentFile.Source segments;
 
+  /** For a stopped node. */
   JournalFiles(Path directory) {
-    this.directory = directory;
+    this(() -> SegmentFile.list(directory));
+  }
+
+  JournalFiles(SegmentFile.Source segments) {
+    this.segments = segments;
   }
 
   /**
@@ -43,7 +48,7 @@ final class JournalFiles {
   }
 
   private List<LogEntry> read(long from, int count, long lastIndex) throws IOException {
-    List<SegmentFile.Name> files = SegmentFile.list(directory);
+    List<SegmentFile.Name> files = segments.list();
     List<LogEntry> entries = new ArrayList<>();
     long to = Math.min(lastIndex, from + count - 1);
     for (int i = 0; i < files.size(); i++) {

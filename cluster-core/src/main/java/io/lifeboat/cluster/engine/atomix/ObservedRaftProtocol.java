@@ -402,6 +402,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   public void registerInstallHandler(
       Function<InstallRequest, CompletableFuture<InstallResponse>> handler) {
     delegate.registerInstallHandler(
+
         request -> {
           // Reported before it is saved, so that no crash leaves a copy that is not known as one.
           if (request.complete()) {
@@ -413,21 +414,10 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
           return observeLeaderMessage(
               request.leader(),
               request.term(),
-              notifyBeforeResponse(watch.onInstall(request)),
+              watch.onInstall(request),
               ObservedRaftProtocol::isOk);
         });
-  }
 
-  /**
-   * Notifies the watch before a response is sent, so that the state it acknowledges is recorded
-   * first.
-   */
-  private <T> CompletableFuture<T> notifyBeforeResponse(CompletableFuture<T> answer) {
-    return answer.thenApply(
-        response -> {
-          watch.beforeResponse();
-          return response;
-        });
   }
 
   @Override
@@ -443,7 +433,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
                     .build());
           }
           preVotes.onPreVoteRequest(request);
-          return notifyBeforeResponse(watch.onPoll(request));
+          return watch.onPoll(request);
         });
   }
 
@@ -456,7 +446,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
                 return rejectedVoteResponse();
               }
               preVotes.onVoteRequest(new NodeId(request.candidate().id()));
-              return notifyBeforeResponse(watch.onVote(request));
+              return watch.onVote(request);
             }));
   }
 

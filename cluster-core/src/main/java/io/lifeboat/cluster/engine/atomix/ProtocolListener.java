@@ -76,9 +76,6 @@ interface ProtocolListener {
   /** Called on the Raft thread before any response to an append request is sent. */
   void beforeAppendResponse(AppendRequest request, AppendResponse response);
 
-  /** Called on the Raft thread before the response to any other message is sent. */
-  void beforeResponse();
-
   /** Called before a client's command is answered, on the apply thread or another one. */
   void beforeCommandResponse();
 

@@ -147,7 +147,8 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
         (from, bytes) -> onClientRequest(bytes, this::handleCommand));
     peers.registerRequestHandler(
         PaxosMessageClassifier.READ, (from, bytes) -> onClientRequest(bytes, this::handleRead));
-    LocalReads.handlers(probe)
+    long stored = node.lastSlot();
+    LocalReads.handlers(probe, () -> node.role() != Role.PROMOTABLE && node.decidedSlot() >= stored)
         .forEach(
             (type, answer) ->
                 peers.registerRequestHandler(

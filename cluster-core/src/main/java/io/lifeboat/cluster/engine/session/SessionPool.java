@@ -204,9 +204,7 @@ public final class SessionPool implements EngineClient {
         .handle(
             (answer, error) -> {
               if (error == null) {
-                return KeyValueCodec.isRefusal(answer)
-                    ? new OperationResult.Fail(OperationResult.Reason.DAMAGED)
-                    : new OperationResult.Stale(KeyValueCodec.decodeResult(answer), node);
+                return LocalReads.resultOf(answer, node);
               }
               return isRefusal(error)
                   ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)

@@ -128,7 +128,7 @@ final class JournalModel implements AutoCloseable {
   void truncate(long lastKept) throws IOException {
     long kept = Math.max(Math.max(commit, first - 1), lastKept);
     if (kept < lastIndex()) {
-      new CleanTruncation(log, directory, LONGEST_ENTRY).truncate(kept);
+      new CleanTruncation(log, LONGEST_ENTRY).truncate(kept);
       entries.subList((int) (kept - first + 1), entries.size()).clear();
     }
   }
