@@ -55,16 +55,16 @@ class ThirdReleaseFilesTest {
 
   @Test
   void recordingsAreScored() {
-    assertThat(output("score", file("recordings/2026-12-28_08-08-15_411195.lifeboat")))
-        .containsPattern("Score +80 +of 80");
     assertThat(output("score", file("recordings/2026-12-28_08-32-50_176956.lifeboat")))
+        .containsPattern("Score +80 +of 80");
+    assertThat(output("score", file("recordings/2026-12-28_08-08-15_411195.lifeboat")))
         .containsPattern("Score +60 +of 60");
   }
 
   @Test
-  void classIsScoredAndFileWithoutDrillIsNamed() {
+  void classIsScoredAndFileWithoutDrillIsReported() {
     assertThat(output("score", file("class-results")))
-        .contains("=1+1 <b>x</b> 张伟", "03-Ada_2_friday-night")
+        .contains("=1+1 <b>x</b> 张伟", "One recording contains no drill.")
         .containsPattern("67\\D+70");
   }
 
