@@ -152,7 +152,7 @@ public final class ReplicaArbiter {
     for (ReplicaTree one : replicas.values()) {
       for (ReplicaTree other : replicas.values()) {
         for (KeyValueEntry own : differingEntries(one, other)) {
-          earliest = Math.min(earliest, own.entry().revision());
+          earliest = Math.min(earliest, own.entry().version());
         }
       }
     }

@@ -19,20 +19,12 @@ public final class RestoreClientGate implements RestoreCoordinator.Clients {
   private final WorkloadGenerator workload;
   private final OperationRecorder operations;
   private final WriteLedger writes;
-  private final Runnable onReplaced;
 
-  /**
-   * @param onReplaced called when the state was replaced
-   */
   public RestoreClientGate(
-      WorkloadGenerator workload,
-      OperationRecorder operations,
-      WriteLedger writes,
-      Runnable onReplaced) {
+      WorkloadGenerator workload, OperationRecorder operations, WriteLedger writes) {
     this.workload = workload;
     this.operations = operations;
     this.writes = writes;
-    this.onReplaced = onReplaced;
   }
 
   @Override
@@ -57,9 +49,6 @@ public final class RestoreClientGate implements RestoreCoordinator.Clients {
   @Override
   public void onCommitResolved(boolean restored) {
     writes.onRestoreFinished(restored);
-    if (restored) {
-      onReplaced.run();
-    }
   }
 
   @Override

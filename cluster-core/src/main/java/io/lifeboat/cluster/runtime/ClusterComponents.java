@@ -230,7 +230,7 @@ context.setDamageCheck(repairs::isKnownDamaged);
             sessions::submit,
             threads.backups,
             switchesOn::contains,
-            new RestoreClientGate(workload, operations, writes, settings::onStoreReplaced));
+            new RestoreClientGate(workload, operations, writes));
     this.degradation =
         new DegradationController(
             context,

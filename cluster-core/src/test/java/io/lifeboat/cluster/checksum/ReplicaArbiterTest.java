@@ -27,7 +27,7 @@ class ReplicaArbiterTest {
     Map<NodeId, ReplicaTree> replicas = new TreeMap<>();
     for (int i = 0; i < values.length(); i++) {
       if (values.charAt(i) != '.') {
-        Versioned value = new Versioned(values.substring(i, i + 1), 1, WRITTEN_AT);
+        Versioned value = new Versioned(values.substring(i, i + 1), WRITTEN_AT, 1);
         var entries = new TreeMap<>(Map.of("key", ChecksummedEntry.of("key", value)));
         replicas.put(NodeId.of(i + 1), ReplicaTree.of(new MarkedState(200, 0, entries)));
       }

@@ -76,7 +76,7 @@ class RestoreCoordinatorTest {
           (operation, limitMs) ->
               CompletableFuture.completedFuture(
                   network.apply(((Operation.Restore) operation).step())),
-          new RestoreClientGate(idleLoad(), recorder, ledger, () -> {}));
+          new RestoreClientGate(idleLoad(), recorder, ledger));
 
   private final class Safety implements RestoreCoordinator.SafetyBackup {
     @Nullable Map<String, String> saved;
@@ -154,7 +154,20 @@ class RestoreCoordinatorTest {
     return backups.resolve(name);
   }
 
-  private Outcome replace(Path backup) throws Exception {
+  @Test
+void onlyEmptyClusterTakesSettingsOfBackup() throws Exception {
+write("lifeboat/policy", "stored");
+Path backup = backUpAndChange();
+machine = new KeyValueStateMachine(probe);
+assertThat(restoration.restore(backup, null, facts::add)).isInstanceOf(Outcome.Ok.class);
+assertThat(values()).containsEntry("lifeboat/policy", "stored");
+
+machine = new KeyValueStateMachine(probe);
+assertThat(replace(backup)).isInstanceOf(Outcome.Ok.class);
+assertThat(values()).containsEntry("a", "1").doesNotContainKey("lifeboat/policy");
+}
+
+private Outcome replace(Path backup) throws Exception {
     return restoration.restore(backup, safety, facts::add);
   }
 
