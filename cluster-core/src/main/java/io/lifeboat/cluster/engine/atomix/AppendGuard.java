@@ -7,6 +7,7 @@ import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.AppendResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
+import io.atomix.protocols.raft.storage.system.Configuration;
 import io.lifeboat.cluster.journal.AcknowledgedState;
 import java.io.IOException;
 import java.util.Collections;
@@ -89,6 +90,7 @@ final class AppendGuard {
     if (previous > context.getSnapshotStore().index() || previous < context.getCommitIndex()) {
       return refuse(request);
     }
+    beforeRemoval.run();
     restartAfter(previous);
     return context.getRaftRole().onAppend(suffixAfter(request, previous, 0));
   }
@@ -116,9 +118,27 @@ final class AppendGuard {
                     .build());
   }
 
+  /**
+   * A received snapshot replaces the log only with the leader's next request. The only member gets
+   * no such request, and would append entries at indices that its snapshot covers.
+   */
+  void startIfAlone() {
+    Configuration stored = context.getCluster().getConfiguration();
+    long snapshot = context.getSnapshotStore().index();
+    if (stored == null || stored.members().size() != 1 || stored.index() != snapshot) {
+      return;
+    }
+    long last = log.writer().getLastIndex();
+    long term = context.getSnapshotStore().term();
+    boolean conflicts = term != 0 && log.termAt(snapshot) != 0 && log.termAt(snapshot) != term;
+    boolean hasLedAlone = log.termAt(last) > stored.term();
+    if (last < snapshot || (conflicts && !hasLedAlone)) {
+      restartAfter(snapshot);
+    }
+  }
+
   /** Replaces the log by the snapshot, which covers at least this index (Raft §7). */
   private void restartAfter(long index) {
-    beforeRemoval.run();
     truncateAfter(index);
     if (index >= log.firstIndex()) {
       log.restartAt(index + 1);

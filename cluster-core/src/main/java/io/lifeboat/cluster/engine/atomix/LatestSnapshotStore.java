@@ -55,6 +55,12 @@ final class LatestSnapshotStore extends SnapshotStore {
     return snapshot == null ? 0 : snapshot.index();
   }
 
+  /** The term of the snapshot's last entry; 0 when it is not known. */
+  long term() {
+    LoadedSnapshot snapshot = newest;
+    return snapshot == null ? 0 : snapshot.image().term();
+  }
+
   int bytes() {
     LoadedSnapshot snapshot = newest;
     return snapshot == null ? 0 : snapshot.image().sizeInBytes();
