@@ -97,6 +97,7 @@ final class IntegritySteps {
     if (target.selectors().size() > 1) {
       throw step.problem(step.place(TARGET), FileError.ONE_SURVIVOR.of());
     }
+    context.retireAllBut(target);
     return new StepAction.OnEach(target, OperatorCommand.RecoverQuorum::new);
   }
 

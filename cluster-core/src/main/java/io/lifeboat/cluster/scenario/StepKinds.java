@@ -509,6 +509,13 @@ public final class StepKinds {
       return context;
     }
 
+    /** A recovery retires all nodes but its survivor, and any of them if a role chooses it. */
+    void retireAllBut(Target survivor) {
+      names.stream()
+          .filter(name -> !survivor.selectors().contains(new Target.Named(new NodeId(name))))
+          .forEach(removed::add);
+    }
+
     /** Reads the ends of a link, which may include the client. */
     TargetParser endpoints(Fields step) {
       return new TargetParser(step, nodes, names, true, event);

@@ -158,6 +158,19 @@ class ScenarioParserTest {
     assertThat(steps.get(16).expect()).isEqualTo(Step.Expectation.FAIL);
   }
 
+  @Test
+  void recoveryFreesEveryNameButThatOfItsSurvivor() throws BadScenarioException {
+    String text =
+        """
+        {"atMs": 1, "do": "recover-quorum", "target": "SURVIVOR"},
+        {"atMs": 2, "do": "add-node", "node": "n2"}
+        """;
+    assertThat(steps(text.replace("SURVIVOR", "n1"))).hasSize(2);
+    assertThat(steps(text.replace("SURVIVOR", "survivor"))).hasSize(2);
+    assertThatThrownBy(() -> steps(text.replace("SURVIVOR", "n2")))
+        .isInstanceOf(BadScenarioException.class);
+  }
+
   private static Object fixed(Step step) {
     return ((StepAction.Fixed) step.action()).command();
   }
