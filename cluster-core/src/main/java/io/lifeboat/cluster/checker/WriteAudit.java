@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.checker;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of client writes, determined by reading every written key back with linearizable
@@ -46,5 +47,19 @@ public record WriteAudit(
       long unreadable,
       List<String> details) {
     this(acknowledged, notKnown, lost, doubled, unreadable, 0, 0, details);
+  }
+
+  /** The lost writes; null if none was found, but not every key was read. */
+  public @Nullable Long lostIfKnown() {
+    return ifKnown(lost);
+  }
+
+  /** The doubled writes; null if none was found, but not every key was read. */
+  public @Nullable Long doubledIfKnown() {
+    return ifKnown(doubled);
+  }
+
+  private @Nullable Long ifKnown(long found) {
+    return found == 0 && unreadable > 0 ? null : Long.valueOf(found);
   }
 }

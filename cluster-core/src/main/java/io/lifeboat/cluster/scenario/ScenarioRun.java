@@ -539,10 +539,10 @@ final class ScenarioRun {
         totals.refused(),
         totals.failed(),
         totals.notKnown(),
-        audit == null ? null : audit.lost(),
+        audit == null ? null : audit.lostIfKnown(),
         totals.acknowledgedReads(),
         totals.acknowledgedWrites(),
-        audit == null ? null : audit.doubled());
+        audit == null ? null : audit.doubledIfKnown());
   }
 
   /** If a step did not happen, the run proves nothing about the scenario. */

@@ -13,6 +13,7 @@ import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
+import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.Optional;
@@ -45,7 +46,7 @@ final class FailoverHeadline {
             ? Text.of(HeadlineMsg.ELECTED_UNTIMED, winner)
             : Text.of(HeadlineMsg.ELECTED, winner, elected / 1_000);
     return new Headline(
-        Wording.joinSentences(how, won, describeWrites(state)),
+        Wording.joinSentences(how, won, describeWrites(failover, state)),
         failover.startedAtMicros(),
         false,
         null);
@@ -140,8 +141,19 @@ final class FailoverHeadline {
     };
   }
 
+  /** The safety properties start again with a recovery, so they do not show what it has lost. */
+  private static boolean hasRecoveredWithLoss(Failover failover, ConsoleState state) {
+    return state.events().reversed().stream()
+        .takeWhile(event -> event.atMicros() >= failover.startedAtMicros())
+        .filter(event -> event.weight() == Severity.ABNORMAL)
+        .anyMatch(event -> event.explanation().key().equals(DetectionMsg.QUORUM_RECOVERED_WHY));
+  }
+
   /** By Raft's Leader Completeness, every later leader has all committed entries. */
-  private static Text describeWrites(ConsoleState state) {
+  private static Text describeWrites(Failover failover, ConsoleState state) {
+    if (hasRecoveredWithLoss(failover, state)) {
+      return Text.of(HeadlineMsg.WRITE_LOST);
+    }
     SafetyView.Property proof =
         state.run().algorithm() == Algorithm.RAFT
             ? SafetyView.Property.LEADER_COMPLETENESS

@@ -69,6 +69,15 @@ class HeadlineTest {
   }
 
   @Test
+  void failoverThatEndsInALossyRecoveryAdmitsTheLoss() {
+    Fact recovered = new Fact.QuorumRecovered(N2, 5, List.of(NodeId.of(1)), 3, "old");
+    Facts facts =
+        leaderKilled().add(recovered).ready(2, 2).add(new Fact.FirstWriteAcknowledged(N2, 2));
+
+    assertThat(said(facts)).endsWith("A committed write was lost.");
+  }
+
+  @Test
   void keepsLeaderLossHeadlineUntilNextEvent() {
     assertThat(said(leaderKilled()))
         .isEqualTo("n1 died. There is no leader; the nodes are electing one.");
