@@ -228,6 +228,7 @@ public enum Explanation implements Template {
       "the files of {0} are damaged; choose another survivor, or restore a backup into a new"
           + " cluster"),
   SURVIVOR_EMPTY("{0} has no log; choose another survivor"),
+  RECOVERED_NOT_SERVING("the survivor has not answered a client yet: {0?}"),
   RECOVERY_UNFINISHED(
       "the recovery was interrupted, and is completed when the data directory is opened again:"
           + " {0?}"),

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.journal.ChecksumWriter;
 import io.lifeboat.cluster.journal.Damage;
 import io.lifeboat.cluster.journal.ScanOptions;
@@ -92,12 +93,14 @@ public interface EngineFiles {
   }
 
   /**
-   * The end of a stopped node's log, without the entries that a later leader has replaced in one of
-   * the other logs.
+   * The log that a stopped node would continue with as the only member. It does not end before the
+   * snapshot. Needs {@link Engine.Capability#MEMBERSHIP}.
+   *
+   * @param scan has found the files intact
    */
-  default long lastUnreplacedIndex(Path directory, long lastIndex, List<Path> others)
+  default Fact.LogShape survivingLog(NodeId node, Path directory, ScanResult scan)
       throws IOException {
-    return lastIndex;
+    throw new UnsupportedOperationException("This engine has fixed members");
   }
 
   /**

@@ -507,13 +507,26 @@ public sealed interface Fact {
    * @param lastIndex the end of its log
    * @param lostWrites how many acknowledged writes of this run's ledger are not in that log
    * @param folder the folder in the data directory with the old files of all members
+   * @param undoneRestores the backups whose restore is not in that log; null for none
    */
   @JsonTypeName("quorum-recovered")
   record QuorumRecovered(
-      NodeId node, long lastIndex, List<NodeId> retired, long lostWrites, String folder)
+      NodeId node,
+      long lastIndex,
+      List<NodeId> retired,
+      long lostWrites,
+      String folder,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> undoneRestores)
       implements Fact {
     public QuorumRecovered {
       retired = List.copyOf(retired);
+      undoneRestores =
+          undoneRestores == null || undoneRestores.isEmpty() ? null : List.copyOf(undoneRestores);
+    }
+
+    public QuorumRecovered(
+        NodeId node, long lastIndex, List<NodeId> retired, long lostWrites, String folder) {
+      this(node, lastIndex, retired, lostWrites, folder, null);
     }
   }
 
@@ -1022,9 +1035,18 @@ public sealed interface Fact {
    *
    * @param lost how many of them later writes have proved to be lost; null when that is not known,
    *     because a read missed a write or a backup replaced writes
+   * @param lastIndex the highest log index of one that no recovery has lost; null if not known
    */
   @JsonTypeName("writes-counted")
-  record WritesCounted(long acknowledged, @Nullable Long lost) implements Level {}
+  record WritesCounted(
+      long acknowledged,
+      @Nullable Long lost,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long lastIndex)
+      implements Level {
+    public WritesCounted(long acknowledged, @Nullable Long lost) {
+      this(acknowledged, lost, null);
+    }
+  }
 
   /**
    * Operations that ended without an answer in the last period. Each may or may not have taken

@@ -48,6 +48,7 @@ public final class NodeProcesses implements ProcessControl {
   private final Consumer<NodeId> began;
   private BiConsumer<NodeHandle, NodeProcess> whenOpened = (slot, life) -> {};
   private Consumer<NodeId> whenEnded = node -> {};
+  private CompletableFuture<?> startsHeld = CompletableFuture.completedFuture(null);
 
   /**
    * @param began called for every started node, on the conductor's thread
@@ -103,12 +104,29 @@ public final class NodeProcesses implements ProcessControl {
   /** Opens the node's log on another thread and joins it to the cluster. */
   @Override
   public CompletableFuture<Void> start(NodeHandle slot, @Nullable CommandId cause) {
+    if (!startsHeld.isDone()) {
+      return startsHeld.thenComposeAsync(
+          released -> {
+            if (slot.status == NodeStatus.REMOVED || slot.busyWith != null) {
+              return CompletableFuture.completedFuture(null);
+            }
+            return slot.life != null || slot.status == NodeStatus.STARTING
+                ? slot.started
+                : start(slot, cause);
+          },
+          context::run);
+    }
     List<NodeId> members = context.members();
     if (slot.added) {
       List<NodeId> contacts = members.stream().filter(node -> !node.equals(slot.node)).toList();
       return startAsLearner(slot, cause, contacts, joining -> {});
     }
     return launch(slot, cause, life -> life.join(members, cause));
+  }
+
+  /** Until then, a fault that ends does not start its node. It does so later, if still needed. */
+  public void holdStartsUntil(CompletableFuture<?> released) {
+    startsHeld = released;
   }
 
   /**

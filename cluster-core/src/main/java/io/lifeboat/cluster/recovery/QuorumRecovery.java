@@ -8,8 +8,11 @@ import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.datadir.PendingRecovery;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.EngineFiles;
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.journal.ScanOptions;
+import io.lifeboat.cluster.journal.StableScan;
 import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
@@ -22,6 +25,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.ExplainedIOException;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,6 +33,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Recovers a lost quorum from one survivor (decision 30): stops all members, sets their files
@@ -43,12 +49,15 @@ public record QuorumRecovery(
     MembershipChanges membership,
     EngineClient sessions,
     WriteLedger writes,
+    CommitObserver commits,
     Runnable onStateReplaced) {
 
-  /**
-   * @param keptIndex up to here, the survivor's log agrees with the old cluster's
-   */
-  private record Prepared(PendingRecovery recovery, long keptIndex) {}
+  private static final long SERVE_LIMIT_MS = 15_000;
+  private static final long GLANCE_MS = 20;
+  private static final Executor FILE_THREAD =
+      task -> Thread.ofPlatform().name("quorum-recovery").daemon(true).start(task);
+
+  private record Prepared(PendingRecovery recovery, Fact.LogShape log) {}
 
   /** Completes a recovery that a crash interrupted. Call this before any node starts. */
   public static void completeInterrupted(DataDirectory data, EngineFiles files) throws IOException {
@@ -66,7 +75,25 @@ public record QuorumRecovery(
     recovery.markCompleted(data);
   }
 
+  /** Checks the survivor's files before it stops any node, so that a refusal changes nothing. */
   public CompletableFuture<Outcome> recover(CommandId id, NodeHandle survivor) {
+    return ifAllowed(
+        survivor,
+        members ->
+            survivor
+                .filesFree
+                .handleAsync((free, closeError) -> findObstacle(survivor.node), FILE_THREAD)
+                .thenComposeAsync(
+                    obstacle ->
+                        obstacle.isPresent()
+                            ? CompletableFuture.completedFuture(
+                                new Outcome.Fail(FailReason.UNSAFE, obstacle.get()))
+                            : ifAllowed(survivor, current -> stopAndRecover(id, survivor, current)),
+                    context::run));
+  }
+
+  private CompletableFuture<Outcome> ifAllowed(
+      NodeHandle survivor, Function<List<NodeHandle>, CompletableFuture<Outcome>> withMembers) {
     List<NodeHandle> members = context.members().stream().map(context::nodeHandle).toList();
     if (survivor.status == NodeStatus.REMOVED) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WAS_REMOVED, survivor.node);
@@ -88,20 +115,31 @@ public record QuorumRecovery(
         return Outcomes.unavailable(member);
       }
     }
+    return withMembers.apply(members);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // A wipe replaces the future.
+  private CompletableFuture<Outcome> stopAndRecover(
+      CommandId id, NodeHandle survivor, List<NodeHandle> members) {
+    CompletableFuture<Void> decided = new CompletableFuture<>();
+    processes.holdStartsUntil(decided);
     List<NodeHandle> running = members.stream().filter(member -> member.life != null).toList();
     members.forEach(member -> stop(id, member));
     sessions.abandonSessions();
+    CompletableFuture<Void> scannedFiles = survivor.filesFree;
     return CompletableFuture.allOf(
             members.stream().map(member -> member.filesFree).toArray(CompletableFuture[]::new))
-        .handleAsync(
-            (free, closeError) -> prepare(survivor.node),
-            task -> Thread.ofPlatform().name("quorum-recovery").daemon(true).start(task))
+        .handleAsync((free, closeError) -> prepare(survivor.node), FILE_THREAD)
         .handleAsync(
             (prepared, error) -> {
               members.forEach(member -> member.busyWith = null);
+              decided.complete(null);
               try {
                 if (error != null) {
                   return giveUp(id, running, error);
+                }
+                if (survivor.filesFree != scannedFiles) { // its disk was wiped meanwhile
+                  throw new ExplainedIOException(Explanation.SURVIVOR_EMPTY.of(survivor.node));
                 }
                 prepared.recovery.commit(context.data);
               } catch (IOException e) {
@@ -135,8 +173,8 @@ public record QuorumRecovery(
 
   /** Ends the process even if it is frozen or cut off, so that it can never act again. */
   private void stop(CommandId id, NodeHandle member) {
-    processes.endProcessFaults(member.node, Explanation.RECOVERING_QUORUM.of(member.node), id);
     if (member.life != null) {
+      endFaults(id, member.node);
       processes.terminate(member, NodeStatus.KILLED);
       context.publish(new Fact.NodeKilled(member.node), id);
       context.effects.recordChange(id, Explanation.DID_STOP, member.node);
@@ -144,27 +182,53 @@ public record QuorumRecovery(
     member.busyWith = Explanation.RECOVERING_QUORUM;
   }
 
-  /** Always scans, because the survivor's log is about to become the only copy. */
-  private Prepared prepare(NodeId survivor) {
-    EngineFiles files = context.engine.files();
-    Path directory = context.data.of(survivor);
+  private void endFaults(CommandId id, NodeId node) {
+    processes.endProcessFaults(node, Explanation.RECOVERING_QUORUM.of(node), id);
+  }
+
+  /** The survivor may still be writing, so a finding counts only if a second scan repeats it. */
+  private Optional<Phrase> findObstacle(NodeId survivor) {
     try {
-      ScanResult scan = files.scanStopped(survivor, directory, ScanOptions.forStoppedNode(), false);
-      if (scan.verdict() == ScanVerdict.DAMAGED) {
-        throw new ExplainedIOException(Explanation.SURVIVOR_DAMAGED.of(survivor));
+      ScanResult scan = scan(survivor);
+      Optional<Phrase> obstacle = obstacleIn(scan, survivor);
+      return obstacle.isEmpty() || scan(survivor).findings().equals(scan.findings())
+          ? obstacle
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(Outcomes.reasonOf(e));
+    }
+  }
+
+  private ScanResult scan(NodeId survivor) throws IOException {
+    Path directory = context.data.of(survivor);
+    EngineFiles files = context.engine.files();
+    return StableScan.of(
+        directory,
+        () -> files.scanStopped(survivor, directory, ScanOptions.forStoppedNode(), false));
+  }
+
+  private static Optional<Phrase> obstacleIn(ScanResult scan, NodeId survivor) {
+    if (scan.verdict() == ScanVerdict.DAMAGED) {
+      return Optional.of(Explanation.SURVIVOR_DAMAGED.of(survivor));
+    }
+    return scan.readableIndex() == 0 && scan.snapshotIndex() == 0
+        ? Optional.of(Explanation.SURVIVOR_EMPTY.of(survivor))
+        : Optional.empty();
+  }
+
+  /** Scans the files again now that they rest, because they are about to become the only copy. */
+  private Prepared prepare(NodeId survivor) {
+    try {
+      ScanResult scan = scan(survivor);
+      Optional<Phrase> obstacle = obstacleIn(scan, survivor);
+      if (obstacle.isPresent()) {
+        throw new ExplainedIOException(obstacle.get());
       }
-      long last = Math.max(scan.readableIndex(), scan.snapshotIndex());
-      if (last == 0) {
-        throw new ExplainedIOException(Explanation.SURVIVOR_EMPTY.of(survivor));
-      }
-      List<Path> others =
-          context.members().stream()
-              .filter(node -> !node.equals(survivor))
-              .map(context.data::of)
-              .toList();
-      long kept = files.lastUnreplacedIndex(directory, last, others);
+      Fact.LogShape log =
+          context.engine.files().survivingLog(survivor, context.data.of(survivor), scan);
+      long term = context.highestLeaderTerm();
       return new Prepared(
-          PendingRecovery.prepare(context.data, survivor, last, context.highestLeaderTerm()), kept);
+          PendingRecovery.prepare(context.data, survivor, log.lastIndex(), term), log);
     } catch (IOException e) {
       throw new CompletionException(e);
     }
@@ -186,10 +250,14 @@ public record QuorumRecovery(
     PendingRecovery recovery = prepared.recovery;
     List<NodeId> retired =
         context.members().stream().filter(node -> !node.equals(survivor.node)).toList();
-    long lost = writes.onQuorumRecovered(prepared.keptIndex);
+    context.members().forEach(node -> endFaults(id, node));
+    Fact.LogShape log = prepared.log;
+    long valid = commits.log().validIndex(log.runs(), log.snapshotIndex(), log.lastIndex());
+    List<String> undone = commits.log().restoresAfter(valid);
+    long lost = writes.onQuorumRecovered(valid, undone.size());
     context.publish(
         new Fact.QuorumRecovered(
-            survivor.node, recovery.lastIndex(), retired, lost, recovery.folder()),
+            survivor.node, recovery.lastIndex(), retired, lost, recovery.folder(), undone),
         id);
     retired.forEach(node -> processes.retire(context.nodeHandle(node), id));
     try {
@@ -202,13 +270,38 @@ public record QuorumRecovery(
     onStateReplaced.run();
     survivor.added = false;
     survivor.learning = false;
+    Phrase done = Explanation.QUORUM_RECOVERED.of(survivor.node, lost, recovery.folder());
+    long limitMs = SERVE_LIMIT_MS + 2L * context.config.electionTimeoutMs();
     return processes
         .start(survivor, id)
+        .thenCompose(started -> awaitService(survivor, recovery.lastIndex(), limitMs))
         .handle(
-            (started, error) ->
-                error == null
-                    ? new Outcome.Ok(
-                        Explanation.QUORUM_RECOVERED.of(survivor.node, lost, recovery.folder()))
-                    : Outcomes.ofStartFailure(error));
+            (serves, error) -> {
+              if (error != null) {
+                return Outcomes.ofStartFailure(error);
+              }
+              return serves
+                  ? new Outcome.Ok(done)
+                  : new Outcome.Info(Explanation.RECOVERED_NOT_SERVING.of(done));
+            });
+  }
+
+  /** Whether the survivor applies a new entry and answers a read, unless the client is cut off. */
+  private CompletableFuture<Boolean> awaitService(
+      NodeHandle survivor, long lastIndex, long leftMs) {
+    if (survivor.life == null || leftMs <= 0) {
+      return CompletableFuture.completedFuture(false);
+    }
+    if (survivor.report().appliedIndex() <= lastIndex) {
+      CompletableFuture<Void> pause = new CompletableFuture<>();
+      context.schedule(GLANCE_MS, () -> pause.complete(null));
+      return pause.thenCompose(over -> awaitService(survivor, lastIndex, leftMs - GLANCE_MS));
+    }
+    LinkMatrix links = context.network.matrix();
+    return links.isCut(NodeId.CLIENT, survivor.node) || links.isCut(survivor.node, NodeId.CLIENT)
+        ? CompletableFuture.completedFuture(true)
+        : sessions
+            .submit(new Operation.Get("recovered"), leftMs)
+            .thenApply(OperationResult.Ok.class::isInstance);
   }
 }

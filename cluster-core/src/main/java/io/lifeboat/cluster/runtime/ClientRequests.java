@@ -61,6 +61,8 @@ final class ClientRequests {
               // the audit does not cover.
               if (context.config.dataDirectory() == null) {
                 writes.recordWrite(key, value, result);
+              } else {
+                writes.recordUnauditedWrite(result);
               }
               return Outcomes.of(result);
             });

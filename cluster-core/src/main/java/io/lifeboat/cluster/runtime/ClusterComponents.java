@@ -57,6 +57,7 @@ import io.lifeboat.cluster.process.LocalMachine;
 import io.lifeboat.cluster.process.LocalNodeFactory;
 import io.lifeboat.cluster.process.ProcessNodeFactory;
 import io.lifeboat.cluster.recovery.BackupService;
+import io.lifeboat.cluster.recovery.CommitObserver;
 import io.lifeboat.cluster.recovery.DigestBarrier;
 import io.lifeboat.cluster.recovery.DiskSpaceMonitor;
 import io.lifeboat.cluster.recovery.HashComparison;
@@ -114,9 +115,9 @@ final class ClusterComponents {
   /** May be read from any thread. */
   final Set<SwitchName> switchesOn = ConcurrentHashMap.newKeySet();
 
-  ClusterComponents(
-      ClusterConfig config, FactSink facts, DataDirectory data, ClusterThreads threads)
+  ClusterComponents(ClusterConfig config, FactSink sink, DataDirectory data, ClusterThreads threads)
       throws IOException {
+    CommitObserver facts = new CommitObserver(sink);
     this.data = data;
     QuorumRecovery.completeInterrupted(data, Engine.of(config.engine()).files());
     List<NodeId> members = data.members(config.nodes());
@@ -269,7 +270,7 @@ context.setDamageCheck(repairs::isKnownDamaged);
             repairs,
             backups,
             new QuorumRecovery(
-                context, processes, membership, sessions, writes, settings::onStoreReplaced),
+                context, processes, membership, sessions, writes, facts, settings::onStoreReplaced),
             faults,
             links,
             processFaults,

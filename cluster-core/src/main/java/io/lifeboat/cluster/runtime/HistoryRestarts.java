@@ -25,6 +25,6 @@ record HistoryRestarts(
 
   @Override
   public void onResumed(long revision) {
-    writes.onQuorumRecovered(revision);
+    writes.onQuorumRecovered(revision, 0);
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.fact.CommittedLog;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.FaultKind;
@@ -22,14 +23,16 @@ public final class ClusterPicture {
   private final TreeMap<NodeId, NodeStatus> nodes = new TreeMap<>();
   private final Map<String, List<NodeId>> isolations = new HashMap<>();
   private final Map<NodeId, Long> lastIndices = new HashMap<>();
-  private final Map<NodeId, Long> lastTerms = new HashMap<>();
+  private final Map<NodeId, Fact.LogShape> logs = new HashMap<>();
   private final InFlightCommands commands = new InFlightCommands();
+  private CommittedLog committed = CommittedLog.NONE;
   private @Nullable NodeId elected;
   private long term;
   private boolean ready;
 
   public void accept(FactRecord record) {
     commands.accept(record);
+    committed = committed.next(record.fact());
     switch (record.fact()) {
       case Fact.ClusterStarting starting ->
           starting.nodes().forEach(node -> nodes.put(node, NodeStatus.NEW));
@@ -45,12 +48,13 @@ public final class ClusterPicture {
       case Fact.NodeQuarantined held -> nodes.put(held.node(), NodeStatus.QUARANTINED);
       case Fact.NodeRemoved removed -> {
         nodes.remove(removed.node());
-        lastIndices.remove(removed.node());
-        lastTerms.remove(removed.node());
+        forgetLog(removed.node());
       }
       case Fact.NodeLevels levels -> lastIndices.put(levels.node(), levels.lastLogIndex());
-      case Fact.LogShape log when !log.runs().isEmpty() ->
-          lastTerms.put(log.node(), log.runs().getLast().term());
+      case Fact.LogShape log -> logs.put(log.node(), log);
+      case Fact.FaultChanged wipe
+          when wipe.fault() == FaultKind.WIPED_DISK && wipe.phase().isActive() ->
+          wipe.targets().forEach(this::forgetLog);
       case Fact.NodeFrozen frozen -> nodes.put(frozen.node(), NodeStatus.FROZEN);
       case Fact.NodeUnfrozen unfrozen -> nodes.put(unfrozen.node(), NodeStatus.RUNNING);
       case Fact.NodeAnswering f ->
@@ -79,6 +83,11 @@ public final class ClusterPicture {
     }
   }
 
+  private void forgetLog(NodeId node) {
+    lastIndices.remove(node);
+    logs.remove(node);
+  }
+
   private void recordLeader(NodeId node, long inTerm, boolean isReady) {
     if (inTerm > term || (inTerm == term && node.equals(elected))) {
       ready = isReady || (inTerm == term && ready);
@@ -105,16 +114,21 @@ public final class ClusterPicture {
     return nodes.keySet().stream().filter(node -> nodes.get(node) == status).toList();
   }
 
-  /** The members that are not quarantined, the most up-to-date log first (Raft §5.4.1). */
+  /** The members that are not quarantined, the one that would lose least first. */
   List<NodeId> survivors() {
     return nodes.keySet().stream()
         .filter(node -> nodes.get(node) != NodeStatus.QUARANTINED)
         .sorted(
-            Comparator.<NodeId>comparingLong(node -> lastTerms.getOrDefault(node, 0L))
-                .thenComparingLong(node -> lastIndices.getOrDefault(node, 0L))
+            Comparator.<NodeId>comparingLong(this::validIndex)
                 .thenComparing(node -> nodes.get(node) == NodeStatus.RUNNING)
                 .reversed())
         .toList();
+  }
+
+  private long validIndex(NodeId node) {
+    Fact.LogShape log = logs.get(node);
+    long last = lastIndices.getOrDefault(node, 0L);
+    return log == null ? last : committed.validIndex(log.runs(), log.snapshotIndex(), last);
   }
 
   List<NodeId> isolated() {

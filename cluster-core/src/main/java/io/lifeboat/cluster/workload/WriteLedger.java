@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class WriteLedger {
   private static final int UNANSWERED_KEPT = 64;
 
-  private Generation book = new Generation(Map.of(), 0);
+  private Generation book = new Generation(Map.of(), 0, null);
 
   /** The book that applies if the restore in progress takes effect. */
   private @Nullable Generation ifRestored;
@@ -34,6 +35,7 @@ public final class WriteLedger {
   /** The log indices of the acknowledged writes. */
   private final BitSet indices = new BitSet();
 
+  private long unaudited;
   private long lostInRecoveries;
   private long restores;
   private long linearizable;
@@ -49,11 +51,15 @@ public final class WriteLedger {
     /** Writes up to this log index were replaced. */
     final long replacedUpTo;
 
+    /** It goes on counting, because it applies again if a recovery undoes the restore. */
+    final @Nullable Generation replaced;
+
     long restoredOver;
     long acknowledged;
     long acknowledgedTwice;
 
-    Generation(Map<String, Long> firstRevisions, long replacedUpTo) {
+    Generation(Map<String, Long> firstRevisions, long replacedUpTo, @Nullable Generation replaced) {
+      this.replaced = replaced;
       this.firstRevisions = firstRevisions;
       this.replacedUpTo = replacedUpTo;
     }
@@ -127,6 +133,13 @@ public final class WriteLedger {
       }
     }
 
+    /** A write that a recovery has lost must not count again as a replaced one. */
+    void forgetAfter(long keptIndex) {
+      if (highest != null && highest.version > keptIndex) {
+        highest = null;
+      }
+    }
+
     private @Nullable AcknowledgedWrite writeOf(Versioned entry) {
       return entry.revision() == highestRevision ? highest : null;
     }
@@ -174,22 +187,47 @@ public final class WriteLedger {
    * @param value the value that the client wrote, whatever the answer contains
    */
   public synchronized void recordWrite(String key, String value, OperationResult result) {
-    book.note(key, value, result);
+    generations().forEach(each -> each.note(key, value, result));
+    recordIndex(result);
+  }
+
+  /** Records a write whose key is not read back. It counts only if a recovery loses it. */
+  public synchronized void recordUnauditedWrite(OperationResult result) {
+    unaudited += result instanceof OperationResult.Ok ? 1 : 0;
+    recordIndex(result);
+  }
+
+  private void recordIndex(OperationResult result) {
     Versioned entry = result instanceof OperationResult.Ok ok ? ok.entry() : null;
     if (entry != null) {
       indices.set(Math.clamp(entry.version(), 0, Integer.MAX_VALUE - 1));
     }
-    if (ifRestored != null) {
-      ifRestored.note(key, value, result);
+  }
+
+  private List<Generation> generations() {
+    List<Generation> all = new ArrayList<>();
+    for (Generation each = ifRestored == null ? book : ifRestored;
+        each != null;
+        each = each.replaced) {
+      all.add(each);
     }
+    return all;
   }
 
   /**
    * The history continues from a log that agrees with the old one only up to this index.
    *
+   * @param undoneRestores how many restores came after it
    * @return how many acknowledged writes came after it
    */
-  public synchronized long onQuorumRecovered(long keptIndex) {
+  public synchronized long onQuorumRecovered(long keptIndex, int undoneRestores) {
+    for (int i = 0; i < undoneRestores; i++) {
+      book = Objects.requireNonNullElse(book.replaced, book);
+      restores++;
+    }
+    for (Generation each : generations()) {
+      each.accounts.values().forEach(account -> account.forgetAfter(keptIndex));
+    }
     int from = Math.clamp(keptIndex + 1, 0, indices.length());
     long lost = indices.get(from, indices.length()).cardinality();
     indices.clear(from, indices.length());
@@ -206,7 +244,7 @@ public final class WriteLedger {
    *     its own, so it replaces exactly the writes up to here
    */
   public synchronized void onRestoreStarted(Map<String, Long> revisions, long unchangedSince) {
-    Generation after = new Generation(Map.copyOf(revisions), unchangedSince);
+    Generation after = new Generation(Map.copyOf(revisions), unchangedSince, book);
     after.restoredOver = book.restoredOver;
     book.accounts.forEach(
         (key, account) -> {
@@ -272,7 +310,9 @@ public final class WriteLedger {
     long lost = Math.max(book.acknowledgedTwice, lostInRecoveries);
     boolean doubtful = (book.restoredOver > 0 && lostInRecoveries == 0) || (wrong > 0 && lost == 0);
     return new Fact.WritesCounted(
-        book.restoredOver + book.acknowledged, doubtful ? null : (Long) lost);
+        book.restoredOver + book.acknowledged + unaudited,
+        doubtful ? null : (Long) lost,
+        indices.isEmpty() ? null : Long.valueOf(indices.length() - 1L));
   }
 
   public synchronized ReadAudit readAudit() {
@@ -297,7 +337,7 @@ public final class WriteLedger {
    * @param readBack the result for each of the {@link #keys}
    */
   public synchronized WriteAudit audit(Map<String, ReadBack> readBack) {
-    long acknowledged = book.restoredOver;
+    long acknowledged = book.restoredOver + (lostInRecoveries > 0 ? unaudited : 0);
     long notKnown = 0;
     long lost = 0;
     long notKnownApplied = 0;

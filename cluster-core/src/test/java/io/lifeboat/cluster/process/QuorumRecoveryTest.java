@@ -13,12 +13,15 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.datadir.PendingRecovery;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.journal.ScanOptions;
+import io.lifeboat.cluster.journal.SnapshotFiles;
+import io.lifeboat.cluster.journal.SnapshotImage;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FileDamage;
@@ -27,6 +30,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
@@ -42,6 +46,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
 class QuorumRecoveryTest {
@@ -239,6 +245,94 @@ class QuorumRecoveryTest {
       assertThat(run.cluster.auditWrites().toCompletableFuture().join().lost()).isZero();
       assertThat(violations(run.facts.seen())).isZero();
     }
+  }
+
+  @Test
+  void refusalStopsNoNodeAndEndsNoFault() {
+    try (Driven run = new Driven(QUIET)) {
+      write(run, "kept", 3);
+      awaitEqualLogs(run);
+      run.ok(new NemesisCommand.KillNode(N2, 0));
+      run.ok(new NemesisCommand.FreezeNode(N3, 0));
+      for (NodeId node : List.of(N2, N3)) {
+        run.ok(new NemesisCommand.DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, true));
+        assertRefused(run, new OperatorCommand.RecoverQuorum(node), Explanation.SURVIVOR_DAMAGED);
+      }
+      run.ok(new NemesisCommand.RevertFault("f2"));
+      run.facts.await(Fact.NodeUnfrozen.class, f -> true);
+
+      assertThat(run.facts.all(Fact.NodeKilled.class)).containsExactly(new Fact.NodeKilled(N2));
+      assertThat(run.facts.all(Fact.FaultChanged.class))
+          .filteredOn(f -> f.id().equals("f1"))
+          .allMatch(f -> f.phase().isActive());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void survivorServesFromASnapshotThatItsLogDoesNotLeadTo(boolean conflicts) throws Exception {
+    try (Driven run = new Driven(QUIET.withDataDirectory(directory))) {
+      NodeId survivor = killAfterSnapshotArrived(run, conflicts);
+      running(run).forEach(node -> run.ok(new NemesisCommand.KillNode(node, 0)));
+
+      run.ok(new OperatorCommand.RecoverQuorum(survivor));
+
+      assertThat(run.facts.await(Fact.QuorumRecovered.class, f -> true).lostWrites()).isEqualTo(3);
+      run.served();
+      run.ok(new OperatorCommand.AddNode(NodeId.of(4)));
+      run.ok(new OperatorCommand.RestartNode(survivor, 0));
+      run.served();
+      run.eventually(OperatorCommand.CompareReplicas::new);
+      assertThat(run.outcome(new OperatorCommand.ClientRead("large39")).detail()).contains("xxx");
+      assertThat(run.facts.all(Fact.DamageFound.class)).isEmpty();
+    }
+  }
+
+  @Test
+  void followerWhoseLogEndsBeforeItsSnapshotCompletesAMajority() throws Exception {
+    try (Driven run = new Driven(QUIET.withDataDirectory(directory))) {
+      NodeId follower = killAfterSnapshotArrived(run, false);
+      run.ok(new NemesisCommand.KillNode(run.leader(), 0));
+
+      run.ok(new OperatorCommand.StartNode(follower));
+
+      run.served();
+      run.eventually(OperatorCommand.CompareReplicas::new);
+      assertThat(run.facts.all(Fact.ReplicasDiffer.class)).isEmpty();
+    }
+  }
+
+  /**
+   * Leaves a dead follower with the leader's snapshot, which lacks three writes.
+   *
+   * @param conflicts whether its log reaches past the snapshot with another term, or ends before it
+   */
+  private NodeId killAfterSnapshotArrived(Driven run, boolean conflicts) throws Exception {
+    NodeId leader = run.leader();
+    NodeId follower = run.follower();
+    run.ok(new SwitchCommand.SetSwitch(SwitchName.SCRUBBING, false));
+    awaitEqualLogs(run);
+    if (!conflicts) {
+      run.ok(new NemesisCommand.KillNode(follower, 0));
+    }
+    for (int i = 0; i < 40; i++) {
+      run.ok(new OperatorCommand.ClientWrite("large" + i, "x".repeat(4_000)));
+    }
+    run.ok(new OperatorCommand.CompactLog(leader));
+    long index =
+        run.facts.await(Fact.LogCompacted.class, f -> f.node().equals(leader)).snapshotIndex();
+    SnapshotImage sent =
+        SnapshotImage.read(directory.resolve(leader + "/" + leader + "-" + index + ".snapshot"));
+    write(run, "later", 3);
+    if (conflicts) {
+      awaitEqualLogs(run);
+      run.ok(new NemesisCommand.KillNode(follower, 0));
+    }
+    try (SnapshotFiles files = new SnapshotFiles(follower, directory.resolve(follower.value()))) {
+      long term = sent.term() + (conflicts ? 1 : 0);
+      files.replaceWith(SnapshotImage.of(index, term, sent.timeMs(), sent.content()));
+    }
+    return follower;
   }
 
   @Test

@@ -101,6 +101,18 @@ class TargetResolverTest {
   }
 
   @Test
+  void survivorIsNotWipedAndItsSnapshotCounts() {
+    tell(new Fact.NodeLevels(N1, 1, N1, 90, 90, 90));
+    tell(new Fact.NodeLevels(N2, 1, N1, 50, 50, 50));
+    tell(new Fact.NodeLevels(N3, 1, N1, 10, 10, 10));
+    tell(new Fact.LogShape(N3, 1, 10, 80, List.of()));
+    assertThat(resolve(ByRole.SURVIVOR)).containsExactly(N1);
+
+    tell(fault("f1", FaultKind.WIPED_DISK, N1, FaultPhase.RUNNING));
+    assertThat(resolve(ByRole.SURVIVOR)).containsExactly(N3);
+  }
+
+  @Test
   void restResolvesToUnselectedNodes() {
     assertThat(resolver.resolve(target(ByRole.REST), Set.of(N1, N2)))
         .containsExactly(N3, NodeId.of(4), NodeId.of(5));

@@ -211,10 +211,10 @@ class WriteLedgerTest {
   @Test
   void countsDuplicateRevisionAsLostImmediately() {
     acknowledge("a", 3);
-    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(3, 0L));
+    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(3, 0L, 3L));
 
     acknowledgeAtRevision("a", 3);
-    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(4, 1L));
+    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(4, 1L, 3L));
   }
 
   @Test
@@ -229,6 +229,33 @@ class WriteLedgerTest {
     acknowledge("a", 5);
     ledger.onRestoreStarted(Map.of("a", 3L), 3);
     ledger.onRestoreFinished(true);
-    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(5, null));
+    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(5, null, 5L));
+  }
+
+  @Test
+  void undoneRestoreBringsBackTheWritesBeforeItAndLosesThoseAfterIt() {
+    acknowledge("a", 5);
+    ledger.onRestoreStarted(Map.of("a", 4L), 5);
+    ledger.onRestoreFinished(true);
+    ledger.recordWrite("a", "w", new OperationResult.Ok(new Versioned("w", 9, 5), NodeId.of(1), 1));
+
+    assertThat(ledger.onQuorumRecovered(5, 1)).isEqualTo(1);
+    assertThat(audit("a", 5))
+        .extracting(
+            WriteAudit::acknowledged,
+            WriteAudit::lost,
+            WriteAudit::doubled,
+            WriteAudit::restoredOver)
+        .containsExactly(6L, 1L, 0L, 0L);
+  }
+
+  @Test
+  void unreadKeyLeavesTheLossUnknownUnlessOneIsProved() {
+    acknowledge("a", 2);
+    assertThat(audit("a", 2).lostIfKnown()).isZero();
+    assertThat(ledger.audit(Map.of()).lostIfKnown()).isNull();
+
+    ledger.onQuorumRecovered(1, 0);
+    assertThat(ledger.audit(Map.of()).lostIfKnown()).isEqualTo(1);
   }
 }

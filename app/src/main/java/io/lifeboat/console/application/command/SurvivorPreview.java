@@ -2,9 +2,10 @@ package io.lifeboat.console.application.command;
 
 import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.application.state.NodeView;
@@ -16,10 +17,6 @@ import java.util.List;
 
 /** Describes what recovering the quorum from one node would lose, by the nodes' last reports. */
 final class SurvivorPreview {
-
-  /** The order of Raft §5.4.1. */
-  private static final Comparator<NodeLog> UP_TO_DATE =
-      Comparator.comparingLong(SurvivorPreview::lastTerm).thenComparingLong(NodeLog::lastIndex);
 
   private SurvivorPreview() {}
 
@@ -35,36 +32,44 @@ final class SurvivorPreview {
                 CommandMsg.PREVIEW_RECOVER,
                 survivor,
                 Wording.of(others.stream().map(NodeView::node).toList()));
-    NodeLog own = state.logs().log(survivor);
-    Text loss = joinSentences(what, describeLoss(own, state));
+    long valid = validIndex(survivor, state);
+    Text loss = joinSentences(what, describeLoss(valid, state));
     return others.stream()
         .filter(node -> node.status() != NodeStatus.QUARANTINED)
-        .map(node -> state.logs().log(node.node()))
-        .max(UP_TO_DATE)
-        .filter(best -> UP_TO_DATE.compare(best, own) > 0)
-        .map(best -> Text.of(CommandMsg.PREVIEW_RECOVER_FURTHER, best.node(), best.lastIndex()))
+        .map(NodeView::node)
+        .max(Comparator.comparingLong(node -> validIndex(node, state)))
+        .filter(best -> validIndex(best, state) > valid)
+        .map(best -> Text.of(CommandMsg.PREVIEW_RECOVER_FURTHER, best, validIndex(best, state)))
         .map(further -> joinSentences(loss, further))
         .orElse(loss);
   }
 
-  private static Text describeLoss(NodeLog own, ConsoleState state) {
-    long committed = 0;
-    long valid = own.lastIndex();
-    for (NodeLog log : state.logs().logs().values()) {
-      committed = Math.max(committed, log.commitIndex());
-      // A deposed leader has entries at indices that a later leader has used again.
-      for (TermRun run : log.runs()) {
-        if (own.isShapeKnown() && run.term() > lastTerm(own)) {
-          valid = Math.min(valid, run.fromIndex() - 1);
-        }
-      }
+  private static Text describeLoss(long valid, ConsoleState state) {
+    long committed = state.logs().committed().commitIndex();
+    if (valid < committed) {
+      Text loss = Text.of(CommandMsg.PREVIEW_RECOVER_LOSES, valid, committed, committed - valid);
+      List<String> undone = state.logs().committed().restoresAfter(valid);
+      return undone.isEmpty()
+          ? loss
+          : joinSentences(
+              loss, Text.of(CommandMsg.PREVIEW_RECOVER_UNDOES, String.join(", ", undone)));
     }
-    return valid >= committed
-        ? Text.of(CommandMsg.PREVIEW_RECOVER_COMPLETE, own.lastIndex(), committed)
-        : Text.of(CommandMsg.PREVIEW_RECOVER_LOSES, valid, committed, committed - valid);
+    // A leader may die after it acknowledged a write, and before it reported its commit index.
+    Fact.WritesCounted writes = state.client().writes();
+    Long acknowledged = writes == null ? null : writes.lastIndex();
+    return acknowledged != null && acknowledged > valid
+        ? Text.of(CommandMsg.PREVIEW_RECOVER_MAY_LOSE, valid, acknowledged)
+        : Text.of(CommandMsg.PREVIEW_RECOVER_COMPLETE, valid, committed);
   }
 
-  private static long lastTerm(NodeLog log) {
-    return log.isShapeKnown() ? log.runs().getLast().term() : 0;
+  private static long validIndex(NodeId node, ConsoleState state) {
+    NodeLog log = state.logs().log(node);
+    boolean wiped =
+        state.faults().stream()
+            .anyMatch(
+                fault -> fault.kind() == FaultKind.WIPED_DISK && fault.targets().contains(node));
+    return wiped
+        ? 0
+        : state.logs().committed().validIndex(log.runs(), log.snapshotIndex(), log.lastIndex());
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.fact.CommittedLog;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
@@ -19,9 +20,10 @@ public record LogsView(
     Map<NodeId, ReplicationView> replication,
     Map<NodeId, SnapshotTransfer> transfers,
     Map<NodeId, Fact.DiskSpace> disks,
-    SlotsView slots) {
+    SlotsView slots,
+    CommittedLog committed) {
   public static final LogsView NONE =
-      new LogsView(Map.of(), Map.of(), Map.of(), Map.of(), SlotsView.NONE);
+      new LogsView(Map.of(), Map.of(), Map.of(), Map.of(), SlotsView.NONE, CommittedLog.NONE);
 
   public LogsView {
     logs = NodeMap.copyOf(logs);
@@ -31,7 +33,14 @@ public record LogsView(
   }
 
   public LogsView with(SlotsView next) {
-    return new LogsView(logs, replication, transfers, disks, next);
+    return new LogsView(logs, replication, transfers, disks, next, committed);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
+  public LogsView with(CommittedLog next) {
+    return next == committed
+        ? this
+        : new LogsView(logs, replication, transfers, disks, slots, next);
   }
 
   /** The log of this node; an empty one without reports. */

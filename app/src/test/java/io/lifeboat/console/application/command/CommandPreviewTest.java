@@ -140,7 +140,9 @@ class CommandPreviewTest {
         of("n1 is left of 3, with index 120", survivors(), new OperatorCommand.RecoverQuorum(N3)),
         of(
             "n2 has replaced the entries of n1 from index 101",
-            survivors()
+            Facts.healthy(3)
+                .killed(2)
+                .killed(3)
                 .add(new Fact.LogShape(N1, 1, 120, 0, List.of(new TermRun(1, 1))))
                 .add(
                     new Fact.LogShape(

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.engine.JournaledNodeProcess;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.journal.AcknowledgedState;
 import io.lifeboat.cluster.journal.ChecksumFileDamagedException;
 import io.lifeboat.cluster.journal.ChecksumWriter;
@@ -21,7 +22,6 @@ import io.lifeboat.cluster.model.ScanVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -128,8 +128,9 @@ final class AtomixFiles implements EngineFiles {
   }
 
   @Override
-  public long lastUnreplacedIndex(Path directory, long lastIndex, List<Path> others) {
-    return SurvivorFiles.lastUnreplacedIndex(directory, lastIndex, others);
+  public Fact.LogShape survivingLog(NodeId node, Path directory, ScanResult scan)
+      throws IOException {
+    return SurvivorFiles.survivingLog(node, directory, scan);
   }
 
   @Override

@@ -350,6 +350,7 @@ public final class AtomixNode
     List<MemberId> members = voters.stream().map(ClusterNetwork::memberId).toList();
     thread.run(
         () -> {
+          appends.startIfAlone();
           context.configurations().start();
           entry
               .apply(members)

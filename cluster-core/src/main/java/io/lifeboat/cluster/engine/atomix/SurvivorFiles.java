@@ -5,10 +5,14 @@ import io.atomix.protocols.raft.cluster.impl.DefaultRaftMember;
 import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import io.lifeboat.cluster.datadir.DurableFile;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.journal.AcknowledgedState;
 import io.lifeboat.cluster.journal.ChecksumWriter;
+import io.lifeboat.cluster.journal.SnapshotImage;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ScanResult;
+import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,18 +21,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads and changes the files of the stopped node from which a quorum is recovered. */
 final class SurvivorFiles {
-
-  private static final Logger LOG = LoggerFactory.getLogger(SurvivorFiles.class);
-
-  /** Far more than a leader appends before it notices that it has lost its majority. */
-  private static final int COMPARED_ENTRIES = 4_096;
 
   private static final int META_BYTES = 12;
 
@@ -52,7 +47,7 @@ final class SurvivorFiles {
     members.add(new DefaultRaftMember(ClusterNetwork.memberId(node), RaftMember.Type.ACTIVE, now));
     byte[] encoded =
         RaftNamespaces.RAFT_STORAGE.serialize(
-            new Configuration(lastIndex, leastTerm, now.toEpochMilli(), members));
+            new Configuration(lastIndex, term, now.toEpochMilli(), members));
     DurableFile.replace(
         directory.resolve(node + ".conf"),
         ByteBuffer.allocate(1 + Integer.BYTES + encoded.length)
@@ -62,30 +57,42 @@ final class SurvivorFiles {
             .array());
   }
 
-  /**
-   * An entry was never committed if another log has a higher term at its index, because every later
-   * leader would have had it (Raft §5.4).
-   */
-  static long lastUnreplacedIndex(Path directory, long lastIndex, List<Path> others) {
-    Map<Long, Long> terms =
-        tail(directory, lastIndex).stream()
-            .collect(Collectors.toMap(LogEntry::index, LogEntry::term));
-    return others.stream()
-        .flatMap(other -> tail(other, lastIndex).stream())
-        .filter(entry -> entry.term() > terms.getOrDefault(entry.index(), Long.MAX_VALUE))
-        .mapToLong(entry -> entry.index() - 1)
-        .min()
-        .orElse(lastIndex);
+  /** A log that does not lead to the snapshot is dropped by {@link AppendGuard#startIfAlone}. */
+  static Fact.LogShape survivingLog(NodeId node, Path directory, ScanResult scan)
+      throws IOException {
+    JournalFiles journal = new JournalFiles(directory);
+    long first = Math.max(1, scan.firstIndex());
+    long last = scan.readableIndex();
+    long snapshot = scan.snapshotIndex();
+    if (snapshot >= first) {
+      long term = SnapshotImage.read(directory.resolve(node + "-" + snapshot + ".snapshot")).term();
+      if (last < snapshot || (term != 0 && term != termAt(journal, snapshot))) {
+        return new Fact.LogShape(node, snapshot + 1, snapshot, snapshot, List.of());
+      }
+    }
+    List<TermRun> runs = new ArrayList<>();
+    for (long from = first; from <= last; from = endOf(runs.getLast(), last, journal) + 1) {
+      runs.add(new TermRun(from, termAt(journal, from)));
+    }
+    return new Fact.LogShape(node, first, Math.max(last, snapshot), snapshot, runs);
   }
 
-  private static List<LogEntry> tail(Path directory, long lastIndex) {
-    long from = Math.max(1, lastIndex - COMPARED_ENTRIES + 1);
-    try {
-      return new JournalFiles(directory).entries(from, COMPARED_ENTRIES, lastIndex);
-    } catch (RuntimeException e) {
-      // The files of the other members may be damaged in any way.
-      LOG.debug("The log in {} cannot be compared", directory, e);
-      return List.of();
+  /** A binary search, because terms never decrease along a log. */
+  private static long endOf(TermRun run, long last, JournalFiles journal) {
+    long low = run.fromIndex();
+    long high = last;
+    while (low < high) {
+      long middle = (low + high + 1) >>> 1;
+      if (termAt(journal, middle) == run.term()) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
     }
+    return low;
+  }
+
+  private static long termAt(JournalFiles journal, long index) {
+    return journal.entries(index, 1, index).stream().mapToLong(LogEntry::term).findAny().orElse(0);
   }
 }

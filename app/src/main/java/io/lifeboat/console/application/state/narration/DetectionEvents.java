@@ -225,10 +225,17 @@ final class DetectionEvents {
   static EventText quorumRecovered(NarrationContext context, Fact.QuorumRecovered f) {
     Set<NodeId> nodes = new TreeSet<>(f.retired());
     nodes.add(f.node());
+    Text title = Text.of(DetectionMsg.QUORUM_RECOVERED, f.node(), f.lostWrites(), f.folder());
+    List<String> undone = f.undoneRestores();
+    if (undone != null) {
+      title =
+          Wording.joinSentences(
+              title, Text.of(DetectionMsg.RESTORE_UNDONE, String.join(", ", undone)));
+    }
     return EventText.of(
             Category.DETECTION,
-            f.lostWrites() > 0 ? Severity.ABNORMAL : Severity.NOTICE,
-            Text.of(DetectionMsg.QUORUM_RECOVERED, f.node(), f.lostWrites(), f.folder()),
+            f.lostWrites() > 0 || undone != null ? Severity.ABNORMAL : Severity.NOTICE,
+            title,
             Text.of(DetectionMsg.QUORUM_RECOVERED_WHY, f.node(), f.lastIndex()),
             nodes)
         .withCauses(context.causeFinder().withCommand());

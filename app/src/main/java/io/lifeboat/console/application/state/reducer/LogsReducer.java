@@ -39,7 +39,12 @@ final class LogsReducer {
       next.remove(f.node());
     }
     return new LogsView(
-        before.logs(), before.replication(), before.transfers(), next, before.slots());
+        before.logs(),
+        before.replication(),
+        before.transfers(),
+        next,
+        before.slots(),
+        before.committed());
   }
 
   /** Records that part of a snapshot was sent. */
@@ -52,7 +57,13 @@ final class LogsReducer {
                 f.from(), f.to(), atMicros, atMicros, 1, before.log(f.to()).lastIndex());
     Map<NodeId, SnapshotTransfer> next = new HashMap<>(before.transfers());
     next.put(f.to(), now);
-    return new LogsView(before.logs(), before.replication(), next, before.disks(), before.slots());
+    return new LogsView(
+        before.logs(),
+        before.replication(),
+        next,
+        before.disks(),
+        before.slots(),
+        before.committed());
   }
 
   /** Ends all snapshot transfers to and from this node. */
@@ -61,7 +72,13 @@ final class LogsReducer {
     boolean changed =
         next.values().removeIf(each -> each.to().equals(node) || each.from().equals(node));
     return changed
-        ? new LogsView(before.logs(), before.replication(), next, before.disks(), before.slots())
+        ? new LogsView(
+            before.logs(),
+            before.replication(),
+            next,
+            before.disks(),
+            before.slots(),
+            before.committed())
         : before;
   }
 
@@ -137,7 +154,13 @@ final class LogsReducer {
     Map<NodeId, ReplicationView> next =
         NodeMap.copyOf(before.replication())
             .with(f.leader(), new ReplicationView(f.leader(), f.term(), f.members(), atMicros));
-    return new LogsView(before.logs(), next, before.transfers(), before.disks(), before.slots());
+    return new LogsView(
+        before.logs(),
+        next,
+        before.transfers(),
+        before.disks(),
+        before.slots(),
+        before.committed());
   }
 
   /** Drops a former leader's information about other members, which is out of date. */
@@ -146,7 +169,13 @@ final class LogsReducer {
       return before;
     }
     Map<NodeId, ReplicationView> next = NodeMap.copyOf(before.replication()).without(node);
-    return new LogsView(before.logs(), next, before.transfers(), before.disks(), before.slots());
+    return new LogsView(
+        before.logs(),
+        next,
+        before.transfers(),
+        before.disks(),
+        before.slots(),
+        before.committed());
   }
 
   /** Called when a node's files were deleted. */
@@ -154,7 +183,12 @@ final class LogsReducer {
     Map<NodeId, NodeLog> next = NodeMap.copyOf(before.logs()).without(node);
     return onLeadershipLost(
         new LogsView(
-            next, before.replication(), before.transfers(), before.disks(), before.slots()),
+            next,
+            before.replication(),
+            before.transfers(),
+            before.disks(),
+            before.slots(),
+            before.committed()),
         node);
   }
 
@@ -165,6 +199,11 @@ final class LogsReducer {
   private static LogsView with(LogsView before, NodeLog log) {
     Map<NodeId, NodeLog> next = NodeMap.copyOf(before.logs()).with(log.node(), log);
     return new LogsView(
-        next, before.replication(), before.transfers(), before.disks(), before.slots());
+        next,
+        before.replication(),
+        before.transfers(),
+        before.disks(),
+        before.slots(),
+        before.committed());
   }
 }

@@ -70,6 +70,7 @@ final class ReducerStep {
     draft.cause = record.cause();
     draft.structureChanged = !isMeasurement(record.fact()) && isStructural(record.fact());
     reduce(record);
+    draft.logs = draft.logs.with(draft.logs.committed().next(record.fact()));
     draft.tracker = draft.tracker.next(record);
     checkSafety(record);
     if (draft.structureChanged) {
