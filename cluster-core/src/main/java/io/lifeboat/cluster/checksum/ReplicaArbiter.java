@@ -70,6 +70,9 @@ public final class ReplicaArbiter {
     onStateReplaced(node);
     copiedUpTo.remove(node);
     disputed = disputed.minus(node);
+    if (disputed.size() < 2) {
+      endDispute();
+    }
   }
 
   /** Ends a dispute, because an operator knows that this replica is wrong. */

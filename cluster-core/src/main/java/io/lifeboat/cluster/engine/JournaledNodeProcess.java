@@ -11,7 +11,15 @@ public interface JournaledNodeProcess extends NodeProcess {
 
   CompletableFuture<Compaction.Need> compactionNeed();
 
-  CompletableFuture<Compaction> compact(Compaction.Extent extent);
+  /**
+   * Captures the state for a snapshot, and changes nothing yet.
+   *
+   * @return an index at which the replica's digest covers that state; 0 if no snapshot is needed
+   */
+  CompletableFuture<Long> prepareCompaction(Compaction.Extent extent);
+
+  /** Saves the state that was captured last, and deletes the segments that it covers. */
+  CompletableFuture<Compaction> compact();
 
   /** The term and vote that the node has told others. */
   CompletableFuture<AcknowledgedState.State> acknowledgedVote();

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.filescan;
 
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.datadir.ReplacedFiles;
 import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.journal.ScanOptions;
 import io.lifeboat.cluster.model.NodeId;
@@ -42,6 +43,7 @@ public final class StartCheck {
     EngineFiles files = context.engine.files();
     NodeHandle.WipeRequest wipe = slot.takeWipe();
     if (wipe != null) {
+      ReplacedFiles.copy(context.data, node);
       files.wipe(node, directory, wipe.stopped());
     }
     boolean scanning = isOn.test(SwitchName.SCAN_BEFORE_START);

@@ -401,13 +401,12 @@ public final class MembershipChanges {
 
   /** Stops the node and sets its files aside, once the configuration without it is committed. */
   private void retireNode(CommandId id, NodeHandle slot, CompletableFuture<Outcome> result) {
-    slot.leaving = false;
     processes.retire(slot, id);
     persistMembers();
     slot.filesFree.whenComplete(
         (free, closeError) -> {
           try {
-            processes.deleteFiles(slot.node);
+            processes.setFilesAside(slot.node);
             result.complete(Outcome.Ok.PLAIN);
           } catch (IOException e) {
             LOG.debug("The files of {} could not be deleted", slot.node, e);

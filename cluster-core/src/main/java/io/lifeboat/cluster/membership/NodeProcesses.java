@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.datadir.ReplacedFiles;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.filescan.StartCheck;
@@ -20,6 +21,7 @@ import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SecurityPolicy;
 import io.lifeboat.cluster.node.SupersededException;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
@@ -291,6 +293,7 @@ public final class NodeProcesses implements ProcessControl {
     NodeProcess life = slot.detachProcess();
     if (status == NodeStatus.REMOVED) {
       slot.tookPart = false;
+      slot.leaving = false;
     }
     if (life != null) {
 
@@ -355,15 +358,20 @@ public final class NodeProcesses implements ProcessControl {
     if (life.lastReport().role() != Role.LEADER) {
       return CompletableFuture.completedFuture(null);
     }
+    Topology now = context.topology();
+    Topology left = now.withoutRunning(slot.node);
     Optional<NodeProcess> heir =
         context.runningNodes().stream()
-            .filter(other -> other != slot)
-            .filter(other -> other.report().role() == Role.FOLLOWER)
-            .filter(other -> !context.network.matrix().isCut(slot.node, other.node))
-            .filter(other -> !context.network.matrix().isCut(other.node, slot.node))
-            .map(other -> other.life)
-            .filter(Objects::nonNull)
-            .max(Comparator.comparingLong(node -> node.lastReport().lastLogIndex()));
+            .filter(
+                other ->
+                    other != slot
+                        && other.report().role() == Role.FOLLOWER
+                        && now.isLinked(slot.node, other.node))
+            .max(
+                Comparator.comparing((NodeHandle other) -> left.canReachQuorum(other.node))
+                    .thenComparing(other -> now.intactCopies().contains(other.node))
+                    .thenComparingLong(other -> other.report().lastLogIndex()))
+            .map(other -> other.life);
     if (heir.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
@@ -397,10 +405,10 @@ public final class NodeProcesses implements ProcessControl {
         .forEach(fault -> faults.markCompleted(fault.id(), why, cause));
   }
 
-  /** Deletes the files of a node that has ended. */
-  void deleteFiles(NodeId node) throws IOException {
-    nodes.deleteRemoteFiles(node);
-    context.data.delete(node);
+  /** Takes the files away from a node that has ended. */
+  void setFilesAside(NodeId node) throws IOException {
+    nodes.setRemoteFilesAside(node);
+    ReplacedFiles.move(context.data, node);
   }
 
   // Restart

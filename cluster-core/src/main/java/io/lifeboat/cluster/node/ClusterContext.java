@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.fact.CommittedLog;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
@@ -18,11 +19,13 @@ import io.lifeboat.cluster.quorum.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +48,7 @@ public final class ClusterContext {
   private final ScheduledThreadPoolExecutor thread;
   private volatile @Nullable CurrentLeader leading;
   private final TopologyMonitor monitor = new TopologyMonitor();
+  private final AtomicReference<CommittedLog> committed = new AtomicReference<>(CommittedLog.NONE);
   private volatile Predicate<NodeId> isDamaged = node -> false;
   private volatile boolean ready;
   private volatile long highestTerm;
@@ -61,6 +65,7 @@ public final class ClusterContext {
     this.engine = Engine.of(config.engine());
     this.facts = new ObservedFactSink(facts);
     this.facts.observe(monitor::onFact);
+    this.facts.observe(fact -> committed.updateAndGet(before -> before.next(fact)));
     this.data = data;
     this.tcp = tcp;
     this.network = network;
@@ -108,6 +113,11 @@ public final class ClusterContext {
   /** The members, their links and their known damage. Call this on the conductor's thread. */
   public Topology topology() {
     return monitor.topology(this, isDamaged);
+  }
+
+  /** What the nodes have reported as committed. Callable from any thread. */
+  public CommittedLog committedLog() {
+    return Objects.requireNonNull(committed.get());
   }
 
   /** Sets how the {@link #topology} learns of damage. */

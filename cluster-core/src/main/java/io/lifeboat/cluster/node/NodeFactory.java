@@ -25,8 +25,8 @@ public interface NodeFactory {
   /** Whether the node has a log from an earlier run. */
   boolean hasLog(NodeId node) throws IOException;
 
-  /** Deletes the files that a node has on another machine. */
-  default void deleteRemoteFiles(NodeId node) {}
+  /** Sets aside the files that a node has on another machine. */
+  default void setRemoteFilesAside(NodeId node) {}
 
   /** Called twice a second. */
   default void sample() {}

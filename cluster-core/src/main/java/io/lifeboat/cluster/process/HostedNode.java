@@ -159,7 +159,9 @@ final class HostedNode implements LeaderListener {
       case NodeRequest.HasMember(NodeId node) -> membership().hasMember(node);
       case NodeRequest.ReadLog(long from, int count) -> journal().readLog(from, count);
       case NodeRequest.CompactionNeed _ -> journal().compactionNeed();
-      case NodeRequest.Compact(Compaction.Extent extent) -> journal().compact(extent);
+      case NodeRequest.PrepareCompaction(Compaction.Extent extent) ->
+          journal().prepareCompaction(extent);
+      case NodeRequest.Compact _ -> journal().compact();
       case NodeRequest.Says _ -> journal().acknowledgedVote();
       case NodeRequest.WithholdState(boolean withheld) ->
           ((StateCopyingNodeProcess) life).withholdState(withheld);

@@ -36,7 +36,9 @@ sealed interface NodeRequest {
 
   record CompactionNeed() implements NodeRequest {}
 
-  record Compact(Compaction.Extent extent) implements NodeRequest {}
+  record PrepareCompaction(Compaction.Extent extent) implements NodeRequest {}
+
+  record Compact() implements NodeRequest {}
 
   record Says() implements NodeRequest {}
 

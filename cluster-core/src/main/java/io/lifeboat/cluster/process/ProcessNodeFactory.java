@@ -223,7 +223,7 @@ public final class ProcessNodeFactory implements NodeFactory {
   }
 
   @Override
-  public void deleteRemoteFiles(NodeId node) {
+  public void setRemoteFilesAside(NodeId node) {
     context.config.hosting().of(node).map(hosts::get).ifPresent(host -> host.delete(node));
   }
 

@@ -226,8 +226,13 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
     }
 
     @Override
-    public CompletableFuture<Compaction> compact(Compaction.Extent extent) {
-      return line.request(new NodeRequest.Compact(extent), Compaction.class, LONG_SECONDS);
+    public CompletableFuture<Long> prepareCompaction(Compaction.Extent extent) {
+      return line.request(new NodeRequest.PrepareCompaction(extent), Long.class, LONG_SECONDS);
+    }
+
+    @Override
+    public CompletableFuture<Compaction> compact() {
+      return line.request(new NodeRequest.Compact(), Compaction.class, LONG_SECONDS);
     }
 
     @Override

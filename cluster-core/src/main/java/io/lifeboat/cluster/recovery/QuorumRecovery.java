@@ -17,10 +17,8 @@ import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
-import io.lifeboat.cluster.network.LinkMatrix;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
@@ -49,7 +47,6 @@ public record QuorumRecovery(
     MembershipChanges membership,
     EngineClient sessions,
     WriteLedger writes,
-    CommitObserver commits,
     Runnable onStateReplaced) {
 
   private static final long SERVE_LIMIT_MS = 15_000;
@@ -98,7 +95,7 @@ public record QuorumRecovery(
     if (survivor.status == NodeStatus.REMOVED) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.WAS_REMOVED, survivor.node);
     }
-    if (hasQuorum(members)) {
+    if (context.topology().hasQuorum()) {
       return Outcomes.fail(FailReason.UNSAFE, Explanation.QUORUM_EXISTS);
     }
     if (survivor.status == NodeStatus.QUARANTINED) {
@@ -149,26 +146,6 @@ public record QuorumRecovery(
             },
             context::run)
         .thenCompose(outcome -> outcome);
-  }
-
-  /**
-   * Whether some voter reaches a majority. A learner that ended may have become a voter just
-   * before, so it counts for the size of the majority unless there is a leader.
-   */
-  private boolean hasQuorum(List<NodeHandle> members) {
-    boolean led = context.leader().isPresent();
-    int needed = Quorum.of((int) members.stream().filter(each -> !(led && each.learning)).count());
-    List<NodeId> up =
-        context.runningNodes().stream()
-            .filter(each -> !each.learning)
-            .map(each -> each.node)
-            .toList();
-    LinkMatrix links = context.network.matrix();
-    return up.stream()
-        .anyMatch(
-            one ->
-                up.stream().filter(to -> !links.isCut(one, to) && !links.isCut(to, one)).count()
-                    >= needed);
   }
 
   /** Ends the process even if it is frozen or cut off, so that it can never act again. */
@@ -252,8 +229,9 @@ public record QuorumRecovery(
         context.members().stream().filter(node -> !node.equals(survivor.node)).toList();
     context.members().forEach(node -> endFaults(id, node));
     Fact.LogShape log = prepared.log;
-    long valid = commits.log().validIndex(log.runs(), log.snapshotIndex(), log.lastIndex());
-    List<String> undone = commits.log().restoresAfter(valid);
+    long valid =
+        context.committedLog().validIndex(log.runs(), log.snapshotIndex(), log.lastIndex());
+    List<String> undone = context.committedLog().restoresAfter(valid);
     long lost = writes.onQuorumRecovered(valid, undone.size());
     context.publish(
         new Fact.QuorumRecovered(
@@ -270,6 +248,7 @@ public record QuorumRecovery(
     onStateReplaced.run();
     survivor.added = false;
     survivor.learning = false;
+    survivor.leaving = false;
     Phrase done = Explanation.QUORUM_RECOVERED.of(survivor.node, lost, recovery.folder());
     long limitMs = SERVE_LIMIT_MS + 2L * context.config.electionTimeoutMs();
     return processes
@@ -297,8 +276,7 @@ public record QuorumRecovery(
       context.schedule(GLANCE_MS, () -> pause.complete(null));
       return pause.thenCompose(over -> awaitService(survivor, lastIndex, leftMs - GLANCE_MS));
     }
-    LinkMatrix links = context.network.matrix();
-    return links.isCut(NodeId.CLIENT, survivor.node) || links.isCut(survivor.node, NodeId.CLIENT)
+    return !context.topology().isLinked(NodeId.CLIENT, survivor.node)
         ? CompletableFuture.completedFuture(true)
         : sessions
             .submit(new Operation.Get("recovered"), leftMs)

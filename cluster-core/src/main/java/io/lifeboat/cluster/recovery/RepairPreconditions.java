@@ -7,6 +7,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.quorum.Topology;
@@ -59,7 +60,9 @@ final class RepairPreconditions {
     NodeSet disputed = arbiter.disputed();
     // A node that is rebuilt from the log becomes a new witness, unlike a copy of a state.
     boolean copiesState = context.engine.has(Engine.Capability.STATE_COPY);
-    if (disputed.contains(node) || (copiesState && !disputed.isEmpty())) {
+    boolean isParty =
+        disputed.contains(node) && context.nodeHandle(node).status != NodeStatus.QUARANTINED;
+    if (isParty || (copiesState && !disputed.isEmpty())) {
       return Optional.of(Explanation.STATE_DISPUTED.of(disputed));
     }
     return context.topology().isLastCopy(node) && context.members().size() > 1
@@ -69,7 +72,10 @@ final class RepairPreconditions {
 
   /** Whether an automatic repair may start. A lasting obstacle is reported once. */
   boolean mayStart(NodeId node) {
-    Phrase obstacle = riskToData(node).or(() -> riskToService(node)).orElse(null);
+    Phrase obstacle =
+        arbiter.disputed().contains(node)
+            ? Explanation.STATE_DISPUTED.of(arbiter.disputed())
+            : riskToData(node).or(() -> riskToService(node)).orElse(null);
     if (obstacle == null) {
       waits.remove(node);
       return true;

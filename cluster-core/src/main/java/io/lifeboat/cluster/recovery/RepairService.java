@@ -414,14 +414,18 @@ public final class RepairService {
   }
 
   /** Notes when a comparison outvotes a replica. Callable from any thread. */
-public void onFact(Fact fact) {
-if (fact instanceof Fact.ReplicasDiffer differ) { differ.suspects().forEach(node -> outvotedMicros.putIfAbsent(node, context.facts.nowMicros())); }
-}
+  public void onFact(Fact fact) {
+    if (fact instanceof Fact.ReplicasDiffer differ) {
+      differ
+          .suspects()
+          .forEach(node -> outvotedMicros.putIfAbsent(node, context.facts.nowMicros()));
+    }
+  }
 
-/** Call this a few times a second. */
+  /** Call this a few times a second. */
   public void tick() {
     outvotedMicros.keySet().retainAll(arbiter.outvoted());
-    
+
     preconditions.tick(node -> isDue(context.nodeHandle(node)));
     startNext();
   }

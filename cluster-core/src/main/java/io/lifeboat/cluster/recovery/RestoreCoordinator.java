@@ -108,8 +108,11 @@ final class RestoreCoordinator {
     BackupFolder backup = BackupFolder.open(folder);
     List<KeyValueEntry> entries = new ArrayList<>();
     backup.read(entries::add);
-    // An empty cluster continues the one that was backed up, so it takes the settings that it lacks.
-if (safety != null) { entries.removeIf(each -> each.key().startsWith(KeyValueEntry.SETTINGS_PREFIX)); }
+    // An empty cluster continues the one that was backed up, so it takes the settings that it
+    // lacks.
+    if (safety != null) {
+      entries.removeIf(each -> each.key().startsWith(KeyValueEntry.SETTINGS_PREFIX));
+    }
     try {
       Attempt earlier = unsettled;
       if (earlier != null) {

@@ -1,7 +1,10 @@
 package io.lifeboat.cluster.recovery;
 
 import io.lifeboat.cluster.checksum.ReplicaArbiter;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
@@ -11,6 +14,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Replica;
 import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +44,9 @@ public final class StateCopyGuard {
   private final ReplicaComparison comparison;
   private final ReplicaArbiter arbiter;
 
+  /** A process holds one captured state, so its compactions run one after the other. */
+  private final Map<NodeProcess, CompletableFuture<?>> compactions = new HashMap<>();
+
   /** The processes that have been told to keep their state to themselves. */
   private final Map<NodeId, NodeProcess> withholding = new HashMap<>();
 
@@ -53,6 +61,8 @@ public final class StateCopyGuard {
   public void onFact(Fact fact) {
     if (fact instanceof Fact.StateReceived received) {
       storeCopiedIndex(received.node(), arbiter.onStateCopied(received.node(), received.index()));
+    } else if (fact instanceof Fact.QuorumRecovered recovered) {
+      arbiter.onStateReplaced(recovered.node());
     } else if (fact instanceof Fact.NodeRemoved removed) {
       arbiter.onRemoved(removed.node());
       storeCopiedIndex(removed.node(), 0);
@@ -84,11 +94,47 @@ public final class StateCopyGuard {
     }
   }
 
-  /** Whether a node's state at this index may become a snapshot. */
-  public CompletableFuture<Boolean> maySnapshot(NodeId node, long index) {
+  /** Compacts a node's log. Fails with an {@link InDoubtException} if its state must not last. */
+  public CompletableFuture<Compaction> compact(
+      NodeId node, JournaledNodeProcess life, Compaction.Extent extent) {
+    compactions.values().removeIf(CompletableFuture::isDone);
+    CompletableFuture<Compaction> done =
+        compactions
+            .getOrDefault(life, CompletableFuture.completedFuture(null))
+            .exceptionally(earlier -> null)
+            .thenCompose(free -> life.prepareCompaction(extent))
+            .thenComposeAsync(index -> requireUndisputed(node, index), context::run)
+            .thenCompose(checked -> life.compact());
+    compactions.put(life, done);
+    return done.copy();
+  }
+
+  private CompletableFuture<Void> requireUndisputed(NodeId node, long index) {
+    if (index == 0) {
+      return CompletableFuture.completedFuture(null);
+    }
+    BooleanSupplier inDoubt = () -> arbiter.isInDoubt(node) || isContradicted(node);
     return awaitDigests(node, index)
-        .thenCompose(reported -> compareIf(arbiter.isInDoubt(node) || isContradicted(node)))
-        .thenApply(compared -> !arbiter.isInDoubt(node) && !isContradicted(node));
+        .thenCompose(reported -> compareIf(inDoubt.getAsBoolean()))
+        .thenCompose(
+            compared ->
+                inDoubt.getAsBoolean()
+                    ? CompletableFuture.failedFuture(new InDoubtException(node))
+                    : CompletableFuture.completedFuture(null));
+  }
+
+  /** Whether a node is in doubt, and the digests give no reason to compare again. */
+  public boolean staysInDoubt(NodeId node) {
+    return arbiter.isInDoubt(node) && isContradicted(node);
+  }
+
+  /** Thrown before a compaction has changed anything. */
+  public static final class InDoubtException extends ExplainedIOException {
+    private static final long serialVersionUID = 1L;
+
+    InDoubtException(NodeId node) {
+      super(Explanation.STATE_NOT_SNAPSHOTTED.of(node));
+    }
   }
 
   /** Completes when the arbiter has seen every difference that the digests show. */
@@ -102,11 +148,15 @@ public final class StateCopyGuard {
         .filter(newest -> context.engine.has(Engine.Capability.STATE_COPY))
         .map(newest -> awaitDigests(newest.node(), newest.probe().lastIndex()))
         .orElseGet(() -> CompletableFuture.completedFuture(null))
-        .thenCompose(
-            reported ->
-                compareIf(
-                    !arbiter.disputed().isEmpty()
-                        || witnesses().anyMatch(each -> isContradicted(each.node()))));
+        .thenCompose(reported -> compareIf(isVerdictOutdated()));
+  }
+
+  private boolean isVerdictOutdated() {
+    return !arbiter.disputed().isEmpty()
+        || context.replicas().stream()
+            .filter(each -> !each.probe().isCorrupted())
+            .map(Replica::node)
+            .anyMatch(node -> isContradicted(node) != arbiter.outvoted().contains(node));
   }
 
   private CompletableFuture<Void> compareIf(boolean isNeeded) {

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
+import io.lifeboat.cluster.recovery.StateCopyGuard;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compacts the logs of Raft nodes when they have grown. A node's files are scanned first. A node
- * with known damage waits until its compaction is overdue: a snapshot would hide damaged files from
- * the operator, and make a wrong state permanent. Runs on the conductor's thread.
+ * with known damage waits until its compaction is overdue, because a snapshot would hide damaged
+ * files from the operator. Runs on the conductor's thread.
  */
 final class AutoCompaction {
   private static final Logger LOG = LoggerFactory.getLogger(AutoCompaction.class);
@@ -28,15 +29,20 @@ final class AutoCompaction {
 
   private final ClusterContext context;
   private final BackgroundScanner scans;
+  private final StateCopyGuard states;
   private final Predicate<NodeId> isKnownDamaged;
   private final Map<NodeId, CompactionRequest> asked = new HashMap<>();
 
   private record CompactionRequest(long generation, long appliedIndex, CompletableFuture<?> done) {}
 
   AutoCompaction(
-      ClusterContext context, BackgroundScanner scans, Predicate<NodeId> isKnownDamaged) {
+      ClusterContext context,
+      BackgroundScanner scans,
+      StateCopyGuard states,
+      Predicate<NodeId> isKnownDamaged) {
     this.context = context;
     this.scans = scans;
+    this.states = states;
     this.isKnownDamaged = isKnownDamaged;
   }
 
@@ -68,11 +74,12 @@ final class AutoCompaction {
     CompletableFuture<?> done =
         life.compactionNeed()
             .thenComposeAsync(need -> mayCompact(slot, need), context::run)
-            .thenCompose(
+            .thenComposeAsync(
                 may ->
                     may
-                        ? life.compact(Compaction.Extent.ALL_BUT_NEWEST)
-                        : CompletableFuture.completedFuture(null))
+                        ? states.compact(slot.node, life, Compaction.Extent.ALL_BUT_NEWEST)
+                        : CompletableFuture.completedFuture(null),
+                context::run)
             .exceptionally(
                 error -> {
                   LOG.debug("{} was not compacted; it is asked again later", slot.node, error);
@@ -84,6 +91,7 @@ final class AutoCompaction {
 
   private CompletableFuture<Boolean> mayCompact(NodeHandle slot, Compaction.Need need) {
     if (need == Compaction.Need.NONE
+        || states.staysInDoubt(slot.node)
         || (need == Compaction.Need.DUE && isKnownDamaged.test(slot.node))) {
       return CompletableFuture.completedFuture(false);
     }

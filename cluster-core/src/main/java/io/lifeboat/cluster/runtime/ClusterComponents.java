@@ -57,7 +57,6 @@ import io.lifeboat.cluster.process.LocalMachine;
 import io.lifeboat.cluster.process.LocalNodeFactory;
 import io.lifeboat.cluster.process.ProcessNodeFactory;
 import io.lifeboat.cluster.recovery.BackupService;
-import io.lifeboat.cluster.recovery.CommitObserver;
 import io.lifeboat.cluster.recovery.DigestBarrier;
 import io.lifeboat.cluster.recovery.DiskSpaceMonitor;
 import io.lifeboat.cluster.recovery.HashComparison;
@@ -115,9 +114,10 @@ final class ClusterComponents {
   /** May be read from any thread. */
   final Set<SwitchName> switchesOn = ConcurrentHashMap.newKeySet();
 
-  ClusterComponents(ClusterConfig config, FactSink sink, DataDirectory data, ClusterThreads threads)
+  ClusterComponents(
+      ClusterConfig config, FactSink facts, DataDirectory data, ClusterThreads threads)
       throws IOException {
-    CommitObserver facts = new CommitObserver(sink);
+
     this.data = data;
     QuorumRecovery.completeInterrupted(data, Engine.of(config.engine()).files());
     List<NodeId> members = data.members(config.nodes());
@@ -214,9 +214,9 @@ final class ClusterComponents {
             states,
             switchesOn::contains);
     context.facts.observe(repairs::onFact);
-context.setDamageCheck(repairs::isKnownDamaged);
+    context.setDamageCheck(repairs::isKnownDamaged);
     this.disks = DiskSpaceMonitor.of(context, processes, repairs);
-    this.compaction = new AutoCompaction(context, scans, this::isKnownDamaged);
+    this.compaction = new AutoCompaction(context, scans, states, this::isKnownDamaged);
     scans.onDamage(repairs::onDamageFound);
     leaders.onWithheld(repairs::onRecordWithheld);
     this.memory = new MemoryDamageHandler(context, processes, copies, repairs);
@@ -261,7 +261,7 @@ context.setDamageCheck(repairs::isKnownDamaged);
             processes,
             rollingRestart,
             new LeadershipTransfers(context),
-            new LogCommands(context, compactions, scans),
+            new LogCommands(context, compactions, scans, states),
             workload,
             clients,
             membership,
@@ -270,7 +270,7 @@ context.setDamageCheck(repairs::isKnownDamaged);
             repairs,
             backups,
             new QuorumRecovery(
-                context, processes, membership, sessions, writes, facts, settings::onStoreReplaced),
+                context, processes, membership, sessions, writes, settings::onStoreReplaced),
             faults,
             links,
             processFaults,

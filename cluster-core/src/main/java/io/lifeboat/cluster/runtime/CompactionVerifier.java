@@ -15,6 +15,7 @@ import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.recovery.StateCopyGuard;
 import java.io.IOException;
 
 /** Verifies and reports a compaction that an operator asked for. */
@@ -29,8 +30,11 @@ final class CompactionVerifier {
     this.facts = facts;
   }
 
-  /** Only damaged memory is certain to end a compaction before its first change. */
+  /** Only a damaged or doubtful state is certain to end a compaction before its first change. */
   static Outcome outcomeWithoutResponse(Throwable error, long timeoutMs) {
+    if (Outcomes.unwrap(error) instanceof StateCopyGuard.InDoubtException) {
+      return new Outcome.Fail(FailReason.UNSAFE, Outcomes.reasonOf(error));
+    }
     if (Outcomes.unwrap(error) instanceof ChangedInMemoryException) {
       return new Outcome.Fail(FailReason.ENGINE, Outcomes.reasonOf(error));
     }

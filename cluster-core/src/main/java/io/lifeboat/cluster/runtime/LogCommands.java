@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.recovery.StateCopyGuard;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -23,11 +24,17 @@ final class LogCommands {
   private final ClusterContext context;
   private final CompactionVerifier judge;
   private final BackgroundScanner scrubbing;
+  private final StateCopyGuard states;
 
-  LogCommands(ClusterContext context, CompactionVerifier judge, BackgroundScanner scrubbing) {
+  LogCommands(
+      ClusterContext context,
+      CompactionVerifier judge,
+      BackgroundScanner scrubbing,
+      StateCopyGuard states) {
     this.context = context;
     this.judge = judge;
     this.scrubbing = scrubbing;
+    this.states = states;
   }
 
   CompletableFuture<Outcome> inspect(CommandId id, OperatorCommand.InspectLog command) {
@@ -58,7 +65,8 @@ final class LogCommands {
     slot.busyWith = Explanation.COMPACTING;
     long generation = slot.generation;
     CompletableFuture<Outcome> result = new CompletableFuture<>();
-    life.compact(Compaction.Extent.ALL)
+    states
+        .compact(slot.node, life, Compaction.Extent.ALL)
         .orTimeout(COMPACT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
         .whenComplete(
             (compaction, error) ->

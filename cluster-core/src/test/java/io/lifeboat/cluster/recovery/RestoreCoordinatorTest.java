@@ -155,19 +155,19 @@ class RestoreCoordinatorTest {
   }
 
   @Test
-void onlyEmptyClusterTakesSettingsOfBackup() throws Exception {
-write("lifeboat/policy", "stored");
-Path backup = backUpAndChange();
-machine = new KeyValueStateMachine(probe);
-assertThat(restoration.restore(backup, null, facts::add)).isInstanceOf(Outcome.Ok.class);
-assertThat(values()).containsEntry("lifeboat/policy", "stored");
+  void onlyEmptyClusterTakesSettingsOfBackup() throws Exception {
+    write("lifeboat/policy", "stored");
+    Path backup = backUpAndChange();
+    machine = new KeyValueStateMachine(probe);
+    assertThat(restoration.restore(backup, null, facts::add)).isInstanceOf(Outcome.Ok.class);
+    assertThat(values()).containsEntry("lifeboat/policy", "stored");
 
-machine = new KeyValueStateMachine(probe);
-assertThat(replace(backup)).isInstanceOf(Outcome.Ok.class);
-assertThat(values()).containsEntry("a", "1").doesNotContainKey("lifeboat/policy");
-}
+    machine = new KeyValueStateMachine(probe);
+    assertThat(replace(backup)).isInstanceOf(Outcome.Ok.class);
+    assertThat(values()).containsEntry("a", "1").doesNotContainKey("lifeboat/policy");
+  }
 
-private Outcome replace(Path backup) throws Exception {
+  private Outcome replace(Path backup) throws Exception {
     return restoration.restore(backup, safety, facts::add);
   }
 

@@ -546,13 +546,16 @@ public final class AtomixNode
         READ_LIMIT, () -> CompletableFuture.completedFuture(compactor.compactionNeed()));
   }
 
-  /**
-   * Takes a snapshot and deletes segments that it covers. Nothing is done when no whole segment
-   * could be deleted.
-   */
   @Override
-  public CompletableFuture<Compaction> compact(Compaction.Extent extent) {
-    return thread.callWithTimeout(COMPACTION_LIMIT, () -> compactor.compact(extent));
+  public CompletableFuture<Long> prepareCompaction(Compaction.Extent extent) {
+    return thread
+        .callWithTimeout(COMPACTION_LIMIT, () -> compactor.prepare(extent))
+        .thenApply(captured -> captured ? probe.lastIndex() : 0);
+  }
+
+  @Override
+  public CompletableFuture<Compaction> compact() {
+    return thread.callWithTimeout(COMPACTION_LIMIT, compactor::compact);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.journal.SnapshotImage;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a snapshot and deletes the segments that it covers (Raft §7). The snapshot is on disk
@@ -28,6 +29,12 @@ final class Compactor {
   private final RaftThread thread;
   private final long segmentBytes;
   private final Runnable beforeRemoval;
+  private volatile @Nullable Prepared prepared;
+
+  /**
+   * @param state null if the last snapshot covers enough
+   */
+  private record Prepared(long firstKept, @Nullable SnapshotImage state) {}
 
   Compactor(GuardedContext context, RaftThread thread, Runnable beforeRemoval) {
     this.context = context;
@@ -64,22 +71,34 @@ final class Compactor {
     return (stays ? newestFull : applied.getLast()).firstIndex();
   }
 
-  CompletableFuture<Compaction> compact(Compaction.Extent extent) {
+  /** Chooses the segments to delete. The result says whether that needs a new snapshot. */
+  CompletableFuture<Boolean> prepare(Compaction.Extent extent) {
     long kept = firstRetainedIndex(extent);
+    prepared = null;
     if (kept == log.firstIndex()) {
-      return CompletableFuture.completedFuture(Compaction.NOTHING_TO_DO);
+      return CompletableFuture.completedFuture(false);
     }
     // A snapshot that covers all applied entries may not be installed yet.
-    CompletableFuture<Void> covered =
-        context.getLastApplied() <= snapshots.index()
-            ? CompletableFuture.completedFuture(null)
-            : takeSnapshot();
-    return covered.thenCompose(done -> deleteBefore(kept));
+    if (context.getLastApplied() <= snapshots.index()) {
+      prepared = new Prepared(kept, null);
+      return CompletableFuture.completedFuture(false);
+    }
+    return CompletableFuture.runAsync(
+            () -> prepared = new Prepared(kept, captureState()),
+            context.getServiceManager().executor())
+        .thenApply(captured -> true);
   }
 
-  private CompletableFuture<Void> takeSnapshot() {
-    return CompletableFuture.supplyAsync(this::captureState, context.getServiceManager().executor())
-        .thenCompose(state -> thread.callWithTimeout(STEP_LIMIT, () -> save(state)));
+  CompletableFuture<Compaction> compact() {
+    Prepared plan = prepared;
+    prepared = null;
+    if (plan == null) {
+      return CompletableFuture.completedFuture(Compaction.NOTHING_TO_DO);
+    }
+    SnapshotImage state = plan.state;
+    return state == null
+        ? deleteBefore(plan.firstKept)
+        : save(state).thenCompose(saved -> deleteBefore(plan.firstKept));
   }
 
   private CompletableFuture<Void> save(SnapshotImage state) {

@@ -402,7 +402,6 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   public void registerInstallHandler(
       Function<InstallRequest, CompletableFuture<InstallResponse>> handler) {
     delegate.registerInstallHandler(
-
         request -> {
           // Reported before it is saved, so that no crash leaves a copy that is not known as one.
           if (request.complete()) {
@@ -417,7 +416,6 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
               watch.onInstall(request),
               ObservedRaftProtocol::isOk);
         });
-
   }
 
   @Override

@@ -155,7 +155,9 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
   }
 
   Compaction compact() {
-    return node.compact(Compaction.Extent.ALL).join();
+    return node.prepareCompaction(Compaction.Extent.ALL)
+        .thenCompose(index -> node.compact())
+        .join();
   }
 
   LogPrefix files() throws IOException {
