@@ -24,6 +24,7 @@ import io.lifeboat.cluster.journal.SnapshotFiles;
 import io.lifeboat.cluster.journal.SnapshotImage;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
@@ -112,6 +113,8 @@ class QuorumRecoveryTest {
       List<NodeId> others = List.of(run.follower(), FactWatch.otherThan(run.follower(), 3));
       write(run, "kept", 40);
       run.ok(new NemesisCommand.PartitionNodes(Set.of(survivor), Set.copyOf(others), 0));
+      // Processes learn of the partition a moment later, and would still commit these writes.
+      run.facts.await(Fact.FaultChanged.class, fault -> fault.phase() == FaultPhase.VERIFIED);
       List<Outcome> sent =
           List.of("a", "b", "c", "d", "e", "f").stream()
               .map(key -> run.cluster.submit(new OperatorCommand.ClientWrite(key, "lost")))

@@ -697,7 +697,9 @@ public final class AtomixNode
 
     @Override
     public CompletableFuture<AppendResponse> onAppend(AppendRequest request) {
-      return thread.call(() -> appends.append(request)).whenComplete(this::logFailure);
+      return thread
+          .call(() -> records.guardAppend(() -> appends.append(request)))
+          .whenComplete(this::logFailure);
     }
 
     @Override

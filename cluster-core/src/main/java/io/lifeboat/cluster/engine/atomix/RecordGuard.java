@@ -1,11 +1,14 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.protocol.AppendResponse;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Keeps a damaged record from being sent or applied (decision 26). The engine would use a
@@ -20,6 +23,9 @@ final class RecordGuard implements IndexedLog.Verifier {
   private final LeaderListener leaders;
   private final BooleanSupplier on;
   private volatile boolean damaged;
+
+  /** The damaged record that the current append request has met, or 0. */
+  private long metByAppend;
 
   RecordGuard(
       NodeId self,
@@ -44,6 +50,7 @@ final class RecordGuard implements IndexedLog.Verifier {
   /** A follower sends nothing, so its damage can wait for a scan. */
   @Override
   public void onDamagedRecord(long index) {
+    metByAppend = index;
     if (isEnabled() && context.getRole() == RaftServer.Role.LEADER) {
       withhold(index);
     }
@@ -52,6 +59,23 @@ final class RecordGuard implements IndexedLog.Verifier {
   @Override
   public void onApplyBlocked(long index) {
     withhold(index);
+  }
+
+  /** A follower that cannot read the entry before the leader's would refuse it for good. */
+  CompletableFuture<AppendResponse> guardAppend(
+      Supplier<CompletableFuture<AppendResponse>> append) {
+    metByAppend = 0;
+    CompletableFuture<AppendResponse> answer = append.get();
+    long met = metByAppend;
+    return met == 0 || !isEnabled()
+        ? answer
+        : answer.thenApply(
+            response -> {
+              if (!response.succeeded() && response.lastLogIndex() >= met) {
+                withhold(met);
+              }
+              return response;
+            });
   }
 
   /** Called on the Raft thread, while the engine reads the record. */

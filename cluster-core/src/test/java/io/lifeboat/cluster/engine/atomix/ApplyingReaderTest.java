@@ -66,6 +66,21 @@ class ApplyingReaderTest {
     }
   }
 
+  @Test
+  void damagedRecordThatBlocksAppendsIsReported() throws IOException {
+    LeaderLog next = new LeaderLog().fill(25).elected(2).fill(35);
+    try (LoneFollower follower = new LoneFollower(directory)) {
+      follower.accept(leader.request(0, 0, 30, 25));
+      follower.awaitApplied(25);
+      overwrite(20, ByteBuffer.allocate(16));
+
+      assertThat(follower.send(next.append(29, 35)).succeeded()).isFalse();
+
+      assertThat(follower.reported(Fact.RecordWithheld.class))
+          .containsExactly(new Fact.RecordWithheld(LoneFollower.NODE, 20));
+    }
+  }
+
   private ByteBuffer record(long index) throws IOException {
     try (FileChannel file = FileChannel.open(segment().file())) {
       ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(offset(index + 1) - offset(index)));
