@@ -103,6 +103,7 @@ public final class Hunt {
       Function<ClusterConfig, ? extends AuditedCluster> clusters,
       RunLimits limits,
       StackTraceCollector traces,
+      LossPreview preview,
       Path folder,
       HuntListener listener) {
     ScenarioRunner runner =
@@ -113,7 +114,7 @@ public final class Hunt {
     return new Hunt(
         settings,
         listener,
-        new TrialRunner(runner, traces, folder),
+        new TrialRunner(runner, traces, preview, folder),
         most,
         CpuHeadroom.ofThisMachine(),
         System::nanoTime);

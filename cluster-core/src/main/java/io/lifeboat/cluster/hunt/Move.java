@@ -23,8 +23,10 @@ record Move(
     PARTITIONS(5),
     COMPACTION(6),
     BACKUPS(5),
-    REPAIRS(4),
-    MEMORY(2),
+    REPAIRS(7),
+    /** Its move is a whole episode. */
+    RECOVERIES(10),
+    MEMORY(7),
     LOAD(2),
     SWITCHES(3),
     SURROUNDINGS(2);

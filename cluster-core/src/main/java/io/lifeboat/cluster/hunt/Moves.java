@@ -11,6 +11,7 @@ import static io.lifeboat.cluster.hunt.Move.Family.MEMBERS;
 import static io.lifeboat.cluster.hunt.Move.Family.MEMORY;
 import static io.lifeboat.cluster.hunt.Move.Family.MESSAGES;
 import static io.lifeboat.cluster.hunt.Move.Family.PARTITIONS;
+import static io.lifeboat.cluster.hunt.Move.Family.RECOVERIES;
 import static io.lifeboat.cluster.hunt.Move.Family.REPAIRS;
 import static io.lifeboat.cluster.hunt.Move.Family.SURROUNDINGS;
 import static io.lifeboat.cluster.hunt.Move.Family.SWITCHES;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * All moves. None breaks a promise by design: none switches a guard off, damages the last intact
- * copy, or leaves the service reduced.
+ * copy, or leaves the service reduced. Only a quorum recovery may lose writes.
  */
 final class Moves {
   static final String TARGET = "target";
@@ -74,6 +75,16 @@ final class Moves {
     moves.add(new Move("add-node", MEMBERS, 1, JOIN, Moves::add));
     moves.add(new Move("remove-node", MEMBERS, 5, CHANGE, Moves::remove));
     moves.add(new Move("replace-node", MEMBERS, 5, JOIN, Moves::replace));
+    moves.add(new Move("kill-new-member", MEMBERS, 2, JOIN, Moves::killNewMember));
+    moves.add(
+        new Move("recover-quorum", RECOVERIES, 1, NOTHING, d -> MajorityLoss.draw(d, () -> {})));
+    moves.add(
+        new Move(
+            "start-with-flags",
+            CRASHES,
+            2,
+            List.of(EventKind.NODE_STARTED),
+            Moves::startWithFlags));
     moves.add(
         timedTargetedMove(
             "kill", CRASHES, 4, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)));
@@ -133,16 +144,7 @@ final class Moves {
     moves.add(timedTargetedMove("bridge", PARTITIONS, 1, ELECTION));
     moves.add(timedMove("majorities-ring", PARTITIONS, ELECTION));
     moves.add(new Move("partition", PARTITIONS, 3, ELECTION, Moves::partition));
-    moves.add(
-        new Move(
-            "heal-all",
-            PARTITIONS,
-            1,
-            NOTHING,
-            d -> {
-              d.addStep("heal-all");
-              d.addStep("rearm");
-            }));
+    moves.add(new Move("heal-all", PARTITIONS, 1, NOTHING, Moves::healAndRearm));
     moves.add(
         new Move("cut-links", MESSAGES, 8, ELECTION, d -> addMessageKindFault(d, "cut-links")));
     moves.add(
@@ -159,8 +161,14 @@ final class Moves {
             DAMAGE,
             4,
             List.of(EventKind.DAMAGE_FOUND, EventKind.REPAIR_STARTED),
-            Moves::damage));
-    moves.add(new Move("wipe-disk", DAMAGE, 1, List.of(EventKind.DAMAGE_FOUND), Moves::wipe));
+            d -> damage(d, d.dice.chance(55) ? d.leader() : d.pickFollower())));
+    moves.add(
+        new Move(
+            "wipe-disk",
+            DAMAGE,
+            1,
+            List.of(EventKind.DAMAGE_FOUND, EventKind.NODE_STARTED),
+            d -> wipe(d, d.dice.chance(30) ? d.knownLeader() : d.pickFollower())));
     moves.add(
         new Move(
             "compact",
@@ -168,20 +176,12 @@ final class Moves {
             1,
             List.of(EventKind.LOG_COMPACTED, EventKind.SNAPSHOT_SENT),
             d -> d.addStep("compact", TARGET, d.dice.chance(50) ? "all" : d.pickTarget())));
-    moves.add(
-        new Move(
-            "rebuild",
-            REPAIRS,
-            4,
-            REPAIR,
-            d ->
-                d.addStep(
-                    "rebuild", TARGET, d.dice.chance(60) ? d.pickFollower() : d.pickTarget())));
+    moves.add(new Move("rebuild", REPAIRS, 4, REPAIR, Moves::rebuild));
     moves.add(targetedMove("scrub", REPAIRS, 1, NOTHING));
     moves.add(simpleMove("compare", REPAIRS, 1, NOTHING));
     moves.add(new Move("repair-records", REPAIRS, 1, NOTHING, Moves::repairRecords));
-    moves.add(targetedMove("change-state", MEMORY, 2, REPAIR));
-    moves.add(targetedMove("apply-wrongly", MEMORY, 1, REPAIR));
+    moves.add(new Move("change-state", MEMORY, 1, REPAIR, Moves::changeState));
+    moves.add(new Move("apply-wrongly", MEMORY, 3, REPAIR, Moves::applyWrongly));
     moves.add(simpleMove("back-up", BACKUPS, 1, NOTHING));
     moves.add(backupMove("verify-backup", 1, NOTHING));
     moves.add(backupMove("restore", 6, List.of(EventKind.RESTORE_STARTED)));
@@ -356,7 +356,33 @@ final class Moves {
     }
   }
 
+  private static void killNewMember(PlanDraft d) {
+    d.addStep("kill-new-member", DURATION, d.randomDuration());
+    d.dice
+        .<Consumer<PlanDraft>>oneOf(List.of(Moves::add, Moves::replace, Moves::rebuild))
+        .accept(d);
+  }
+
+  private static void startWithFlags(PlanDraft d) {
+    String node = d.pickFollower();
+    d.addStep("stop", TARGET, node);
+    d.await(EventKind.STEPS_ENDED);
+    String flags = d.dice.oneOf(List.of("--snapshot-count=20", "--pre-vote=false"));
+    d.addStep("start-with-flags", TARGET, node, "flags", flags);
+  }
+
   // Links
+
+  static void healAndRearm(PlanDraft d) {
+    d.addStep("heal-all");
+    d.addStep("rearm");
+  }
+
+  /** Keeps a node from catching up, which otherwise takes only milliseconds. */
+  static void starve(PlanDraft d, String node, List<MessageKind> kinds) {
+    d.addStep(
+        "cut-links", "from", "all", "to", node, "kinds", kinds, DURATION, d.randomMs(250, 450));
+  }
 
   /** The fault has no effect until a node restarts. */
   private static void refuseConnections(PlanDraft d) {
@@ -426,8 +452,7 @@ final class Moves {
   // Data
 
   /** Damage matters only when the files are read again: by their node, or for another one. */
-  private static void damage(PlanDraft d) {
-    String node = d.dice.chance(55) ? d.leader() : d.pickFollower();
+  static void damage(PlanDraft d, String node) {
     FileDamage damage =
         d.dice.pickWeighted(
             List.of(FileDamage.values()),
@@ -438,14 +463,58 @@ final class Moves {
       d.addStep("kill", TARGET, node, DURATION, d.randomMs(30, 150));
     } else if (node.equals(d.leader()) && d.dice.chance(70)) {
       d.addStep("rebuild", TARGET, d.pickFollower());
+    } else if (d.dice.chance(70)) {
+      d.addStep("scrub", TARGET, node);
     }
   }
 
-  private static void wipe(PlanDraft d) {
-    String node = d.dice.chance(30) ? d.knownLeader() : d.pickFollower();
+  private static void rebuild(PlanDraft d) {
+    String node = d.dice.chance(60) ? d.pickFollower() : d.pickTarget();
+    if (d.dice.chance(35)) {
+      starve(d, node, List.of(MessageKind.APPEND, MessageKind.INSTALL));
+    }
+    d.addStep("rebuild", TARGET, node);
+  }
+
+  private static void changeState(PlanDraft d) {
+    String node = d.pickTarget();
+    d.addStep("change-state", TARGET, node);
+    spreadState(d, node);
+  }
+
+  /** The load would soon replace a wrong value, so it mostly goes to a key of its own. */
+  private static void applyWrongly(PlanDraft d) {
+    String node = d.dice.chance(70) ? d.leader() : d.pickFollower();
+    if (d.dice.chance(80)) {
+      String key = "key-" + d.steps().size();
+      d.addStep("apply-wrongly", TARGET, node, "key", key);
+      d.addStep("client-write", "key", key, "value", "right");
+    } else {
+      d.addStep("apply-wrongly", TARGET, node);
+    }
+    spreadState(d, node);
+  }
+
+  /** A wrong state spreads in a snapshot, to a node that is rebuilt or that returns. */
+  private static void spreadState(PlanDraft d, String node) {
+    d.advanceTime(30, 150);
+    if (d.dice.chance(35)) {
+      d.addStep("compare");
+      d.advanceTime(10, 50);
+    }
+    if (d.dice.chance(70)) {
+      d.addStep("compact", TARGET, node);
+      d.advanceTime(20, 60);
+    }
+    if (d.dice.chance(50)) {
+      d.addStep("rebuild", TARGET, d.pickFollower());
+    }
+  }
+
+  static void wipe(PlanDraft d, String node) {
     d.addStep("wipe-disk", TARGET, node);
     d.advanceTime(30, 150);
-    d.addStep("start", TARGET, node);
+    d.addStep("start", TARGET, node.equals("leader") ? "killed" : node);
   }
 
   private static void repairRecords(PlanDraft d) {

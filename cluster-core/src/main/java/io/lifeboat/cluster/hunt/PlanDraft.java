@@ -22,8 +22,10 @@ final class PlanDraft {
 
   private final List<DrawnStep> steps = new ArrayList<>();
   private final List<String> members = new ArrayList<>();
+  private final List<String> retired = new ArrayList<>();
   private int lastNumber;
   private final boolean damages;
+  private final boolean compacts;
   private int removalsLeft;
 
   /** Whether a change of members may be in progress. The cluster refuses a second one. */
@@ -37,14 +39,24 @@ final class PlanDraft {
 
   /**
    * @param damages whether replicas are damaged, which can only be repaired from an intact majority
+   * @param compacts whether the logs grow fast enough to be compacted
    */
-  PlanDraft(Dice dice, int nodes, boolean damages, int timeoutMs) {
+  PlanDraft(Dice dice, int nodes, boolean damages, boolean compacts, int timeoutMs) {
+    this.compacts = compacts;
     this.damages = damages;
     this.dice = dice;
     this.timeoutMs = timeoutMs;
     IntStream.rangeClosed(1, nodes).forEach(number -> members.add("n" + number));
     lastNumber = nodes;
     removalsLeft = nodes - 3;
+  }
+
+  boolean damages() {
+    return damages;
+  }
+
+  boolean compacts() {
+    return compacts;
   }
 
   List<DrawnStep> steps() {
@@ -161,6 +173,27 @@ final class PlanDraft {
   /** Other faults spare this node; null when it is back. */
   void setAbsentNode(@Nullable String node) {
     absent = node;
+  }
+
+  List<String> membersExcept(String node) {
+    return members.stream().filter(other -> !other.equals(node)).toList();
+  }
+
+  void retireAllExcept(String survivor) {
+    retired.addAll(membersExcept(survivor));
+    members.clear();
+    members.add(survivor);
+    removalsLeft = 0;
+    forgetLeader();
+  }
+
+  /** The name of a new member, which is that of a retired one if there is any. */
+  String readmit() {
+    if (retired.isEmpty()) {
+      return addMember();
+    }
+    members.add(retired.removeLast());
+    return members.getLast();
   }
 
   boolean canAdd() {

@@ -6,6 +6,7 @@ import static io.lifeboat.cluster.hunt.Moves.TARGET;
 import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.SafetyProperty;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.scenario.Check;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * The same seed gives the same plan.
  */
 public final class PlanGenerator {
+  static final String WRITES_READABLE = "acknowledged-writes-readable";
+
   private static final int THREAD_TIMEOUT_MS = 300;
   private static final int PROCESS_TIMEOUT_MS = 600;
 
@@ -59,10 +62,15 @@ public final class PlanGenerator {
     List<Move> swarm = pickMoves(dice, size);
     Set<Move.Family> families = swarm.stream().map(Move::family).collect(Collectors.toSet());
     boolean damages =
-        families.contains(Move.Family.DAMAGE) || families.contains(Move.Family.MEMORY);
-    Map<String, Object> cluster = clusterSettings(dice, size, families);
-    PlanDraft draft = new PlanDraft(dice, size, damages, timeoutMs);
-    boolean repairsEarly = damages && dice.chance(40);
+        Stream.of(Move.Family.DAMAGE, Move.Family.MEMORY, Move.Family.REPAIRS)
+            .anyMatch(families::contains);
+    boolean needsSnapshots =
+        families.contains(Move.Family.MEMORY) || families.contains(Move.Family.RECOVERIES);
+    boolean compacts =
+        families.contains(Move.Family.COMPACTION) || dice.chance(needsSnapshots ? 60 : 10);
+    Map<String, Object> cluster = clusterSettings(dice, size, families, compacts);
+    PlanDraft draft = new PlanDraft(dice, size, damages, compacts, timeoutMs);
+    boolean repairsEarly = damages && dice.chance(50);
     if (repairsEarly) {
       repairAutomatically(draft);
     }
@@ -99,9 +107,9 @@ public final class PlanGenerator {
     return swarm;
   }
 
-  private Map<String, Object> clusterSettings(Dice dice, int size, Set<Move.Family> families) {
+  private Map<String, Object> clusterSettings(
+      Dice dice, int size, Set<Move.Family> families, boolean compacts) {
     // Large values fill a segment in a second, so that logs are compacted and snapshots are sent.
-    boolean compacts = families.contains(Move.Family.COMPACTION) || dice.chance(10);
     int valueBytes = !compacts ? 16 : engine != EngineKind.PAXOS ? 4_096 : 32_768;
     Map<String, Object> cluster = baseSettings(size);
     cluster.put("segmentKb", 64);
@@ -144,13 +152,22 @@ public final class PlanGenerator {
 
   // Steps
 
-  private static void addOutages(PlanDraft draft, List<Move> swarm) {
+  private static void addOutages(PlanDraft draft, List<Move> moves) {
     Dice dice = draft.dice;
+    List<Move> swarm =
+        moves.stream().filter(move -> move.family() != Move.Family.RECOVERIES).toList();
+    boolean recovers = swarm.size() < moves.size();
+    boolean compares = swarm.stream().anyMatch(move -> move.family() == Move.Family.MEMORY);
     int size = Math.min(3, draft.size());
     List<NodeOutage.Cause> ways =
         dice.pickDistinct(List.of(NodeOutage.Cause.values()), 2, NodeOutage.Cause::weight);
-    for (int left = dice.between(3, 4); left > 0; left--) {
-      if (dice.chance(75)) {
+    // A recovery takes as long as two other episodes.
+    int episodes = recovers ? 2 : dice.between(3, 4);
+    int recovery = dice.between(1, episodes);
+    for (int left = episodes; left > 0; left--) {
+      if (recovers && (left == recovery || swarm.isEmpty())) {
+        MajorityLoss.draw(draft, () -> addMoves(draft, swarm, swarm.isEmpty() ? 0 : 1));
+      } else if (dice.chance(compares ? 50 : 75)) {
         NodeOutage.draw(
             draft,
             dice.pickWeighted(ways, NodeOutage.Cause::weight),
@@ -163,6 +180,11 @@ public final class PlanGenerator {
         draft.forgetLeader();
       }
       draft.advanceTime(50, 150);
+      if (compares) {
+        // The cluster's own comparisons are too rare for a short run.
+        draft.awaitCommands();
+        draft.addStep("compare");
+      }
       if (left > 1 && draft.size() < size) {
         // Few faults are possible in a cluster that has dwindled.
         Moves.add(draft);
@@ -190,7 +212,8 @@ public final class PlanGenerator {
           dice.pickWeighted(
               swarm.stream().filter(each -> each.family() == family).toList(), Move::weight);
       move.draw().accept(draft);
-      if (!move.causes().isEmpty() && dice.chance(25)) {
+      boolean savesData = family == Move.Family.REPAIRS || family == Move.Family.BACKUPS;
+      if (!move.causes().isEmpty() && dice.chance(savesData ? 50 : 25)) {
         addFaultOnEvent(draft, dice.oneOf(move.causes()));
       }
     }
@@ -201,9 +224,18 @@ public final class PlanGenerator {
     draft.await(event);
     if (event == EventKind.RESTORE_STARTED && draft.dice.chance(40)) {
       Moves.write(draft);
+    } else if (draft.damages() && draft.dice.chance(45)) {
+      String node = draft.dice.chance(50) ? draft.leader() : draft.pickFollower();
+      if (draft.dice.chance(50)) {
+        Moves.wipe(draft, node);
+      } else {
+        Moves.damage(draft, node);
+      }
     } else {
       String word = draft.dice.oneOf(List.of("kill", "kill", "isolate", "freeze"));
-      draft.addStep(word, TARGET, draft.pickTarget(), DURATION, draft.randomMs(10, 400));
+      // The node of the event depends on the others, too.
+      String node = draft.dice.chance(75) ? draft.pickTarget() : "random";
+      draft.addStep(word, TARGET, node, DURATION, draft.randomMs(10, 400));
     }
   }
 
@@ -233,7 +265,7 @@ public final class PlanGenerator {
         .filter(property -> !statesDiffer || property != SafetyProperty.STATE_MACHINE_SAFETY)
         .forEach(property -> names.add(property.checkName()));
     if (!appliesWrongly) {
-      names.addAll(List.of("acknowledged-writes-readable", LinearizabilityResult.CHECK_NAME));
+      names.addAll(List.of(WRITES_READABLE, LinearizabilityResult.CHECK_NAME));
     }
     if (!statesDiffer) {
       names.add(DigestAgreement.NAME);
@@ -247,7 +279,7 @@ public final class PlanGenerator {
   // What this cluster offers
 
   private boolean isOffered(Move move, int size) {
-    PlanDraft sample = new PlanDraft(new Dice(0), size, false, timeoutMs);
+    PlanDraft sample = new PlanDraft(new Dice(0), size, false, false, timeoutMs);
     move.draw().accept(sample);
     List<Map<String, Object>> anyCheck = List.of(Json.fields("name", Check.Recovers.NAME));
     return toRunnablePlan(new Plan(0, baseSettings(size), sample.steps(), anyCheck, Set.of()))
@@ -283,6 +315,8 @@ public final class PlanGenerator {
                         Step.Expectation.OK,
                         null,
                         step.when()))
-            .allMatch(step -> step.notOfferedBy(engine, placement).isEmpty());
+            .flatMap(step -> step.notOfferedBy(engine, placement).stream())
+            // No hunt has hosts, so it can only check that such a step is refused without effect.
+            .allMatch(reason -> reason == Explanation.NEEDS_HOSTS);
   }
 }

@@ -12,17 +12,23 @@ import java.util.List;
 /**
  * How a run broke a promise.
  *
- * @param subject the name of the check, the exception, or the step whose command did not end
+ * @param subject the name of the check or the kind, the exception, or the step whose command did
+ *     not end
  * @param variant what distinguishes faults with the same subject; may be empty
  * @param evidence in English: the check's sentences, or the whole stack trace
  */
 public record Symptom(Kind kind, String subject, String variant, String evidence) {
-  private static final String STEPS_CARRIED_OUT = "steps-carried-out";
-
   /** The kinds, with the gravest first. */
   public enum Kind {
     /** A check other than {@code recovers} is broken. */
     SAFETY,
+    REPAIR_COST_COPY,
+    UNSAFE_DAMAGE,
+    LOSS_MISCOUNTED,
+    LOSS_UNANNOUNCED,
+    REPAIR_COST_QUORUM,
+    FALSE_QUARANTINE,
+    REFUSAL_HAD_EFFECT,
     RECOVERY,
     ENDLESS_COMMAND,
     STACK_TRACE
@@ -41,10 +47,15 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
     return kind == Kind.SAFETY ? other.kind == kind : signature().equals(other.signature());
   }
 
-  /** The symptoms that a run's result shows, with the gravest first. */
-  static List<Symptom> of(RunResult result) {
+  /** A symptom that is named after its kind. */
+  static Symptom of(Kind kind, String variant, String evidence) {
+    return new Symptom(kind, Json.externalName(kind), variant, evidence);
+  }
+
+  /** The symptoms that a run's result shows, given the checks that must hold. */
+  static List<Symptom> of(RunResult result, List<CheckResult> checks) {
     List<Symptom> symptoms = new ArrayList<>();
-    guaranteeChecks(result).stream()
+    checks.stream()
         .filter(
             check -> check.verdict() == Verdict.BROKEN && !check.name().equals(Check.Recovers.NAME))
         .findFirst()
@@ -67,13 +78,6 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
       symptoms.add(new Symptom(Kind.ENDLESS_COMMAND, step.word(), "", step.detail()));
     }
     return symptoms;
-  }
-
-  /** The checks without the one of the steps: drawn steps may well be refused or left out. */
-  static List<CheckResult> guaranteeChecks(RunResult result) {
-    return result.report().checks().stream()
-        .filter(check -> !check.name().equals(STEPS_CARRIED_OUT))
-        .toList();
   }
 
   private static boolean isOverloaded(RunResult result) {

@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.hunt;
 
 import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.fact.FactListener;
+import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.scenario.RunResult;
 import io.lifeboat.cluster.scenario.Scenario;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,14 +23,16 @@ import org.jspecify.annotations.Nullable;
 final class TrialRunner implements TrialPool.Runner {
   private final ScenarioRunner runner;
   private final StackTraceCollector traces;
+  private final LossPreview preview;
   private final Path folder;
 
   /**
    * @param folder for the recordings
    */
-  TrialRunner(ScenarioRunner runner, StackTraceCollector traces, Path folder) {
+  TrialRunner(ScenarioRunner runner, StackTraceCollector traces, LossPreview preview, Path folder) {
     this.runner = runner;
     this.traces = traces;
+    this.preview = preview;
     this.folder = folder;
   }
 
@@ -37,15 +42,22 @@ final class TrialRunner implements TrialPool.Runner {
     Path recording = Files.createTempFile(folder, "run-", ".part");
     long beganNanos = System.nanoTime();
     RunResult result;
+    List<FactRecord> heard = Collections.synchronizedList(new ArrayList<>());
     StackTraceCollector.Capture watch = traces.startCapture();
     try (watch;
         HistoryWriter history = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES)) {
-      result = runner.runWithDetails(scenario, scenario.config(plan.seed()), history, !whole);
+      FactListener both =
+          record -> {
+            heard.add(record);
+            history.onFact(record);
+          };
+      result = runner.runWithDetails(scenario, scenario.config(plan.seed()), both, !whole);
     } catch (InterruptedException e) {
       Files.deleteIfExists(recording);
       throw e;
     }
-    List<Symptom> symptoms = new ArrayList<>(Symptom.of(result));
+    List<FactRecord> facts = List.copyOf(heard);
+    List<Symptom> symptoms = new ArrayList<>(Oracles.judge(result, facts, preview));
     symptoms.addAll(watch.attributedTraces());
     boolean kept = !symptoms.isEmpty() || !watch.ambiguousTraces().isEmpty();
     if (!kept) {
@@ -55,17 +67,17 @@ final class TrialRunner implements TrialPool.Runner {
         plan,
         symptoms,
         watch.ambiguousTraces(),
-        symptoms.isEmpty() ? inconclusiveReason(result) : null,
+        symptoms.isEmpty() ? inconclusiveReason(result, facts) : null,
         idleSteps(plan, result),
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos),
         kept ? recording : null);
   }
 
-  private static @Nullable String inconclusiveReason(RunResult result) {
+  private static @Nullable String inconclusiveReason(RunResult result, List<FactRecord> facts) {
     String obstacle = result.report().obstacle();
     return obstacle != null
         ? obstacle
-        : Symptom.guaranteeChecks(result).stream()
+        : Oracles.guaranteeChecks(result, facts).stream()
             .filter(check -> check.verdict() != Verdict.HOLDS)
             .map(check -> check.name() + ": " + check.evidence())
             .findFirst()

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.scenario.Check;
 import io.lifeboat.cluster.scenario.EventKind;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.StepKinds;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,18 +30,37 @@ class PlanGeneratorTest {
 
   @Test
   void generatesEveryStepAndEventKind() {
-    // Not drawn: it needs hosts; it may lose writes; a kill that waits for an event does the same.
-    Set<String> words = new HashSet<>(Set.of("lose-host", "recover-quorum", "kill-new-member"));
-    // Only etcd offers these.
-    words.addAll(Set.of("start-with-flags", "small-quota"));
+    List<Plan> plans = new ArrayList<>(RAFT);
+    plans.addAll(plans(new PlanGenerator(EngineKind.ETCD, false, null), 300));
+    Set<String> words = new HashSet<>();
     Set<Object> events = new HashSet<>();
-    for (DrawnStep step : steps(RAFT)) {
+    for (DrawnStep step : steps(plans)) {
       words.add(step.word());
       events.add(step.fields().get("when"));
     }
 
     assertThat(words).containsExactlyInAnyOrderElementsOf(StepKinds.names());
     assertThat(events).containsAll(List.of(EventKind.values()));
+  }
+
+  @Test
+  void aimsSecondFaultsIntoRepairsRestoresAndRecoveries() {
+    Set<String> pairs = new HashSet<>();
+    List<DrawnStep> steps = steps(RAFT);
+    for (int i = 1; i < steps.size(); i++) {
+      Object event = steps.get(i).fields().get("when");
+      if (event != null && event != EventKind.STEPS_ENDED) {
+        pairs.add(steps.get(i - 1).word() + " " + steps.get(i).word());
+      }
+    }
+
+    assertThat(pairs)
+        .contains(
+            "rebuild kill",
+            "rebuild wipe-disk",
+            "rebuild damage-files",
+            "restore kill",
+            "recover-quorum kill");
   }
 
   @Test

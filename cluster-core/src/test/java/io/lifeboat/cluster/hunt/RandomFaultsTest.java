@@ -3,12 +3,16 @@ package io.lifeboat.cluster.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.Seeds;
+import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.RunResult;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Timeout;
@@ -32,12 +36,16 @@ class RandomFaultsTest {
     Plan plan = new PlanGenerator(engine, false, null).generate(seed);
     Scenario scenario = plan.scenario();
 
+    List<FactRecord> facts = Collections.synchronizedList(new ArrayList<>());
     RunResult result =
         new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT.withOutcomeMs(60_000))
-            .runWithDetails(scenario, scenario.config(seed), _ -> {}, true);
+            .runWithDetails(scenario, scenario.config(seed), facts::add, true);
 
     assertThat(result.report().obstacle()).isNull();
     assertThat(result.report().operations().acknowledgedWrites()).isPositive();
-    assertThat(Symptom.of(result)).as(plan.toJson("random-faults", Map.of())).isEmpty();
+    // The preview belongs to the console.
+    assertThat(Oracles.judge(result, List.copyOf(facts), (_, _) -> Long.MAX_VALUE))
+        .as(plan.toJson("random-faults", Map.of()))
+        .isEmpty();
   }
 }

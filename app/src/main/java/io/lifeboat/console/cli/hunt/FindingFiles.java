@@ -95,9 +95,9 @@ final class FindingFiles {
     Symptom first = finding.first();
     String what =
         switch (first.kind()) {
-          case SAFETY, RECOVERY -> first.subject();
           case ENDLESS_COMMAND -> "endless-" + first.subject();
           case STACK_TRACE -> "stack-trace";
+          default -> first.subject();
         };
     String base = what + "-" + finding.plan().seed();
     String name = base;

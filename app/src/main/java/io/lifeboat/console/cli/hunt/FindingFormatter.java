@@ -14,9 +14,16 @@ final class FindingFormatter {
 
   /** What went wrong. The evidence of a check is in English, as in the output of a run. */
   static Text describeSymptom(Symptom symptom) {
+    String evidence = truncate(symptom.evidence());
     return switch (symptom.kind()) {
-      case SAFETY, RECOVERY ->
-          Text.of(HuntMsg.CHECK_BROKEN, symptom.subject(), truncate(symptom.evidence()));
+      case SAFETY, RECOVERY -> Text.of(HuntMsg.CHECK_BROKEN, symptom.subject(), evidence);
+      case REPAIR_COST_COPY -> Text.of(HuntMsg.REPAIR_COST_COPY, evidence);
+      case UNSAFE_DAMAGE -> Text.of(HuntMsg.UNSAFE_DAMAGE, evidence);
+      case LOSS_MISCOUNTED -> Text.of(HuntMsg.LOSS_MISCOUNTED, evidence);
+      case LOSS_UNANNOUNCED -> Text.of(HuntMsg.LOSS_UNANNOUNCED, evidence);
+      case REPAIR_COST_QUORUM -> Text.of(HuntMsg.REPAIR_COST_QUORUM, evidence);
+      case FALSE_QUARANTINE -> Text.of(HuntMsg.FALSE_QUARANTINE, evidence);
+      case REFUSAL_HAD_EFFECT -> Text.of(HuntMsg.REFUSAL_HAD_EFFECT, evidence);
       case ENDLESS_COMMAND -> Text.of(HuntMsg.ENDLESS_COMMAND, symptom.subject());
       case STACK_TRACE ->
           symptom.variant().isEmpty()

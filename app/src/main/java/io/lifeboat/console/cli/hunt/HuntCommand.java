@@ -8,6 +8,7 @@ import io.lifeboat.cluster.hunt.StackTraceCollector;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.console.application.command.AnnouncedLoss;
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.BaseCommand;
@@ -130,7 +131,14 @@ public final class HuntCommand extends BaseCommand {
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("lifeboat-hunt-"));
         StackTraceInterceptor _ = new StackTraceInterceptor(traces, verbose)) {
       Hunt hunt =
-          Hunt.of(settings, context.clusters(), context.limits(), traces, scratch.folder(), output);
+          Hunt.of(
+              settings,
+              context.clusters(),
+              context.limits(),
+              traces,
+              AnnouncedLoss::entries,
+              scratch.folder(),
+              output);
       try {
         hunt.run();
       } catch (InterruptedException e) {

@@ -1,0 +1,84 @@
+package io.lifeboat.cluster.hunt;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.FaultPhase;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds a command that failed, which promises no effect, and caused a change before or after. */
+final class RefusalOracle {
+  private RefusalOracle() {}
+
+  static List<Symptom> judge(List<FactRecord> facts) {
+    Map<CommandId, String> names = new HashMap<>();
+    Map<String, CommandId> injectors = new HashMap<>();
+    Map<CommandId, Fact> changes = new HashMap<>();
+    List<Fact.CommandCompleted> refusals = new ArrayList<>();
+    for (FactRecord record : facts) {
+      CommandId cause = record.cause();
+      if (record.fact() instanceof Fact.CommandRequested f) {
+        names.put(f.id(), f.command().getClass().getSimpleName());
+      } else if (record.fact() instanceof Fact.CommandCompleted f
+          && f.outcome() instanceof Outcome.Fail) {
+        refusals.add(f);
+      } else if (cause != null && record.fact() instanceof Fact.FaultChanged f) {
+        boolean own = injectors.computeIfAbsent(f.id(), _ -> cause).equals(cause);
+        if (f.phase() == (own ? FaultPhase.VERIFIED : FaultPhase.COMPLETED)) {
+          changes.putIfAbsent(cause, f);
+        }
+      } else if (cause != null && isChange(record.fact())) {
+        changes.putIfAbsent(cause, record.fact());
+      }
+    }
+    List<Symptom> symptoms = new ArrayList<>();
+    for (Fact.CommandCompleted refusal : refusals) {
+      Fact change = changes.get(refusal.id());
+      if (change != null) {
+        String name = names.getOrDefault(refusal.id(), "");
+        symptoms.add(
+            Symptom.of(
+                Symptom.Kind.REFUSAL_HAD_EFFECT,
+                name,
+                "%s (%s) caused %s, and failed: %s"
+                    .formatted(name, refusal.id(), describe(change), refusal.outcome().detail())));
+      }
+    }
+    return symptoms;
+  }
+
+  /** A scan and a quarantine are no changes: they report what was there before. */
+  private static boolean isChange(Fact fact) {
+    return switch (fact) {
+      case Fact.NodeStarted _,
+          Fact.NodeStopped _,
+          Fact.NodeKilled _,
+          Fact.NodeFrozen _,
+          Fact.NodeUnfrozen _,
+          Fact.NodeRemoved _,
+          Fact.ConfigurationChanged _,
+          Fact.QuorumRecovered _,
+          Fact.LinkCut _,
+          Fact.LinkHealed _,
+          Fact.LinkDisturbed _,
+          Fact.LogCompacted _,
+          Fact.BackupRestored _,
+          Fact.SwitchChanged _,
+          Fact.ToleranceChanged _,
+          Fact.PolicyActivated _ ->
+          true;
+      default -> false;
+    };
+  }
+
+  private static String describe(Fact change) {
+    return change instanceof Fact.FaultChanged f
+        ? "the fault %s on %s to be %s"
+            .formatted(Json.externalName(f.fault()), f.targets(), Json.externalName(f.phase()))
+        : change.toString();
+  }
+}

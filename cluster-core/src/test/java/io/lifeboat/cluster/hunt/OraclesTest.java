@@ -1,0 +1,268 @@
+package io.lifeboat.cluster.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.hunt.Symptom.Kind;
+import io.lifeboat.cluster.model.ClientAction;
+import io.lifeboat.cluster.model.ClientOperation;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberType;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.OperationConflict;
+import io.lifeboat.cluster.model.OperationEnding;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.cluster.scenario.ScenarioReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each oracle gets a planted fault, and the nearest history without one. */
+class OraclesTest {
+  private static final NodeId N1 = NodeId.of(1);
+  private static final NodeId N2 = NodeId.of(2);
+  private static final NodeId N3 = NodeId.of(3);
+  private static final CommandId REPAIR = new CommandId("repair-1");
+  private static final CommandId COMMAND = new CommandId("c1");
+  private static final Outcome REFUSED = new Outcome.Fail(FailReason.UNSAFE, "no");
+
+  private final List<FactRecord> facts = new ArrayList<>();
+  private long announced = 100;
+
+  @BeforeEach
+  void startCluster() {
+    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1));
+    Stream.of(N1, N2, N3).forEach(node -> add(new Fact.NodeStarting(node)));
+    add(new Fact.LeaderElected(N1, 1));
+    add(new Fact.NodeLevels(N1, 1, N1, 10, 10, 10));
+  }
+
+  @Test
+  void repairMustNotStopNeededNode() {
+    cutOffN3();
+    add(new Fact.DamageFound(N2, ScanOccasion.ON_DEMAND, List.of(), 1));
+    add(REPAIR, new Fact.NodeStopped(N2));
+    assertThat(found()).containsExactly(Kind.REPAIR_COST_QUORUM);
+
+    add(new Fact.FactsDropped(1));
+    assertThat(found()).isEmpty();
+  }
+
+  @Test
+  void repairMustNotRemoveNeededNode() {
+    cutOffN3();
+    startRebuild(N2);
+    configure(N1, N3);
+    assertThat(found()).containsExactly(Kind.REPAIR_COST_QUORUM);
+  }
+
+  @Test
+  void faultWhileNodeStopsIsNotTheRepairsDoing() {
+    add(new Fact.DamageFound(N2, ScanOccasion.ON_DEMAND, List.of(), 1));
+    cutOffN3();
+    add(REPAIR, new Fact.NodeStopped(N2));
+    assertThat(found()).isEmpty();
+  }
+
+  @Test
+  void faultDuringRebuildIsNotTheRepairsDoing() {
+    startRebuild(N2);
+    cutOffN3();
+    configure(N1, N3);
+    assertThat(found()).isEmpty();
+  }
+
+  @Test
+  void repairMayReplaceCopyOfWrongStateButNotCorrectOne() {
+    add(fault(FaultKind.WRONG_APPLY, N1, FaultPhase.VERIFIED));
+    add(new Fact.MessageSent(N1, N2, MessageKind.INSTALL, 1));
+    startRebuild(N2);
+    add(REPAIR, new Fact.NodeRemoved(N2));
+    assertThat(found()).isEmpty();
+
+    startRebuild(N3);
+    add(REPAIR, new Fact.NodeRemoved(N3));
+    assertThat(found()).containsExactly(Kind.REPAIR_COST_COPY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, false, true", "10, false, false", "9, true, false"})
+  void learnerIsCopyOnceItHasCaughtUp(long index, boolean confirmed, boolean unsafe) {
+    configure(N1, N3);
+    add(new Fact.NodeRemoved(N2));
+    add(new Fact.NodeStarting(N2));
+    add(new Fact.NodeLevels(N2, 1, N1, index, index, index));
+    wipeN3(confirmed);
+    assertThat(found()).isEqualTo(unsafe ? List.of(Kind.UNSAFE_DAMAGE) : List.of());
+  }
+
+  @Test
+  void damagedNodeIsNoCopy() {
+    add(fault(FaultKind.FILES, N2, FaultPhase.RUNNING));
+    wipeN3(false);
+    assertThat(found()).containsExactly(Kind.UNSAFE_DAMAGE);
+  }
+
+  @Test
+  void quarantineNeedsInjectedDamage() {
+    add(fault(FaultKind.FILES, N2, FaultPhase.VERIFIED));
+    add(new Fact.NodeQuarantined(N2, "damaged"));
+    assertThat(found()).isEmpty();
+
+    add(fault(FaultKind.SLOW_DISK, N3, FaultPhase.VERIFIED));
+    add(new Fact.NodeQuarantined(N3, "damaged"));
+    assertThat(found()).containsExactly(Kind.FALSE_QUARANTINE);
+  }
+
+  @Test
+  void refusedCommandMustNotEndAnotherFault() {
+    add(new CommandId("c0"), fault(FaultKind.KILL, N2, FaultPhase.RUNNING));
+    add(COMMAND, fault(FaultKind.KILL, N2, FaultPhase.COMPLETED));
+    assertThat(found()).isEmpty();
+
+    add(new Fact.CommandCompleted(COMMAND, REFUSED));
+    assertThat(found()).containsExactly(Kind.REFUSAL_HAD_EFFECT);
+  }
+
+  @Test
+  void refusedCommandMustNotActLater() {
+    add(COMMAND, fault(FaultKind.FILES, N2, FaultPhase.FAILED));
+    add(new Fact.CommandCompleted(COMMAND, REFUSED));
+    assertThat(found()).isEmpty();
+
+    add(COMMAND, new Fact.NodeRemoved(N2));
+    assertThat(found()).containsExactly(Kind.REFUSAL_HAD_EFFECT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 2,", "1, 2, LOSS_MISCOUNTED", "3, 2, LOSS_MISCOUNTED", "2, 1, LOSS_UNANNOUNCED"})
+  void lossIsAnnouncedAndCountedExactly(long counted, long preview, @Nullable Kind expected) {
+    announced = preview;
+    write("kept", 1L);
+    write("a", 1L);
+    write("a", 2L);
+    write("lost", 1L);
+    recover(counted);
+    write("a", 2L);
+    assertThat(found()).isEqualTo(Stream.ofNullable(expected).toList());
+  }
+
+  @Test
+  void unansweredWriteMayStandInForLostOne() {
+    write("a", null);
+    write("a", 1L);
+    recover(1);
+    write("a", 2L);
+    assertThat(found()).isEmpty();
+  }
+
+  @Test
+  void recoveryExplainsOnlyTheLossThatItCounted() {
+    recover(2);
+    LossOracle oracle = new LossOracle(facts);
+    assertThat(oracle.explains(PlanGenerator.WRITES_READABLE, audit(2, 0))).isTrue();
+    assertThat(oracle.explains(PlanGenerator.WRITES_READABLE, audit(3, 0))).isFalse();
+    assertThat(oracle.explains(PlanGenerator.WRITES_READABLE, audit(2, 1))).isFalse();
+    assertThat(oracle.explains("log-matching", audit(2, 0))).isFalse();
+  }
+
+  @Test
+  void recoveryExplainsOnlyConflictsAcrossIt() {
+    ClientOperation first = write("a", 1L);
+    ClientOperation second = write("a", 1L);
+    recover(2);
+    ClientOperation third = write("a", 1L);
+    assertThat(isExplained(first, third)).isTrue();
+    assertThat(isExplained(first, second)).isFalse();
+    assertThat(isExplained(third, write("a", 1L))).isFalse();
+  }
+
+  private boolean isExplained(ClientOperation one, ClientOperation other) {
+    OperationConflict conflict = new OperationConflict(List.of(one, other), List.of(), "", 1, 0);
+    add(new Fact.OperationsJudged(false, 2, 1, 0, null, conflict, now()));
+    return new LossOracle(facts).explains("linearizable", audit(2, 0));
+  }
+
+  private static ScenarioReport.Operations audit(long lost, long doubled) {
+    return new ScenarioReport.Operations(9, 0, 0, 0, lost, 0, 9, doubled);
+  }
+
+  /** A write without a revision has no answer. */
+  private ClientOperation write(String key, @Nullable Long revision) {
+    ClientOperation write =
+        new ClientOperation(
+            "load",
+            key,
+            ClientAction.WRITE,
+            "v" + now(),
+            null,
+            null,
+            revision == null ? OperationEnding.NOT_KNOWN : OperationEnding.OK,
+            now(),
+            revision == null ? null : now() + 1,
+            revision,
+            N1);
+    add(new Fact.OperationHistory(1, List.of(write), now(), 0));
+    return write;
+  }
+
+  private void recover(long counted) {
+    add(new Fact.NodeLevels(N1, 1, N1, 20, 20, 20));
+    add(COMMAND, new Fact.QuorumRecovered(N3, 12, List.of(N1, N2), counted, "old"));
+  }
+
+  private void wipeN3(boolean confirmed) {
+    add(new Fact.CommandRequested(COMMAND, new NemesisCommand.WipeDisk(N3, confirmed)));
+    add(COMMAND, fault(FaultKind.WIPED_DISK, N3, FaultPhase.INJECTING));
+  }
+
+  private void cutOffN3() {
+    add(new Fact.LinkCut(N1, N3));
+    add(new Fact.LinkCut(N3, N2));
+  }
+
+  private void startRebuild(NodeId node) {
+    add(REPAIR, new Fact.RepairChanged(node, RepairKind.REBUILD, RepairPhase.STARTED, "", null));
+  }
+
+  private void configure(NodeId... voters) {
+    add(
+        new Fact.ConfigurationChanged(
+            N1, 11, 1, Stream.of(voters).map(node -> new Member(node, MemberType.VOTER)).toList()));
+  }
+
+  private static Fact fault(FaultKind kind, NodeId node, FaultPhase phase) {
+    return new Fact.FaultChanged(kind + " " + node, kind, List.of(node), phase, null, null);
+  }
+
+  private void add(Fact fact) {
+    add(null, fact);
+  }
+
+  private void add(@Nullable CommandId cause, Fact fact) {
+    facts.add(new FactRecord(facts.size() + 1L, now(), FactRecord.CONDUCTOR, cause, fact));
+  }
+
+  private long now() {
+    return facts.size() * 250_000L;
+  }
+
+  private List<Kind> found() {
+    return Oracles.judge(facts, (_, _) -> announced).stream().map(Symptom::kind).toList();
+  }
+}
