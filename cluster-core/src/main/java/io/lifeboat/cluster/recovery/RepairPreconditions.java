@@ -94,8 +94,11 @@ final class RepairPreconditions {
   private Optional<Phrase> riskToService(NodeId node) {
     NodeId leader = context.leader().map(each -> each.node).orElse(null);
     Topology left = replicating().withoutRunning(node);
-    boolean leaderStays = leader != null && !leader.equals(node);
-    Set<NodeId> working = leaderStays ? left.reachableFrom(leader) : left.workingGroup(null);
+
+    Set<NodeId> working =
+        leader != null && !leader.equals(node)
+            ? left.reachableFrom(leader)
+            : left.workingGroup(null);
     if (working.size() < left.quorum()) {
       NodeSet awaited = NodeSet.copyOf(context.members()).minus(node).minusAll(working);
       return Optional.of(
