@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.hunt;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -9,20 +11,21 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Finds a command that failed, which promises no effect, and caused a change before or after. */
 final class RefusalOracle {
   private RefusalOracle() {}
 
   static List<Symptom> judge(List<FactRecord> facts) {
-    Map<CommandId, String> names = new HashMap<>();
+    Map<CommandId, Command> commands = new HashMap<>();
     Map<String, CommandId> injectors = new HashMap<>();
     Map<CommandId, Fact> changes = new HashMap<>();
     List<Fact.CommandCompleted> refusals = new ArrayList<>();
     for (FactRecord record : facts) {
       CommandId cause = record.cause();
       if (record.fact() instanceof Fact.CommandRequested f) {
-        names.put(f.id(), f.command().getClass().getSimpleName());
+        commands.put(f.id(), f.command());
       } else if (record.fact() instanceof Fact.CommandCompleted f
           && f.outcome() instanceof Outcome.Fail) {
         refusals.add(f);
@@ -31,7 +34,7 @@ final class RefusalOracle {
         if (f.phase() == (own ? FaultPhase.VERIFIED : FaultPhase.COMPLETED)) {
           changes.putIfAbsent(cause, f);
         }
-      } else if (cause != null && isChange(record.fact())) {
+      } else if (cause != null && isChange(record.fact(), commands.get(cause))) {
         changes.putIfAbsent(cause, record.fact());
       }
     }
@@ -39,7 +42,8 @@ final class RefusalOracle {
     for (Fact.CommandCompleted refusal : refusals) {
       Fact change = changes.get(refusal.id());
       if (change != null) {
-        String name = names.getOrDefault(refusal.id(), "");
+        Command command = commands.get(refusal.id());
+        String name = command == null ? "" : command.getClass().getSimpleName();
         symptoms.add(
             Symptom.of(
                 Symptom.Kind.REFUSAL_HAD_EFFECT,
@@ -52,8 +56,10 @@ final class RefusalOracle {
   }
 
   /** A scan and a quarantine are no changes: they report what was there before. */
-  private static boolean isChange(Fact fact) {
+  private static boolean isChange(Fact fact, @Nullable Command command) {
     return switch (fact) {
+      // Active faults extend to the links of a new name, even if that node never joins.
+      case Fact.LinkCut _, Fact.LinkDisturbed _ -> command instanceof NemesisCommand;
       case Fact.NodeStarted _,
           Fact.NodeStopped _,
           Fact.NodeKilled _,
@@ -62,9 +68,7 @@ final class RefusalOracle {
           Fact.NodeRemoved _,
           Fact.ConfigurationChanged _,
           Fact.QuorumRecovered _,
-          Fact.LinkCut _,
           Fact.LinkHealed _,
-          Fact.LinkDisturbed _,
           Fact.LogCompacted _,
           Fact.BackupRestored _,
           Fact.SwitchChanged _,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -137,6 +138,14 @@ class OraclesTest {
 
     add(new Fact.CommandCompleted(COMMAND, REFUSED));
     assertThat(found()).containsExactly(Kind.REFUSAL_HAD_EFFECT);
+  }
+
+  @Test
+  void isolationMayExtendToRefusedMember() {
+    add(new Fact.CommandRequested(COMMAND, new OperatorCommand.AddNode(NodeId.of(4))));
+    add(COMMAND, new Fact.LinkCut(N1, NodeId.of(4)));
+    add(new Fact.CommandCompleted(COMMAND, REFUSED));
+    assertThat(found()).isEmpty();
   }
 
   @Test
