@@ -353,6 +353,9 @@ public enum Explanation implements Template {
   REPAIR_IN_PROGRESS("{0} is being repaired"),
   JOINED_AGAIN("joined anew and votes"),
   ADDED_LATER("{0?}; Lifeboat keeps trying to add {1*} again"),
+  REPAIR_NEEDS_RECOVERY(
+      "too many voters are quarantined to elect a leader; recover the quorum from an intact node,"
+          + " or restore a backup into a new cluster"),
   REPAIR_NEEDS_QUORUM(
       "there is no quorum without {0}; waiting for {1*} to run, be connected and catch up"),
   REPAIR_NEEDS_VOTERS("the other voters are too few for a quorum without {0}"),

@@ -60,14 +60,17 @@ final class RepairPreconditions {
     NodeSet disputed = arbiter.disputed();
     // A node that is rebuilt from the log becomes a new witness, unlike a copy of a state.
     boolean copiesState = context.engine.has(Engine.Capability.STATE_COPY);
-    boolean isParty =
-        disputed.contains(node) && context.nodeHandle(node).status != NodeStatus.QUARANTINED;
+    boolean isParty = disputed.contains(node) && !isQuarantined(node);
     if (isParty || (copiesState && !disputed.isEmpty())) {
       return Optional.of(Explanation.STATE_DISPUTED.of(disputed));
     }
     return context.topology().isLastCopy(node) && context.members().size() > 1
         ? Optional.of(Explanation.LAST_INTACT_COPY.of(node))
         : Optional.empty();
+  }
+
+  private boolean isQuarantined(NodeId node) {
+    return context.nodeHandle(node).status == NodeStatus.QUARANTINED;
   }
 
   /** Whether an automatic repair may start. A lasting obstacle is reported once. */
@@ -94,6 +97,9 @@ final class RepairPreconditions {
   private Optional<Phrase> riskToService(NodeId node) {
     NodeId leader = context.leader().map(each -> each.node).orElse(null);
     Topology left = replicating().withoutRunning(node);
+    if (left.voters().stream().filter(voter -> !isQuarantined(voter)).count() < left.quorum()) {
+      return Optional.of(Explanation.REPAIR_NEEDS_RECOVERY.of());
+    }
 
     Set<NodeId> working =
         leader != null && !leader.equals(node)

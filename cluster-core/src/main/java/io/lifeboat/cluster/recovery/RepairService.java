@@ -445,12 +445,11 @@ public final class RepairService {
         .filter(slot -> slot.filesLost)
         .forEach(slot -> evenWithoutSwitch.add(slot.node));
     evenWithoutSwitch.removeIf(node -> context.find(node).filter(this::needsRepair).isEmpty());
-    if (isRepairInProgress()) {
-      return;
-    }
+    // The others are asked even during a repair, so that they report what they wait for.
     context.nodeHandles().stream()
-        .filter(this::mayStart)
+        .filter(slot -> !slot.node.equals(underWay) && mayStart(slot))
         .findFirst()
+        .filter(next -> !isRepairInProgress())
         .ifPresent(this::startAutomatically);
   }
 
@@ -467,10 +466,10 @@ public final class RepairService {
   private boolean mayStart(NodeHandle slot) {
     Backoff pause = pauses.get(slot.node);
     return isDue(slot)
+        && slot.busyWith == null
         && preconditions.mayStart(slot.node)
         && (pause == null || context.facts.nowMicros() >= pause.untilMicros)
-        && !(membership.isChanging() && needsRebuild(slot))
-        && slot.busyWith == null;
+        && !(membership.isChanging() && needsRebuild(slot));
   }
 
   /** Whether it is known in advance that copies of single records cannot repair the node. */
