@@ -26,6 +26,8 @@ public record CommittedLog(
     Map<NodeId, List<TermRun>> reported) {
   public static final CommittedLog NONE = new CommittedLog(List.of(), 0, List.of(), Map.of());
 
+  private static final int RUNS_KEPT = 256;
+
   public CommittedLog {
     runs = List.copyOf(runs);
     restores = List.copyOf(restores);
@@ -83,7 +85,8 @@ public record CommittedLog(
     List<TermRun> earlier =
         runs.stream().filter(run -> run.fromIndex() < later.getFirst().fromIndex()).toList();
     return Stream.concat(
-            earlier.stream(), later.stream().filter(run -> run.term() > lastTerm(earlier)))
+            earlier.stream().skip(Math.max(0, earlier.size() - RUNS_KEPT)),
+            later.stream().filter(run -> run.term() > lastTerm(earlier)))
         .toList();
   }
 

@@ -21,11 +21,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterContext {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterContext.class);
+  private static final long POLL_MS = 10;
 
   public final ClusterConfig config;
   public final Engine engine;
@@ -225,6 +228,21 @@ public final class ClusterContext {
       thread.schedule(() -> runSafely(task), ms, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       LOG.debug("The cluster is closing; left undone: {}", task, e);
+    }
+  }
+
+  /** Completes on the conductor's thread when the condition holds, or when the time is over. */
+  public CompletableFuture<Void> waitUntil(BooleanSupplier condition, long limitMs) {
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    poll(condition, limitMs, over);
+    return over;
+  }
+
+  private void poll(BooleanSupplier condition, long leftMs, CompletableFuture<Void> over) {
+    if (leftMs <= 0 || condition.getAsBoolean()) {
+      over.complete(null);
+    } else {
+      schedule(POLL_MS, () -> poll(condition, leftMs - POLL_MS, over));
     }
   }
 

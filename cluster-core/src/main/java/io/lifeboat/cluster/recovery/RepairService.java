@@ -151,8 +151,8 @@ public final class RepairService {
 
   /** Rebuilds a node at an operator's request. */
   public CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle slot) {
-    return states
-        .settle()
+    return awaitLeader(context.config.electionTimeoutMs())
+        .thenCompose(led -> states.settle())
         .thenCompose(
             settled -> {
               // The cluster cannot tell, but the user who caused the error can.
@@ -164,6 +164,12 @@ public final class RepairService {
               }
               return startRebuild(id, slot);
             });
+  }
+
+  /** A transfer of leadership leaves the cluster without a leader for a few milliseconds. */
+  private CompletableFuture<Void> awaitLeader(long limitMs) {
+    return context.waitUntil(
+        () -> context.leader().isPresent() || !context.topology().hasQuorum(), limitMs);
   }
 
   private CompletableFuture<Outcome> startRebuild(CommandId id, NodeHandle slot) {

@@ -35,7 +35,6 @@ import org.slf4j.LoggerFactory;
 public final class StateCopyGuard {
 
   private static final Logger LOG = LoggerFactory.getLogger(StateCopyGuard.class);
-  private static final long LOOK_MS = 10;
 
   /** A follower learns of a commit with the next heartbeat, and a process reports it later. */
   private static final long REPORT_LIMIT_MS = 1_000;
@@ -183,13 +182,12 @@ public final class StateCopyGuard {
   }
 
   private CompletableFuture<Void> awaitDigests(NodeId node, long index) {
-    CompletableFuture<Void> reported = new CompletableFuture<>();
-    pollDigests(node, index, context.config.heartbeatMs() + REPORT_LIMIT_MS, reported);
-    return reported;
+    return context.waitUntil(
+        () -> areDigestsReported(node, index), context.config.heartbeatMs() + REPORT_LIMIT_MS);
   }
 
-  /** Waits for the node and for a majority, or for all that it reaches if they are fewer. */
-  private void pollDigests(NodeId node, long index, long leftMs, CompletableFuture<Void> reported) {
+  /** The node and a majority must report, or all that it reaches if they are fewer. */
+  private boolean areDigestsReported(NodeId node, long index) {
     Topology topology = context.topology();
     List<NodeId> arrived =
         context.replicas().stream()
@@ -197,10 +195,6 @@ public final class StateCopyGuard {
             .map(Replica::node)
             .toList();
     int needed = Math.min(topology.quorum(), topology.reachableFrom(node).size());
-    if (leftMs <= 0 || (arrived.contains(node) && arrived.size() >= needed)) {
-      reported.complete(null);
-    } else {
-      context.schedule(LOOK_MS, () -> pollDigests(node, index, leftMs - LOOK_MS, reported));
-    }
+    return arrived.contains(node) && arrived.size() >= needed;
   }
 }

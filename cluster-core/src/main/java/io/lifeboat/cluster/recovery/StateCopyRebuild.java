@@ -34,8 +34,7 @@ import org.jspecify.annotations.Nullable;
 record StateCopyRebuild(
     ClusterContext context, NodeProcesses processes, Consumer<NodeId> whenReplaced) {
 
-  private static final long LOOK_MS = 50;
-  private static final int LOOKS = 400;
+  private static final long VOTE_LIMIT_MS = 20_000;
 
   /** The refusal that a rebuild of this node gets now, or null. */
   @Nullable CompletableFuture<Outcome> validate(NodeHandle slot) {
@@ -161,20 +160,13 @@ record StateCopyRebuild(
       return CompletableFuture.completedFuture(started);
     }
     whenReplaced.accept(slot.node);
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    pollUntilVoting(slot, LOOKS, detail, result);
-    return result;
-  }
-
-  /** The node goes on by itself when the command has stopped waiting, also after a restart. */
-  private void pollUntilVoting(
-      NodeHandle slot, int looksLeft, Phrase detail, CompletableFuture<Outcome> result) {
-    if (isActiveVoter(slot)) {
-      result.complete(new Outcome.Ok(detail));
-    } else if (looksLeft == 0 || slot.life == null) {
-      result.complete(new Outcome.Info(Explanation.PAXOS_NOT_VOTING_YET.of(slot.node)));
-    } else {
-      context.schedule(LOOK_MS, () -> pollUntilVoting(slot, looksLeft - 1, detail, result));
-    }
+    // The node goes on by itself when the command has stopped waiting, also after a restart.
+    return context
+        .waitUntil(() -> isActiveVoter(slot) || slot.life == null, VOTE_LIMIT_MS)
+        .thenApply(
+            over ->
+                isActiveVoter(slot)
+                    ? new Outcome.Ok(detail)
+                    : new Outcome.Info(Explanation.PAXOS_NOT_VOTING_YET.of(slot.node)));
   }
 }
