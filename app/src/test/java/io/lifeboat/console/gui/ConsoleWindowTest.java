@@ -312,6 +312,7 @@ class ConsoleWindowTest extends GuiTest {
         }) {
       await(id + " inside the window", () -> isInside(find(id)));
     }
+    awaitFrames(); // the narrow band gets its smaller font with the next pulse
     double before =
         ((javafx.scene.text.Text) find("status-leader").lookup(".text")).getFont().getSize();
     press(KeyCode.CONTROL, KeyCode.EQUALS);

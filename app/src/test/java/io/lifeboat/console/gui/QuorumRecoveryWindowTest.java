@@ -3,8 +3,10 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import javafx.scene.input.KeyCode;
@@ -14,6 +16,24 @@ class QuorumRecoveryWindowTest extends GuiTest {
 
   private static final NodeId N1 = NodeId.of(1);
   private static final List<NodeId> OTHERS = List.of(NodeId.of(2), NodeId.of(3));
+
+  @Test
+  void restoreNamesItsBackupAndAsksFirst() throws Exception {
+    ScriptedCluster cluster = new ScriptedCluster(3, true);
+    open(cluster, 1440, 900);
+    awaitLeader(N1);
+    cluster.tell(
+        new Fact.BackupWritten(new BackupInfo("b1", 600, 2, 90, "2026-07-01T10:00:00Z"), 31));
+    click("show-detection");
+
+    click("detection-restore-latest");
+    await("the question", () -> textOf("recovery-preview").contains("b1, of index 600"));
+    assertThat(cluster.asked()).isEmpty();
+    click("restore-confirm");
+
+    await(
+        "the command", () -> cluster.asked().contains(new OperatorCommand.RestoreBackup("latest")));
+  }
 
   @Test
   void recoveryIsOfferedWithoutQuorumAndSubmittedOnlyAfterConfirmation() throws Exception {

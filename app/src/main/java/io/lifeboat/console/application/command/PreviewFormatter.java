@@ -142,7 +142,7 @@ final class PreviewFormatter {
           OperatorCommand.BackUp _,
           OperatorCommand.VerifyBackup _,
           OperatorCommand.RestoreBackup _ ->
-          RecoveryPreview.of(command);
+          RecoveryPreview.of(command, state);
       default -> CommandText.of(command).name();
     };
   }

@@ -4,19 +4,22 @@ import static io.lifeboat.console.application.state.narration.Wording.joinSenten
 
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Text;
+import java.util.List;
 import java.util.Set;
 
 /** Describes what commands for damage, detection and repair would do. */
 final class RecoveryPreview {
   private RecoveryPreview() {}
 
-  static Text of(OperatorCommand command) {
+  static Text of(OperatorCommand command, ConsoleState state) {
     return switch (command) {
       case OperatorCommand.ScrubNode c -> Text.of(CommandMsg.PREVIEW_SCRUB, c.node());
       case OperatorCommand.CompareReplicas _ -> Text.of(CommandMsg.PREVIEW_COMPARE);
@@ -27,10 +30,20 @@ final class RecoveryPreview {
       case OperatorCommand.BackUp _ -> Text.of(CommandMsg.PREVIEW_BACK_UP);
       case OperatorCommand.VerifyBackup c -> Text.of(CommandMsg.PREVIEW_VERIFY_BACKUP, c.name());
       case OperatorCommand.RestoreBackup c when c.name().equals(OperatorCommand.LATEST_BACKUP) ->
-          Text.of(CommandMsg.PREVIEW_RESTORE_LATEST);
+          describeRestore(state.detection().backups());
       case OperatorCommand.RestoreBackup c -> Text.of(CommandMsg.PREVIEW_RESTORE, c.name());
       default -> throw new IllegalArgumentException(command + " is previewed elsewhere");
     };
+  }
+
+  private static Text describeRestore(List<DetectionView.BackupView> backups) {
+    Text what = Text.of(CommandMsg.PREVIEW_RESTORE_LATEST);
+    if (backups.isEmpty()) {
+      return what;
+    }
+    BackupInfo newest = backups.getLast().backup();
+    return joinSentences(
+        what, Text.of(CommandMsg.PREVIEW_NEWEST_BACKUP, newest.name(), newest.index()));
   }
 
   static Text describeDamage(DamageFiles command, ConsoleState state) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys the keys that differed in the last comparison
  * @param records the journal records that were requested last, by node
  * @param repairs the latest repair of each node in this run
+ * @param waits the reasons why automatic repairs have not started, by node
  * @param backups the known backups, oldest first
  * @param suspicions how long nodes have not heard from each other
  */
@@ -32,13 +33,14 @@ public record DetectionView(
     List<Fact.KeysDiffer> keys,
     Map<NodeId, Fact.JournalRecords> records,
     Map<NodeId, RepairView> repairs,
+    Map<NodeId, Fact.RepairWaiting> waits,
     List<BackupView> backups,
     List<LinkSuspicion> suspicions) {
 
   /** The state before the first scan or comparison. */
   public static final DetectionView NONE =
       new DetectionView(
-          Map.of(), Map.of(), null, List.of(), Map.of(), Map.of(), List.of(), List.of());
+          Map.of(), Map.of(), null, List.of(), Map.of(), Map.of(), Map.of(), List.of(), List.of());
 
   public DetectionView {
     files = NodeMap.copyOf(files);
@@ -46,6 +48,7 @@ public record DetectionView(
     keys = List.copyOf(keys);
     records = NodeMap.copyOf(records);
     repairs = NodeMap.copyOf(repairs);
+    waits = NodeMap.copyOf(waits);
     backups = List.copyOf(backups);
     suspicions = List.copyOf(suspicions);
   }

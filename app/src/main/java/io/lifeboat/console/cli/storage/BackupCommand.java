@@ -48,7 +48,7 @@ abstract class BackupCommand extends BaseCommand {
       for (Path backup : backups) {
         damaged += printBackup(backup) ? 0 : 1;
       }
-      if (backups.size() > 1) {
+      if (wholly && backups.size() > 1) {
         terminal
             .out()
             .println(messages.get(CliMsg.BACKUP_TOTAL, backups.size() - damaged, backups.size()));

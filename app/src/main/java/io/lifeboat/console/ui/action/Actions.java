@@ -68,6 +68,9 @@ import java.util.function.Supplier;
 
 /** The catalogue of actions, in display order. */
 public final class Actions {
+
+  private static final Command RESTORE_LATEST =
+      new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP);
   private static final long RESTART_PAUSE_MS = 1_000;
   private static final long FLAP_PERIOD_MS = 5_000;
   private static final int BURST_PER_SECOND = 1_000;
@@ -78,7 +81,7 @@ public final class Actions {
   private final Supplier<ConsoleState> latest;
   private Consumer<Refusal> onRefused = refused -> {};
 
-  private Consumer<RecoverQuorum> onRecovery;
+  private Consumer<ActionItem> onDataLoss;
 
   /** A refused command and the reason. */
   public record Refusal(Command command, Text reason) {}
@@ -91,7 +94,7 @@ public final class Actions {
   public Actions(CommandService service, Supplier<ConsoleState> latest) {
     this.service = service;
     this.latest = latest;
-    this.onRecovery = service::submit;
+    this.onDataLoss = action -> service.submit(action.command());
   }
 
   /** Sets a listener for commands from a key or the palette that are refused. */
@@ -99,9 +102,11 @@ public final class Actions {
     onRefused = listener;
   }
 
-  /** Sets the listener that asks before a quorum is recovered, and then calls {@link #confirm}. */
-  public void setOnRecovery(Consumer<RecoverQuorum> listener) {
-    onRecovery = listener;
+  /**
+   * Sets the listener that asks before a recovery or a restore, and then calls {@link #confirm}.
+   */
+  public void setOnDataLoss(Consumer<ActionItem> listener) {
+    onDataLoss = listener;
   }
 
   /** All actions on one node, always in the same order. */
@@ -148,7 +153,7 @@ public final class Actions {
   }
 
   public ActionItem restoreLatest() {
-    return item("restore-latest", new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP));
+    return item("restore-latest", RESTORE_LATEST);
   }
 
   public ActionItem recoverQuorum(NodeId survivor) {
@@ -271,7 +276,9 @@ public final class Actions {
   /** Submits a command and returns immediately. Facts report the result. */
   public void submit(Command command) {
     if (command instanceof RecoverQuorum recovery && isPossible(command, latest.get())) {
-      onRecovery.accept(recovery);
+      onDataLoss.accept(recoverQuorum(recovery.node()));
+    } else if (command.equals(RESTORE_LATEST) && isPossible(command, latest.get())) {
+      onDataLoss.accept(restoreLatest());
     } else {
       confirm(command);
     }

@@ -20,6 +20,7 @@ import io.lifeboat.console.application.state.DetectionView.StateVerdict;
 import io.lifeboat.console.application.state.FilesView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.narration.RecoveryFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import java.util.ArrayList;
@@ -72,7 +73,14 @@ record DetectionModel(List<Row> rows, Text summary, boolean trouble, Set<SwitchN
     on.retainAll(SwitchList.NAMES);
     DetectionView view = state.detection();
     boolean trouble = view.difference() != null || rows.stream().anyMatch(Row::damaged);
-    return new DetectionModel(rows, summary(rows, view), trouble, Set.copyOf(on));
+    Text summary = summary(rows, view);
+    for (Row row : rows) {
+      Fact.RepairWaiting wait = view.waits().get(row.node());
+      if (wait != null && row.damaged()) {
+        summary = Wording.joinSentences(summary, RecoveryFormatter.of(wait));
+      }
+    }
+    return new DetectionModel(rows, summary, trouble, Set.copyOf(on));
   }
 
   /** Whether single records can be read and repaired. */

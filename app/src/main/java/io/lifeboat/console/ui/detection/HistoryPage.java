@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.detection;
 
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.RestoreBackup;
 import io.lifeboat.cluster.command.OperatorCommand.VerifyBackup;
 import io.lifeboat.cluster.model.BackupInfo;
@@ -15,6 +16,8 @@ import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,14 +131,15 @@ final class HistoryPage extends VBox {
       backups.add(placeholder(DetectionPanelMsg.BACKUPS_NONE), 0, 0);
       return;
     }
+    BackupView newest = Collections.max(all, Comparator.comparingLong(BackupView::writtenMicros));
     int line = 0;
     for (BackupView view : all) {
-      backups.addRow(line++, backupCells(view));
+      backups.addRow(line++, backupCells(view, view.equals(newest)));
     }
     showBackupButtons();
   }
 
-  private Node[] backupCells(BackupView view) {
+  private Node[] backupCells(BackupView view, boolean isNewest) {
     BackupInfo backup = view.backup();
     String damage = view.damage();
     IntegrityMark mark = new IntegrityMark();
@@ -152,7 +156,9 @@ final class HistoryPage extends VBox {
     for (ActionItem item :
         List.of(
             actions.item("verify", new VerifyBackup(backup.name())),
-            actions.item("restore", new RestoreBackup(backup.name())))) {
+            actions.item(
+                "restore",
+                new RestoreBackup(isNewest ? OperatorCommand.LATEST_BACKUP : backup.name())))) {
       ActionButton button =
           new ActionButton(item.id() + "-" + backup.name(), () -> actions.submit(item.command()));
       button.button().getStyleClass().add("small");

@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.shell;
 
-import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.NewClusterSettings;
@@ -16,6 +15,7 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
 import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.application.training.tour.Tour;
+import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.action.Actions.Refusal;
 import io.lifeboat.console.ui.alarm.AlarmBanner;
@@ -179,7 +179,7 @@ public final class ConsoleWindow {
             panels.registry()::describe,
             paletteEntries(alarmActions)::entries,
             this::openForTour);
-    actions.setOnRecovery(this::askBeforeRecovery);
+    actions.setOnDataLoss(this::askBeforeDataLoss);
     panels.events().setOnGlossaryLookup(overlays.glossary()::open);
     commands =
         new CommandDispatcher(
@@ -490,13 +490,10 @@ public final class ConsoleWindow {
     message.showMessage(text);
   }
 
-  private void askBeforeRecovery(OperatorCommand.RecoverQuorum command) {
-    RecoveryConfirmation question =
-        new RecoveryConfirmation(
-            i18n,
-            actions.recoverQuorum(command.node()),
-            () -> actions.confirm(command),
-            overlays::close);
+  private void askBeforeDataLoss(ActionItem action) {
+    DataLossConfirmation question =
+        new DataLossConfirmation(
+            i18n, action, () -> actions.confirm(action.command()), overlays::close);
     overlays.showForm(question);
     // The command may come from the window of a detached panel.
     stage.requestFocus();

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.shell;
 
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
@@ -10,8 +11,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** Shows what recovering the quorum would lose, and asks. The focus starts on Cancel. */
-final class RecoveryConfirmation extends StackPane {
+/** Shows what a quorum recovery or a restore would lose, and asks. The focus starts on Cancel. */
+final class DataLossConfirmation extends StackPane {
 
   private final I18n i18n;
   private final Button cancel;
@@ -19,30 +20,31 @@ final class RecoveryConfirmation extends StackPane {
   /**
    * @param close closes the overlay, whatever the answer
    */
-  RecoveryConfirmation(I18n i18n, ActionItem recovery, Runnable confirm, Runnable close) {
+  DataLossConfirmation(I18n i18n, ActionItem action, Runnable confirm, Runnable close) {
     this.i18n = i18n;
+    boolean isRecovery = action.command() instanceof OperatorCommand.RecoverQuorum;
     setId("recovery-confirmation");
     getStyleClass().add("overlay");
     cancel = button(CommandMsg.RECOVER_CANCEL, close);
-    Button recover =
+    Button proceed =
         button(
-            CommandMsg.RECOVER_CONFIRM,
+            isRecovery ? CommandMsg.RECOVER_CONFIRM : CommandMsg.RESTORE_CONFIRM,
             () -> {
               close.run();
               confirm.run();
             });
-    recover.getStyleClass().add("destructive");
-    Label preview = label(recovery.preview());
+    proceed.getStyleClass().add("destructive");
+    Label preview = label(action.preview());
     preview.setId("recovery-preview");
-    VBox box =
-        new VBox(
-            10,
-            label(recovery.name(), "overlay-title"),
-            label(Text.of(CommandMsg.RECOVER_LAST_RESORT)),
-            preview,
-            label(Text.of(CommandMsg.RECOVER_REPORTS_LAG), "muted"),
-            label(Text.of(CommandMsg.RECOVER_AFTERWARDS), "muted"),
-            new HBox(8, cancel, recover));
+    VBox box = new VBox(10, label(action.name(), "overlay-title"), preview);
+    if (isRecovery) {
+      box.getChildren().add(1, label(Text.of(CommandMsg.RECOVER_LAST_RESORT)));
+      box.getChildren()
+          .addAll(
+              label(Text.of(CommandMsg.RECOVER_REPORTS_LAG), "muted"),
+              label(Text.of(CommandMsg.RECOVER_AFTERWARDS), "muted"));
+    }
+    box.getChildren().add(new HBox(8, cancel, proceed));
     box.getStyleClass().add("overlay-box");
     box.setMaxSize(560, USE_PREF_SIZE);
     getChildren().add(box);

@@ -113,7 +113,12 @@ class CommandPreviewTest {
             "all three are killed",
             Facts.healthy(3).killed(1).killed(2).killed(3),
             new OperatorCommand.StartNode(N3)),
-        of("n3 is cut off", Facts.healthy(3).isolated(3, 3), new NemesisCommand.RejoinNode(N3)),
+        of(
+            "n3 is cut off",
+            Facts.healthy(3)
+                .fault("f1", FaultKind.ISOLATE, 3, FaultPhase.RUNNING, null)
+                .isolated(3, 3),
+            new NemesisCommand.RejoinNode(N3)),
         of(
             "n2 is frozen",
             Facts.healthy(3).add(new Fact.NodeFrozen(N2)),

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DigestGroup;
@@ -16,6 +17,7 @@ import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SegmentSummary;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
@@ -65,6 +67,21 @@ class DetectionModelsTest {
         0,
         900,
         List.of(segments));
+  }
+
+  @Test
+  void summaryKeepsReasonOfWaitUntilAutomaticRepairIsOff() {
+    Fact found =
+        new Fact.DamageFound(
+            N2, ScanOccasion.BACKGROUND, List.of(corrupt("n2-1.log", 5, 64, 0)), 1);
+    facts
+        .add(found)
+        .add(new Fact.RepairWaiting(N2, Explanation.REPAIR_NEEDS_QUORUM.of(N2, List.of(N3))))
+        .add(found);
+    assertThat(say(DetectionModel.of(facts.state()).summary())).contains("waiting for n3");
+
+    facts.add(new Fact.SwitchChanged(SwitchName.AUTO_REPAIR, false));
+    assertThat(say(DetectionModel.of(facts.state()).summary())).doesNotContain("waiting");
   }
 
   private Row row(NodeId node) {

@@ -24,6 +24,7 @@ import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -213,6 +214,21 @@ public record Headline(
     if (what.key() == FactsMsg.NODE_STARTED) {
       if (isFirstStart(event, state)) {
         return ofNormalState(state);
+      }
+      Optional<ClusterEvent> recovery =
+          state.events().reversed().stream()
+              .takeWhile(each -> each.atMicros() > event.atMicros() - UNRELATED_MICROS)
+              .filter(
+                  each ->
+                      each.explanation().key() == DetectionMsg.QUORUM_RECOVERED_WHY
+                          && Objects.equals(each.cause(), event.cause()))
+              .findFirst();
+      if (recovery.isPresent()) {
+        return new Headline(
+            recovery.get().title(),
+            event.atMicros(),
+            recovery.get().weight() == Severity.ABNORMAL,
+            null);
       }
       what = Text.of(HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
     } else if (what.key() == DetectionMsg.DAMAGE_FOUND) {

@@ -135,7 +135,7 @@ final class DetectionEvents {
     return EventText.of(
         Category.DETECTION,
         Severity.NOTICE,
-        Text.of(DetectionMsg.REPAIR_WAITING, f.node(), Phrases.toText(f.explanation())),
+        RecoveryFormatter.of(f),
         Text.of(DetectionMsg.REPAIR_WAITING_WHY),
         Set.of(f.node()));
   }

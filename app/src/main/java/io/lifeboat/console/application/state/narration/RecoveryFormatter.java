@@ -1,16 +1,22 @@
 package io.lifeboat.console.application.state.narration;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.console.application.text.DetectionMsg;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import org.jspecify.annotations.Nullable;
 
 /** Names for damage, its detection and its repair. */
 public final class RecoveryFormatter {
   private RecoveryFormatter() {}
+
+  public static Text of(Fact.RepairWaiting wait) {
+    return Text.of(DetectionMsg.REPAIR_WAITING, wait.node(), Phrases.toText(wait.explanation()));
+  }
 
   public static Text of(FilePart part) {
     return Text.of(

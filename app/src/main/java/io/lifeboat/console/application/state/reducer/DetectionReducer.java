@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.DetectionView.BackupView;
@@ -143,7 +144,20 @@ final class DetectionReducer {
             f.phase() == RepairPhase.STARTED || before == null ? at : before.startedMicros(),
             f.foundMicros(),
             f.phase() == RepairPhase.STARTED ? null : at));
-    return with(v, draft -> draft.repairs = repairs);
+    return with(
+        v,
+        draft -> {
+          draft.repairs = repairs;
+          draft.waits = draft.waits.without(f.node());
+        });
+  }
+
+  static DetectionView onRepairWaiting(DetectionView v, Fact.RepairWaiting f) {
+    return with(v, draft -> draft.waits = draft.waits.with(f.node(), f));
+  }
+
+  static DetectionView withoutWaits(DetectionView v) {
+    return with(v, draft -> draft.waits = NodeMap.empty());
   }
 
   static DetectionView onBackupWritten(DetectionView v, Fact.BackupWritten f, long at) {
@@ -185,6 +199,7 @@ final class DetectionReducer {
     private List<Fact.KeysDiffer> keys;
     private Map<NodeId, Fact.JournalRecords> records;
     private Map<NodeId, RepairView> repairs;
+    private NodeMap<Fact.RepairWaiting> waits;
     private List<BackupView> backups;
     private List<LinkSuspicion> suspicions;
 
@@ -195,13 +210,14 @@ final class DetectionReducer {
       keys = view.keys();
       records = view.records();
       repairs = view.repairs();
+      waits = NodeMap.copyOf(view.waits());
       backups = view.backups();
       suspicions = view.suspicions();
     }
 
     DetectionView view() {
       return new DetectionView(
-          files, states, difference, keys, records, repairs, backups, suspicions);
+          files, states, difference, keys, records, repairs, waits, backups, suspicions);
     }
   }
 }

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class FaultLedgerReducer {
   private static final long MICROS_PER_MS = 1_000;
 
+  /** A comparison that is reported this long after some damage has started after it. */
+  private static final long COMPARISON_MICROS = 10_000_000;
+
   private FaultLedgerReducer() {}
 
   static FaultsView onFaultChanged(
@@ -74,6 +77,21 @@ final class FaultLedgerReducer {
                 left.node().equals(f.node())
                     && !left.isInMemory()
                     && left.atMicros() < at - f.micros());
+  }
+
+  /**
+   * A state that agrees with an undamaged one is right again, because a write has replaced the
+   * value.
+   */
+  static FaultsView onReplicasAgree(FaultsView before, Fact.ReplicasAgree f, long at) {
+    return before.damage().stream().map(InjectedDamage::node).toList().containsAll(f.nodes())
+        ? before
+        : without(
+            before,
+            left ->
+                left.isInMemory()
+                    && f.nodes().contains(left.node())
+                    && left.atMicros() < at - COMPARISON_MICROS);
   }
 
   /** A restarted node rebuilds its state from the log. */

@@ -161,8 +161,10 @@ final class ReducerStep {
           setSurroundings(draft.run.surroundings().withSlowDisk(f.node(), f.slow()));
       case Fact.DiskSpace f -> draft.logs = LogsReducer.onDiskSpace(draft.logs, f);
       case Fact.VoteRefused f -> draft.addMark(TimelineMark.Kind.VOTE_REFUSED, f.node());
-      case Fact.RepairWaiting _, Fact.StateReceived _ -> {
-        // They appear only in the event log.
+      case Fact.RepairWaiting f ->
+          draft.detection = DetectionReducer.onRepairWaiting(draft.detection, f);
+      case Fact.StateReceived _ -> {
+        // It appears only in the event log.
       }
       case Fact.RecordWithheld f -> draft.addMark(TimelineMark.Kind.DAMAGE, f.node());
       case Fact.ConfigurationChanged f -> RaftReducer.onConfigurationChanged(draft, f);
@@ -187,8 +189,10 @@ final class ReducerStep {
       case Fact.NodeQuarantined f -> NodeLifecycleReducer.onNodeQuarantined(draft, f);
       case Fact.JournalRecords f ->
           draft.detection = DetectionReducer.onJournalRecords(draft.detection, f);
-      case Fact.ReplicasAgree f ->
-          draft.detection = DetectionReducer.onReplicasAgree(draft.detection, f, draft.at);
+      case Fact.ReplicasAgree f -> {
+        draft.detection = DetectionReducer.onReplicasAgree(draft.detection, f, draft.at);
+        draft.ledger = FaultLedgerReducer.onReplicasAgree(draft.ledger, f, draft.at);
+      }
       case Fact.ReplicasDiffer f -> {
         draft.detection = DetectionReducer.onReplicasDiffer(draft.detection, f, draft.at);
         f.suspects().forEach(node -> draft.addMark(TimelineMark.Kind.DAMAGE, node));
@@ -385,6 +389,9 @@ final class ReducerStep {
   }
 
   private void onSwitchChanged(Fact.SwitchChanged f) {
+    if (f.name() == SwitchName.AUTO_REPAIR && !f.on()) {
+      draft.detection = DetectionReducer.withoutWaits(draft.detection);
+    }
     Set<SwitchName> next = new HashSet<>(draft.switchesOn);
     if (f.on()) {
       next.add(f.name());

@@ -69,6 +69,19 @@ class HeadlineTest {
   }
 
   @Test
+  void startOfSurvivorDoesNotHideItsRecovery() {
+    Facts facts =
+        leaderKilled()
+            .pause(5_000)
+            .add(new Fact.QuorumRecovered(N2, 5, List.of(NodeId.of(1)), 3, "old"), "c9")
+            .add(new Fact.NodeStarted(N2, 1, 5), "c9")
+            .ready(2, 2);
+
+    assertThat(said(facts))
+        .startsWith("The quorum was recovered from n2. 3 acknowledged writes were lost.");
+  }
+
+  @Test
   void failoverThatEndsInALossyRecoveryAdmitsTheLoss() {
     Fact recovered = new Fact.QuorumRecovered(N2, 5, List.of(NodeId.of(1)), 3, "old");
     Facts facts =
