@@ -81,6 +81,8 @@ final class Driven implements AutoCloseable {
   }
 
   NodeId leader() {
+    // The facts of processes are sorted first, so they can arrive after the answer to a write.
+    facts.await(Fact.LeaderElected.class, any -> true);
     return facts.all(Fact.LeaderElected.class).getLast().node();
   }
 

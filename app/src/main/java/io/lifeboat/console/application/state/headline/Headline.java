@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.headline;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.CompareReplicas;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RenewCertificates;
@@ -230,7 +231,14 @@ public record Headline(
             recovery.get().weight() == Severity.ABNORMAL,
             null);
       }
-      what = Text.of(HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
+      boolean isNew =
+          state.commands().stream()
+              .anyMatch(
+                  asked ->
+                      asked.id().equals(event.cause())
+                          && (asked.command() instanceof OperatorCommand.AddNode
+                              || asked.command() instanceof OperatorCommand.ReplaceNode));
+      what = isNew ? what : Text.of(HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
     } else if (what.key() == DetectionMsg.DAMAGE_FOUND) {
       what = Text.of(HeadlineMsg.DAMAGE_FOUND, what.arguments().getFirst());
     } else if (event.category() == Category.LINK && event.weight() != Severity.NORMAL) {

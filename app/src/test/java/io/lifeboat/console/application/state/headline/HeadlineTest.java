@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state.headline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RenewCertificates;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
@@ -66,6 +67,19 @@ class HeadlineTest {
 
     assertThat(said(Facts.healthy(5).add(written))).isEqualTo("n1 leads. 5 of 5 nodes up.");
     assertThat(said(Facts.healthy(5).add(written, "c1"))).startsWith("A backup has been written");
+  }
+
+  @Test
+  void newMemberIsNotSaidToBeBack() {
+    NodeId added = NodeId.of(6);
+    Facts facts =
+        leaderKilled()
+            .ready(2, 2)
+            .pause(5_000)
+            .requested("c9", new OperatorCommand.AddNode(added))
+            .add(new Fact.NodeStarted(added, 0, 0), "c9");
+
+    assertThat(said(facts)).startsWith("n6 joins");
   }
 
   @Test
