@@ -19,6 +19,7 @@ import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -119,7 +120,7 @@ public final class MembershipChanges {
     if (member) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.ALREADY_MEMBER, node);
     }
-    if (!context.topology().hasQuorum()) {
+    if (!knownTopology().hasQuorum()) {
       return rejectWithoutMajority(FailReason.NO_LEADER, Explanation.CANNOT_ADD_WITHOUT_QUORUM);
     }
     return context.leader().isEmpty()
@@ -252,7 +253,7 @@ public final class MembershipChanges {
     if (slot.busyWith != null) {
       return Outcomes.fail(FailReason.WRONG_STATE, slot.busyWith, node);
     }
-    Topology now = context.topology();
+    Topology now = knownTopology();
     Topology left = now.withoutMember(node);
     if (left.voters().isEmpty()) {
       return Outcomes.fail(FailReason.UNSAFE, Explanation.LAST_MEMBER, node);
@@ -277,11 +278,22 @@ public final class MembershipChanges {
   }
 
   /**
+   * A leader that has just been cut off does not know it yet, and accepts a change. Raft then
+   * commits it or rolls it back, which scenarios use to show unfinished changes.
+   */
+  private Topology knownTopology() {
+    Topology now = context.topology();
+    boolean isLeaderCutOff =
+        context.leader().filter(leader -> !now.canReachQuorum(leader.node)).isPresent();
+    return isLeaderCutOff ? now.withOnlyCut(Set.of()) : now;
+  }
+
+  /**
    * Refuses a membership change for lack of a majority. The change is a log entry, so a majority
    * must acknowledge it.
    */
   private CompletableFuture<Outcome> rejectWithoutMajority(FailReason reason, Explanation refusal) {
-    Topology now = context.topology();
+    Topology now = knownTopology();
     return Outcomes.fail(reason, refusal, now.availableCount(null), now.voters().size());
   }
 
