@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -146,8 +147,16 @@ public final class MembershipChanges {
     slot.added = true;
     slot.learning = true;
     CompletableFuture<Void> voting = new CompletableFuture<>();
+    AtomicBoolean hasStarted = new AtomicBoolean();
     processes
-        .startAsLearner(slot, id, contacts, joining -> propagateCompletion(joining, voting))
+        .startAsLearner(
+            slot,
+            id,
+            contacts,
+            joining -> {
+              hasStarted.set(true);
+              propagateCompletion(joining, voting);
+            })
         .whenComplete(
             (started, error) -> {
               if (error != null) {
@@ -156,7 +165,7 @@ public final class MembershipChanges {
             });
     return voting
         .orTimeout(ADD_LIMIT_MS, TimeUnit.MILLISECONDS)
-        .handle((votes, error) -> completeAdd(node, error));
+        .handle((votes, error) -> completeAdd(node, hasStarted.get(), error));
   }
 
   /** Gives a node its links, unless it has them. Its process brings the address. */
@@ -179,8 +188,9 @@ public final class MembershipChanges {
         });
   }
 
-  private Outcome completeAdd(NodeId node, @Nullable Throwable error) {
-    boolean refused = error != null && wasRefused(error);
+  private Outcome completeAdd(NodeId node, boolean hasStarted, @Nullable Throwable error) {
+    // A process that is killed while it joins also fails with an IOException.
+    boolean refused = error != null && !hasStarted && wasRefused(error);
     context.run(
         () -> {
           if (refused) {
@@ -198,7 +208,7 @@ public final class MembershipChanges {
     if (refused) {
       return Outcomes.ofStartFailure(error);
     }
-    if (isStartFailure(error)) {
+    if (!hasStarted && isStartFailure(error)) {
       return new Outcome.Info(Explanation.MAY_BE_LEARNER.of(Outcomes.reasonOf(error), node));
     }
     return Outcomes.isTimeout(error)

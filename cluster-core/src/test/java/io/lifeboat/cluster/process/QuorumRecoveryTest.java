@@ -27,6 +27,9 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -104,6 +107,29 @@ class QuorumRecoveryTest {
   @Test
   void cutOffSurvivorLosesExactlyTheWritesItLackedWithProcesses() {
     recoverFromDeposedLeader(QUIET.withHosting(Hosting.PROCESSES));
+  }
+
+  @Tag("slow")
+  @Test
+  void processThatIsKilledWhileItJoinsStaysMember() {
+    NodeId added = NodeId.of(4);
+    try (Driven run = new Driven(QUIET.withHosting(Hosting.PROCESSES))) {
+      run.ok(new OperatorCommand.AddNode(added));
+      run.ok(
+          new NemesisCommand.DisturbLinks(
+              Set.of(new Link(N1, added), new Link(N2, added), new Link(N3, added)),
+              Set.of(MessageKind.APPEND),
+              LinkEffect.CUT,
+              0));
+      run.ok(new OperatorCommand.RemoveNode(added));
+      var adding = run.cluster.submit(new OperatorCommand.AddNode(added)).outcome();
+      Driven.until("the learner runs", () -> running(run).contains(added));
+
+      run.ok(new NemesisCommand.KillNode(added, 0));
+
+      assertThat(adding.toCompletableFuture().join()).isInstanceOf(Outcome.Info.class);
+      run.ok(new OperatorCommand.StartNode(added));
+    }
   }
 
   /** Its log ends with entries that were never committed, at the indices of the lost writes. */
