@@ -27,12 +27,16 @@ class QuorumRecoveryWindowTest extends GuiTest {
     click("show-detection");
 
     click("detection-restore-latest");
-    await("the question", () -> textOf("recovery-preview").contains("b1, of index 600"));
+    await("the question", () -> textOf("recovery-preview").contains("the backup b1"));
     assertThat(cluster.asked()).isEmpty();
+    cluster.tell(
+        new Fact.BackupWritten(new BackupInfo("b2", 700, 2, 90, "2026-07-01T10:01:00Z"), 31));
+    awaitFrames();
     click("restore-confirm");
 
     await(
-        "the command", () -> cluster.asked().contains(new OperatorCommand.RestoreBackup("latest")));
+        "the command",
+        () -> cluster.asked().contains(new OperatorCommand.RestoreBackup("b1", true)));
   }
 
   @Test

@@ -356,6 +356,9 @@ public enum Explanation implements Template {
   REPAIR_NEEDS_RECOVERY(
       "too many voters are quarantined to elect a leader; recover the quorum from an intact node,"
           + " or restore a backup into a new cluster"),
+  REPAIR_NEEDS_ELECTION(
+      "no leader is elected, and the intact copies are no majority; if this lasts, stop {0} and"
+          + " recover the quorum from an intact node"),
   REPAIR_NEEDS_QUORUM(
       "there is no quorum without {0}; waiting for {1*} to run, be connected and catch up"),
   REPAIR_NEEDS_VOTERS("the other voters are too few for a quorum without {0}"),

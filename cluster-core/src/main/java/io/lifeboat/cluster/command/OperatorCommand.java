@@ -1,9 +1,11 @@
 package io.lifeboat.cluster.command;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Commands for the operation of a healthy cluster. */
 public sealed interface OperatorCommand extends Command {
@@ -156,9 +158,24 @@ public sealed interface OperatorCommand extends Command {
   @JsonTypeName("verify-backup")
   record VerifyBackup(String name) implements OperatorCommand {}
 
-  /** Restores the state of a backup. */
+  /**
+   * Restores the state of a backup.
+   *
+   * @param overwrite true if a cluster with data may be restored too
+   */
   @JsonTypeName("restore-backup")
-  record RestoreBackup(String name) implements OperatorCommand {}
+  record RestoreBackup(
+      String name, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean overwrite)
+      implements OperatorCommand {
+    public RestoreBackup(String name) {
+      this(name, null);
+    }
+
+    /** If not, the cluster must be empty. */
+    public boolean replacesData() {
+      return Boolean.TRUE.equals(overwrite) || name.equals(LATEST_BACKUP);
+    }
+  }
 
   /** Gives every node and the client a new key and certificate. It needs no quorum. */
   @JsonTypeName("renew-certificates")

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.model.ScanResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -101,6 +102,11 @@ public interface EngineFiles {
   default Fact.LogShape survivingLog(NodeId node, Path directory, ScanResult scan)
       throws IOException {
     throw new UnsupportedOperationException("This engine has fixed members");
+  }
+
+  /** The clients' writes in a part of the {@link #survivingLog}, by index. */
+  default Map<Long, Operation.Put> puts(Path directory, long fromIndex, long toIndex) {
+    return Map.of();
   }
 
   /**

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 
-/** What an operator is told before confirming a quorum recovery. */
+/** What an operator sees before confirming a quorum recovery. */
 @FunctionalInterface
 public interface LossPreview {
   /** How many committed entries are announced as lost after these facts. */

@@ -482,7 +482,7 @@ final class Moves {
     spreadState(d, node);
   }
 
-  /** The load would soon replace a wrong value, so it mostly goes to a key of its own. */
+  /** The load would soon replace a wrong value, so it mostly goes to a separate key. */
   private static void applyWrongly(PlanDraft d) {
     String node = d.dice.chance(70) ? d.leader() : d.pickFollower();
     if (d.dice.chance(80)) {

@@ -24,7 +24,7 @@ record ObservedLoss(List<ClientOperation> certain, long most) {
   /**
    * The times that divide the operations, in microseconds.
    *
-   * @param from the end of the last restore or recovery before this one; revisions start anew there
+   * @param from the end of the last restore or recovery before this one; revisions restart there
    * @param until the start of the next one
    * @param restored whether a restore came before, which the survivor may lack
    */

@@ -54,7 +54,7 @@ public final class NodeScanner {
 
   /**
    * If the process ended while it wrote its term or vote, the engine's file may be ahead of the
-   * mark. No message has told of that change yet.
+   * mark. No message has reported that change yet.
    */
   private static AcknowledgedState.State withInterruptedChange(
       NodeId node, Path directory, AcknowledgedState.State said) throws IOException {

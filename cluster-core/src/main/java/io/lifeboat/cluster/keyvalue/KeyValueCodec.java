@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes operations and results: strings in UTF-8 with their length, -1 for null, and longs. */
@@ -177,6 +178,16 @@ public final class KeyValueCodec {
       return words;
     } catch (IOException e) {
       return operation + ", which cannot be read";
+    }
+  }
+
+  /** Passes the key and the value of an encoded put to a function. */
+  public static <T> T decodePut(byte[] bytes, BiFunction<String, String, T> create) {
+    DataInputStream in = reader(bytes);
+    try {
+      return create.apply(readRequiredString(in), readRequiredString(in));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

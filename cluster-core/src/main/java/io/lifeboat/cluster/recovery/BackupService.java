@@ -293,14 +293,14 @@ public final class BackupService {
         .orElseGet(() -> rejectUnknownBackup(name));
   }
 
-  public CompletableFuture<Outcome> restore(CommandId id, String name) {
+  public CompletableFuture<Outcome> restore(CommandId id, String name, boolean replaces) {
     return find(name)
         .map(
             backup ->
                 submit(
                     () -> {
                       verifyAndReport(backup, id);
-                      boolean replaces = name.equals(OperatorCommand.LATEST_BACKUP);
+
                       return restoration.restore(
                           backup,
                           replaces ? new PreRestoreBackup(id) : null,

@@ -94,11 +94,14 @@ public final class DiskSpaceMonitor {
 
   /** Watches the real disks. */
   public static DiskSpaceMonitor of(
-      ClusterContext context, NodeProcesses processes, RepairService repairs) {
+      ClusterContext context,
+      NodeProcesses processes,
+      RepairService repairs,
+      AutoRepair autoRepair) {
     return new DiskSpaceMonitor(
         context.config.segmentKb(),
         new DataDisks(context.data),
-        new ClusterNodes(context, processes, repairs));
+        new ClusterNodes(context, processes, repairs, autoRepair));
   }
 
   private record DataDisks(DataDirectory data) implements Gauge {
@@ -123,7 +126,8 @@ public final class DiskSpaceMonitor {
   }
 
   private record ClusterNodes(
-      ClusterContext context, NodeProcesses processes, RepairService repairs) implements Nodes {
+      ClusterContext context, NodeProcesses processes, RepairService repairs, AutoRepair autoRepair)
+      implements Nodes {
     @Override
     public List<NodeId> running() {
       return context.runningNodes().stream()
@@ -137,7 +141,7 @@ public final class DiskSpaceMonitor {
       return context.runningNodes().size() == context.members().size()
           && !context.network.matrix().isPartitioned(context.members())
           && context.topology().learners().isEmpty()
-          && !repairs.isRepairInProgress();
+          && !autoRepair.isRepairInProgress();
     }
 
     @Override
@@ -155,7 +159,7 @@ public final class DiskSpaceMonitor {
       if (repairs.isKnownDamaged(node)) {
         // A restart would quarantine this node, perhaps when it is needed. A repair respects the
         // quorum.
-        repairs.onFullDiskDamage(node);
+        autoRepair.onFullDiskDamage(node);
         return Outcomes.ok();
       }
       NodeHandle slot = context.nodeHandle(node);
@@ -166,7 +170,7 @@ public final class DiskSpaceMonitor {
                   context.run(
                       () -> {
                         if (slot.status == NodeStatus.QUARANTINED) {
-                          repairs.onFullDiskDamage(node);
+                          autoRepair.onFullDiskDamage(node);
                         }
                       }));
     }

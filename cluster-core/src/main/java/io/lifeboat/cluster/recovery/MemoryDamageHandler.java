@@ -40,6 +40,7 @@ public final class MemoryDamageHandler {
   private final NodeProcesses processes;
   private final DamagedReplicas copies;
   private final RepairService repairs;
+  private final AutoRepair autoRepair;
   private final Map<NodeId, KnownDamage> known = new HashMap<>();
   private CompletableFuture<?> handingOver = CompletableFuture.completedFuture(null);
 
@@ -49,11 +50,13 @@ public final class MemoryDamageHandler {
       ClusterContext context,
       NodeProcesses processes,
       DamagedReplicas copies,
-      RepairService repairs) {
+      RepairService repairs,
+      AutoRepair autoRepair) {
     this.context = context;
     this.processes = processes;
     this.copies = copies;
     this.repairs = repairs;
+    this.autoRepair = autoRepair;
     processes.onOpened(
         (slot, life) ->
             life.probe()
@@ -90,12 +93,12 @@ public final class MemoryDamageHandler {
         new Fact.DamageFound(slot.node, ScanOccasion.READ, List.of(finding), now.keys.size()));
     transferLeadership(slot, life);
     repairs.markSuspect(slot.node, context.facts.nowMicros());
-    repairs.startNext();
+    autoRepair.startNext();
   }
 
   /** Call this a few times a second: the node may have been elected again or restarted. */
   public void tick() {
-    context.leader().filter(repairs::shouldHandOver).ifPresent(this::replaceWrongLeader);
+    context.leader().filter(autoRepair::shouldHandOver).ifPresent(this::replaceWrongLeader);
     known
         .entrySet()
         .removeIf(

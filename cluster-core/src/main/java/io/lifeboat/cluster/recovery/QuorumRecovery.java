@@ -28,10 +28,12 @@ import io.lifeboat.cluster.workload.WriteLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -50,11 +52,12 @@ public record QuorumRecovery(
     Runnable onStateReplaced) {
 
   private static final long SERVE_LIMIT_MS = 15_000;
-  private static final long GLANCE_MS = 20;
+
   private static final Executor FILE_THREAD =
       task -> Thread.ofPlatform().name("quorum-recovery").daemon(true).start(task);
 
-  private record Prepared(PendingRecovery recovery, Fact.LogShape log) {}
+  private record Prepared(
+      PendingRecovery recovery, long validIndex, Map<Long, Operation.Put> uncommitted) {}
 
   /** Completes a recovery that a crash interrupted. Call this before any node starts. */
   public static void completeInterrupted(DataDirectory data, EngineFiles files) throws IOException {
@@ -204,8 +207,14 @@ public record QuorumRecovery(
       Fact.LogShape log =
           context.engine.files().survivingLog(survivor, context.data.of(survivor), scan);
       long term = context.highestLeaderTerm();
+      long valid =
+          context.committedLog().validIndex(log.runs(), log.snapshotIndex(), log.lastIndex());
+      Map<Long, Operation.Put> uncommitted =
+          context.engine.files().puts(context.data.of(survivor), valid + 1, log.lastIndex());
       return new Prepared(
-          PendingRecovery.prepare(context.data, survivor, log.lastIndex(), term), log);
+          PendingRecovery.prepare(context.data, survivor, log.lastIndex(), term),
+          valid,
+          uncommitted);
     } catch (IOException e) {
       throw new CompletionException(e);
     }
@@ -228,11 +237,9 @@ public record QuorumRecovery(
     List<NodeId> retired =
         context.members().stream().filter(node -> !node.equals(survivor.node)).toList();
     context.members().forEach(node -> endFaults(id, node));
-    Fact.LogShape log = prepared.log;
-    long valid =
-        context.committedLog().validIndex(log.runs(), log.snapshotIndex(), log.lastIndex());
+    long valid = prepared.validIndex;
     List<String> undone = context.committedLog().restoresAfter(valid);
-    long lost = writes.onQuorumRecovered(valid, undone.size());
+    long lost = writes.onQuorumRecovered(valid, undone.size(), prepared.uncommitted);
     context.publish(
         new Fact.QuorumRecovered(
             survivor.node, recovery.lastIndex(), retired, lost, recovery.folder(), undone),
@@ -267,19 +274,23 @@ public record QuorumRecovery(
 
   /** Whether the survivor applies a new entry and answers a read, unless the client is cut off. */
   private CompletableFuture<Boolean> awaitService(
-      NodeHandle survivor, long lastIndex, long leftMs) {
-    if (survivor.life == null || leftMs <= 0) {
-      return CompletableFuture.completedFuture(false);
-    }
-    if (survivor.report().appliedIndex() <= lastIndex) {
-      CompletableFuture<Void> pause = new CompletableFuture<>();
-      context.schedule(GLANCE_MS, () -> pause.complete(null));
-      return pause.thenCompose(over -> awaitService(survivor, lastIndex, leftMs - GLANCE_MS));
-    }
+      NodeHandle survivor, long lastIndex, long limitMs) {
+    BooleanSupplier applies =
+        () -> survivor.life != null && survivor.report().appliedIndex() > lastIndex;
+    return context
+        .waitUntil(() -> survivor.life == null || applies.getAsBoolean(), limitMs)
+        .thenCompose(
+            over ->
+                applies.getAsBoolean()
+                    ? answersRead(survivor)
+                    : CompletableFuture.completedFuture(false));
+  }
+
+  private CompletableFuture<Boolean> answersRead(NodeHandle survivor) {
     return !context.topology().isLinked(NodeId.CLIENT, survivor.node)
         ? CompletableFuture.completedFuture(true)
         : sessions
-            .submit(new Operation.Get("recovered"), leftMs)
+            .submit(new Operation.Get("recovered"), SERVE_LIMIT_MS)
             .thenApply(OperationResult.Ok.class::isInstance);
   }
 }

@@ -64,6 +64,10 @@ final class RepairPreconditions {
     if (isParty || (copiesState && !disputed.isEmpty())) {
       return Optional.of(Explanation.STATE_DISPUTED.of(disputed));
     }
+    return riskToLastCopy(node);
+  }
+
+  Optional<Phrase> riskToLastCopy(NodeId node) {
     return context.topology().isLastCopy(node) && context.members().size() > 1
         ? Optional.of(Explanation.LAST_INTACT_COPY.of(node))
         : Optional.empty();
@@ -101,6 +105,13 @@ final class RepairPreconditions {
       return Optional.of(Explanation.REPAIR_NEEDS_RECOVERY.of());
     }
 
+    Topology all = context.topology();
+    if (leader == null
+        && all.running().equals(all.voters())
+        && all.cut().isEmpty()
+        && !all.hasIntactMajority()) {
+      return Optional.of(Explanation.REPAIR_NEEDS_ELECTION.of(node));
+    }
     Set<NodeId> working =
         leader != null && !leader.equals(node)
             ? left.reachableFrom(leader)

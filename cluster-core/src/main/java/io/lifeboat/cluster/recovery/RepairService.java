@@ -14,29 +14,22 @@ import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
-import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,13 +37,9 @@ import org.jspecify.annotations.Nullable;
  * Repairs replicas, one at a time: single records where that is provably safe ({@link
  * RecordRepairer}), or the whole replica, which leaves the cluster, loses its files and joins again
  * as a learner. It starts only if its {@link RepairPreconditions} hold, and keeps the files that it
- * replaces. Repairs are manual, or automatic while the switch is on. Runs on the conductor's
- * thread, except for work with files.
+ * replaces. Runs on the conductor's thread, except for work with files.
  */
 public final class RepairService {
-  private static final long FIRST_PAUSE_MICROS = 2_000_000;
-  private static final long LONGEST_PAUSE_MICROS = 60_000_000;
-
   private final ClusterContext context;
   private final MembershipChanges membership;
   private final NodeProcesses processes;
@@ -61,16 +50,10 @@ public final class RepairService {
   private final StateCopyGuard states;
   private final RepairPreconditions preconditions;
   private final Map<NodeId, Long> outvotedMicros = new ConcurrentHashMap<>();
-  private final Predicate<SwitchName> isOn;
-  private final Map<NodeId, Long> suspects = new ConcurrentHashMap<>();
-  private final Map<NodeId, Backoff> pauses = new HashMap<>();
-  private final Set<NodeId> evenWithoutSwitch = new HashSet<>();
-  private @Nullable NodeId underWay;
-  private int automatic;
-  private boolean repairing;
 
-  /** The pause after a failed repair, which doubles each time. */
-  private record Backoff(long untilMicros, long lastMicros) {}
+  private final Map<NodeId, Long> suspects = new ConcurrentHashMap<>();
+
+  private @Nullable NodeId underWay;
 
   public RepairService(
       ClusterContext context,
@@ -80,8 +63,7 @@ public final class RepairService {
       ScanFindings scans,
       DamagedReplicas injected,
       ReplicaArbiter arbiter,
-      StateCopyGuard states,
-      Predicate<SwitchName> isOn) {
+      StateCopyGuard states) {
     this.context = context;
     this.membership = membership;
     this.processes = processes;
@@ -91,7 +73,6 @@ public final class RepairService {
     this.arbiter = arbiter;
     this.states = states;
     this.preconditions = new RepairPreconditions(context, arbiter);
-    this.isOn = isOn;
   }
 
   private CompletableFuture<Outcome> rejectAsBusy() {
@@ -132,7 +113,7 @@ public final class RepairService {
                   underWay = null;
                   boolean done = end instanceof Outcome.Ok;
                   if (done) {
-                    pauses.remove(slot.node);
+
                     var _ = states.settle();
                   }
                   publishPhase(
@@ -153,17 +134,15 @@ public final class RepairService {
   public CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle slot) {
     return awaitLeader(context.config.electionTimeoutMs())
         .thenCompose(led -> states.settle())
-        .thenCompose(
-            settled -> {
-              // The cluster cannot tell, but the user who caused the error can.
-              if (underWay == null
-                  && arbiter.disputed().contains(slot.node)
-                  && injected.isStateDamaged(slot.node)) {
-                arbiter.decideAgainst(slot.node);
-                states.tick();
-              }
-              return startRebuild(id, slot);
-            });
+        .thenCompose(settled -> startRebuild(id, slot, injected.isStateDamaged(slot.node)));
+  }
+
+  /** Takes a member away, unless its copy may be the only right one. */
+  public CompletableFuture<Outcome> unlessDisputed(
+      NodeId node, Supplier<CompletableFuture<Outcome>> removal) {
+    return arbiter.disputed().contains(node)
+        ? Outcomes.fail(FailReason.UNSAFE, Explanation.STATE_DISPUTED, arbiter.disputed())
+        : removal.get();
   }
 
   /** A transfer of leadership leaves the cluster without a leader for a few milliseconds. */
@@ -172,14 +151,24 @@ public final class RepairService {
         () -> context.leader().isPresent() || !context.topology().hasQuorum(), limitMs);
   }
 
-  private CompletableFuture<Outcome> startRebuild(CommandId id, NodeHandle slot) {
+  CompletableFuture<Outcome> startRebuild(CommandId id, NodeHandle slot) {
+    return startRebuild(id, slot, false);
+  }
+
+  /**
+   * @param undoesFault whether the node's state was damaged on purpose, which ends a dispute
+   */
+  private CompletableFuture<Outcome> startRebuild(
+      CommandId id, NodeHandle slot, boolean undoesFault) {
     if (underWay != null) {
       return rejectAsBusy();
     }
     if (slot.status == NodeStatus.REMOVED) {
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.REMOVED_SO_ADD, slot.node);
     }
-    Optional<Phrase> risk = preconditions.riskToData(slot.node);
+    boolean endsDispute = undoesFault && arbiter.disputed().contains(slot.node);
+    Optional<Phrase> risk =
+        endsDispute ? preconditions.riskToLastCopy(slot.node) : preconditions.riskToData(slot.node);
     if (risk.isPresent()) {
       return CompletableFuture.completedFuture(new Outcome.Fail(FailReason.UNSAFE, risk.get()));
     }
@@ -189,6 +178,10 @@ public final class RepairService {
         copiesState ? copy.validate(slot) : membership.validateRemove(slot.node);
     if (refused != null) {
       return refused;
+    }
+    if (endsDispute) {
+      arbiter.decideAgainst(slot.node);
+      states.tick();
     }
     Long found = foundMicros(slot.node);
     underWay = slot.node;
@@ -323,7 +316,7 @@ public final class RepairService {
         () -> ReplacedFiles.copy(context.data, slot.node));
   }
 
-  private <T> CompletableFuture<T> runOnConductor(Supplier<CompletableFuture<T>> task) {
+  <T> CompletableFuture<T> runOnConductor(Supplier<CompletableFuture<T>> task) {
     CompletableFuture<T> result = new CompletableFuture<>();
     context.run(
         () ->
@@ -355,7 +348,7 @@ public final class RepairService {
             : Explanation.RECORDS_REPAIRED.of(written.repaired(), written.detail()));
   }
 
-  // Automatic repairs
+  // Known damage
 
   /** A replica has found damage in itself. Runs on the conductor's thread. */
   void markSuspect(NodeId node, long foundMicros) {
@@ -378,47 +371,6 @@ public final class RepairService {
     arbiter.onStateReplaced(node);
   }
 
-  /** A scan found damage. Runs on the conductor's thread. */
-  public void onDamageFound(NodeId node) {
-    startNext();
-  }
-
-  /**
-   * Reports that a full disk interrupted writes and damaged this node's files. The cause is known
-   * and resolved, so the node is repaired even if automatic repairs are off.
-   */
-  void onFullDiskDamage(NodeId node) {
-    evenWithoutSwitch.add(node);
-  }
-
-  /**
-   * Reports that a node could not send or apply a record. It cannot lead again before a repair, so
-   * it is repaired even if automatic repairs are off. If no scan finds the damage, it is rebuilt.
-   */
-  public void onRecordWithheld(NodeId node) {
-    NodeHandle slot = context.nodeHandle(node);
-    long generation = slot.generation;
-    CompletableFuture<?> scanned =
-        context.config.hosting().placement() == Placement.HOSTS
-            ? CompletableFuture.completedFuture(null)
-            : scrubbing.scan(slot, ScanOccasion.ON_DEMAND, null);
-    scanned.whenComplete(
-        (result, error) ->
-            context.run(
-                () -> {
-                  if (slot.generation == generation && !isKnownDamaged(node)) {
-                    markSuspect(node, context.facts.nowMicros());
-                  }
-                  evenWithoutSwitch.add(node);
-                  startNext();
-                }));
-  }
-
-  /** Whether a node is being repaired, so that a member may be missing for now. */
-  boolean isRepairInProgress() {
-    return underWay != null || repairing;
-  }
-
   /** Notes when a comparison outvotes a replica. Callable from any thread. */
   public void onFact(Fact fact) {
     if (fact instanceof Fact.ReplicasDiffer differ) {
@@ -428,139 +380,13 @@ public final class RepairService {
     }
   }
 
-  /** Call this a few times a second. */
-  public void tick() {
+  /** Forgets when the replicas that agree again were outvoted. */
+  void forgetSettledVerdicts() {
     outvotedMicros.keySet().retainAll(arbiter.outvoted());
-
-    preconditions.tick(node -> isDue(context.nodeHandle(node)));
-    startNext();
   }
 
-  /** Whether the leader's state is wrong, and an intact voter is ready to take over. */
-  boolean shouldHandOver(NodeHandle leader) {
-    if (!arbiter.outvoted().contains(leader.node) || leader.node.equals(underWay)) {
-      return false;
-    }
-    Topology now = preconditions.replicating();
-    return now.sourcesFor(leader.node).stream().anyMatch(now::canReachQuorum);
-  }
-
-  /** Starts the next repair, if there is one and it is allowed. */
-  void startNext() {
-    context.nodeHandles().stream()
-        .filter(slot -> slot.filesLost)
-        .forEach(slot -> evenWithoutSwitch.add(slot.node));
-    evenWithoutSwitch.removeIf(node -> context.find(node).filter(this::needsRepair).isEmpty());
-    // The others are asked even during a repair, so that they report what they wait for.
-    context.nodeHandles().stream()
-        .filter(slot -> !slot.node.equals(underWay) && mayStart(slot))
-        .findFirst()
-        .filter(next -> !isRepairInProgress())
-        .ifPresent(this::startAutomatically);
-  }
-
-  private boolean isDue(NodeHandle slot) {
-    return needsRepair(slot)
-        && (isOn.test(SwitchName.AUTO_REPAIR) || evenWithoutSwitch.contains(slot.node));
-  }
-
-  private boolean needsRepair(NodeHandle slot) {
-    boolean up = slot.status == NodeStatus.RUNNING && slot.life != null;
-    return slot.status == NodeStatus.QUARANTINED || (up && isKnownDamaged(slot.node));
-  }
-
-  private boolean mayStart(NodeHandle slot) {
-    Backoff pause = pauses.get(slot.node);
-    return isDue(slot)
-        && slot.busyWith == null
-        && preconditions.mayStart(slot.node)
-        && (pause == null || context.facts.nowMicros() >= pause.untilMicros)
-        && !(membership.isChanging() && needsRebuild(slot));
-  }
-
-  /** Whether it is known in advance that copies of single records cannot repair the node. */
-  private boolean needsRebuild(NodeHandle slot) {
-    return !supportsRecordRepair()
-        || scans
-            .damage(slot.node)
-            .map(damage -> RecordRepairer.findUnrepairableDamage(damage.scan()).isPresent())
-            .orElse(slot.status != NodeStatus.QUARANTINED);
-  }
-
-  private boolean supportsRecordRepair() {
-    return context.config.hosting().placement() != Placement.HOSTS
-        && context.engine.has(Engine.Capability.JOURNAL);
-  }
-
-  private CompletableFuture<Outcome> repair(CommandId id, NodeHandle slot) {
-    if (supportsRecordRepair() && slot.status == NodeStatus.QUARANTINED) {
-      return repairRecordsOrRebuild(id, slot);
-    }
-    if (!supportsRecordRepair() || scans.damage(slot.node).isEmpty()) {
-      return startRebuild(id, slot);
-    }
-    return processes
-        .stop(id, slot)
-        .thenCompose(
-            stopped ->
-                stopped instanceof Outcome.Ok
-                    ? runOnConductor(() -> quarantineAndRepair(id, slot))
-                    : CompletableFuture.completedFuture(stopped));
-  }
-
-  /** The cluster may change while its states are compared, so the conditions are checked again. */
-  private void startAutomatically(NodeHandle slot) {
-    repairing = true;
-    states
-        .settle()
-        .thenCompose(
-            settled ->
-                underWay == null && mayStart(slot)
-                    ? repair(new CommandId("repair-" + ++automatic), slot)
-                    : Outcomes.ok())
-        .whenComplete(
-            (outcome, error) ->
-                context.run(
-                    () -> {
-                      repairing = false;
-                      if (!(outcome instanceof Outcome.Ok)) {
-                        backOff(slot.node);
-                      }
-                    }));
-  }
-
-  /**
-   * Quarantines a node that ran with damaged files, and repairs it. It stays stopped until then.
-   */
-  private CompletableFuture<Outcome> quarantineAndRepair(CommandId id, NodeHandle slot) {
-    Phrase reason =
-        scans
-            .damage(slot.node)
-            .map(damage -> ScanFindings.refusalReason(damage.scan()))
-            .orElseGet(Explanation.FILES_DAMAGED::of);
-    slot.status = NodeStatus.QUARANTINED;
-    context.publish(new Fact.NodeQuarantined(slot.node, reason), id);
-    return repairRecordsOrRebuild(id, slot);
-  }
-
-  private CompletableFuture<Outcome> repairRecordsOrRebuild(CommandId id, NodeHandle slot) {
-    if (needsRebuild(slot)) {
-      return startRebuild(id, slot);
-    }
-    return repairRecords(id, slot)
-        .thenCompose(
-            outcome ->
-                runOnConductor(
-                    () ->
-                        outcome instanceof Outcome.Ok
-                            ? processes.startManually(id, slot)
-                            : startRebuild(id, slot)));
-  }
-
-  private void backOff(NodeId node) {
-    Backoff before = pauses.get(node);
-    long length =
-        before == null ? FIRST_PAUSE_MICROS : Math.min(LONGEST_PAUSE_MICROS, 2 * before.lastMicros);
-    pauses.put(node, new Backoff(context.facts.nowMicros() + length, length));
+  /** The node that is being repaired, or null. */
+  @Nullable NodeId underWay() {
+    return underWay;
   }
 }

@@ -46,7 +46,7 @@ public final class StateCopyGuard {
   /** A process holds one captured state, so its compactions run one after the other. */
   private final Map<NodeProcess, CompletableFuture<?>> compactions = new HashMap<>();
 
-  /** The processes that have been told to keep their state to themselves. */
+  /** The processes that have been asked to keep their state to themselves. */
   private final Map<NodeId, NodeProcess> withholding = new HashMap<>();
 
   public StateCopyGuard(

@@ -62,7 +62,7 @@ final class ClientRequests {
               if (context.config.dataDirectory() == null) {
                 writes.recordWrite(key, value, result);
               } else {
-                writes.recordUnauditedWrite(result);
+                writes.recordUnauditedWrite(key, value, result);
               }
               return Outcomes.of(result);
             });

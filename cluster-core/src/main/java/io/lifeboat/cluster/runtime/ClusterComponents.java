@@ -56,6 +56,7 @@ import io.lifeboat.cluster.process.ExternalNodeFactory;
 import io.lifeboat.cluster.process.LocalMachine;
 import io.lifeboat.cluster.process.LocalNodeFactory;
 import io.lifeboat.cluster.process.ProcessNodeFactory;
+import io.lifeboat.cluster.recovery.AutoRepair;
 import io.lifeboat.cluster.recovery.BackupService;
 import io.lifeboat.cluster.recovery.DigestBarrier;
 import io.lifeboat.cluster.recovery.DiskSpaceMonitor;
@@ -104,6 +105,7 @@ final class ClusterComponents {
   final ReplicaComparison comparison;
   final StateCopyGuard states;
   final RepairService repairs;
+  final AutoRepair autoRepair;
   final AutoCompaction compaction;
   final MemoryDamageHandler memory;
   final BackupService backups;
@@ -203,23 +205,25 @@ final class ClusterComponents {
     this.states = new StateCopyGuard(context, comparison, arbiter);
     context.facts.observe(states::onFact);
     this.repairs =
-        new RepairService(
+        new RepairService(context, membership, processes, scans, findings, copies, arbiter, states);
+    this.autoRepair =
+        new AutoRepair(
             context,
+            repairs,
             membership,
             processes,
             scans,
             findings,
-            copies,
             arbiter,
             states,
             switchesOn::contains);
     context.facts.observe(repairs::onFact);
     context.setDamageCheck(repairs::isKnownDamaged);
-    this.disks = DiskSpaceMonitor.of(context, processes, repairs);
+    this.disks = DiskSpaceMonitor.of(context, processes, repairs, autoRepair);
     this.compaction = new AutoCompaction(context, scans, states, this::isKnownDamaged);
-    scans.onDamage(repairs::onDamageFound);
-    leaders.onWithheld(repairs::onRecordWithheld);
-    this.memory = new MemoryDamageHandler(context, processes, copies, repairs);
+    scans.onDamage(autoRepair::onDamageFound);
+    leaders.onWithheld(autoRepair::onRecordWithheld);
+    this.memory = new MemoryDamageHandler(context, processes, copies, repairs, autoRepair);
 
     ReplicatedSettings settings =
         new ReplicatedSettings(context::replicas, sessions::submit, facts::nowMicros, context::run);

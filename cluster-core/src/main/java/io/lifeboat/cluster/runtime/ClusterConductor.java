@@ -117,7 +117,7 @@ final class ClusterConductor implements AutoCloseable {
           }
           threads.scheduleEvery(CARE_MS, parts.scans::startIfDue);
           threads.scheduleEvery(CARE_MS, parts.states::tick);
-          threads.scheduleEvery(CARE_MS, parts.repairs::tick);
+          threads.scheduleEvery(CARE_MS, parts.autoRepair::tick);
           threads.scheduleEvery(CARE_MS, parts.compaction::tick);
           threads.scheduleEvery(CARE_MS, parts.memory::tick);
           threads.scheduleEvery(DIGESTS_MS, parts.sampler::sampleSuspicions);

@@ -114,9 +114,10 @@ record CommandHandlers(
       case OperatorCommand.ClientRead(String key) -> clients.read(key);
       case OperatorCommand.LocalRead(NodeId node, String key) -> clients.readLocally(node, key);
       case OperatorCommand.AddNode(NodeId node) -> membership.add(id, node);
-      case OperatorCommand.RemoveNode(NodeId node) -> membership.remove(id, node);
+      case OperatorCommand.RemoveNode(NodeId node) ->
+          repairs.unlessDisputed(node, () -> membership.remove(id, node));
       case OperatorCommand.ReplaceNode(NodeId node, NodeId with) ->
-          membership.replace(id, node, with);
+          repairs.unlessDisputed(node, () -> membership.replace(id, node, with));
       case OperatorCommand.RecoverQuorum(NodeId node) ->
           quorum.recover(id, context.nodeHandle(node));
       case OperatorCommand.InspectLog inspect -> logs.inspect(id, inspect);
@@ -132,7 +133,7 @@ record CommandHandlers(
       case OperatorCommand.RenewCertificates() -> identities.renew(id);
       case OperatorCommand.BackUp() -> backups.backUp(id);
       case OperatorCommand.VerifyBackup(String name) -> backups.verify(id, name);
-      case OperatorCommand.RestoreBackup(String name) -> backups.restore(id, name);
+      case OperatorCommand.RestoreBackup c -> backups.restore(id, c.name(), c.replacesData());
     };
   }
 

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.workload.WriteLedger;
+import java.util.Map;
 
 /** Makes the parts that remember terms and revisions forget them when the history restarts. */
 record HistoryRestarts(
@@ -25,6 +26,6 @@ record HistoryRestarts(
 
   @Override
   public void onResumed(long revision) {
-    writes.onQuorumRecovered(revision, 0);
+    writes.onQuorumRecovered(revision, 0, Map.of());
   }
 }

@@ -27,6 +27,8 @@ final class RecentEvents {
   private final Compactions compactions = new Compactions();
   private long configurationTerm;
   private long configurationIndex;
+  private boolean isRecovering;
+  private volatile long survivorStarted;
 
   /**
    * An event.
@@ -59,7 +61,14 @@ final class RecentEvents {
       }
       case Fact.MessageSent sent when sent.message() == MessageKind.INSTALL ->
           add(record, EventKind.SNAPSHOT_SENT, sent.from(), sent.to());
-      case Fact.NodeStarted started -> add(record, EventKind.NODE_STARTED, started.node(), null);
+      case Fact.QuorumRecovered _ -> isRecovering = true;
+      case Fact.NodeStarted started -> {
+        add(record, EventKind.NODE_STARTED, started.node(), null);
+        if (isRecovering) {
+          survivorStarted = record.sequence();
+        }
+        isRecovering = false;
+      }
       case Fact.DamageFound found -> add(record, EventKind.DAMAGE_FOUND, found.node(), null);
       case Fact.RepairChanged repair when repair.phase() == RepairPhase.STARTED ->
           add(record, EventKind.REPAIR_STARTED, repair.node(), null);
@@ -77,6 +86,13 @@ final class RecentEvents {
         // No step waits for other facts.
       }
     }
+  }
+
+  /**
+   * The number of the fact that the survivor of the last recovery has started, or 0. Thread-safe.
+   */
+  long survivorStarted() {
+    return survivorStarted;
   }
 
   /** A later leader may put its configuration at or below the index of one that was truncated. */

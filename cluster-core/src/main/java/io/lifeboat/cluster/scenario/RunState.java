@@ -225,6 +225,10 @@ final class RunState implements FactListener {
     }
   }
 
+  long survivorStarted() {
+    return events.survivorStarted();
+  }
+
   /** Makes the nodes of this event the targets "event-node" and "event-peer". */
   void setTargetEvent(RecentEvents.@Nullable Event event) {
     lock.lock();

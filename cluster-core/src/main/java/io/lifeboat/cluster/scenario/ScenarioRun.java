@@ -294,9 +294,12 @@ final class ScenarioRun {
     }
     NodeId leader = state.queryRecovery(RecoveryState::leader).orElse(null);
     NodeId wanted = wait.trigger.node();
+    // A recovery ends only when it serves, but a later step may wait for the survivor's election.
+    long sequence =
+        state.survivorStarted() > eventsAfter ? state.survivorStarted() : state.lastSequence();
     return steps.subList(0, wait.index).stream().allMatch(this::hasEnded)
             && (wanted == null || wanted.equals(leader))
-        ? new RecentEvents.Event(state.lastSequence(), EventKind.STEPS_ENDED, leader, null)
+        ? new RecentEvents.Event(sequence, EventKind.STEPS_ENDED, leader, null)
         : null;
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.workload;
 
 import io.lifeboat.cluster.checker.ReadAudit;
 import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.keyvalue.Versioned;
@@ -32,8 +33,7 @@ public final class WriteLedger {
   /** The book that applies if the restore in progress takes effect. */
   private @Nullable Generation ifRestored;
 
-  /** The log indices of the acknowledged writes. */
-  private final BitSet indices = new BitSet();
+  private final AcknowledgedIndices indices = new AcknowledgedIndices();
 
   private long unaudited;
   private long lostInRecoveries;
@@ -188,20 +188,13 @@ public final class WriteLedger {
    */
   public synchronized void recordWrite(String key, String value, OperationResult result) {
     generations().forEach(each -> each.note(key, value, result));
-    recordIndex(result);
+    indices.add(key, value, result);
   }
 
   /** Records a write whose key is not read back. It counts only if a recovery loses it. */
-  public synchronized void recordUnauditedWrite(OperationResult result) {
+  public synchronized void recordUnauditedWrite(String key, String value, OperationResult result) {
     unaudited += result instanceof OperationResult.Ok ? 1 : 0;
-    recordIndex(result);
-  }
-
-  private void recordIndex(OperationResult result) {
-    Versioned entry = result instanceof OperationResult.Ok ok ? ok.entry() : null;
-    if (entry != null) {
-      indices.set(Math.clamp(entry.version(), 0, Integer.MAX_VALUE - 1));
-    }
+    indices.add(key, value, result);
   }
 
   private List<Generation> generations() {
@@ -218,9 +211,11 @@ public final class WriteLedger {
    * The history continues from a log that agrees with the old one only up to this index.
    *
    * @param undoneRestores how many restores came after it
-   * @return how many acknowledged writes came after it
+   * @param uncommitted the writes that this log has after it, by index
+   * @return how many acknowledged writes are lost
    */
-  public synchronized long onQuorumRecovered(long keptIndex, int undoneRestores) {
+  public synchronized long onQuorumRecovered(
+      long keptIndex, int undoneRestores, Map<Long, Operation.Put> uncommitted) {
     for (int i = 0; i < undoneRestores; i++) {
       book = Objects.requireNonNullElse(book.replaced, book);
       restores++;
@@ -228,9 +223,7 @@ public final class WriteLedger {
     for (Generation each : generations()) {
       each.accounts.values().forEach(account -> account.forgetAfter(keptIndex));
     }
-    int from = Math.clamp(keptIndex + 1, 0, indices.length());
-    long lost = indices.get(from, indices.length()).cardinality();
-    indices.clear(from, indices.length());
+    long lost = indices.truncate(keptIndex, uncommitted);
     lostInRecoveries += lost;
     return lost;
   }
@@ -312,7 +305,7 @@ public final class WriteLedger {
     return new Fact.WritesCounted(
         book.restoredOver + book.acknowledged + unaudited,
         doubtful ? null : (Long) lost,
-        indices.isEmpty() ? null : Long.valueOf(indices.length() - 1L));
+        indices.highest());
   }
 
   public synchronized ReadAudit readAudit() {

@@ -141,15 +141,16 @@ class QuorumRecoveryTest {
       run.ok(new NemesisCommand.PartitionNodes(Set.of(survivor), Set.copyOf(others), 0));
       // Processes learn of the partition a moment later, and would still commit these writes.
       run.facts.await(Fact.FaultChanged.class, fault -> fault.phase() == FaultPhase.VERIFIED);
+      List<String> retried = List.of("a", "b", "c", "d", "e", "f");
       List<Outcome> sent =
-          List.of("a", "b", "c", "d", "e", "f").stream()
+          retried.stream()
               .map(key -> run.cluster.submit(new OperatorCommand.ClientWrite(key, "lost")))
               .toList()
               .stream()
               .map(submitted -> submitted.outcome().toCompletableFuture().join())
               .toList();
       write(run, "lost", 80);
-      long lacking = 80 + sent.stream().filter(Outcome.Ok.class::isInstance).count();
+
       assertRefused(run, new OperatorCommand.RecoverQuorum(survivor), Explanation.QUORUM_EXISTS);
       // The leader of the later term stays behind the partition.
       NodeId frozen = others.get(run.leader().equals(others.getFirst()) ? 1 : 0);
@@ -158,6 +159,17 @@ class QuorumRecoveryTest {
       run.ok(new OperatorCommand.RecoverQuorum(survivor));
 
       Fact.QuorumRecovered recovered = run.facts.await(Fact.QuorumRecovered.class, f -> true);
+      run.served();
+      long lacking =
+          80
+              + retried.stream()
+                  .filter(key -> sent.get(retried.indexOf(key)) instanceof Outcome.Ok)
+                  .filter(
+                      key ->
+                          run.outcome(new OperatorCommand.ClientRead(key))
+                              .detail()
+                              .equals("no value"))
+                  .count();
       assertThat(recovered.lostWrites()).isEqualTo(lacking);
       assertThat(recovered.retired()).containsExactlyInAnyOrderElementsOf(others);
       run.ok(new NemesisCommand.HealAll(""));

@@ -212,6 +212,13 @@ class StateClusterTest {
       assertThat(watch.all(Fact.BackupWritten.class).getLast().backup().keys())
           .as("what was replaced")
           .isEqualTo(KEYS + 1);
+
+      String replaced = watch.all(Fact.BackupWritten.class).getLast().backup().name();
+      ask(fresh, new OperatorCommand.BackUp());
+      assertThat(ask(fresh, new OperatorCommand.RestoreBackup(replaced, true)))
+          .isInstanceOf(Outcome.Ok.class);
+      assertThat(ask(fresh, new OperatorCommand.ClientRead("after")).detail())
+          .startsWith("the backup (");
     }
   }
 

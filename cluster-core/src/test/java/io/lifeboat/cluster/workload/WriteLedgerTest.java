@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.checker.ReadAudit;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.keyvalue.Versioned;
@@ -239,7 +240,7 @@ class WriteLedgerTest {
     ledger.onRestoreFinished(true);
     ledger.recordWrite("a", "w", new OperationResult.Ok(new Versioned("w", 9, 5), NodeId.of(1), 1));
 
-    assertThat(ledger.onQuorumRecovered(5, 1)).isEqualTo(1);
+    assertThat(ledger.onQuorumRecovered(5, 1, Map.of())).isEqualTo(1);
     assertThat(audit("a", 5))
         .extracting(
             WriteAudit::acknowledged,
@@ -250,12 +251,31 @@ class WriteLedgerTest {
   }
 
   @Test
+  void retriedWriteSurvivesWithItsFirstAttempt() {
+    acknowledge("a", 2);
+    ledger.recordWrite(
+        "a", "retried", new OperationResult.Ok(new Versioned("retried", 5, 3), NodeId.of(2), 2));
+    ledger.recordWrite(
+        "a", "later", new OperationResult.Ok(new Versioned("later", 6, 4), NodeId.of(2), 2));
+    Map<Long, Operation.Put> uncommitted =
+        Map.of(3L, new Operation.Put("a", "retried"), 4L, new Operation.Put("b", "later"));
+
+    assertThat(ledger.onQuorumRecovered(2, 0, uncommitted)).isEqualTo(1);
+    assertThat(
+            ledger
+                .audit(Map.of("a", new WriteLedger.ReadBack.Found(new Versioned("retried", 3, 3))))
+                .lost())
+        .isEqualTo(1);
+    assertThat(ledger.onQuorumRecovered(2, 0, Map.of())).isEqualTo(1);
+  }
+
+  @Test
   void unreadKeyLeavesTheLossUnknownUnlessOneIsProved() {
     acknowledge("a", 2);
     assertThat(audit("a", 2).lostIfKnown()).isZero();
     assertThat(ledger.audit(Map.of()).lostIfKnown()).isNull();
 
-    ledger.onQuorumRecovered(1, 0);
+    ledger.onQuorumRecovered(1, 0, Map.of());
     assertThat(ledger.audit(Map.of()).lostIfKnown()).isEqualTo(1);
   }
 }

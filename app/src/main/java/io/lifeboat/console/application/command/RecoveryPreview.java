@@ -4,15 +4,12 @@ import static io.lifeboat.console.application.state.narration.Wording.joinSenten
 
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Text;
-import java.util.List;
 import java.util.Set;
 
 /** Describes what commands for damage, detection and repair would do. */
@@ -30,20 +27,13 @@ final class RecoveryPreview {
       case OperatorCommand.BackUp _ -> Text.of(CommandMsg.PREVIEW_BACK_UP);
       case OperatorCommand.VerifyBackup c -> Text.of(CommandMsg.PREVIEW_VERIFY_BACKUP, c.name());
       case OperatorCommand.RestoreBackup c when c.name().equals(OperatorCommand.LATEST_BACKUP) ->
-          describeRestore(state.detection().backups());
-      case OperatorCommand.RestoreBackup c -> Text.of(CommandMsg.PREVIEW_RESTORE, c.name());
+          Text.of(CommandMsg.PREVIEW_RESTORE_LATEST);
+      case OperatorCommand.RestoreBackup c ->
+          Text.of(
+              c.replacesData() ? CommandMsg.PREVIEW_RESTORE_OVER : CommandMsg.PREVIEW_RESTORE,
+              c.name());
       default -> throw new IllegalArgumentException(command + " is previewed elsewhere");
     };
-  }
-
-  private static Text describeRestore(List<DetectionView.BackupView> backups) {
-    Text what = Text.of(CommandMsg.PREVIEW_RESTORE_LATEST);
-    if (backups.isEmpty()) {
-      return what;
-    }
-    BackupInfo newest = backups.getLast().backup();
-    return joinSentences(
-        what, Text.of(CommandMsg.PREVIEW_NEWEST_BACKUP, newest.name(), newest.index()));
   }
 
   static Text describeDamage(DamageFiles command, ConsoleState state) {

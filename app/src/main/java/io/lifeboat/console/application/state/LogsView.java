@@ -32,6 +32,22 @@ public record LogsView(
     disks = NodeMap.copyOf(disks);
   }
 
+  public LogsView withLogs(Map<NodeId, NodeLog> next) {
+    return new LogsView(next, replication, transfers, disks, slots, committed);
+  }
+
+  public LogsView withReplication(Map<NodeId, ReplicationView> next) {
+    return new LogsView(logs, next, transfers, disks, slots, committed);
+  }
+
+  public LogsView withTransfers(Map<NodeId, SnapshotTransfer> next) {
+    return new LogsView(logs, replication, next, disks, slots, committed);
+  }
+
+  public LogsView withDisks(Map<NodeId, Fact.DiskSpace> next) {
+    return new LogsView(logs, replication, transfers, next, slots, committed);
+  }
+
   public LogsView with(SlotsView next) {
     return new LogsView(logs, replication, transfers, disks, next, committed);
   }

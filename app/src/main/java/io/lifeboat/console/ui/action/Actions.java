@@ -55,6 +55,7 @@ import io.lifeboat.console.application.command.healing.HealingProcedure;
 import io.lifeboat.console.application.command.healing.NodeRepair;
 import io.lifeboat.console.application.etcd.EtcdctlCommands;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.DetectionMsg;
@@ -256,6 +257,11 @@ public final class Actions {
         "repair", Text.of(CommandMsg.ACTION_REPAIR, node), item.command(), refusal, item.preview());
   }
 
+  /** Scans the files of every member. */
+  public List<Command> scanAll() {
+    return latest.get().members().all().stream().sorted().<Command>map(ScrubNode::new).toList();
+  }
+
   /** Groups the currently possible commands for one button. */
   public ActionGroup group(List<Command> commands) {
     ConsoleState state = latest.get();
@@ -277,11 +283,21 @@ public final class Actions {
   public void submit(Command command) {
     if (command instanceof RecoverQuorum recovery && isPossible(command, latest.get())) {
       onDataLoss.accept(recoverQuorum(recovery.node()));
-    } else if (command.equals(RESTORE_LATEST) && isPossible(command, latest.get())) {
-      onDataLoss.accept(restoreLatest());
+    } else if (command instanceof OperatorCommand.RestoreBackup restore
+        && restore.replacesData()
+        && isPossible(command, latest.get())) {
+      onDataLoss.accept(item("restore", pinned(restore)));
     } else {
       confirm(command);
     }
+  }
+
+  /** Names the newest backup, because another one may be written while the user decides. */
+  private Command pinned(OperatorCommand.RestoreBackup restore) {
+    List<DetectionView.BackupView> backups = latest.get().detection().backups();
+    return restore.equals(RESTORE_LATEST) && !backups.isEmpty()
+        ? new OperatorCommand.RestoreBackup(backups.getLast().backup().name(), true)
+        : restore;
   }
 
   /** Submits a command without a further question. */

@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.detection;
 
-import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.RestoreBackup;
 import io.lifeboat.cluster.command.OperatorCommand.VerifyBackup;
 import io.lifeboat.cluster.model.BackupInfo;
@@ -16,8 +15,6 @@ import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,15 +128,15 @@ final class HistoryPage extends VBox {
       backups.add(placeholder(DetectionPanelMsg.BACKUPS_NONE), 0, 0);
       return;
     }
-    BackupView newest = Collections.max(all, Comparator.comparingLong(BackupView::writtenMicros));
+
     int line = 0;
     for (BackupView view : all) {
-      backups.addRow(line++, backupCells(view, view.equals(newest)));
+      backups.addRow(line++, backupCells(view));
     }
     showBackupButtons();
   }
 
-  private Node[] backupCells(BackupView view, boolean isNewest) {
+  private Node[] backupCells(BackupView view) {
     BackupInfo backup = view.backup();
     String damage = view.damage();
     IntegrityMark mark = new IntegrityMark();
@@ -156,9 +153,7 @@ final class HistoryPage extends VBox {
     for (ActionItem item :
         List.of(
             actions.item("verify", new VerifyBackup(backup.name())),
-            actions.item(
-                "restore",
-                new RestoreBackup(isNewest ? OperatorCommand.LATEST_BACKUP : backup.name())))) {
+            actions.item("restore", new RestoreBackup(backup.name(), true)))) {
       ActionButton button =
           new ActionButton(item.id() + "-" + backup.name(), () -> actions.submit(item.command()));
       button.button().getStyleClass().add("small");

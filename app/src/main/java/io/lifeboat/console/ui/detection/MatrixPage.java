@@ -6,7 +6,6 @@ import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RepairRecords;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.action.ActionGroup;
 import io.lifeboat.console.ui.action.ActionItem;
@@ -126,10 +125,7 @@ final class MatrixPage extends VBox {
     if (node != null) {
       model.findOtherDamagedNode(node).ifPresent(damaged -> disableRepairs(node, damaged));
     }
-    List<Command> all = new ArrayList<>();
-    state.nodes().stream()
-        .filter(each -> each.status() != NodeStatus.REMOVED)
-        .forEach(each -> all.add(new ScrubNode(each.node())));
+    List<Command> all = actions.scanAll();
     if (!all.isEmpty()) {
       ActionGroup group = actions.group(all);
       scrubs = group.possible();

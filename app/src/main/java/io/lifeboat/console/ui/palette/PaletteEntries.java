@@ -9,9 +9,12 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.HealingMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.action.ActionGroup;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.keys.ShellCommand;
@@ -69,15 +72,22 @@ public final class PaletteEntries {
     long duration = display.faultDurationMsProperty().get();
     NodeId selected = display.selected();
     if (selected != null) {
-      actions.forNode(selected, duration).forEach(item -> all.add(entry(item, "")));
-      all.add(entry(actions.repair(selected), ""));
-      actions.recovery(selected).forEach(item -> all.add(entry(item, "")));
-      actions.dataFaults(selected).forEach(item -> all.add(entry(item, "")));
-      all.add(entry(actions.slowDisk(selected), ""));
-      Stream.of(Hazard.values())
-          .forEach(hazard -> all.add(entry(actions.hazard(hazard, selected), "")));
+      all.addAll(nodeEntries(selected, duration));
     }
     actions.forCluster(duration).forEach(item -> all.add(entry(item, "")));
+    if (!actions.scanAll().isEmpty()) {
+      ActionGroup scans = actions.group(actions.scanAll());
+      all.add(
+          new PaletteEntry(
+              i18n.text(DetectionPanelMsg.SCRUB_ALL),
+              i18n.text(
+                  scans.isPossible()
+                      ? Text.of(DetectionPanelMsg.SCRUB_ALL_LINE)
+                      : scans.statusText()),
+              "",
+              scans.isPossible(),
+              () -> scans.possible().forEach(actions::submit)));
+    }
     if (!state.ledger().hidden()) {
       ActionItem heal = actions.healAll();
       all.add(
@@ -118,8 +128,7 @@ public final class PaletteEntries {
     ofParts.forEach(part -> all.addAll(part.get()));
     for (NodeView node : state.nodes()) {
       if (!node.node().equals(selected)) {
-        actions.forNode(node.node(), duration).forEach(item -> all.add(entry(item, "")));
-        all.add(entry(actions.recoverQuorum(node.node()), ""));
+        all.addAll(nodeEntries(node.node(), duration));
       }
     }
     NodeId leader = state.service().leader();
@@ -127,6 +136,16 @@ public final class PaletteEntries {
       all.addAll(leaderEntries(leader, duration));
     }
     return all;
+  }
+
+  private List<PaletteEntry> nodeEntries(NodeId node, long duration) {
+    List<ActionItem> items = new ArrayList<>(actions.forNode(node, duration));
+    items.add(actions.repair(node));
+    items.addAll(actions.recovery(node));
+    items.addAll(actions.dataFaults(node));
+    items.add(actions.slowDisk(node));
+    Stream.of(Hazard.values()).forEach(hazard -> items.add(actions.hazard(hazard, node)));
+    return items.stream().map(item -> entry(item, "")).toList();
   }
 
   /** The actions on the leader once more, so that "Kill leader" is found without its number. */

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.engine.JournaledNodeProcess;
+import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.journal.AcknowledgedState;
 import io.lifeboat.cluster.journal.ChecksumFileDamagedException;
@@ -22,6 +23,7 @@ import io.lifeboat.cluster.model.ScanVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -131,6 +133,11 @@ final class AtomixFiles implements EngineFiles {
   public Fact.LogShape survivingLog(NodeId node, Path directory, ScanResult scan)
       throws IOException {
     return SurvivorFiles.survivingLog(node, directory, scan);
+  }
+
+  @Override
+  public Map<Long, Operation.Put> puts(Path directory, long fromIndex, long toIndex) {
+    return new JournalFiles(directory).puts(fromIndex, toIndex);
   }
 
   @Override

@@ -1,8 +1,12 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
+import io.atomix.protocols.raft.storage.log.entry.OperationEntry;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
+import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.journal.SegmentFile;
+import io.lifeboat.cluster.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.keyvalue.KeyValueOperations;
 import io.lifeboat.cluster.model.LogEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +14,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,17 +48,35 @@ final class JournalFiles {
    * @param lastIndex the end of the log; later bytes in the files do not belong to it
    */
   List<LogEntry> entries(long from, int count, long lastIndex) {
+    return map(from, Math.min(lastIndex, from + count - 1), JournalFiles::describe);
+  }
+
+  /** The clients' writes in a range, by index. */
+  Map<Long, Operation.Put> puts(long from, long to) {
+    Map<Long, Operation.Put> puts = new TreeMap<>();
+    for (Map.Entry<Long, byte[]> each : map(from, to, Map::entry)) {
+      if (decode(each.getValue()) instanceof OperationEntry entry
+          && entry.operation().id().id().equals(KeyValueOperations.PUT.id())) {
+        puts.put(
+            each.getKey(), KeyValueCodec.decodePut(entry.operation().value(), Operation.Put::new));
+      }
+    }
+    return puts;
+  }
+
+  private <T> List<T> map(long from, long to, BiFunction<Long, byte[], T> convert) {
     try {
-      return read(from, count, lastIndex);
+      List<T> entries = new ArrayList<>();
+      read(from, to, (index, bytes) -> entries.add(convert.apply(index, bytes)));
+      return entries;
     } catch (IOException e) {
       throw new UncheckedIOException("the journal's files cannot be read", e);
     }
   }
 
-  private List<LogEntry> read(long from, int count, long lastIndex) throws IOException {
+  private void read(long from, long to, BiConsumer<Long, byte[]> entries) throws IOException {
     List<SegmentFile.Name> files = segments.list();
-    List<LogEntry> entries = new ArrayList<>();
-    long to = Math.min(lastIndex, from + count - 1);
+
     for (int i = 0; i < files.size(); i++) {
       long begins = files.get(i).firstIndex();
       long ends = i == files.size() - 1 ? to : Math.min(to, files.get(i + 1).firstIndex() - 1);
@@ -58,10 +84,10 @@ final class JournalFiles {
         read(files.get(i), Math.max(from, begins), ends, entries);
       }
     }
-    return entries;
   }
 
-  private static void read(SegmentFile.Name file, long from, long to, List<LogEntry> entries)
+  private static void read(
+      SegmentFile.Name file, long from, long to, BiConsumer<Long, byte[]> entries)
       throws IOException {
     try (SegmentFile segment = SegmentFile.open(file)) {
       for (long index = from; index <= to; index++) {
@@ -69,19 +95,21 @@ final class JournalFiles {
         if (bytes == null) {
           return;
         }
-        int size = bytes.length + ENTRY_HEADER;
-        RaftLogEntry entry = decode(bytes);
-        entries.add(
-            new LogEntry(
-                index,
-                entry.term(),
-                LogEntryFormatter.type(entry),
-                size,
-                LogEntryFormatter.summary(index, entry)));
+        entries.accept(index, bytes);
       }
     } catch (NoSuchFileException compactedMeanwhile) {
       LOG.debug("Entries were compacted while they were read", compactedMeanwhile);
     }
+  }
+
+  private static LogEntry describe(long index, byte[] bytes) {
+    RaftLogEntry entry = decode(bytes);
+    return new LogEntry(
+        index,
+        entry.term(),
+        LogEntryFormatter.type(entry),
+        bytes.length + ENTRY_HEADER,
+        LogEntryFormatter.summary(index, entry));
   }
 
   private static RaftLogEntry decode(byte[] bytes) {

@@ -9,9 +9,13 @@ import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.console.application.state.alarm.AlarmContext.Phase;
 import io.lifeboat.console.application.state.alarm.AlarmContext.Replica;
 import io.lifeboat.console.application.text.Text;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,12 +141,16 @@ record AlarmConditionMonitor(
     }
     nextProgress.addSignalsTo(found);
     if (!areLinksHealthy(nextLinks, after)) {
+      Set<NodeId> linked =
+          signals.keySet().stream().anyMatch(key -> key.kind() == AlarmKind.LINK_DEGRADED)
+              ? watchedNodes(after)
+              : running.keySet();
       nextLinks
-          .degradedUntil(after, running.keySet())
+          .degradedUntil(after, linked)
           .forEach(
               (subject, until) -> {
                 found.addUntil(key(subject), until);
-                NetworkGroups.cutTitle(subject, running.keySet(), after.cut())
+                NetworkGroups.cutTitle(subject, linked, after.cut())
                     .ifPresent(title -> found.setTitle(key(subject), title));
               });
     }
@@ -228,6 +236,16 @@ record AlarmConditionMonitor(
       first = Math.min(first, signal.untilMicros());
     }
     return first;
+  }
+
+  /** A cut link stays cut when one of its nodes stops, so its alarm must not clear. */
+  private static Set<NodeId> watchedNodes(AlarmContext now) {
+    Set<NodeId> nodes = new HashSet<>();
+    now.cut().forEach(link -> Collections.addAll(nodes, link.from(), link.to()));
+    return now.replicas().stream()
+        .filter(replica -> replica.runs() || nodes.contains(replica.node()))
+        .map(Replica::node)
+        .collect(Collectors.toSet());
   }
 
   private static boolean areLinksHealthy(LinkHealth health, AlarmContext now) {

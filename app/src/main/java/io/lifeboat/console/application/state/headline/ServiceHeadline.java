@@ -24,12 +24,16 @@ final class ServiceHeadline {
   /** Who leads, for a headline without an event. */
   static Text describeLeader(ConsoleState state) {
     NodeId leader = state.service().leader();
-    if (leader == null) {
+    if (leader == null || (!isUnserved(state) && isCutFromClients(leader, state))) {
       return describeEffect(state);
     }
     return isUnserved(state)
         ? Text.of(HeadlineMsg.LEADS_UNSERVED, leader)
         : Text.of(HeadlineMsg.NORMAL, leader, runningCount(state), state.members().all().size());
+  }
+
+  private static boolean isCutFromClients(NodeId leader, ConsoleState state) {
+    return !state.topology().isLinked(NodeId.CLIENT, leader);
   }
 
   /** Whether clients get no answer although a leader is ready. */
@@ -53,6 +57,9 @@ final class ServiceHeadline {
     }
     if (service.status() == ServiceStatus.DOWN) {
       return Text.of(HeadlineMsg.SERVICE_DOWN);
+    }
+    if (isCutFromClients(leader, state)) {
+      return Text.of(HeadlineMsg.CLIENTS_CUT, leader);
     }
     if (!service.marginKnown() || service.status() == ServiceStatus.UNKNOWN) {
       return Text.of(HeadlineMsg.ELECTED_UNTIMED, leader);

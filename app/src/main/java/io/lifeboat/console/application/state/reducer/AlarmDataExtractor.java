@@ -33,6 +33,7 @@ import io.lifeboat.console.application.state.alarm.DamageConditions;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
 import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -152,16 +153,14 @@ final class AlarmDataExtractor {
 
   private static List<Replica> replicas(ConsoleState state) {
     Set<NodeId> silent = state.run().surroundings().silent();
-    Replica[] replicas = new Replica[state.nodes().size()];
-    for (int i = 0; i < replicas.length; i++) {
-      NodeView node = state.nodes().get(i);
-      replicas[i] =
-          new Replica(
-              node.node(),
-              node.canParticipate() && !silent.contains(node.node()),
-              node.staleLeader());
+    List<Replica> replicas = new ArrayList<>();
+    for (NodeView node : state.nodes()) {
+      if (node.status() != NodeStatus.REMOVED) {
+        boolean runs = node.canParticipate() && !silent.contains(node.node());
+        replicas.add(new Replica(node.node(), runs, node.staleLeader()));
+      }
     }
-    return List.of(replicas);
+    return replicas;
   }
 
   /** The operator's response to alarms in a fact, or null. */

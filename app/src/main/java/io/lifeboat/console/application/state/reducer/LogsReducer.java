@@ -38,13 +38,7 @@ final class LogsReducer {
     } else {
       next.remove(f.node());
     }
-    return new LogsView(
-        before.logs(),
-        before.replication(),
-        before.transfers(),
-        next,
-        before.slots(),
-        before.committed());
+    return before.withDisks(next);
   }
 
   /** Records that part of a snapshot was sent. */
@@ -57,13 +51,7 @@ final class LogsReducer {
                 f.from(), f.to(), atMicros, atMicros, 1, before.log(f.to()).lastIndex());
     Map<NodeId, SnapshotTransfer> next = new HashMap<>(before.transfers());
     next.put(f.to(), now);
-    return new LogsView(
-        before.logs(),
-        before.replication(),
-        next,
-        before.disks(),
-        before.slots(),
-        before.committed());
+    return before.withTransfers(next);
   }
 
   /** Ends all snapshot transfers to and from this node. */
@@ -71,15 +59,7 @@ final class LogsReducer {
     Map<NodeId, SnapshotTransfer> next = new HashMap<>(before.transfers());
     boolean changed =
         next.values().removeIf(each -> each.to().equals(node) || each.from().equals(node));
-    return changed
-        ? new LogsView(
-            before.logs(),
-            before.replication(),
-            next,
-            before.disks(),
-            before.slots(),
-            before.committed())
-        : before;
+    return changed ? before.withTransfers(next) : before;
   }
 
   static LogsView onNodeLevels(LogsView view, Fact.NodeLevels f) {
@@ -154,13 +134,7 @@ final class LogsReducer {
     Map<NodeId, ReplicationView> next =
         NodeMap.copyOf(before.replication())
             .with(f.leader(), new ReplicationView(f.leader(), f.term(), f.members(), atMicros));
-    return new LogsView(
-        before.logs(),
-        next,
-        before.transfers(),
-        before.disks(),
-        before.slots(),
-        before.committed());
+    return before.withReplication(next);
   }
 
   /** Drops a former leader's information about other members, which is out of date. */
@@ -169,27 +143,13 @@ final class LogsReducer {
       return before;
     }
     Map<NodeId, ReplicationView> next = NodeMap.copyOf(before.replication()).without(node);
-    return new LogsView(
-        before.logs(),
-        next,
-        before.transfers(),
-        before.disks(),
-        before.slots(),
-        before.committed());
+    return before.withReplication(next);
   }
 
   /** Called when a node's files were deleted. */
   static LogsView onNodeRemoved(LogsView before, NodeId node) {
     Map<NodeId, NodeLog> next = NodeMap.copyOf(before.logs()).without(node);
-    return onLeadershipLost(
-        new LogsView(
-            next,
-            before.replication(),
-            before.transfers(),
-            before.disks(),
-            before.slots(),
-            before.committed()),
-        node);
+    return onLeadershipLost(before.withLogs(next), node);
   }
 
   private static LogsView updateLog(LogsView before, NodeId node, UnaryOperator<NodeLog> change) {
@@ -198,12 +158,6 @@ final class LogsReducer {
 
   private static LogsView with(LogsView before, NodeLog log) {
     Map<NodeId, NodeLog> next = NodeMap.copyOf(before.logs()).with(log.node(), log);
-    return new LogsView(
-        next,
-        before.replication(),
-        before.transfers(),
-        before.disks(),
-        before.slots(),
-        before.committed());
+    return before.withLogs(next);
   }
 }

@@ -35,7 +35,7 @@ public final class ClassDrills {
   private static boolean namesPath(Step step) {
     return switch (step.action()) {
       case StepAction.Fixed(OperatorCommand.VerifyBackup(String name)) -> !isPlain(name);
-      case StepAction.Fixed(OperatorCommand.RestoreBackup(String name)) -> !isPlain(name);
+      case StepAction.Fixed(OperatorCommand.RestoreBackup(String name, _)) -> !isPlain(name);
       default -> false;
     };
   }

@@ -315,6 +315,12 @@ class AlarmConditionsTest {
   }
 
   @Test
+  void alarmOfCutLinksStaysWhenTheOtherNodesStop() {
+    Facts facts = Facts.healthy(3).isolated(3, 3).pause(2_000).killed(1).killed(2);
+    assertThat(holding(facts, 10_000)).contains("link-degraded/n3");
+  }
+
+  @Test
   void ignoresCutToClientOrDeadNode() {
     Facts facts = Facts.healthy(5).cut(N1, NodeId.CLIENT).killed(5).cut(N4, N5);
     assertThat(later(facts, 60_000)).isEmpty();

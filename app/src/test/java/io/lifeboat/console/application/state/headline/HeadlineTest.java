@@ -61,6 +61,12 @@ class HeadlineTest {
   }
 
   @Test
+  void idleClientsThatAreCutOffAreNotSaidToBeServed() {
+    Facts facts = Facts.healthy(3).add(new Fact.LinkCut(NodeId.CLIENT, NodeId.of(1)));
+    assertThat(said(facts)).endsWith("n1 leads, but its link to the clients is cut.");
+  }
+
+  @Test
   void announcesOnlyRequestedBackups() {
     Fact written =
         new Fact.BackupWritten(new BackupInfo("b1", 600, 214, 18_912, "2026-07-01T10:00:00Z"), 31);

@@ -1,0 +1,259 @@
+package io.lifeboat.cluster.recovery;
+
+import io.lifeboat.cluster.checksum.ReplicaArbiter;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.filescan.BackgroundScanner;
+import io.lifeboat.cluster.filescan.ScanFindings;
+import io.lifeboat.cluster.membership.MembershipChanges;
+import io.lifeboat.cluster.membership.NodeProcesses;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.node.NodeHandle;
+import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.cluster.text.Phrase;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * Starts repairs while the switch is on, as soon as they are safe. Runs on the conductor's thread.
+ */
+public final class AutoRepair {
+  private static final long FIRST_PAUSE_MICROS = 2_000_000;
+  private static final long LONGEST_PAUSE_MICROS = 60_000_000;
+
+  private final ClusterContext context;
+  private final RepairService repairs;
+  private final MembershipChanges membership;
+  private final NodeProcesses processes;
+  private final BackgroundScanner scrubbing;
+  private final ScanFindings scans;
+  private final ReplicaArbiter arbiter;
+  private final StateCopyGuard states;
+  private final Predicate<SwitchName> isOn;
+  private final RepairPreconditions preconditions;
+  private final Map<NodeId, Backoff> pauses = new HashMap<>();
+  private final Set<NodeId> evenWithoutSwitch = new HashSet<>();
+  private int automatic;
+  private boolean repairing;
+
+  /** The pause after a failed repair, which doubles each time. */
+  private record Backoff(long untilMicros, long lastMicros) {}
+
+  public AutoRepair(
+      ClusterContext context,
+      RepairService repairs,
+      MembershipChanges membership,
+      NodeProcesses processes,
+      BackgroundScanner scrubbing,
+      ScanFindings scans,
+      ReplicaArbiter arbiter,
+      StateCopyGuard states,
+      Predicate<SwitchName> isOn) {
+    this.context = context;
+    this.repairs = repairs;
+    this.membership = membership;
+    this.processes = processes;
+    this.scrubbing = scrubbing;
+    this.scans = scans;
+    this.arbiter = arbiter;
+    this.states = states;
+    this.isOn = isOn;
+    this.preconditions = new RepairPreconditions(context, arbiter);
+  }
+
+  /** A scan found damage. Runs on the conductor's thread. */
+  public void onDamageFound(NodeId node) {
+    startNext();
+  }
+
+  /**
+   * Reports that a full disk interrupted writes and damaged this node's files. The cause is known
+   * and resolved, so the node is repaired even if automatic repairs are off.
+   */
+  void onFullDiskDamage(NodeId node) {
+    evenWithoutSwitch.add(node);
+  }
+
+  /**
+   * Reports that a node could not send or apply a record. It cannot lead again before a repair, so
+   * it is repaired even if automatic repairs are off. If no scan finds the damage, it is rebuilt.
+   */
+  public void onRecordWithheld(NodeId node) {
+    NodeHandle slot = context.nodeHandle(node);
+    long generation = slot.generation;
+    CompletableFuture<?> scanned =
+        context.config.hosting().placement() == Placement.HOSTS
+            ? CompletableFuture.completedFuture(null)
+            : scrubbing.scan(slot, ScanOccasion.ON_DEMAND, null);
+    scanned.whenComplete(
+        (result, error) ->
+            context.run(
+                () -> {
+                  if (slot.generation == generation && !repairs.isKnownDamaged(node)) {
+                    repairs.markSuspect(node, context.facts.nowMicros());
+                  }
+                  evenWithoutSwitch.add(node);
+                  startNext();
+                }));
+  }
+
+  /** Whether a node is being repaired, so that a member may be missing for now. */
+  boolean isRepairInProgress() {
+    return repairs.underWay() != null || repairing;
+  }
+
+  /** Call this a few times a second. */
+  public void tick() {
+    repairs.forgetSettledVerdicts();
+    pauses
+        .keySet()
+        .removeIf(
+            node ->
+                context.find(node).filter(this::needsRepair).isEmpty() && !isRepairInProgress());
+
+    preconditions.tick(node -> isDue(context.nodeHandle(node)));
+    startNext();
+  }
+
+  /** Whether the leader's state is wrong, and an intact voter is ready to take over. */
+  boolean shouldHandOver(NodeHandle leader) {
+    if (!arbiter.outvoted().contains(leader.node) || leader.node.equals(repairs.underWay())) {
+      return false;
+    }
+    Topology now = preconditions.replicating();
+    return now.sourcesFor(leader.node).stream().anyMatch(now::canReachQuorum);
+  }
+
+  /** Starts the next repair, if there is one and it is allowed. */
+  void startNext() {
+    context.nodeHandles().stream()
+        .filter(slot -> slot.filesLost)
+        .forEach(slot -> evenWithoutSwitch.add(slot.node));
+    evenWithoutSwitch.removeIf(node -> context.find(node).filter(this::needsRepair).isEmpty());
+    // The others are asked even during a repair, so that they report what they wait for.
+    context.nodeHandles().stream()
+        .filter(slot -> !slot.node.equals(repairs.underWay()) && mayStart(slot))
+        .findFirst()
+        .filter(next -> !isRepairInProgress())
+        .ifPresent(this::startAutomatically);
+  }
+
+  private boolean isDue(NodeHandle slot) {
+    return needsRepair(slot)
+        && (isOn.test(SwitchName.AUTO_REPAIR) || evenWithoutSwitch.contains(slot.node));
+  }
+
+  private boolean needsRepair(NodeHandle slot) {
+    boolean up = slot.status == NodeStatus.RUNNING && slot.life != null;
+    return slot.status == NodeStatus.QUARANTINED || (up && repairs.isKnownDamaged(slot.node));
+  }
+
+  private boolean mayStart(NodeHandle slot) {
+    Backoff pause = pauses.get(slot.node);
+    return isDue(slot)
+        && slot.busyWith == null
+        && preconditions.mayStart(slot.node)
+        && (pause == null || context.facts.nowMicros() >= pause.untilMicros)
+        && !(membership.isChanging() && needsRebuild(slot));
+  }
+
+  /** Whether it is known in advance that copies of single records cannot repair the node. */
+  private boolean needsRebuild(NodeHandle slot) {
+    return !supportsRecordRepair()
+        || scans
+            .damage(slot.node)
+            .map(damage -> RecordRepairer.findUnrepairableDamage(damage.scan()).isPresent())
+            .orElse(slot.status != NodeStatus.QUARANTINED);
+  }
+
+  private boolean supportsRecordRepair() {
+    return context.config.hosting().placement() != Placement.HOSTS
+        && context.engine.has(Engine.Capability.JOURNAL);
+  }
+
+  private CompletableFuture<Outcome> repair(CommandId id, NodeHandle slot) {
+    if (supportsRecordRepair() && slot.status == NodeStatus.QUARANTINED) {
+      return repairRecordsOrRebuild(id, slot);
+    }
+    if (!supportsRecordRepair() || scans.damage(slot.node).isEmpty()) {
+      return repairs.startRebuild(id, slot);
+    }
+    return processes
+        .stop(id, slot)
+        .thenCompose(
+            stopped ->
+                stopped instanceof Outcome.Ok
+                    ? repairs.runOnConductor(() -> quarantineAndRepair(id, slot))
+                    : CompletableFuture.completedFuture(stopped));
+  }
+
+  /** The cluster may change while its states are compared, so the conditions are checked again. */
+  private void startAutomatically(NodeHandle slot) {
+    repairing = true;
+    states
+        .settle()
+        .thenCompose(
+            settled ->
+                repairs.underWay() == null && mayStart(slot)
+                    ? repair(new CommandId("repair-" + ++automatic), slot)
+                    : Outcomes.ok())
+        .whenComplete(
+            (outcome, error) ->
+                context.run(
+                    () -> {
+                      repairing = false;
+                      if (!(outcome instanceof Outcome.Ok)) {
+                        backOff(slot.node);
+                      }
+                    }));
+  }
+
+  /**
+   * Quarantines a node that ran with damaged files, and repairs it. It stays stopped until then.
+   */
+  private CompletableFuture<Outcome> quarantineAndRepair(CommandId id, NodeHandle slot) {
+    Phrase reason =
+        scans
+            .damage(slot.node)
+            .map(damage -> ScanFindings.refusalReason(damage.scan()))
+            .orElseGet(Explanation.FILES_DAMAGED::of);
+    slot.status = NodeStatus.QUARANTINED;
+    context.publish(new Fact.NodeQuarantined(slot.node, reason), id);
+    return repairRecordsOrRebuild(id, slot);
+  }
+
+  private CompletableFuture<Outcome> repairRecordsOrRebuild(CommandId id, NodeHandle slot) {
+    if (needsRebuild(slot)) {
+      return repairs.startRebuild(id, slot);
+    }
+    return repairs
+        .repairRecords(id, slot)
+        .thenCompose(
+            outcome ->
+                repairs.runOnConductor(
+                    () ->
+                        outcome instanceof Outcome.Ok
+                            ? processes.startManually(id, slot)
+                            : repairs.startRebuild(id, slot)));
+  }
+
+  private void backOff(NodeId node) {
+    Backoff before = pauses.get(node);
+    long length =
+        before == null ? FIRST_PAUSE_MICROS : Math.min(LONGEST_PAUSE_MICROS, 2 * before.lastMicros);
+    pauses.put(node, new Backoff(context.facts.nowMicros() + length, length));
+  }
+}

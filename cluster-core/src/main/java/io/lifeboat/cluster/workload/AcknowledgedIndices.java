@@ -1,0 +1,73 @@
+package io.lifeboat.cluster.workload;
+
+import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.keyvalue.Versioned;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The log indices of the acknowledged writes, from which the loss of a recovery is counted. */
+final class AcknowledgedIndices {
+  /** Only a write that was under way when the leader changed can be in two logs. */
+  private static final int RETRIES_PER_TERM = 2_048;
+
+  private static final int MAX_RETRIES = 16 * RETRIES_PER_TERM;
+
+  private final BitSet indices = new BitSet();
+
+  /** The first writes of each term by their index, with shortened values. */
+  private final NavigableMap<Long, Operation.Put> maybeRetried = new TreeMap<>();
+
+  private long term;
+  private long writesInTerm;
+
+  void add(String key, String value, OperationResult result) {
+    if (!(result instanceof OperationResult.Ok(Versioned entry, _, long answeredTerm))
+        || entry == null) {
+      return;
+    }
+    set(entry.version());
+    writesInTerm = answeredTerm == term ? writesInTerm + 1 : 1;
+    term = answeredTerm;
+    if (writesInTerm <= RETRIES_PER_TERM) {
+      maybeRetried.put(entry.version(), new Operation.Put(key, ShortValue.of(value)));
+    }
+    if (maybeRetried.size() > MAX_RETRIES) {
+      maybeRetried.pollFirstEntry();
+    }
+  }
+
+  private void set(long index) {
+    indices.set(Math.clamp(index, 0, Integer.MAX_VALUE - 1));
+  }
+
+  @Nullable Long highest() {
+    return indices.isEmpty() ? null : Long.valueOf(indices.length() - 1L);
+  }
+
+  /**
+   * Forgets the writes after an index, and returns how many of them are lost.
+   *
+   * @param firstAttempts the writes that take their place, by index; one that is among both
+   *     survives
+   */
+  long truncate(long keptIndex, Map<Long, Operation.Put> firstAttempts) {
+    int from = Math.clamp(keptIndex + 1, 0, indices.length());
+    long lost = indices.get(from, indices.length()).cardinality();
+    indices.clear(from, indices.length());
+    Collection<Operation.Put> dropped = maybeRetried.tailMap(keptIndex, false).values();
+    for (Map.Entry<Long, Operation.Put> attempt : firstAttempts.entrySet()) {
+      Operation.Put put = attempt.getValue();
+      if (dropped.remove(new Operation.Put(put.key(), ShortValue.of(put.value())))) {
+        set(attempt.getKey());
+        lost--;
+      }
+    }
+    dropped.clear();
+    return lost;
+  }
+}
