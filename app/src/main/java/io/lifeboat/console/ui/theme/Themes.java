@@ -14,7 +14,16 @@ public final class Themes {
 
   /** The sheets that are the same in every theme. */
   private static final List<String> STRUCTURE =
-      List.of("lifeboat", "frame", "picture", "degradation", "drills", "classroom", "stage");
+      List.of(
+          "lifeboat",
+          "kit",
+          "replicas",
+          "frame",
+          "picture",
+          "degradation",
+          "drills",
+          "classroom",
+          "stage");
 
   private Themes() {}
 
