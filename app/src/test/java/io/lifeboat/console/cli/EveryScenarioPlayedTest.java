@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.command.CommandSupport;
+import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.hunt.PlanGenerator;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.scenario.BuiltInScenarios;
+import io.lifeboat.console.application.state.ChecksumCheck;
+import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.headline.SentenceCheck;
 import io.lifeboat.console.cli.common.ExitCode;
 import java.io.IOException;
@@ -161,6 +164,10 @@ class EveryScenarioPlayedTest {
       List<Path> recordings = files.filter(file -> file.toString().endsWith(".lifeboat")).toList();
       assertThat(recordings).isNotEmpty();
       for (Path recording : recordings) {
+        assertThat(
+                ChecksumCheck.untrueIn(HistoryReader.read(recording).facts(), ReplicaChecksum::of))
+            .as("the checksums of %s", recording.getFileName())
+            .isEmpty();
         SentenceCheck.untrueIn(recording)
             .forEach(claim -> untrue.add(recording.getFileName() + ": " + claim));
       }

@@ -177,6 +177,7 @@ public enum Explanation implements Template {
   DID_REMOVE("removed {0*}"),
   DID_WRITE_RECORDS("rewrote records of {0*}"),
   DID_REPLACE_FILE("replaced the file of {0*}"),
+  DID_WRITE_KEY("wrote the initial value"),
   DID_REVERT("ended the fault"),
   DID_HEAL("ended all faults and locked new ones"),
 
@@ -439,6 +440,7 @@ public enum Explanation implements Template {
   // Clients' requests
   READ_VALUE("{0} (index {1#})"),
   READ_NOTHING("no value"),
+  SEARCH_TOO_LONG("keys of more than {0#} characters are not listed; read such a key instead"),
   MAY_BE_BEHIND("{0?}, as {1} has it; may be behind"),
   NO_LEADER_REACHED("no leader could be reached; nothing was sent"),
   WRITES_REFUSED("the gateway refuses writes"),

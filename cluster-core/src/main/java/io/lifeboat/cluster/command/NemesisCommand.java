@@ -235,9 +235,24 @@ public sealed interface NemesisCommand extends Command {
    *
    * @param key the key; empty lets the seed choose
    * @param evenIfLast whether fewer than a majority of sound copies may remain
+   * @param initial the value to write first if no replica has the key, or null
    */
   @JsonTypeName("change-state")
-  record ChangeState(NodeId node, String key, boolean evenIfLast) implements Inject {
+  record ChangeState(
+      NodeId node,
+      String key,
+      boolean evenIfLast,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String initial)
+      implements Inject {
+    public ChangeState(NodeId node, String key, boolean evenIfLast) {
+      this(node, key, evenIfLast, null);
+    }
+
+    /** Turns a price of 100 into 900. The load never overwrites that key. */
+    public static ChangeState ofPrice(NodeId node, boolean evenIfLast) {
+      return new ChangeState(node, "price", evenIfLast, "100");
+    }
+
     @Override
     public long durationMs() {
       return 0;

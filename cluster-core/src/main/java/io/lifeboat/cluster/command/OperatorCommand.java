@@ -71,6 +71,15 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
+  /** Includes the first keys with this prefix in the fact {@code values-sampled}. It is no read. */
+  @JsonTypeName("find-keys")
+  record FindKeys(String prefix) implements OperatorCommand {
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.VIEWER;
+    }
+  }
+
   /** Stops a node gracefully and starts it again {@code pauseMs} after it has stopped. */
   @JsonTypeName("restart")
   record RestartNode(NodeId node, long pauseMs) implements OperatorCommand {}

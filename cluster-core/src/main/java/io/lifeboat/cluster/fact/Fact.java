@@ -27,6 +27,7 @@ import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.JournalRecord;
 import io.lifeboat.cluster.model.JudgementLimit;
 import io.lifeboat.cluster.model.KeyDifference;
+import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkSuspicion;
@@ -596,6 +597,36 @@ public sealed interface Fact {
    */
   @JsonTypeName("replica-digest")
   record ReplicaDigest(NodeId node, long index, String digest) implements Level {}
+
+  /**
+   * A few keys as each running replica holds them. Looking at them is no read.
+   *
+   * @param index with etcd, a revision
+   * @param current the replicas whose values are those at this index
+   * @param behind the replicas whose values are of an earlier one
+   * @param keyCount how many keys there are, without settings
+   * @param search the prefix whose first keys are included, or empty
+   * @param keys first those that differed or were used by hand
+   */
+  @JsonTypeName("values-sampled")
+  record ValuesSampled(
+      long index,
+      List<NodeId> current,
+      List<NodeId> behind,
+      long keyCount,
+      String search,
+      List<KeySample> keys)
+      implements Level {
+    public ValuesSampled {
+      current = List.copyOf(current);
+      behind = List.copyOf(behind);
+      keys = List.copyOf(keys);
+    }
+  }
+
+  /** The node that answered an operator's read or write, and how long the client waited. */
+  @JsonTypeName("request-answered")
+  record RequestAnswered(CommandId id, NodeId node, long micros) implements Level {}
 
   // Self-detection
 

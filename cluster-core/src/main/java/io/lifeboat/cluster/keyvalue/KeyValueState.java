@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,10 +23,16 @@ import org.jspecify.annotations.Nullable;
  * it.
  */
 final class KeyValueState {
+  /** What one step of a scrub verifies at most, in characters: 12,000 usual entries. */
+  static final int SCRUB_BUDGET = 1_536_000;
+
+  private static final int ENTRY_COST = 48;
+
   private final NavigableMap<String, ChecksummedEntry> entries = new ConcurrentSkipListMap<>();
   private final StateDigest digest = new StateDigest();
   private final Set<String> changed = ConcurrentHashMap.newKeySet();
   private final Consumer<ChangedEntry> whenChanged;
+  private volatile String scrubFrom = "";
 
   KeyValueState() {
     this(change -> {});
@@ -138,7 +145,31 @@ final class KeyValueState {
     return new Versioned(Long.toString(count), newest, count);
   }
 
-  /** The entry in memory, without verifying its checksum. Used only to inject damage. */
+  /** Verifies the next entries in key order, and starts again after the last one. */
+  void scrub() {
+    long budget = SCRUB_BUDGET;
+    for (Map.Entry<String, ChecksummedEntry> each : entries.tailMap(scrubFrom, true).entrySet()) {
+      if (budget <= 0) {
+        scrubFrom = each.getKey();
+        return;
+      }
+      var _ = isIntact(each.getKey(), each.getValue());
+      budget -= ENTRY_COST + each.getKey().length() + each.getValue().entry().value().length();
+    }
+    scrubFrom = "";
+  }
+
+  Stream<String> firstKeys(String prefix) {
+    // The key set of a part of the map would count its keys first.
+    return Stream.iterate(
+            entries.ceilingKey(prefix),
+            key -> key != null && key.startsWith(prefix),
+            entries::higherKey)
+        .filter(Excerpt::isListed)
+        .limit(Excerpt.KEYS_PER_PREFIX);
+  }
+
+  /** The entry in memory, without verifying its checksum. No client may get it. */
   @Nullable Versioned peek(String key) {
     ChecksummedEntry kept = entries.get(key);
     return kept == null ? null : kept.entry();

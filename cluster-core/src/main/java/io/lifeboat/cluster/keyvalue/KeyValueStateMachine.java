@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * any consensus algorithm. All methods are called on the replica's state thread.
  */
 public final class KeyValueStateMachine {
+  private static final Set<String> KEY_WRITES = Set.of("put", "compare-and-set", "delete");
+
   private final ReplicaProbe probe;
   private KeyValueState state;
   private StagedRestore staged;
@@ -54,6 +57,9 @@ public final class KeyValueStateMachine {
     state.correctDigest(probe.takeCorrection());
     try {
       String key = KeyValueCodec.readRequiredString(in);
+      if (KEY_WRITES.contains(operation)) {
+        probe.undo.add(index, key, state.peek(key));
+      }
       return switch (operation) {
         case "get" -> KeyValueCodec.encodeResult(state.get(key));
         case "scan" -> KeyValueCodec.encodeResult(state.scan(key));
@@ -98,6 +104,7 @@ public final class KeyValueStateMachine {
               }
               // One reference changes, so a local read never sees a part of the backup.
               state = restored;
+              probe.undo.restart(index);
               probe.attach(restored);
               probe.onWrite(index);
             });

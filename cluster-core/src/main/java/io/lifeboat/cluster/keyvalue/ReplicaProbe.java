@@ -3,6 +3,7 @@ package io.lifeboat.cluster.keyvalue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,7 @@ public final class ReplicaProbe implements ReplicaView {
   private long lastIndex;
   private int next;
   private int count;
+  final UndoLog undo = new UndoLog();
   private final StateCorruptor tamper = new StateCorruptor();
   private final Map<Long, CompletableFuture<MarkedState>> expected = new ConcurrentHashMap<>();
   private final AtomicLong correction = new AtomicLong();
@@ -57,6 +59,7 @@ public final class ReplicaProbe implements ReplicaView {
     lastIndex = 0;
     lastWrite = index;
     correction.set(0);
+    undo.restart(index);
     if (index > 0) {
       onApplied(index, digest);
     }
@@ -153,6 +156,20 @@ public final class ReplicaProbe implements ReplicaView {
       throw new ChangedInMemoryException(prefix);
     }
     return now == null ? null : now.scan(prefix);
+  }
+
+  @Override
+  public CompletableFuture<Excerpt> excerpt(Excerpt.Query query) {
+    return CompletableFuture.completedFuture(
+        undo.excerpt(Objects.requireNonNullElseGet(state, KeyValueState::new), query));
+  }
+
+  @Override
+  public void scrub() {
+    KeyValueState now = state;
+    if (now != null) {
+      now.scrub();
+    }
   }
 
   /**

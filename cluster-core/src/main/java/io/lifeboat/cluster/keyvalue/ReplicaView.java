@@ -18,8 +18,26 @@ public interface ReplicaView {
 
   OptionalLong digestAt(long index);
 
+  /** Whether the two digests differ at the last index that both replicas have reached. */
+  default boolean contradicts(ReplicaView other) {
+    long index = Math.min(lastIndex(), other.lastIndex());
+    OptionalLong own = digestAt(index);
+    OptionalLong theirs = other.digestAt(index);
+    return own.isPresent() && theirs.isPresent() && !own.equals(theirs);
+  }
+
   /** The value of a key that is read regularly. The first call for another process returns null. */
   @Nullable Versioned get(String key);
+
+  /** The latest index at which an {@link #excerpt} can be taken. */
+  default long excerptIndex() {
+    return lastIndex();
+  }
+
+  CompletableFuture<Excerpt> excerpt(Excerpt.Query query);
+
+  /** Verifies the checksums of the next entries in memory, and reports those that were changed. */
+  void scrub();
 
   boolean isCorrupted();
 

@@ -97,9 +97,11 @@ public final class StateCorruptor {
     if (value.isEmpty()) {
       return "\u0001";
     }
-    int middle = value.length() / 2;
-    return value.substring(0, middle)
-        + (char) (value.charAt(middle) ^ 1)
-        + value.substring(middle + 1);
+    // Near the start, where a table shows it. A number stays a number: 100 becomes 900.
+    boolean isNumber = "0189".indexOf(value.charAt(0)) >= 0;
+    int at = isNumber ? 0 : Math.min(value.length() / 2, Byte.SIZE);
+    return value.substring(0, at)
+        + (char) (value.charAt(at) ^ (isNumber ? 8 : 1))
+        + value.substring(at + 1);
   }
 }

@@ -5,17 +5,23 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.keyvalue.Excerpt;
+import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.node.Replica;
 import io.lifeboat.cluster.text.Phrase;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateFaults {
   private static final int VALUE_CHARS = 40;
+  private static final long ARRIVAL_MS = 3_000;
 
   private final ClusterContext context;
   private final FaultLifecycle faults;
@@ -36,7 +43,59 @@ public final class StateFaults {
     this.random = new Random(context.config.seed());
   }
 
+  /**
+   * Changes a value, after writing the command's initial value if no replica has the key.
+   *
+   * @param write writes a value to the command's key as a client
+   */
   public CompletableFuture<Outcome> change(
+      CommandId id,
+      NodeHandle slot,
+      NemesisCommand.ChangeState command,
+      Function<String, CompletableFuture<Outcome>> write) {
+    String initial = command.initial();
+    NodeProcess life = slot.life;
+    if (initial == null
+        || life == null
+        || (!command.evenIfLast() && !copies.canDamage(slot.node, context.topology()))) {
+      return change(id, slot, command);
+    }
+    ReplicaView newest =
+        context.replicas().stream()
+            .map(Replica::probe)
+            .max(Comparator.comparingLong(ReplicaView::lastIndex))
+            .orElseGet(life::probe);
+    return newest
+        .excerpt(new Excerpt.Query(Long.MAX_VALUE, List.of(command.key()), List.of()))
+        .thenComposeAsync(
+            held ->
+                held.values().isEmpty()
+                    ? write
+                        .apply(initial)
+                        .thenComposeAsync(
+                            written -> changeWritten(id, slot, life, command, written),
+                            context::run)
+                    : change(id, slot, command),
+            context::run);
+  }
+
+  private CompletableFuture<Outcome> changeWritten(
+      CommandId id,
+      NodeHandle slot,
+      NodeProcess life,
+      NemesisCommand.ChangeState command,
+      Outcome written) {
+    ReadAnswer entry = ReadAnswer.of(written);
+    if (entry == null) {
+      return CompletableFuture.completedFuture(written);
+    }
+    context.effects.recordChange(id, Explanation.DID_WRITE_KEY);
+    return context
+        .waitUntil(() -> life.probe().lastIndex() >= entry.index(), ARRIVAL_MS)
+        .thenCompose(applied -> change(id, slot, command));
+  }
+
+  private CompletableFuture<Outcome> change(
       CommandId id, NodeHandle slot, NemesisCommand.ChangeState command) {
     NodeProcess life = slot.life;
     if (life == null) {

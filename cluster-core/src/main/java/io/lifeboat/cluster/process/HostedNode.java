@@ -13,6 +13,7 @@ import io.lifeboat.cluster.filescan.RecordChecksumWriter;
 import io.lifeboat.cluster.filescan.ScanFindings;
 import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.keyvalue.ChangedEntry;
+import io.lifeboat.cluster.keyvalue.Excerpt;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** A node inside its own process. It carries out the console's requests and reports regularly. */
 final class HostedNode implements LeaderListener {
   private static final long STATUS_MS = 100;
+  private static final long SCRUB_MS = 250;
   private static final long FIGURES_MS = 1_000;
   private final NodeId self;
   private final ConsoleChannel console;
@@ -144,6 +146,7 @@ final class HostedNode implements LeaderListener {
   private CompletableFuture<?> handleRequest(NodeRequest request) {
     return switch (request) {
       case NodeRequest.Ping _ -> CompletableFuture.completedFuture(null);
+      case NodeRequest.TakeExcerpt(Excerpt.Query query) -> life.probe().excerpt(query);
       case NodeRequest.TakeOver _ -> life.acquireLeadership().thenRun(() -> {});
       case NodeRequest.StepDown _ -> life.stepDown();
       case NodeRequest.StartElection _ -> life.startElection();
@@ -191,7 +194,14 @@ final class HostedNode implements LeaderListener {
                 refusal -> console.offer(self.value(), refusal)));
   }
 
+  private void scrub() {
+    if (switchesOn.contains(SwitchName.SCRUBBING)) {
+      life.probe().scrub();
+    }
+  }
+
   private void startReports() {
+    thread.scheduleWithFixedDelay(this::scrub, SCRUB_MS, SCRUB_MS, TimeUnit.MILLISECONDS);
     thread.scheduleWithFixedDelay(this::report, STATUS_MS, STATUS_MS, TimeUnit.MILLISECONDS);
     thread.scheduleWithFixedDelay(
         () -> console.offer(self.value(), process.measure(self)),

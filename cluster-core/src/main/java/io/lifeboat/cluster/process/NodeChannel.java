@@ -5,6 +5,7 @@ import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.filescan.StartCheck;
+import io.lifeboat.cluster.keyvalue.Excerpt;
 import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
@@ -33,7 +34,10 @@ final class NodeChannel {
   private static final long ANSWER_SECONDS = 5;
   final CompletableFuture<Integer> opened = new CompletableFuture<>();
   final RemoteReplica replica =
-      new RemoteReplica(this::send, () -> request(new NodeRequest.Ping(), Void.class));
+      new RemoteReplica(
+          this::send,
+          () -> request(new NodeRequest.Ping(), Void.class),
+          asked -> request(asked, Excerpt.class));
   final AtomicLong received = new AtomicLong();
   final Machine.StartedProcess process;
   final CompletableFuture<Phrase> exit;

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.process;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.engine.Compaction;
+import io.lifeboat.cluster.keyvalue.Excerpt;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
 sealed interface NodeRequest {
   record Ping() implements NodeRequest {}
+
+  record TakeExcerpt(Excerpt.Query query) implements NodeRequest {}
 
   record TakeOver() implements NodeRequest {}
 

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.keyvalue.ChangedEntry;
 import io.lifeboat.cluster.keyvalue.ChecksummedEntry;
+import io.lifeboat.cluster.keyvalue.Excerpt;
 import io.lifeboat.cluster.keyvalue.MarkedState;
 import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import io.lifeboat.cluster.keyvalue.ReplicaView;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class RemoteReplica implements ReplicaView {
   private final Consumer<ToNode> node;
   private final Supplier<CompletableFuture<?>> ping;
+  private final Function<NodeRequest, CompletableFuture<Excerpt>> excerpts;
   private final ReplicaProbe reported = new ReplicaProbe();
   private final Map<String, Optional<Versioned>> values = new ConcurrentHashMap<>();
   private final Map<Long, Copy> copies = new ConcurrentHashMap<>();
@@ -30,9 +33,13 @@ final class RemoteReplica implements ReplicaView {
   private record Copy(
       NavigableMap<String, ChecksummedEntry> entries, CompletableFuture<MarkedState> whole) {}
 
-  RemoteReplica(Consumer<ToNode> node, Supplier<CompletableFuture<?>> ping) {
+  RemoteReplica(
+      Consumer<ToNode> node,
+      Supplier<CompletableFuture<?>> ping,
+      Function<NodeRequest, CompletableFuture<Excerpt>> excerpts) {
     this.node = node;
     this.ping = ping;
+    this.excerpts = excerpts;
   }
 
   void update(FromNode.Status status) {
@@ -94,6 +101,16 @@ final class RemoteReplica implements ReplicaView {
               return Optional.empty();
             })
         .orElse(null);
+  }
+
+  @Override
+  public CompletableFuture<Excerpt> excerpt(Excerpt.Query query) {
+    return excerpts.apply(new NodeRequest.TakeExcerpt(query));
+  }
+
+  @Override
+  public void scrub() {
+    // The process does this by itself.
   }
 
   @Override

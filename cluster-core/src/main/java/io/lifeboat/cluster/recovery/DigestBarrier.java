@@ -98,6 +98,20 @@ public final class DigestBarrier {
             computing);
   }
 
+  /** A correction shows with the next entry, which an idle cluster would never apply. */
+  private void correctDigest(ReplicaView probe, long error) {
+    if (error != 0) {
+      probe.correctDigest(error);
+      var _ =
+          probe
+              .whenReceived()
+              .thenCompose(
+                  received ->
+                      sessions.submit(
+                          new Operation.Mark(lastId.incrementAndGet()), ANSWER_LIMIT_MS));
+    }
+  }
+
   private static CompletableFuture<?> awaitReplicas(
       OperationResult answer, Map<NodeId, CompletableFuture<MarkedState>> copies) {
     if (answer instanceof OperationResult.Fail) {
@@ -107,7 +121,7 @@ public final class DigestBarrier {
         .completeOnTimeout(null, ARRIVAL_LIMIT_MS, TimeUnit.MILLISECONDS);
   }
 
-  private static MarkResult computeResult(
+  private MarkResult computeResult(
       OperationResult answer,
       Map<NodeId, ReplicaView> probes,
       Map<NodeId, CompletableFuture<MarkedState>> copies) {
@@ -117,7 +131,7 @@ public final class DigestBarrier {
           if (copy.isDone()) {
             ReplicaTree tree = ReplicaTree.of(copy.join());
             ReplicaView probe = Objects.requireNonNull(probes.get(node));
-            probe.correctDigest(tree.digestError());
+            correctDigest(probe, tree.digestError());
             tree.state().corruptedEntries().forEach(probe::reportCorruption);
             replicas.put(node, tree);
           }

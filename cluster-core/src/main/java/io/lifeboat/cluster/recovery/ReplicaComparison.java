@@ -25,14 +25,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the states of the running replicas at one index: on demand, after every {@value
- * #EVERY_ENTRIES} entries, and every {@value #EVERY_MS} ms, because memory can also change without
- * new entries. The state of a replica that does not reach the index in time is not known; it does
- * not count as different. Runs on the conductor's thread.
+ * Compares the states of the running replicas at one index: on demand, as soon as a scrub of their
+ * memory or their running digests give a reason, after every {@value #EVERY_ENTRIES} entries, and
+ * every {@value #EVERY_MS} ms. The state of a replica that does not reach the index in time is not
+ * known; it does not count as different. Runs on the conductor's thread.
  */
 public final class ReplicaComparison {
   static final int EVERY_ENTRIES = 1_000;
@@ -55,6 +56,13 @@ public final class ReplicaComparison {
   private CompletableFuture<?> underWay = CompletableFuture.completedFuture(null);
   private long lastIndex;
   private long lastMicros;
+  private final Executor computing;
+  private CompletableFuture<?> scrubbed = CompletableFuture.completedFuture(null);
+
+  /** The replicas that the last comparison saw, and those that were suspicious at its start. */
+  private List<Replica> compared = List.of();
+
+  private List<Replica> wereSuspicious = List.of();
 
   /** The difference that was reported last, or null when the replicas have agreed since. */
   private @Nullable ReportedDifference told;
@@ -64,12 +72,14 @@ public final class ReplicaComparison {
       DigestBarrier marks,
       DamagedReplicas copies,
       ReplicaArbiter arbiter,
+      Executor computing,
       Predicate<SwitchName> isOn) {
     this.context = context;
     this.marks = marks;
     this.copies = copies;
     this.arbiter = arbiter;
     this.isOn = isOn;
+    this.computing = computing;
   }
 
   /** Identifies a difference without its index and digests, which change while it persists. */
@@ -93,24 +103,44 @@ public final class ReplicaComparison {
 
   /** Call this a few times a second. */
   public void tick() {
-    boolean possible = context.runningNodes().size() > 1 && context.leader().isPresent();
+    List<Replica> replicas = context.replicas();
+    if (isOn.test(SwitchName.SCRUBBING) && scrubbed.isDone()) {
+      scrubbed =
+          CompletableFuture.runAsync(
+              () -> replicas.forEach(each -> each.probe().scrub()), computing);
+    }
+    boolean possible = replicas.size() > 1 && context.leader().isPresent();
     if (!isOn.test(SwitchName.SCRUBBING) || !underWay.isDone() || !possible) {
       return;
     }
-    long applied =
-        context.runningNodes().stream()
-            .map(slot -> slot.life)
-            .mapToLong(life -> life == null ? 0 : life.probe().lastIndex())
-            .max()
-            .orElse(0);
+    long applied = replicas.stream().mapToLong(each -> each.probe().lastIndex()).max().orElse(0);
     long sinceMs = (context.facts.nowMicros() - lastMicros) / 1_000;
     boolean due =
         sinceMs >= (arbiter.disputed().isEmpty() ? EVERY_MS : WHILE_DISPUTED_MS)
-            || (applied - lastIndex >= EVERY_ENTRIES && sinceMs >= NOT_MORE_OFTEN_THAN_MS);
+            || (sinceMs >= NOT_MORE_OFTEN_THAN_MS
+                && (applied - lastIndex >= EVERY_ENTRIES || isVerdictOutdated(replicas)));
     if (applied > 0 && due) {
       lastIndex = applied;
       startComparison(null);
     }
+  }
+
+  /** Whether a symptom came or went, or a repaired or returning replica can settle a difference. */
+  private boolean isVerdictOutdated(List<Replica> replicas) {
+    return !suspicious(replicas).equals(wereSuspicious)
+        || ((told != null || !wereSuspicious.isEmpty())
+            && replicas.stream()
+                .anyMatch(
+                    each -> !compared.contains(each) && each.probe().lastIndex() >= lastIndex));
+  }
+
+  private static List<Replica> suspicious(List<Replica> replicas) {
+    return replicas.stream()
+        .filter(
+            each ->
+                each.probe().isCorrupted()
+                    || replicas.stream().map(Replica::probe).anyMatch(each.probe()::contradicts))
+        .toList();
   }
 
   public CompletableFuture<Outcome> compare(@Nullable CommandId id) {
@@ -133,6 +163,7 @@ public final class ReplicaComparison {
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     underWay = result;
     List<Replica> processes = context.replicas();
+    wereSuspicious = suspicious(processes);
     marks
         .mark()
         .whenComplete(
@@ -159,6 +190,7 @@ public final class ReplicaComparison {
         .keySet()
         .retainAll(
             context.replicas().stream().filter(processes::contains).map(Replica::node).toList());
+    compared = processes.stream().filter(each -> states.containsKey(each.node())).toList();
     var marked = new DigestBarrier.MarkResult(all.answer(), states, all.absent());
     NodeSet witnesses =
         NodeSet.copyOf(context.topology().voters()).or(NodeSet.copyOf(states.keySet()));

@@ -8,7 +8,6 @@ import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
@@ -20,7 +19,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -171,14 +169,7 @@ public final class StateCopyGuard {
 
   private boolean isContradicted(NodeId node) {
     NodeProcess life = context.nodeHandle(node).life;
-    return life != null && witnesses().anyMatch(other -> differ(life.probe(), other.probe()));
-  }
-
-  private static boolean differ(ReplicaView one, ReplicaView other) {
-    long index = Math.min(one.lastIndex(), other.lastIndex());
-    OptionalLong first = one.digestAt(index);
-    OptionalLong second = other.digestAt(index);
-    return first.isPresent() && second.isPresent() && !first.equals(second);
+    return life != null && witnesses().anyMatch(other -> life.probe().contradicts(other.probe()));
   }
 
   private CompletableFuture<Void> awaitDigests(NodeId node, long index) {

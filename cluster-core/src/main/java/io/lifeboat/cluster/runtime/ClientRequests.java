@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
@@ -7,6 +8,7 @@ import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
@@ -24,37 +26,41 @@ final class ClientRequests {
   private final EngineClient sessions;
   private final OperationRecorder operations;
   private final WriteLedger writes;
+  private final ValueSampler values;
 
   ClientRequests(
       ClusterContext context,
       Gateway gateway,
       EngineClient sessions,
       OperationRecorder operations,
-      WriteLedger writes) {
+      WriteLedger writes,
+      ValueSampler values) {
     this.context = context;
     this.gateway = gateway;
     this.sessions = sessions;
     this.operations = operations;
     this.writes = writes;
+    this.values = values;
   }
 
-  CompletableFuture<Outcome> read(String key) {
-    return submitAsOperator(new Operation.Get(key)).thenApply(Outcomes::of);
+  CompletableFuture<Outcome> read(CommandId id, String key) {
+    return submitAsOperator(id, new Operation.Get(key)).thenApply(Outcomes::of);
   }
 
   /** Reads from one replica, which may be behind. */
   CompletableFuture<Outcome> readLocally(NodeId node, String key) {
+    values.onUsedByHand(key);
     return sessions
         .localRead(context.nodeHandle(node).node, new Operation.Get(key), LOCAL_READ_TIMEOUT_MS)
         .thenApply(Outcomes::of);
   }
 
-  CompletableFuture<Outcome> write(String key, String value) {
+  CompletableFuture<Outcome> write(CommandId id, String key, String value) {
     if (key.startsWith(ReplicatedSettings.PREFIX)) {
       return Outcomes.fail(
           FailReason.BAD_ARGUMENT, Explanation.RESERVED_KEYS, ReplicatedSettings.PREFIX);
     }
-    return submitAsOperator(new Operation.Put(key, value))
+    return submitAsOperator(id, new Operation.Put(key, value))
         .thenApply(
             result -> {
               // With a kept data directory the key may have been written in an earlier run, which
@@ -68,7 +74,21 @@ final class ClientRequests {
             });
   }
 
-  private CompletableFuture<OperationResult> submitAsOperator(Operation operation) {
+  private CompletableFuture<OperationResult> submitAsOperator(CommandId id, Operation operation) {
+    values.onUsedByHand(operation.key());
+    long began = context.facts.nowMicros();
+    return submitTracked(operation)
+        .whenComplete(
+            (result, error) -> {
+              if (result instanceof OperationResult.Ok ok) {
+                context.publish(
+                    new Fact.RequestAnswered(id, ok.leader(), context.facts.nowMicros() - began),
+                    id);
+              }
+            });
+  }
+
+  private CompletableFuture<OperationResult> submitTracked(Operation operation) {
     // Replicated settings are not written by clients.
     return operation.key().startsWith(ReplicatedSettings.PREFIX)
         ? gateway.submit(operation)

@@ -112,6 +112,7 @@ final class ClusterComponents {
   final DegradationController degradation;
   final CommandHandlers handlers;
   final ClusterSampler sampler;
+  final ValueSampler values;
 
   /** May be read from any thread. */
   final Set<SwitchName> switchesOn = ConcurrentHashMap.newKeySet();
@@ -148,11 +149,15 @@ final class ClusterComponents {
             OPERATION_TIMEOUT_MS,
             UNAVAILABLE_AFTER_MS);
     String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
-    String ownKeys = "run-" + run + "/k";
+    String loadPrefix = "run-" + run + "/";
+    String ownKeys = loadPrefix + "k";
     OperationRecorder operations =
         new OperationRecorder(facts::nowMicros, ownKeys, config.dataDirectory() == null);
     this.judge = new OperationChecker(facts, operations);
-    ClientRequests clients = new ClientRequests(context, gateway, sessions, operations, writes);
+    this.values = new ValueSampler(context, loadPrefix);
+    context.facts.observe(values::onFact);
+    ClientRequests clients =
+        new ClientRequests(context, gateway, sessions, operations, writes, values);
     this.workload =
         new WorkloadGenerator(
             gateway,
@@ -201,7 +206,8 @@ final class ClusterComponents {
     copiedIndices.forEach(arbiter::onStateCopied);
     DigestBarrier digestBarrier = new DigestBarrier(context, sessions::submit, threads.copies);
     this.comparison =
-        new ReplicaComparison(context, digestBarrier, copies, arbiter, switchesOn::contains);
+        new ReplicaComparison(
+            context, digestBarrier, copies, arbiter, threads.copies, switchesOn::contains);
     this.states = new StateCopyGuard(context, comparison, arbiter);
     context.facts.observe(states::onFact);
     this.repairs =
@@ -268,6 +274,7 @@ final class ClusterComponents {
             new LogCommands(context, compactions, scans, states),
             workload,
             clients,
+            values,
             membership,
             scans,
             comparison,

@@ -103,6 +103,7 @@ final class ClusterConductor implements AutoCloseable {
           threads.scheduleEvery(HISTORY_MS, parts.judge::report);
           threads.scheduleEvery(
               DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, parts.sampler::sampleDigests);
+          threads.scheduleEvery(DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, parts.values::sample);
           if (parts.context.engine.has(Engine.Capability.JOURNAL)
               && config.hosting().placement() != Placement.HOSTS) {
             // Without a journal, a node that cannot write stops, and reports why.

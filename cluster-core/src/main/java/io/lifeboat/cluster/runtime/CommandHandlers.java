@@ -56,6 +56,7 @@ record CommandHandlers(
     LogCommands logs,
     WorkloadGenerator workload,
     ClientRequests clients,
+    ValueSampler values,
     MembershipChanges membership,
     BackgroundScanner scrubbing,
     ReplicaComparison comparison,
@@ -110,8 +111,9 @@ record CommandHandlers(
         context.publish(new Fact.WorkloadChanged(set.settings()), id);
         yield Outcomes.ok();
       }
-      case OperatorCommand.ClientWrite(String key, String value) -> clients.write(key, value);
-      case OperatorCommand.ClientRead(String key) -> clients.read(key);
+      case OperatorCommand.ClientWrite(String key, String value) -> clients.write(id, key, value);
+      case OperatorCommand.ClientRead(String key) -> clients.read(id, key);
+      case OperatorCommand.FindKeys(String prefix) -> values.find(prefix);
       case OperatorCommand.LocalRead(NodeId node, String key) -> clients.readLocally(node, key);
       case OperatorCommand.AddNode(NodeId node) -> membership.add(id, node);
       case OperatorCommand.RemoveNode(NodeId node) ->
@@ -170,7 +172,11 @@ record CommandHandlers(
       case NemesisCommand.DamageFiles c -> fileFaults.damage(id, context.nodeHandle(c.node()), c);
       case NemesisCommand.SlowDisk c -> disks.slowDown(id, context.nodeHandle(c.node()), c);
       case NemesisCommand.WipeDisk c -> disks.wipe(id, context.nodeHandle(c.node()), c);
-      case NemesisCommand.ChangeState c -> stateFaults.change(id, context.nodeHandle(c.node()), c);
+      case NemesisCommand.ChangeState c -> {
+        values.onUsedByHand(c.key());
+        yield stateFaults.change(
+            id, context.nodeHandle(c.node()), c, value -> clients.write(id, c.key(), value));
+      }
       case NemesisCommand.ApplyWrongly c ->
           stateFaults.corruptNextWrite(id, context.nodeHandle(c.node()), c);
       case NemesisCommand.CauseHazard c ->

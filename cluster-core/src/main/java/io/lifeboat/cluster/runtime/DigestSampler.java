@@ -19,6 +19,7 @@ import java.util.OptionalLong;
  */
 final class DigestSampler {
   private final Map<NodeId, Fact.ReplicaDigest> told = new HashMap<>();
+  private final Frontier frontier = new Frontier();
   private long lastCommon;
 
   /** The new digests since the last call. */
@@ -35,6 +36,7 @@ final class DigestSampler {
       return news;
     }
     long common = last.values().stream().mapToLong(Long::longValue).min().orElseThrow();
+    long current = frontier.advance(last.values());
     collect(common, last, probes, news);
     last.values().removeIf(index -> index == common);
     boolean standsStill = common == lastCommon;
@@ -43,6 +45,8 @@ final class DigestSampler {
       long ahead = last.values().stream().mapToLong(Long::longValue).min().orElseThrow();
       collect(ahead, last, probes, news);
     }
+    // Several replicas may lag, each at another index.
+    collect(current, last, probes, news);
     return news;
   }
 

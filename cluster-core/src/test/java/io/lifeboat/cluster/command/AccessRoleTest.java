@@ -21,7 +21,7 @@ class AccessRoleTest {
       delimiter = '|',
       textBlock =
           """
-          VIEWER     | 'client-read local-read inspect-log inspect-records'
+          VIEWER     | 'client-read find-keys local-read inspect-log inspect-records'
           OPERATOR   | 'start stop restart rolling-restart transfer-leadership compact workload
                         client-write add-node remove-node replace-node recover-quorum
                         start-with-flags scrub compare-replicas

@@ -95,6 +95,7 @@ final class DamageSamples {
     return List.of(
         new OperatorCommand.ScrubNode(N2),
         new OperatorCommand.CompareReplicas(),
+        new OperatorCommand.FindKeys("p"),
         new OperatorCommand.InspectRecords(N2, 412, 20),
         new OperatorCommand.RebuildNode(N2),
         new OperatorCommand.RepairRecords(N2),

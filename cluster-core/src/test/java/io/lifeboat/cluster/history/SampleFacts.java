@@ -21,6 +21,7 @@ import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.JudgementLimit;
+import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
@@ -185,6 +186,15 @@ public final class SampleFacts {
     facts.add(new Fact.HistoryRestarted(N2, HistoryOrigin.SNAPSHOT));
     facts.add(new Fact.StateReceived(N2, N1, 40));
     facts.add(new Fact.RepairWaiting(N2, Explanation.REPAIR_NEEDS_LEADER.of()));
+    facts.add(
+        new Fact.ValuesSampled(
+            40,
+            List.of(N1),
+            List.of(N2),
+            1,
+            "p",
+            List.of(new KeySample("price", List.of(new KeySample.Held("100", 38, List.of(N1)))))));
+    facts.add(new Fact.RequestAnswered(new CommandId("c1"), N1, 4_000));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

@@ -96,6 +96,7 @@ class EveryCommandTest {
     give(() -> new OperatorCommand.TransferLeadership(run.follower()));
     give(() -> new OperatorCommand.RestartNode(run.leader(), 0));
     give(OperatorCommand.CompareReplicas::new);
+    give(() -> new OperatorCommand.FindKeys("k"));
     give(OperatorCommand.BackUp::new);
     give(() -> new OperatorCommand.RestoreBackup("latest"));
     give(() -> new SwitchCommand.ChooseLevel(ServiceLevel.NORMAL, "test", "", null, false));

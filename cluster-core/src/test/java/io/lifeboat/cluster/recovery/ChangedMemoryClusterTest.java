@@ -49,6 +49,8 @@ class ChangedMemoryClusterTest {
     watch = new FactWatch(cluster);
     cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
     leader = watch.awaitLeaderAfter(0).node();
+    // The request itself must find the change, not a scrub that happens to come first.
+    ask(new SwitchCommand.SetSwitch(SwitchName.SCRUBBING, false));
     ask(new OperatorCommand.ClientWrite("key", "value"));
     ask(new OperatorCommand.ClientWrite("other", "sound"));
   }

@@ -49,6 +49,24 @@ class DigestSamplerTest {
   }
 
   @Test
+  void twoStalledReplicasDoNotBlockComparison() {
+    Map<NodeId, ReplicaProbe> probes =
+        Map.of(
+            NodeId.of(1),
+            TestProbes.at(10),
+            NodeId.of(2),
+            TestProbes.at(10, 20),
+            NodeId.of(3),
+            TestProbes.at(10, 20, 30),
+            NodeId.of(4),
+            TestProbes.at(10, 20, 30));
+    sampler.sample(probes);
+    assertThat(sampler.sample(probes))
+        .extracting(Fact.ReplicaDigest::index)
+        .containsExactly(30L, 30L);
+  }
+
+  @Test
   void doesNotReportDuplicates() {
     Map<NodeId, ReplicaProbe> probes =
         Map.of(NodeId.of(1), TestProbes.at(10), NodeId.of(2), TestProbes.at(10));

@@ -82,6 +82,7 @@ final class CommandCheck {
           NodeChecks.of(c.node(), state, NodeChecks::requireRunning);
       case OperatorCommand.LocalRead c ->
           NodeChecks.of(c.node(), state, NodeChecks::requireRunning);
+      case OperatorCommand.FindKeys _ -> Availability.ALLOWED;
       case OperatorCommand.InspectLog c ->
           requireAtLeast(c.fromIndex(), 1, FactsMsg.FIELD_INDEX)
               .andThen(() -> requireInRange(c.count(), 1, MOST_ENTRIES, FactsMsg.FIELD_COUNT))

@@ -132,6 +132,7 @@ final class PreviewFormatter {
               ? Text.of(CommandMsg.PREVIEW_WORKLOAD_ON, to.operationsPerSecond(), to.writePercent())
               : Text.of(CommandMsg.PREVIEW_WORKLOAD_OFF);
       case OperatorCommand.ClientWrite c -> Text.of(CommandMsg.PREVIEW_CLIENT_WRITE, c.key());
+      case OperatorCommand.FindKeys c -> Text.of(CommandMsg.PREVIEW_FIND_KEYS, c.prefix());
       case OperatorCommand.ClientRead c -> Text.of(CommandMsg.PREVIEW_CLIENT_READ, c.key());
       case OperatorCommand.LocalRead c -> Text.of(CommandMsg.PREVIEW_LOCAL_READ, c.key(), c.node());
       case OperatorCommand.ScrubNode _,
@@ -230,7 +231,7 @@ final class PreviewFormatter {
       case NemesisCommand.SlowDisk c ->
           Text.of(CommandMsg.PREVIEW_SLOW_DISK, nodeNames(nodes, state), c.delayMs());
       case NemesisCommand.WipeDisk c -> RecoveryPreview.describeWipe(c.node(), state);
-      case NemesisCommand.ChangeState c -> RecoveryPreview.describeStateChange(c.node(), state);
+      case NemesisCommand.ChangeState c -> RecoveryPreview.describeStateChange(c, state);
       case NemesisCommand.CauseHazard c ->
           Text.of(HazardTexts.of(c.hazard()).preview(), c.node(), c.seconds());
       case NemesisCommand.ApplyWrongly c -> RecoveryPreview.describeWrongApply(c.node(), state);

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.command;
 
 import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
@@ -67,9 +68,14 @@ final class RecoveryPreview {
         Text.of(CommandMsg.PREVIEW_WIPE_DISK, node), describeIntactCopies(node, state));
   }
 
-  static Text describeStateChange(NodeId node, ConsoleState state) {
+  static Text describeStateChange(NemesisCommand.ChangeState command, ConsoleState state) {
+    NodeId node = command.node();
+    String initial = command.initial();
     return joinSentences(
-        Text.of(CommandMsg.PREVIEW_CHANGE_STATE, node), describeIntactCopies(node, state));
+        initial == null
+            ? Text.of(CommandMsg.PREVIEW_CHANGE_STATE, node)
+            : Text.of(CommandMsg.PREVIEW_CHANGE_KEY, node, command.key(), initial),
+        describeIntactCopies(node, state));
   }
 
   static Text describeWrongApply(NodeId node, ConsoleState state) {

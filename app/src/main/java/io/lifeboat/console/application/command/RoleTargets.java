@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,22 @@ public final class RoleTargets {
             state.service().leader());
     List<NodeId> nodes = role.choose(cluster, new Random(seed));
     return new Targets(nodes, nodes.isEmpty() ? whyNone(role, cluster) : null);
+  }
+
+  /** The last follower that has no problem yet. */
+  public static Optional<NodeId> findHealthyFollower(ConsoleState state, NodeId leader) {
+    return state.nodes().reversed().stream()
+        .filter(
+            node ->
+                node.isAvailable()
+                    && !node.partlyCut()
+                    && !state.detection().isDamaged(node.node()))
+        .map(NodeView::node)
+        .filter(node -> !node.equals(leader) && state.links().link(leader, node).isHealthy())
+        .filter(
+            node ->
+                state.ledger().damage().stream().noneMatch(damage -> damage.node().equals(node)))
+        .findFirst();
   }
 
   private static Text whyNone(TargetRole role, TargetRole.View cluster) {

@@ -35,12 +35,22 @@ public record DetectionView(
     Map<NodeId, RepairView> repairs,
     Map<NodeId, Fact.RepairWaiting> waits,
     List<BackupView> backups,
-    List<LinkSuspicion> suspicions) {
+    List<LinkSuspicion> suspicions,
+    ReplicasView replicas) {
 
   /** The state before the first scan or comparison. */
   public static final DetectionView NONE =
       new DetectionView(
-          Map.of(), Map.of(), null, List.of(), Map.of(), Map.of(), Map.of(), List.of(), List.of());
+          Map.of(),
+          Map.of(),
+          null,
+          List.of(),
+          Map.of(),
+          Map.of(),
+          Map.of(),
+          List.of(),
+          List.of(),
+          ReplicasView.NONE);
 
   public DetectionView {
     files = NodeMap.copyOf(files);

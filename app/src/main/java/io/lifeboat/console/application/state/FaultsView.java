@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,5 +27,10 @@ public record FaultsView(
   public FaultsView {
     active = List.copyOf(active);
     damage = List.copyOf(damage);
+  }
+
+  /** Whether a visible fault of this kind has left damage on the node. */
+  public boolean hasDamaged(NodeId node, FaultKind kind) {
+    return damage.stream().anyMatch(left -> left.node().equals(node) && left.kind() == kind);
   }
 }

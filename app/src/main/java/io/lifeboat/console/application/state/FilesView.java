@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param total the number of problems
  * @param foundMicros when they were found, or null
  * @param quarantine why the node is not started, in English, or null
+ * @param wiped whether a visible fault has deleted the files, and the node has not run since
  */
 public record FilesView(
     Fact.@Nullable NodeScrubbed scan,
@@ -28,9 +29,10 @@ public record FilesView(
     List<Finding> findings,
     long total,
     @Nullable Long foundMicros,
-    @Nullable String quarantine) {
+    @Nullable String quarantine,
+    boolean wiped) {
 
-  static final FilesView NONE = new FilesView(null, 0, null, List.of(), 0, null, null);
+  static final FilesView NONE = new FilesView(null, 0, null, List.of(), 0, null, null, false);
 
   public FilesView {
     findings = List.copyOf(findings);
@@ -41,7 +43,9 @@ public record FilesView(
    * damage.
    */
   Integrity integrity(FilePart part) {
-    if (findings.stream().anyMatch(f -> f.part() == part && f.kind().weight() == Weight.DAMAGE)) {
+    if (isDiskEmpty()
+        || findings.stream()
+            .anyMatch(f -> f.part() == part && f.kind().weight() == Weight.DAMAGE)) {
       return Integrity.DAMAGED;
     }
     return scan == null ? Integrity.NOT_KNOWN : Integrity.SOUND;
@@ -53,29 +57,42 @@ public record FilesView(
         || (scan != null && scan.verdict() == ScanVerdict.DAMAGED);
   }
 
-  /** Whether a scan found that the node has lost all its files. */
+  /** Whether the node is known to have lost all its files. */
   public boolean isDiskEmpty() {
-    return findings.stream().anyMatch(f -> f.kind() == FindingKind.EMPTY_DISK);
+    return wiped || findings.stream().anyMatch(f -> f.kind() == FindingKind.EMPTY_DISK);
+  }
+
+  /** A clean scan of a running node says nothing about what its end has left. */
+  public FilesView afterKill() {
+    return isDamaged()
+        ? this
+        : new FilesView(null, 0, null, findings, total, foundMicros, quarantine, wiped);
+  }
+
+  public FilesView afterWipe() {
+    return new FilesView(null, 0, null, findings, total, foundMicros, quarantine, true);
   }
 
   public FilesView withScanProgress(Fact.ScrubProgress next) {
-    return new FilesView(scan, scannedMicros, next, findings, total, foundMicros, quarantine);
+    return new FilesView(
+        scan, scannedMicros, next, findings, total, foundMicros, quarantine, wiped);
   }
 
   /** A scan without problems clears earlier ones. */
   public FilesView withScanResult(Fact.NodeScrubbed next, long atMicros) {
     return next.findings() == 0
-        ? new FilesView(next, atMicros, null, List.of(), 0, null, quarantine)
-        : new FilesView(next, atMicros, null, findings, total, foundMicros, quarantine);
+        ? new FilesView(next, atMicros, null, List.of(), 0, null, quarantine, wiped)
+        : new FilesView(next, atMicros, null, findings, total, foundMicros, quarantine, wiped);
   }
 
   public FilesView withDamage(Fact.DamageFound damage, long atMicros) {
     Long since = foundMicros == null ? atMicros : foundMicros;
     return new FilesView(
-        scan, scannedMicros, null, damage.findings(), damage.total(), since, quarantine);
+        scan, scannedMicros, null, damage.findings(), damage.total(), since, quarantine, wiped);
   }
 
   public FilesView withQuarantine(@Nullable String reason) {
-    return new FilesView(scan, scannedMicros, null, findings, total, foundMicros, reason);
+    return new FilesView(
+        scan, scannedMicros, null, findings, total, foundMicros, reason, wiped && reason != null);
   }
 }

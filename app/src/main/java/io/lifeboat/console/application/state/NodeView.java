@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param unreachable whether its process runs but does not respond, for an unknown reason
  * @param votesGranted the nodes that granted their vote or pre-vote in the current round
  * @param statusReason why it was not started, or null
- * @param digestIndex the log index of {@code digest}, 0 when there is none
+ * @param digestIndex the index at which digests are shown, the same for all nodes
+ * @param digest null if the node has reported none at that index
  */
 public record NodeView(
     NodeId node,
@@ -38,7 +39,6 @@ public record NodeView(
     long lastLogIndex,
     long digestIndex,
     @Nullable String digest,
-    DigestMatch digestVerdict,
     @Nullable String statusReason) {
   public NodeView {
     votesGranted = java.util.List.copyOf(votesGranted);

@@ -139,7 +139,7 @@ public final class Actions {
       all.add(item(id, new DamageFiles(node, damage, 0, 1, false)));
     }
     all.add(wipeDisk(node));
-    all.add(item("change-state", new ChangeState(node, "", false)));
+    all.add(item("change-state", ChangeState.ofPrice(node, false)));
     all.add(item("apply-wrongly", new ApplyWrongly(node, false)));
     return List.copyOf(all);
   }

@@ -5,6 +5,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
 /** A raised area for things that belong together. */
+@SuppressWarnings("this-escape") // Subclasses do not override the lists of a pane.
 public class Card extends VBox {
   public Card(Node... content) {
     super(content);

@@ -2,16 +2,14 @@ package io.lifeboat.console.ui.control;
 
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
-import io.lifeboat.console.application.state.DigestMatch;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.UiMsg;
 
-/** Describes a node's role and replica. */
+/** Describes a node's role. */
 public final class NodeFormatter {
-  private static final int DIGEST_SHOWN = 4;
 
   private NodeFormatter() {}
 
@@ -51,32 +49,6 @@ public final class NodeFormatter {
           case KILLED -> UiMsg.STATUS_KILLED;
           case QUARANTINED -> DetectionMsg.STATUS_QUARANTINED;
           case REMOVED -> UiMsg.STATUS_REMOVED;
-        });
-  }
-
-  /** "= 3fa9", "≠ 3fa9", "? 3fa9": a symbol for the verdict and the digest's first digits. */
-  public static Text digest(NodeView node) {
-    String digest = node.digest();
-    if (digest == null) {
-      return Text.of(UiMsg.DIGEST_NONE);
-    }
-    String shown = digest.substring(0, Math.min(DIGEST_SHOWN, digest.length()));
-    return Text.of(
-        switch (node.digestVerdict()) {
-          case EQUAL -> UiMsg.DIGEST_EQUAL;
-          case DIFFERS -> UiMsg.DIGEST_DIFFERS;
-          case NOT_KNOWN -> UiMsg.DIGEST_NOT_KNOWN;
-        },
-        shown);
-  }
-
-  /** The verdict in words. */
-  public static Text verdict(DigestMatch verdict) {
-    return Text.of(
-        switch (verdict) {
-          case EQUAL -> UiMsg.VERDICT_EQUAL;
-          case DIFFERS -> UiMsg.VERDICT_DIFFERS;
-          case NOT_KNOWN -> UiMsg.VERDICT_NOT_KNOWN;
         });
   }
 }

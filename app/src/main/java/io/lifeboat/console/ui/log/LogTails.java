@@ -6,12 +6,10 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SlotRow;
 import io.lifeboat.cluster.model.SlotState;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DigestMatch;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.control.NodeFormatter;
 import io.lifeboat.console.ui.i18n.PictureMsg;
-import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
@@ -89,9 +87,9 @@ record LogTails(List<Row> rows, boolean isBroken) {
   }
 
   private static Row row(ConsoleState state, NodeView node, List<Long> indices) {
-    boolean differs =
-        state.detection().isDamaged(node.node()) || node.digestVerdict() == DigestMatch.DIFFERS;
-    Text checksum = node.digest() == null ? Text.of(UiMsg.PLAIN, "?") : NodeFormatter.digest(node);
+    ReplicaChecksum replica = ReplicaChecksum.of(state, node);
+    boolean differs = replica.standing().isTrouble();
+    Text checksum = replica.brief();
     return new Row(
         node.node(),
         indices.stream().map(index -> entry(state, node, index)).toList(),

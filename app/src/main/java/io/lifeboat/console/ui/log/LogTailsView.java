@@ -23,7 +23,7 @@ import javafx.scene.text.TextAlignment;
 public final class LogTailsView extends Region {
   private static final int COLUMNS = 14;
   private static final double NAME_EMS = 2.2;
-  private static final double CHECKSUM_EMS = 4.2;
+  private static final double CHECKSUM_EMS = 6.6;
 
   private final I18n i18n;
   private final Appearance look;

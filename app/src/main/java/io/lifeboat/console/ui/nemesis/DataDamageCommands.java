@@ -24,7 +24,7 @@ final class DataDamageCommands {
       case CORRUPT_HEADER -> damageFilesCommand(node, FileDamage.CORRUPT_HEADER, n, evenIfLast);
       case CORRUPT_VOTE -> damageFilesCommand(node, FileDamage.CORRUPT_VOTE, n, evenIfLast);
       case WIPE_DISK -> new WipeDisk(node, evenIfLast);
-      case CHANGE_STATE -> new ChangeState(node, "", evenIfLast);
+      case CHANGE_STATE -> ChangeState.ofPrice(node, evenIfLast);
       case APPLY_WRONGLY -> new ApplyWrongly(node, evenIfLast);
       default -> throw new IllegalArgumentException(form.type() + " damages no data");
     };

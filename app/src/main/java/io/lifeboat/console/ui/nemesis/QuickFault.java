@@ -1,19 +1,18 @@
 package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.DisturbLinks;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.model.DelayShape;
-import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.console.application.command.RoleTargets;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import java.util.ArrayList;
@@ -65,7 +64,7 @@ enum QuickFault {
       case KILL_LEADER -> Optional.of(new KillNode(leader, durationMs));
       case SPLIT_NETWORK -> leaderInMinority(state, leader, durationMs);
       case SLOW_LINK ->
-          findHealthyFollower(state, leader)
+          RoleTargets.findHealthyFollower(state, leader)
               .map(
                   node ->
                       new DisturbLinks(
@@ -74,8 +73,8 @@ enum QuickFault {
                           LinkEffect.NONE.withDelay(DELAY_MS, 0, DelayShape.UNIFORM),
                           durationMs));
       case DAMAGE_DATA ->
-          findHealthyFollower(state, leader)
-              .map(node -> new DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, false));
+          RoleTargets.findHealthyFollower(state, leader)
+              .map(node -> NemesisCommand.ChangeState.ofPrice(node, false));
       case OVERLOAD -> Optional.of(new LoadBurst(BURST_PER_SECOND, durationMs));
     };
   }
@@ -94,21 +93,5 @@ enum QuickFault {
             Set.copyOf(voters.subList(0, minority)),
             Set.copyOf(voters.subList(minority, voters.size())),
             durationMs));
-  }
-
-  /** The last follower that has no problem yet. */
-  private static Optional<NodeId> findHealthyFollower(ConsoleState state, NodeId leader) {
-    return state.nodes().reversed().stream()
-        .filter(
-            node ->
-                node.isAvailable()
-                    && !node.partlyCut()
-                    && !state.detection().isDamaged(node.node()))
-        .map(NodeView::node)
-        .filter(node -> !node.equals(leader) && state.links().link(leader, node).isHealthy())
-        .filter(
-            node ->
-                state.ledger().damage().stream().noneMatch(damage -> damage.node().equals(node)))
-        .findFirst();
   }
 }

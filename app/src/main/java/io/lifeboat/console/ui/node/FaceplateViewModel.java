@@ -5,10 +5,11 @@ import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DigestMatch;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.SurroundingsRows;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.control.Mark;
@@ -55,7 +56,7 @@ record FaceplateViewModel(
         NodeFormatter.role(node),
         comparisons,
         disagreement(state, node, comparisons),
-        indexes(node),
+        indexes(state, node),
         rows(state, node),
         node.statusReason());
   }
@@ -119,24 +120,22 @@ record FaceplateViewModel(
         : Text.of(UiMsg.DISAGREE_TERM_BEHIND, node.node(), node.term(), state.service().term());
   }
 
-  private static List<Row> indexes(NodeView node) {
+  private static List<Row> indexes(ConsoleState state, NodeView node) {
+    // The report of a checksum may be newer than that of the indices, and proves them.
+    long proved =
+        node.digest() == null || state.run().engine().isExternal() ? 0 : node.digestIndex();
     boolean known = node.status() != NodeStatus.NEW && node.status() != NodeStatus.STARTING;
     return List.of(
-        row("commit", UiMsg.FACE_COMMIT, index(known, node.commitIndex())),
-        row("applied", UiMsg.FACE_APPLIED, index(known, node.appliedIndex())),
-        row("last", UiMsg.FACE_LAST, index(known, node.lastLogIndex())));
+        row("commit", UiMsg.FACE_COMMIT, index(known, Math.max(proved, node.commitIndex()))),
+        row("applied", UiMsg.FACE_APPLIED, index(known, Math.max(proved, node.appliedIndex()))),
+        row("last", UiMsg.FACE_LAST, index(known, Math.max(proved, node.lastLogIndex()))));
   }
 
   private static List<Row> rows(ConsoleState state, NodeView node) {
     List<Row> rows = new ArrayList<>();
     SurroundingsRows.process(state, node.node())
         .forEach((name, value) -> rows.add(row(name.key(), name, value)));
-    rows.add(
-        new Row(
-            "digest",
-            Text.of(UiMsg.FACE_DIGEST),
-            digest(node),
-            node.digestVerdict() == DigestMatch.DIFFERS));
+    rows.add(checksum(state, node));
     Text cut = describeCutLinks(state, node.node());
     rows.add(suspicion(state, node));
     rows.add(new Row("links", Text.of(UiMsg.FACE_LINKS), cut, !hasNoCutLinks(cut)));
@@ -170,14 +169,18 @@ record FaceplateViewModel(
     return new Row(id, Text.of(label), value, false);
   }
 
-  private static Text digest(NodeView node) {
-    return node.digest() == null
-        ? Text.of(UiMsg.NOT_KNOWN)
-        : Text.of(
-            UiMsg.FACE_DIGEST_VALUE,
-            NodeFormatter.digest(node),
-            NodeFormatter.verdict(node.digestVerdict()),
-            node.digestIndex());
+  private static Row checksum(ConsoleState state, NodeView node) {
+    ReplicaChecksum checksum = ReplicaChecksum.of(state, node);
+    String digits = checksum.digits();
+    Text value =
+        digits == null
+            ? checksum.verdict()
+            : Text.of(
+                state.run().engine().isExternal() ? ReplicasMsg.AT_REVISION : ReplicasMsg.AT_INDEX,
+                digits,
+                checksum.verdict(),
+                node.digestIndex());
+    return new Row("digest", Text.of(ReplicasMsg.CHECKSUM), value, checksum.standing().isTrouble());
   }
 
   private static boolean hasNoCutLinks(Text cut) {

@@ -4,8 +4,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DigestMatch;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.SurroundingsRows;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Mark;
@@ -72,8 +72,10 @@ record NodeCardModel(NodeId node, Mark mark, @Nullable Text note, List<Text> det
     if (state.detection().filesOf(id).isDamaged()) {
       return Badge.DAMAGED;
     }
+    ReplicaChecksum.Standing standing = ReplicaChecksum.of(state, node).standing();
     if (state.detection().isDamaged(id)
-        || (node.canParticipate() && node.digestVerdict() == DigestMatch.DIFFERS)) {
+        || standing == ReplicaChecksum.Standing.DIFFERS
+        || standing == ReplicaChecksum.Standing.DISPUTED) {
       return Badge.DIFFERS;
     }
     if (state.ledger().damage().stream().anyMatch(damage -> damage.node().equals(id))) {
@@ -106,6 +108,6 @@ record NodeCardModel(NodeId node, Mark mark, @Nullable Text note, List<Text> det
         silent
             ? Text.of(UiMsg.CARD_NOTHING_KNOWN)
             : Text.of(UiMsg.CARD_LEVELS, node.term(), node.commitIndex()),
-        NodeFormatter.digest(node));
+        ReplicaChecksum.of(state, node).brief());
   }
 }

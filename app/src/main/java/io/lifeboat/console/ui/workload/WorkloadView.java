@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.workload;
 
-import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.model.DegradeSwitch;
@@ -10,7 +9,6 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.ClientView;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.Actions;
@@ -22,7 +20,6 @@ import io.lifeboat.console.ui.nemesis.FaultType;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -31,12 +28,11 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** Controls the built-in client's load and manual requests, and shows the results. */
+/** Controls the built-in client's load, and shows the results. */
 public final class WorkloadView extends VBox {
   private final Actions actions;
   private final I18n i18n;
@@ -47,9 +43,7 @@ public final class WorkloadView extends VBox {
   private final TextField rateField = new TextField();
   private final Slider writes = new Slider(0, 100, 50);
   private final Label writesValue = new Label();
-  private final TextField key = new TextField("demo");
-  private final TextField value = new TextField("1");
-  private final ReadFromChooser readFrom;
+
   private final GridPane figures = new GridPane();
 
   private WorkloadSettings settings = WorkloadSettings.DEFAULT;
@@ -60,7 +54,7 @@ public final class WorkloadView extends VBox {
   public WorkloadView(Actions actions, I18n i18n) {
     this.actions = actions;
     this.i18n = i18n;
-    this.readFrom = new ReadFromChooser(i18n);
+
     setId("workload");
     getStyleClass().add("panel");
     figures.setId("client-figures");
@@ -75,8 +69,6 @@ public final class WorkloadView extends VBox {
         .addAll(
             heading(UiMsg.WORKLOAD_HEADING),
             createLoadSection(),
-            heading(UiMsg.HAND_HEADING),
-            createManualSection(),
             heading(UiMsg.CLIENT_HEADING),
             figures,
             heading(NemesisMsg.DISTURB_LOAD),
@@ -148,33 +140,6 @@ public final class WorkloadView extends VBox {
     return new VBox(8, switches, grid);
   }
 
-  private Node createManualSection() {
-    key.setId("write-key");
-    key.accessibleTextProperty().bind(i18n.bind(UiMsg.WRITE_KEY));
-    key.promptTextProperty().bind(i18n.bind(UiMsg.WRITE_KEY));
-    value.setId("write-value");
-    value.accessibleTextProperty().bind(i18n.bind(UiMsg.WRITE_VALUE));
-    value.promptTextProperty().bind(i18n.bind(UiMsg.WRITE_VALUE));
-    Button write = new Button();
-    write.setId("write-once");
-    write.textProperty().bind(i18n.bind(UiMsg.WRITE_ONCE));
-    write.setOnAction(e -> actions.submit(new ClientWrite(key.getText(), value.getText())));
-    Button read = new Button();
-    read.setId("read-once");
-    read.textProperty().bind(i18n.bind(UiMsg.READ_ONCE));
-    read.setOnAction(e -> actions.submit(readFrom.readCommand(key.getText())));
-    write.setMinWidth(USE_PREF_SIZE);
-    read.setMinWidth(USE_PREF_SIZE);
-    HBox writing = new HBox(6, key, value, write);
-    writing.setAlignment(Pos.CENTER_LEFT);
-    HBox.setHgrow(key, Priority.ALWAYS);
-    HBox.setHgrow(value, Priority.ALWAYS);
-    HBox reading = new HBox(6, readFrom, read);
-    reading.setAlignment(Pos.CENTER_LEFT);
-    HBox.setHgrow(readFrom, Priority.ALWAYS);
-    return new VBox(6, writing, reading);
-  }
-
   /** Opens the fault form for load faults. */
   private Node createLoadFaultButtons() {
     FlowPane row = new FlowPane(6, 6);
@@ -240,7 +205,7 @@ public final class WorkloadView extends VBox {
   }
 
   public void show(ConsoleState state) {
-    readFrom.setNodes(state.nodes().stream().map(NodeView::node).toList());
+
     WorkloadViewModel model = WorkloadViewModel.of(state);
     if (!model.equals(last)) {
       render(model);

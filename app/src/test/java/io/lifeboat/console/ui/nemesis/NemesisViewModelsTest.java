@@ -218,7 +218,7 @@ class NemesisViewModelsTest {
     for (FileDamage damage : FileDamage.values()) {
       assertThat(commands).contains(new DamageFiles(N2, damage, 0, 1, false));
     }
-    assertThat(commands).contains(new ChangeState(N2, "", false), new ApplyWrongly(N2, false));
+    assertThat(commands).contains(ChangeState.ofPrice(N2, false), new ApplyWrongly(N2, false));
   }
 
   @Test

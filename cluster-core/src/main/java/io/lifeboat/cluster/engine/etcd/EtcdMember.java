@@ -203,7 +203,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
 
   @Override
   public ReplicaView probe() {
-    return new EtcdReplica(monitor, cluster.keys);
+    return new EtcdReplica(monitor, cluster.keys, api);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.keyvalue.ChangedEntry;
+import io.lifeboat.cluster.keyvalue.Excerpt;
 import io.lifeboat.cluster.keyvalue.MarkedState;
 import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.keyvalue.Versioned;
@@ -11,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What Lifeboat sees of a member's state. {@link HashSampler} reports its digests. */
-record EtcdReplica(MemberMonitor monitor, ObservedKeys keys) implements ReplicaView {
+record EtcdReplica(MemberMonitor monitor, ObservedKeys keys, EtcdApi api) implements ReplicaView {
   @Override
   public long lastIndex() {
     return monitor.report().appliedIndex();
@@ -35,6 +36,22 @@ record EtcdReplica(MemberMonitor monitor, ObservedKeys keys) implements ReplicaV
   @Override
   public @Nullable Versioned get(String key) {
     return keys.get(key);
+  }
+
+  @Override
+  public long excerptIndex() {
+    return monitor.lastStatus().map(MemberStatus::revision).orElse(0L);
+  }
+
+  @Override
+  public CompletableFuture<Excerpt> excerpt(Excerpt.Query query) {
+    return CompletableFuture.supplyAsync(
+        () -> EtcdExcerpts.take(api, query), Thread::startVirtualThread);
+  }
+
+  @Override
+  public void scrub() {
+    throw notOffered();
   }
 
   @Override

@@ -102,6 +102,22 @@ class EtcdClusterTest {
     return builder.start().waitFor() == 0;
   }
 
+  @Test
+  void keyOfAnotherClientIsFoundOnEveryMember() throws Exception {
+    start(CONFIG);
+    assertThat(etcdctl(leader, "put", "zebra", "striped")).isTrue();
+    carryOut(new OperatorCommand.FindKeys("ze"));
+    Fact.ValuesSampled sample =
+        facts.await(
+            Fact.ValuesSampled.class,
+            f ->
+                f.current().size() == 3
+                    && f.keys().stream().anyMatch(key -> key.key().equals("zebra")));
+    assertThat(sample.keys())
+        .allMatch(key -> key.values().size() == 1 && key.values().getFirst().nodes().size() == 3);
+    assertThat(sample.keys().getLast().values().getFirst().value()).isEqualTo("striped");
+  }
+
   private WriteAudit audit() {
     carryOut(new OperatorCommand.SetWorkload(CONFIG.workload().withEnabled(false)));
     return cluster.auditWrites().toCompletableFuture().join();

@@ -88,6 +88,8 @@ public record CommandText(Text name, Text request) {
           of(CommandMsg.ACTION_INSPECT, CommandMsg.DO_INSPECT, c.node(), c.fromIndex(), c.count());
       case OperatorCommand.ScrubNode c ->
           of(CommandMsg.ACTION_SCRUB, CommandMsg.DO_SCRUB, c.node());
+      case OperatorCommand.FindKeys c ->
+          of(CommandMsg.ACTION_FIND_KEYS, CommandMsg.DO_FIND_KEYS, c.prefix());
       case OperatorCommand.CompareReplicas _ ->
           of(CommandMsg.ACTION_COMPARE, CommandMsg.DO_COMPARE);
       case OperatorCommand.InspectRecords c ->

@@ -2,6 +2,8 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DigestGroup;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.LinkSuspicion;
@@ -14,6 +16,7 @@ import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.application.state.DetectionView.RepairView;
 import io.lifeboat.console.application.state.DetectionView.StateVerdict;
 import io.lifeboat.console.application.state.FilesView;
+import io.lifeboat.console.application.state.ReplicasView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -72,7 +75,24 @@ final class DetectionReducer {
     return with(v, draft -> draft.records = records);
   }
 
+  /** A user who sees the fault knows that the files are gone, before any scan. */
+  static DetectionView onFaultChanged(DetectionView before, Fact.FaultChanged f) {
+    return f.fault() == FaultKind.WIPED_DISK && f.phase() == FaultPhase.VERIFIED
+        ? updateFiles(before, f.targets().getFirst(), FilesView::afterWipe)
+        : before;
+  }
+
+  static DetectionView onNodeKilled(DetectionView before, NodeId node) {
+    return updateFiles(before, node, FilesView::afterKill);
+  }
+
   // States
+
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
+  static DetectionView updateReplicas(DetectionView before, Fact fact, long at) {
+    ReplicasView next = before.replicas().next(fact, at);
+    return next == before.replicas() ? before : with(before, draft -> draft.replicas = next);
+  }
 
   static DetectionView onReplicasAgree(DetectionView before, Fact.ReplicasAgree f, long at) {
     Map<NodeId, StateVerdict> states = new HashMap<>(before.states());
@@ -202,6 +222,7 @@ final class DetectionReducer {
     private NodeMap<Fact.RepairWaiting> waits;
     private List<BackupView> backups;
     private List<LinkSuspicion> suspicions;
+    private ReplicasView replicas;
 
     Draft(DetectionView view) {
       files = view.files();
@@ -213,11 +234,12 @@ final class DetectionReducer {
       waits = NodeMap.copyOf(view.waits());
       backups = view.backups();
       suspicions = view.suspicions();
+      replicas = view.replicas();
     }
 
     DetectionView view() {
       return new DetectionView(
-          files, states, difference, keys, records, repairs, waits, backups, suspicions);
+          files, states, difference, keys, records, repairs, waits, backups, suspicions, replicas);
     }
   }
 }

@@ -2,95 +2,100 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
-import io.lifeboat.console.application.state.DigestMatch;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The digests that replicas reported at the last few indices. Only digests of the same index are
- * comparable, and replicas report at different times. So a replica is compared at the latest index
- * that another one reported too, and the verdict contains this index.
+ * Chooses the one index at which all digests are shown. Replicas report one by one, so a newer
+ * index is shown when all that are shown now have reported it, or when they were given time to.
+ *
+ * @param pending the reports at newer indices, sorted
+ * @param dueMicros until when missing reports are awaited
  */
-final class DigestTracker {
-  static final DigestTracker EMPTY = new DigestTracker(List.of());
-  private static final int INDICES = 32;
+record DigestTracker(Reports shown, List<Reports> pending, long dueMicros) {
+  static final DigestTracker EMPTY =
+      new DigestTracker(new Reports(0, NodeMap.empty()), List.of(), Long.MAX_VALUE);
 
-  /** Sorted by index. */
-  private final List<IndexDigests> reported;
+  /** Digests are reported twice a second, so a replica may miss one round. */
+  static final long PATIENCE_MICROS = 750_000;
 
-  /**
-   * The digests at one index.
-   *
-   * @param unanimous true if they are known to be equal, which saves comparing them again
-   */
-  private record IndexDigests(long index, NodeMap<String> digests, boolean unanimous) {
-    IndexDigests with(NodeId node, String digest) {
-      String other = digests.get(digests.keySet().iterator().next());
-      return new IndexDigests(index, digests.with(node, digest), unanimous && digest.equals(other));
+  private static final int MAX_PENDING = 32;
+
+  record Reports(long index, NodeMap<String> digests) {
+    Reports with(NodeId node, String digest) {
+      return new Reports(index, digests.with(node, digest));
+    }
+
+    Reports without(NodeId node) {
+      return new Reports(index, digests.without(node));
     }
   }
 
-  private DigestTracker(List<IndexDigests> reported) {
-    this.reported = reported;
+  long index() {
+    return shown.index;
   }
 
-  DigestTracker plus(NodeId node, long index, String digest) {
-    List<IndexDigests> next = new ArrayList<>(reported);
-    int place = next.size();
-    while (place > 0 && next.get(place - 1).index >= index) {
-      place--;
+  @Nullable String digestOf(NodeId node) {
+    return shown.digests.get(node);
+  }
+
+  DigestTracker plus(NodeId node, long index, String digest, long atMicros) {
+    if (index <= shown.index) {
+      return index < shown.index
+          ? this
+          : new DigestTracker(shown.with(node, digest), pending, dueMicros);
     }
-    if (place < next.size() && next.get(place).index == index) {
-      next.set(place, next.get(place).with(node, digest));
-    } else {
-      next.add(place, new IndexDigests(index, NodeMap.<String>empty().with(node, digest), true));
+    List<Reports> next = new ArrayList<>(pending);
+    int place = 0;
+    while (place < next.size() && next.get(place).index < index) {
+      place++;
     }
-    if (next.size() > INDICES) {
+    boolean isKnown = place < next.size() && next.get(place).index == index;
+    Reports reports =
+        (isKnown ? next.remove(place) : new Reports(index, NodeMap.empty())).with(node, digest);
+    if (reports.digests.keySet().containsAll(shown.digests.keySet())) {
+      return showing(reports, atMicros);
+    }
+    next.add(place, reports);
+    if (next.size() > MAX_PENDING) {
       next.removeFirst();
     }
-    return new DigestTracker(next);
+    return new DigestTracker(shown, next, Math.min(dueMicros, atMicros + PATIENCE_MICROS));
   }
 
-  /** Removes the reports of a restarted replica, which may apply the same indices again. */
-  DigestTracker without(NodeId node) {
-    return new DigestTracker(
-        reported.stream()
-            .map(each -> new IndexDigests(each.index, each.digests.without(node), each.unanimous))
+  boolean isOverdue(long atMicros) {
+    return atMicros >= dueMicros;
+  }
+
+  /** Shows the newest of the indices that most replicas have reported. */
+  DigestTracker withoutWaiting() {
+    return showing(
+        pending.stream()
             .filter(each -> !each.digests.isEmpty())
-            .toList());
+            .max(
+                Comparator.comparingInt((Reports each) -> each.digests.size())
+                    .thenComparingLong(Reports::index))
+            .orElse(shown),
+        dueMicros);
   }
 
-  /** The digest of this replica, or null, and the comparison with the others. */
-  MatchResult evaluate(NodeId node) {
-    MatchResult latest = MatchResult.NONE;
-    for (int i = reported.size() - 1; i >= 0; i--) {
-      IndexDigests each = reported.get(i);
-      String digest = each.digests.get(node);
-      if (digest == null) {
-        continue;
-      }
-      if (each.digests.size() > 1) {
-        return new MatchResult(
-            each.index, digest, each.unanimous ? DigestMatch.EQUAL : compare(each.digests, digest));
-      }
-      if (latest.digest() == null) {
-        latest = new MatchResult(each.index, digest, DigestMatch.NOT_KNOWN);
-      }
-    }
-    return latest;
+  private DigestTracker showing(Reports next, long atMicros) {
+    List<Reports> newer =
+        pending.stream()
+            .filter(each -> each.index > next.index && !each.digests.isEmpty())
+            .toList();
+    return new DigestTracker(
+        next, newer, newer.isEmpty() ? Long.MAX_VALUE : atMicros + PATIENCE_MICROS);
   }
 
-  /** The digests are equal when more than half of the reporting replicas agree. */
-  private static DigestMatch compare(NodeMap<String> reported, String digest) {
-    int same = 0;
-    for (NodeId node : reported.keySet()) {
-      same += digest.equals(reported.get(node)) ? 1 : 0;
-    }
-    return same * 2 > reported.size() ? DigestMatch.EQUAL : DigestMatch.DIFFERS;
-  }
-
-  record MatchResult(long index, @Nullable String digest, DigestMatch verdict) {
-    static final MatchResult NONE = new MatchResult(0, null, DigestMatch.NOT_KNOWN);
+  /** Forgets a process that has ended. Its successor may apply the same indices again. */
+  DigestTracker without(NodeId node) {
+    Reports left = shown.without(node);
+    return new DigestTracker(
+        left.digests.isEmpty() ? EMPTY.shown : left,
+        pending.stream().map(each -> each.without(node)).toList(),
+        dueMicros);
   }
 }

@@ -124,7 +124,12 @@ final class FactInbox {
       case Fact.NodeLevels f -> new Subject(Fact.NodeLevels.class, f.node().value());
       case Fact.ReplicaDigest f -> new Subject(Fact.ReplicaDigest.class, f.node().value());
       case Fact.LogShape f -> new Subject(Fact.LogShape.class, f.node().value());
-      case Fact.NodesHosted _, Fact.Certificates _, Fact.MembersSetUp _, Fact.KeysObserved _ ->
+      case Fact.NodesHosted _,
+          Fact.Certificates _,
+          Fact.MembersSetUp _,
+          Fact.KeysObserved _,
+          Fact.ValuesSampled _,
+          Fact.RequestAnswered _ ->
           new Subject(level.getClass(), "");
       case Fact.ProcessFigures f -> new Subject(Fact.ProcessFigures.class, f.node().value());
       case Fact.HostClock f -> new Subject(Fact.HostClock.class, f.host());

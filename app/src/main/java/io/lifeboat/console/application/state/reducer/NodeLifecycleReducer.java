@@ -47,7 +47,6 @@ final class NodeLifecycleReducer {
   }
 
   static void onNodeStarting(StateBuilder draft, NodeId node) {
-    draft.digests = draft.digests.without(node);
     draft.detection = DetectionReducer.clearStateVerdict(draft.detection, node);
     draft.ledger = FaultLedgerReducer.onNodeRestarted(draft.ledger, node);
     clearProcessState(draft, node);
@@ -95,6 +94,9 @@ final class NodeLifecycleReducer {
   }
 
   static void onNodeEnded(StateBuilder draft, NodeId node, NodeStatus how) {
+    if (how == NodeStatus.KILLED) {
+      draft.detection = DetectionReducer.onNodeKilled(draft.detection, node);
+    }
     clearProcessState(draft, node);
     draft.elected = ElectionWinner.over(draft.elected, node, Long.MAX_VALUE);
     draft.nodes.update(
@@ -108,7 +110,6 @@ final class NodeLifecycleReducer {
 
   static void onNodeRemoved(StateBuilder draft, NodeId node) {
     onNodeEnded(draft, node, NodeStatus.REMOVED);
-    draft.digests = draft.digests.without(node);
     draft.members = MembersReducer.onNodeRemoved(draft.members, node);
     draft.detection = DetectionReducer.onNodeRemoved(draft.detection, node);
     draft.ledger = FaultLedgerReducer.onNodeRemoved(draft.ledger, node);
@@ -153,6 +154,7 @@ final class NodeLifecycleReducer {
   /** Clears the role and heartbeats of a node whose process has ended. */
   private static void clearProcessState(StateBuilder draft, NodeId node) {
     VotesReducer.endRound(draft, node, false);
+    draft.digests = draft.digests.without(node);
     draft.elections = ElectionsReducer.clearHeartbeat(draft.elections, node);
     draft.logs = LogsReducer.endTransfers(LogsReducer.onLeadershipLost(draft.logs, node), node);
     draft.reachability = draft.reachability.without(node);

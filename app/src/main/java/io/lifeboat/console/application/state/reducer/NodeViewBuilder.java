@@ -3,7 +3,6 @@ package io.lifeboat.console.application.state.reducer;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
-import io.lifeboat.console.application.state.DigestMatch;
 import io.lifeboat.console.application.state.NodeView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,6 @@ final class NodeViewBuilder {
   long lastLogIndex;
   long digestIndex;
   @Nullable String digest;
-  DigestMatch digestVerdict = DigestMatch.NOT_KNOWN;
   @Nullable String statusReason;
 
   NodeViewBuilder(NodeId node) {
@@ -50,7 +48,6 @@ final class NodeViewBuilder {
     card.lastLogIndex = view.lastLogIndex();
     card.digestIndex = view.digestIndex();
     card.digest = view.digest();
-    card.digestVerdict = view.digestVerdict();
     card.statusReason = view.statusReason();
     return card;
   }
@@ -73,7 +70,6 @@ final class NodeViewBuilder {
         lastLogIndex,
         digestIndex,
         digest,
-        digestVerdict,
         statusReason);
   }
 }

@@ -17,7 +17,6 @@ import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
-import io.lifeboat.console.application.state.DigestMatch;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.SurroundingsView;
@@ -71,6 +70,11 @@ final class ReducerStep {
     draft.structureChanged = !isMeasurement(record.fact()) && isStructural(record.fact());
     reduce(record);
     draft.logs = draft.logs.with(draft.logs.committed().next(record.fact()));
+    draft.detection = DetectionReducer.updateReplicas(draft.detection, record.fact(), draft.at);
+    if (draft.digests.isOverdue(draft.at)) {
+      draft.digests = draft.digests.withoutWaiting();
+      draft.digestsChanged = true;
+    }
     draft.tracker = draft.tracker.next(record);
     checkSafety(record);
     if (draft.structureChanged) {
@@ -102,12 +106,12 @@ final class ReducerStep {
       case Fact.NodeLevels f -> RaftReducer.onNodeLevels(draft, f);
       case Fact.LeaderHeard f -> draft.elections = ElectionsReducer.onHeartbeat(draft.elections, f);
       case Fact.ReplicaDigest f -> {
-        draft.digests = draft.digests.plus(f.node(), f.index(), f.digest());
+        draft.digests = draft.digests.plus(f.node(), f.index(), f.digest(), draft.at);
         draft.digestsChanged = true;
       }
       case Fact.Replication f -> draft.logs = LogsReducer.onReplication(draft.logs, f, draft.at);
       case Fact.LogBlock _, Fact.BallotOvertaken _, Fact.NodeDied _, Fact.ConnectionRefused _ -> {}
-      case Fact.ClientTally _ -> {}
+      case Fact.ClientTally _, Fact.ValuesSampled _, Fact.RequestAnswered _ -> {}
       case Fact.WritesCounted f -> draft.client = draft.client.with(f);
       case Fact.Traffic f -> draft.links = LinksReducer.onTraffic(draft.links, f);
       case Fact.ClientOperations f -> onClientOperations(f);
@@ -214,6 +218,7 @@ final class ReducerStep {
         draft.members = MembersReducer.onCommandCompleted(draft.members, f.id());
       }
       case Fact.FaultChanged f -> {
+        draft.detection = DetectionReducer.onFaultChanged(draft.detection, f);
         draft.ledger = FaultLedgerReducer.onFaultChanged(draft.ledger, f, draft.at, draft.cause);
         draft.timeline =
             TimelineReducer.onFaultChanged(
@@ -481,16 +486,12 @@ final class ReducerStep {
 
   private void updateDigestMatches() {
     for (NodeView node : draft.nodes.views()) {
-      DigestTracker.MatchResult judgement = draft.digests.evaluate(node.node());
-      DigestMatch verdict =
-          node.status() == NodeStatus.RUNNING ? judgement.verdict() : DigestMatch.NOT_KNOWN;
-      if (node.digestIndex() != judgement.index()
-          || node.digestVerdict() != verdict
-          || !Objects.equals(node.digest(), judgement.digest())) {
+      long index = draft.digests.index();
+      String digest = draft.digests.digestOf(node.node());
+      if (node.digestIndex() != index || !Objects.equals(node.digest(), digest)) {
         NodeViewBuilder card = draft.nodes.builderFor(node.node());
-        card.digestIndex = judgement.index();
-        card.digest = judgement.digest();
-        card.digestVerdict = verdict;
+        card.digestIndex = index;
+        card.digest = digest;
       }
     }
   }

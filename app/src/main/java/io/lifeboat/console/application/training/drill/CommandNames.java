@@ -23,6 +23,7 @@ final class CommandNames {
           "client-read",
           "client-write",
           "local-read",
+          "find-keys",
           "inspect-log",
           "inspect-records",
           "scrub",

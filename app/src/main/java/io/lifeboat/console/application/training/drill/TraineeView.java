@@ -115,6 +115,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
       case Fact.CommandRequested f -> isVisible(f) ? f : null;
       case Fact.CommandCompleted f ->
           own.contains(f.id()) ? new Fact.CommandCompleted(f.id(), redact(f.outcome())) : null;
+      case Fact.RequestAnswered f -> own.contains(f.id()) ? f : null;
       case Fact.FaultsBlocked f -> isOwn(record.cause()) ? f : null;
       case Fact.FaultsRearmed f -> isOwn(record.cause()) ? f : null;
       case Fact.WorkloadChanged f -> record.cause() == null || isOwn(record.cause()) ? f : null;
@@ -183,6 +184,7 @@ public record TraineeView(Set<NodeId> frozen, Set<CommandId> own, Set<String> ow
           Fact.SpaceAlarm _,
           Fact.MembersSetUp _,
           Fact.KeysObserved _,
+          Fact.ValuesSampled _,
           Fact.SwitchChanged _,
           Fact.DegradeSwitchChanged _,
           Fact.ServiceLevelChanged _,

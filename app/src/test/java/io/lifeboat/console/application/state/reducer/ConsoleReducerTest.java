@@ -21,11 +21,11 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.CommandView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
-import io.lifeboat.console.application.state.DigestMatch;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.RecordView;
+import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.state.trend.Series;
 import java.util.List;
@@ -223,7 +223,7 @@ class ConsoleReducerTest {
         Arguments.of(
             "different indices are not compared",
             Facts.healthy(3).digest(1, 10, "a").digest(2, 11, "b"),
-            "?10 ?11 -"),
+            "?10 - -"),
         Arguments.of(
             "the latest index with another report counts",
             Facts.healthy(3).digest(1, 10, "a").digest(2, 10, "a").digest(1, 12, "c"),
@@ -231,7 +231,7 @@ class ConsoleReducerTest {
         Arguments.of(
             "a node that does not run is not judged",
             Facts.healthy(3).digest(1, 10, "a").digest(2, 10, "a").killed(2),
-            "=10 ?10 -"),
+            "?10 - -"),
         Arguments.of(
             "a node that starts anew is not known",
             Facts.healthy(3)
@@ -252,10 +252,10 @@ class ConsoleReducerTest {
                 n ->
                     n.digest() == null
                         ? "-"
-                        : switch (n.digestVerdict()) {
-                              case EQUAL -> "=";
-                              case DIFFERS -> "!";
-                              case NOT_KNOWN -> "?";
+                        : switch (ReplicaChecksum.of(facts.state(), n).standing()) {
+                              case AGREES -> "=";
+                              case DIFFERS, DISPUTED -> "!";
+                              default -> "?";
                             }
                             + n.digestIndex())
             .toList();
@@ -266,9 +266,9 @@ class ConsoleReducerTest {
   void keepsOnlyRecentDigests() {
     Facts facts = Facts.healthy(3).digest(1, 1, "a").digest(2, 1, "a");
     for (int index = 2; index < 40; index++) {
-      facts.digest(1, index, "a");
+      facts.pause(100).digest(1, index, "a");
     }
-    assertThat(node(facts, 1).digestVerdict()).isEqualTo(DigestMatch.NOT_KNOWN);
+    assertThat(node(facts, 1).digestIndex()).isEqualTo(39);
     assertThat(node(facts, 2).digest()).isNull();
   }
 

@@ -1,0 +1,164 @@
+package io.lifeboat.console.application.state;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.console.application.text.ReplicasMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What every view says about a replica's checksum. All digits of one state are of one index, and
+ * are equal only for equal digests.
+ *
+ * @param digits null if the replica has no checksum that can stand next to the others
+ * @param behind how many entries it lacks, if it is {@link Standing#BEHIND}
+ */
+public record ReplicaChecksum(Standing standing, @Nullable String digits, long behind) {
+  private static final int MIN_DIGITS = 4;
+
+  /** How a replica compares with the others. */
+  public enum Standing {
+    AGREES,
+    DIFFERS,
+    /** Replicas differ, and it is not known which is right. */
+    DISPUTED,
+    /** Its memory was changed, and its running checksum does not show that. */
+    CHANGED,
+    /** Its memory may agree, but its files do not. */
+    FILE_DAMAGED,
+    MISSING,
+    BEHIND,
+    NOT_RUNNING,
+    NOT_COMPARED;
+
+    public boolean isTrouble() {
+      return this == DIFFERS
+          || this == DISPUTED
+          || this == CHANGED
+          || this == FILE_DAMAGED
+          || this == MISSING;
+    }
+  }
+
+  public static ReplicaChecksum of(ConsoleState state, NodeView node) {
+    FilesView files = state.detection().filesOf(node.node());
+    if (files.isDiskEmpty()) {
+      return new ReplicaChecksum(Standing.MISSING, null, 0);
+    }
+    ReplicaChecksum memory = ofMemory(state, node);
+    return !memory.standing.isTrouble()
+            && (files.isDamaged() || state.ledger().hasDamaged(node.node(), FaultKind.FILES))
+        ? new ReplicaChecksum(Standing.FILE_DAMAGED, memory.digits, 0)
+        : memory;
+  }
+
+  private static ReplicaChecksum ofMemory(ConsoleState state, NodeView node) {
+    if (!node.canParticipate() && node.status() != NodeStatus.FROZEN) {
+      return new ReplicaChecksum(Standing.NOT_RUNNING, null, 0);
+    }
+    String digest = node.digest();
+    List<String> witnesses = digests(state, other -> !isSuspect(state, other));
+    if (isSuspect(state, node)) {
+      return digest == null || witnesses.isEmpty() || witnesses.contains(digest)
+          ? new ReplicaChecksum(Standing.CHANGED, null, 0)
+          : new ReplicaChecksum(Standing.DIFFERS, digits(state, digest), 0);
+    }
+    if (digest == null) {
+      long behind =
+          state.nodes().stream()
+                  .filter(NodeView::canParticipate)
+                  .mapToLong(NodeView::commitIndex)
+                  .max()
+                  .orElse(0)
+              - node.appliedIndex();
+      // With etcd, the index of a digest is a revision.
+      boolean lacksIndex =
+          state.run().engine().isExternal() || node.appliedIndex() < node.digestIndex();
+      return lacksIndex && behind > 0 && node.digestIndex() > 0
+          ? new ReplicaChecksum(Standing.BEHIND, null, behind)
+          : new ReplicaChecksum(Standing.NOT_COMPARED, null, 0);
+    }
+    return new ReplicaChecksum(vote(state, digest, witnesses), digits(state, digest), 0);
+  }
+
+  private static Standing vote(ConsoleState state, String digest, List<String> witnesses) {
+    int same = Collections.frequency(witnesses, digest);
+    if (same == witnesses.size()) {
+      return same > 1 ? Standing.AGREES : Standing.NOT_COMPARED;
+    }
+    int most =
+        witnesses.stream()
+            .mapToInt(each -> Collections.frequency(witnesses, each))
+            .max()
+            .orElseThrow();
+    Fact.ReplicasDiffer difference = state.detection().difference();
+    if (most < Quorum.of(state.members().voters().size())
+        || (difference != null && difference.suspects().isEmpty())) {
+      return Standing.DISPUTED;
+    }
+    return same == most ? Standing.AGREES : Standing.DIFFERS;
+  }
+
+  private static boolean isSuspect(ConsoleState state, NodeView node) {
+    return state.detection().stateOf(node.node()).soundness() == DetectionView.Integrity.DAMAGED
+        || state.ledger().hasDamaged(node.node(), FaultKind.STATE);
+  }
+
+  private static List<String> digests(ConsoleState state, Predicate<NodeView> filter) {
+    return state.nodes().stream()
+        .filter(filter)
+        .flatMap(node -> Stream.ofNullable(node.digest()))
+        .toList();
+  }
+
+  /** As many digits as it takes to tell all digests apart. */
+  private static String digits(ConsoleState state, String digest) {
+    List<String> all = digests(state, node -> true);
+    int length = MIN_DIGITS;
+    for (String one : all) {
+      for (String other : all) {
+        if (!one.equals(other)) {
+          length = Math.max(length, Arrays.mismatch(one.toCharArray(), other.toCharArray()) + 1);
+        }
+      }
+    }
+    return digest.substring(0, Math.min(length, digest.length()));
+  }
+
+  /** The standing in a word or two. */
+  public Text verdict() {
+    return switch (standing) {
+      case AGREES -> Text.of(ReplicasMsg.AGREES);
+      case DIFFERS -> Text.of(ReplicasMsg.DIFFERS);
+      case DISPUTED -> Text.of(ReplicasMsg.DISPUTED);
+      case CHANGED -> Text.of(ReplicasMsg.CHANGED);
+      case FILE_DAMAGED -> Text.of(ReplicasMsg.FILE_DAMAGED);
+      case MISSING -> Text.of(ReplicasMsg.MISSING);
+      case BEHIND -> Text.of(ReplicasMsg.BEHIND, behind);
+      case NOT_RUNNING -> Text.of(ReplicasMsg.NOT_RUNNING);
+      case NOT_COMPARED -> Text.of(ReplicasMsg.NOT_COMPARED);
+    };
+  }
+
+  /** "= 3fa9", "≠ 3fa9" or "212 behind", for a narrow place. */
+  public Text brief() {
+    if (digits == null || standing == Standing.FILE_DAMAGED) {
+      return verdict();
+    }
+    String sign =
+        switch (standing) {
+          case AGREES -> "= ";
+          case DIFFERS -> "≠ ";
+          case DISPUTED -> "? ";
+          default -> "";
+        };
+    return Text.of(ReplicasMsg.PLAIN, sign + digits);
+  }
+}

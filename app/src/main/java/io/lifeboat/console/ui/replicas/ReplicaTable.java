@@ -1,0 +1,113 @@
+package io.lifeboat.console.ui.replicas;
+
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.text.ReplicasMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.action.ActionItem;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.css.PseudoClass;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/** A column for each replica, next to the names of the rows. */
+final class ReplicaTable extends VBox {
+  private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
+
+  /** The width that a column needs for a checksum of the full size. */
+  private static final double COLUMN_EMS = 13.5;
+
+  private final Actions actions;
+  private final I18n i18n;
+  private final HBox table = new HBox();
+  private final VBox names = new VBox();
+  private final Label position = Labels.wrapping("caption");
+  private final TextField search = new TextField();
+  private final ActionButton compare;
+  private final List<Label> keys = new ArrayList<>();
+  private final Label footer = Labels.plain("muted");
+  private List<ReplicaColumn> columns = List.of();
+  private @Nullable KeyRows shownRows;
+
+  ReplicaTable(Actions actions, I18n i18n, Runnable redraw) {
+    this.actions = actions;
+    this.i18n = i18n;
+    search.setId("find-key");
+    search.promptTextProperty().bind(i18n.bind(ReplicasMsg.FIND));
+    search.accessibleTextProperty().bind(i18n.bind(ReplicasMsg.FIND));
+    search.accessibleHelpProperty().bind(i18n.bind(ReplicasMsg.FIND_MEANS));
+    search.textProperty().subscribe((was, is) -> redraw.run());
+    search.setOnAction(e -> actions.submit(new OperatorCommand.FindKeys(search.getText().strip())));
+    compare =
+        new ActionButton(
+            "compare-now", () -> actions.submit(new OperatorCommand.CompareReplicas()));
+    VBox checksum = new VBox(Labels.bound(i18n.bind(ReplicasMsg.CHECKSUM), "kit-title"), position);
+    names.getStyleClass().add("row-names");
+    names
+        .getChildren()
+        .addAll(
+            ReplicaColumn.row("name-row", compare),
+            ReplicaColumn.row("checksum-row", checksum),
+            ReplicaColumn.row("files-row", Labels.bound(i18n.bind(ReplicasMsg.FILES), "kit-title")),
+            ReplicaColumn.row("action-row", search));
+    for (int i = 0; i < KeyRows.MAX_ROWS; i++) {
+      Label key = Labels.plain("value-cell");
+      key.setId("key-" + i);
+      keys.add(key);
+    }
+    names.getChildren().addAll(keys);
+    footer.setId("more-keys");
+    table.getStyleClass().add("replica-table");
+    getChildren().addAll(table, footer);
+    i18n.languageProperty().subscribe(language -> shownRows = null);
+  }
+
+  void show(ConsoleState state, List<ColumnHead> heads) {
+    List<NodeId> nodes = heads.stream().map(ColumnHead::node).toList();
+    if (!nodes.equals(columns.stream().map(ReplicaColumn::node).toList())) {
+      columns = nodes.stream().map(node -> new ReplicaColumn(node, actions, i18n)).toList();
+      table.getChildren().setAll(columns);
+      table.getChildren().addFirst(names);
+      shownRows = null;
+    }
+    table.pseudoClassStateChanged(
+        NARROW, getWidth() < (heads.size() + 1) * COLUMN_EMS * footer.getFont().getSize());
+    long index = state.nodes().stream().mapToLong(NodeView::digestIndex).max().orElse(0);
+    position.setText(
+        index == 0 ? "" : i18n.text(ReplicasMsg.CHECKSUM_OF, ColumnHead.position(state, index)));
+    ActionItem item = actions.item("compare", new OperatorCommand.CompareReplicas());
+    compare.show(i18n.text(ReplicasMsg.COMPARE), i18n.text(item.statusText()), item.isPossible());
+    for (int i = 0; i < heads.size(); i++) {
+      columns.get(i).show(heads.get(i));
+    }
+    KeyRows rows = KeyRows.of(state, heads, search.getText().strip());
+    if (!rows.equals(shownRows)) {
+      shownRows = rows;
+      showRows(rows.rows(), rows.footer());
+    }
+  }
+
+  private void showRows(List<KeyRows.Row> rows, @Nullable Text leftOut) {
+    for (int i = 0; i < keys.size(); i++) {
+      Labels.setShown(keys.get(i), i < rows.size());
+      if (i < rows.size()) {
+        keys.get(i).setText(KeyRows.verbatim(rows.get(i).key()));
+        keys.get(i).pseudoClassStateChanged(ReplicaColumn.TROUBLE, rows.get(i).differs());
+      }
+    }
+    for (int i = 0; i < columns.size(); i++) {
+      columns.get(i).showValues(rows, i);
+    }
+    footer.setText(leftOut == null ? "" : i18n.text(leftOut));
+  }
+}

@@ -1,0 +1,53 @@
+package io.lifeboat.console.ui.replicas;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.List;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+
+/**
+ * The picture of self-detection: the replicas side by side, and the means to try and to break them.
+ */
+public final class ReplicasTab extends BorderPane {
+  private final Display display;
+  private final ReplicaTable table;
+  private final TryCard tryIt;
+  private final BreakCard breakIt;
+  private final HBox cards;
+
+  public ReplicasTab(Display display, Actions actions, I18n i18n) {
+    this.display = display;
+    setId("replicas");
+    Runnable redraw = () -> show(display.shown());
+    table = new ReplicaTable(actions, i18n, redraw);
+    tryIt = new TryCard(actions, i18n, redraw);
+    breakIt = new BreakCard(display, actions, i18n);
+    ScrollPane scroll = new LiveScrollPane(table);
+    scroll.setFitToWidth(true);
+    cards = new HBox(tryIt, breakIt);
+    cards.getStyleClass().add("replica-cards");
+    cards.getChildren().forEach(card -> HBox.setHgrow(card, Priority.ALWAYS));
+    setCenter(scroll);
+    setBottom(cards);
+    i18n.languageProperty().subscribe((was, is) -> redraw.run());
+    table.widthProperty().subscribe((was, is) -> redraw.run());
+  }
+
+  public void show(ConsoleState state) {
+    List<ColumnHead> heads = ColumnHead.all(state);
+    List<NodeId> members = heads.stream().map(ColumnHead::node).toList();
+    table.show(state, heads);
+    Labels.setShown(cards, !display.presentingProperty().get());
+    Labels.setShown(breakIt, !state.ledger().hidden());
+    tryIt.show(state, members);
+    breakIt.show(state, members);
+  }
+}

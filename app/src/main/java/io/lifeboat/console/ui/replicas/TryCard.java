@@ -1,0 +1,108 @@
+package io.lifeboat.console.ui.replicas;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.ReplicasMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Card;
+import io.lifeboat.console.ui.control.LabelledField;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.List;
+import java.util.stream.Collectors;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/** Writes and reads one key by hand, and shows the answer. */
+final class TryCard extends Card {
+  private final Actions actions;
+  private final I18n i18n;
+  private final Runnable redraw;
+  private final TextField key = new TextField("greeting");
+  private final TextField value = new TextField("hello");
+  private final NodeChooser source = new NodeChooser("read-from");
+  private final Label sentence = Labels.plain("kit-sentence");
+  private final Label details = Labels.wrapping("muted");
+
+  /** Why the last request was not even sent. */
+  private @Nullable Text refusal;
+
+  TryCard(Actions actions, I18n i18n, Runnable redraw) {
+    super(i18n.bind(ReplicasMsg.TRY_IT));
+    this.actions = actions;
+    this.i18n = i18n;
+    this.redraw = redraw;
+    key.setId("write-key");
+    key.setOnAction(e -> read());
+    value.setId("write-value");
+    value.setOnAction(e -> write());
+    sentence.setId("hand-answer");
+    details.setId("hand-details");
+    HBox form =
+        new HBox(
+            field(ReplicasMsg.KEY, key),
+            field(ReplicasMsg.VALUE, value),
+            button("write-once", ReplicasMsg.WRITE, this::write),
+            button("read-once", ReplicasMsg.READ, this::read),
+            new LabelledField(i18n.bind(ReplicasMsg.READ_FROM), source));
+    form.getStyleClass().add("card-form");
+    getChildren().addAll(form, new VBox(sentence, details));
+  }
+
+  private Node field(ReplicasMsg name, TextField input) {
+    input.setPrefColumnCount(3);
+    LabelledField field = new LabelledField(i18n.bind(name), input);
+    HBox.setHgrow(field, Priority.ALWAYS);
+    return field;
+  }
+
+  private Button button(String id, ReplicasMsg name, Runnable action) {
+    Button button = new Button();
+    button.setId(id);
+    button.textProperty().bind(i18n.bind(name));
+    button.setMinWidth(USE_PREF_SIZE);
+    button.setOnAction(e -> action.run());
+    return button;
+  }
+
+  private void write() {
+    submit(new OperatorCommand.ClientWrite(key.getText().strip(), value.getText()));
+  }
+
+  private void read() {
+    String wanted = key.getText().strip();
+    submit(
+        source
+            .chosen()
+            .<Command>map(node -> new OperatorCommand.LocalRead(node, wanted))
+            .orElseGet(() -> new OperatorCommand.ClientRead(wanted)));
+  }
+
+  private void submit(Command command) {
+    refusal =
+        key.getText().isBlank()
+            ? Text.of(ReplicasMsg.NEEDS_KEY)
+            : actions.item("request", command).refusal();
+    if (refusal == null) {
+      actions.submit(command);
+    }
+    redraw.run();
+  }
+
+  void show(ConsoleState state, List<NodeId> members) {
+    source.show(i18n.text(ReplicasMsg.THE_LEADER), members);
+    HandAnswer answer = refusal == null ? HandAnswer.of(state) : HandAnswer.refused(refusal);
+    sentence.setText(i18n.text(answer.sentence()));
+    sentence.pseudoClassStateChanged(ReplicaColumn.TROUBLE, answer.isTrouble());
+    details.setText(answer.details().stream().map(i18n::text).collect(Collectors.joining(" ")));
+  }
+}
