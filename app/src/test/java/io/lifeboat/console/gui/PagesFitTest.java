@@ -61,9 +61,8 @@ class PagesFitTest extends GuiTest {
   private static final Map<Page, String> MAIN =
       Map.ofEntries(
           Map.entry(Page.CLUSTER, "quick-custom"),
-          Map.entry(Page.LOGS, "log-canvas"),
+          Map.entry(Page.DATA, "show-lab"),
           Map.entry(Page.LINKS, "catch-drop"),
-          Map.entry(Page.DETECTION, "detection-compare"),
           Map.entry(Page.DEGRADATION, "degrade-read-only-on"),
           Map.entry(Page.POLICIES, "policy-activate"),
           Map.entry(Page.SECURITY, "security"),

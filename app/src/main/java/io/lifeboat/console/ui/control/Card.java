@@ -5,7 +5,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
 /** A raised area for things that belong together. */
-public class Card extends VBox {
+public final class Card extends VBox {
   public Card(Node... content) {
     super(content);
     getStyleClass().add("kit-card");

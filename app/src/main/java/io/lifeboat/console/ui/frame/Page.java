@@ -11,14 +11,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignN;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignV;
 
 /** The pages that the rail leads to, in its order. A window has only those that apply to it. */
 public enum Page {
   CLUSTER(FrameMsg.SECTION_LIVE, MaterialDesignL.LAN),
-  LOGS(FrameMsg.SECTION_LIVE, MaterialDesignV.VIEW_SEQUENTIAL_OUTLINE),
+  DATA(FrameMsg.SECTION_LIVE, MaterialDesignD.DATABASE_OUTLINE),
   LINKS(FrameMsg.SECTION_LIVE, MaterialDesignS.SWAP_HORIZONTAL),
-  DETECTION(FrameMsg.SECTION_LIVE, MaterialDesignD.DATABASE_SEARCH_OUTLINE),
   DEGRADATION(FrameMsg.SECTION_LIVE, MaterialDesignT.TUNE),
   POLICIES(FrameMsg.SECTION_LIVE, MaterialDesignC.CODE_BRACES),
   SECURITY(FrameMsg.SECTION_LIVE, MaterialDesignS.SHIELD_LOCK_OUTLINE),

@@ -27,6 +27,7 @@ public final class Panels {
   private final Appearance look;
   private final Map<String, Deck> decks = new LinkedHashMap<>();
   private final Map<String, Panel> panels = new LinkedHashMap<>();
+  private final Map<String, Place> places = new LinkedHashMap<>();
   private final Consumer<Deck> reveal;
   private Consumer<Scene> onDetach = scene -> {};
 
@@ -35,6 +36,8 @@ public final class Panels {
   public interface Painter {
     void show(ConsoleState state, long nowNanos);
   }
+
+  private record Place(String panel, Runnable open) {}
 
   private record Panel(
       String id, MessageKey name, Deck deck, DetachablePanel place, Painter painter) {}
@@ -80,6 +83,21 @@ public final class Panels {
     deck.add(id, i18n.bind(name), place);
   }
 
+  /** Names a place inside a panel, such as a tab, so that it can be selected like a panel. */
+  public void addPlace(String name, String panel, Runnable open) {
+    places.put(name, new Place(panel, open));
+  }
+
+  /** Opens the place with this name, if there is one, and returns the id of the panel. */
+  private String enter(String name) {
+    Place place = places.get(name);
+    if (place == null) {
+      return name;
+    }
+    place.open().run();
+    return place.panel();
+  }
+
   /** Removes a panel that does not apply to this window. */
   public void remove(String id) {
     Panel panel = panels.remove(id);
@@ -88,17 +106,17 @@ public final class Panels {
     }
   }
 
-  /** Whether there is a panel with this id. */
+  /** Whether there is a panel or a place with this id. */
   public boolean has(String id) {
-    return panels.containsKey(id);
+    return panels.containsKey(id) || places.containsKey(id);
   }
 
   /** Selects the panel, or brings its detached window to the front. */
   public void select(String id) {
-    Panel panel = panel(id);
+    Panel panel = panel(enter(id));
     if (!panel.place().raise()) {
       reveal.accept(panel.deck());
-      panel.deck().select(id);
+      panel.deck().select(panel.id());
     }
   }
 
@@ -143,7 +161,7 @@ public final class Panels {
         (name, id) -> {
           Deck deck = decks.get(name);
           if (deck != null) {
-            deck.select(id);
+            deck.select(name.equals(WindowLayout.PAGES) ? enter(id) : id);
           }
         });
   }
@@ -166,9 +184,8 @@ public final class Panels {
           case "cluster" -> GlossaryMsg.ABOUT_CLUSTER;
           case "hosts" -> GlossaryMsg.ABOUT_HOSTS;
           case "security" -> GlossaryMsg.ABOUT_SECURITY;
-          case "logs" -> GlossaryMsg.ABOUT_LOGS;
+          case "data" -> GlossaryMsg.ABOUT_DATA;
           case "links" -> GlossaryMsg.ABOUT_LINKS;
-          case "detection" -> GlossaryMsg.ABOUT_DETECTION;
           case "degradation" -> GlossaryMsg.ABOUT_DEGRADATION;
           case "policies" -> GlossaryMsg.ABOUT_POLICIES;
           case "comparison" -> GlossaryMsg.ABOUT_COMPARISON;

@@ -13,8 +13,9 @@ import io.lifeboat.console.ui.comparison.ComparisonPanel;
 import io.lifeboat.console.ui.control.Deck;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.control.TabGroup;
+import io.lifeboat.console.ui.data.DataPage;
+import io.lifeboat.console.ui.data.DataTab;
 import io.lifeboat.console.ui.degradation.DegradationPanel;
-import io.lifeboat.console.ui.detection.DetectionPanel;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.failover.FailoverView;
 import io.lifeboat.console.ui.frame.Panels;
@@ -24,12 +25,10 @@ import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.FailoverMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.i18n.LogMsg;
 import io.lifeboat.console.ui.i18n.SafetyPanelMsg;
 import io.lifeboat.console.ui.i18n.TimelineMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.links.LinksPane;
-import io.lifeboat.console.ui.log.LogsPage;
 import io.lifeboat.console.ui.nemesis.FaultForm;
 import io.lifeboat.console.ui.occurrence.EventLogView;
 import io.lifeboat.console.ui.overview.ClusterPage;
@@ -54,10 +53,10 @@ import java.util.function.Consumer;
 final class ConsolePanels {
   static final String CLUSTER = "cluster";
   static final String EVENTS = "occurrences";
-  private static final String DETECTION = "detection";
+  private static final String DATA = "data";
 
   /** The panels in which most of the picture changes with every drawing. */
-  private static final Set<String> COSTLY = Set.of("logs", "links", DETECTION, "timeline");
+  private static final Set<String> COSTLY = Set.of(DATA, "links", "timeline");
 
   private static final String DEGRADATION = "degradation";
   private static final String TIMELINE = "timeline";
@@ -104,19 +103,19 @@ final class ConsolePanels {
     overview = new OverviewView(display, actions, i18n, look.theme().palette());
     overview.setOnOpenFaultForm(setUpFault);
     cluster = new ClusterPage(overview, display, actions, i18n, handlers);
-    Lazy<LogsPage> logs = new Lazy<>(() -> new LogsPage(display, actions, i18n, look));
+    DataPage data = new DataPage(display, actions, i18n, look, this::openEvent);
+    TabGroup dataTabs = panels.registerDeck(DATA, data.tabs());
+    for (DataTab tab : DataTab.values()) {
+      tab.names().forEach(name -> panels.addPlace(name, DATA, () -> dataTabs.select(tab.id())));
+    }
     Lazy<LinksPane> links = new Lazy<>(() -> new LinksPane(display, actions, i18n, setUpFault));
-    Lazy<DetectionPanel> detection =
-        new Lazy<>(() -> new DetectionPanel(display, actions, i18n, this::openEvent));
     Lazy<DegradationPanel> degradation = new Lazy<>(() -> degradationPanel(actions));
     Lazy<PolicyPanel> policies = new Lazy<>(() -> new PolicyPanel(policyDesk, i18n, files));
     Lazy<ComparisonPanel> comparison =
         new Lazy<>(() -> new ComparisonPanel(comparisonDesk, i18n, look, files));
     panels.add(centre, CLUSTER, UiMsg.PANEL_CLUSTER, cluster, (s, now) -> cluster.show(s));
-    panels.add(centre, "logs", LogMsg.PANEL_LOGS, logs, (s, now) -> logs.get().show(s));
+    panels.add(centre, DATA, DetectionPanelMsg.PANEL, dataTabs, (s, now) -> data.show(s));
     panels.add(centre, "links", UiMsg.PANEL_LINKS, links, (s, now) -> links.get().show(s));
-    panels.add(
-        centre, DETECTION, DetectionPanelMsg.PANEL, detection, (s, now) -> detection.get().show(s));
     panels.add(
         centre,
         DEGRADATION,
@@ -157,7 +156,7 @@ final class ConsolePanels {
         (s, now) -> alarmList.get().show(display.latest(), now));
     panels.add(dock, "safety", SafetyPanelMsg.PANEL, safety, (s, now) -> safety.get().show(s));
     dock.setBadge(AlarmActions.LIST, "");
-    pages = new PageEntries(panels, i18n, detection, degradation, policies, comparison);
+    pages = new PageEntries(panels, i18n, degradation, policies, comparison);
   }
 
   private DegradationPanel degradationPanel(Actions actions) {
@@ -207,7 +206,7 @@ final class ConsolePanels {
   void show(ConsoleState shown, long nowNanos, boolean eventful, boolean skipsCostly) {
     ConsoleState latest = display.latest();
     updateBadge(dock, AlarmActions.LIST, latest.visibleAlarms().active().size());
-    updateBadge(centre, DETECTION, DetectionPanel.countDamagedNodes(latest));
+    updateBadge(centre, DATA, DataPage.countDamagedNodes(latest));
     // Before the first leader, the policy turns on switches that need no attention.
     updateBadge(
         centre,

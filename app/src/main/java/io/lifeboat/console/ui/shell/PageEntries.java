@@ -6,8 +6,8 @@ import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.comparison.ComparisonPanel;
 import io.lifeboat.console.ui.control.Lazy;
+import io.lifeboat.console.ui.data.DataTab;
 import io.lifeboat.console.ui.degradation.DegradationPanel;
-import io.lifeboat.console.ui.detection.DetectionPanel;
 import io.lifeboat.console.ui.frame.Panels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
@@ -21,7 +21,6 @@ import java.util.List;
 final class PageEntries {
   private final Panels panels;
   private final I18n i18n;
-  private final Lazy<DetectionPanel> detection;
   private final Lazy<DegradationPanel> degradation;
   private final Lazy<PolicyPanel> policies;
   private final Lazy<ComparisonPanel> comparison;
@@ -29,13 +28,11 @@ final class PageEntries {
   PageEntries(
       Panels panels,
       I18n i18n,
-      Lazy<DetectionPanel> detection,
       Lazy<DegradationPanel> degradation,
       Lazy<PolicyPanel> policies,
       Lazy<ComparisonPanel> comparison) {
     this.panels = panels;
     this.i18n = i18n;
-    this.detection = detection;
     this.degradation = degradation;
     this.policies = policies;
     this.comparison = comparison;
@@ -43,9 +40,8 @@ final class PageEntries {
 
   List<PaletteEntry> entries() {
     List<PaletteEntry> all = new ArrayList<>();
-    for (DetectionPanel.Page page : DetectionPanel.Page.values()) {
-      Text name = Text.of(page.message());
-      add(all, "detection", () -> detection.get().openPage(page), DetectionPanelMsg.CMD_PAGE, name);
+    for (DataTab tab : DataTab.values()) {
+      add(all, tab.id(), () -> {}, DetectionPanelMsg.CMD_PAGE, Text.of(tab.title()));
     }
     add(all, "policies", () -> policies.get().openEditor(), PolicyMsg.CMD_OPEN);
     for (DegradationPanel.Page page : DegradationPanel.Page.values()) {

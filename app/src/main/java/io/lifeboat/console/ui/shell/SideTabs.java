@@ -6,8 +6,8 @@ import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.TabGroup;
+import io.lifeboat.console.ui.data.DataTab;
 import io.lifeboat.console.ui.display.Display;
-import io.lifeboat.console.ui.frame.Page;
 import io.lifeboat.console.ui.frame.Panels;
 import io.lifeboat.console.ui.frame.WindowLayout;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -115,7 +115,7 @@ final class SideTabs {
     open.setId("log-ends-open");
     open.textProperty().bind(i18n.bind(PictureMsg.LOGS));
     open.accessibleHelpProperty().bind(i18n.bind(PictureMsg.LOGS_OPEN));
-    open.setOnAction(e -> panels.select(Page.LOGS.id()));
+    open.setOnAction(e -> panels.select(DataTab.LOG.id()));
     logEnds.setOnMouseClicked(e -> open.fire());
     Label checksum = new Label();
     checksum.textProperty().bind(i18n.bind(PictureMsg.LOGS_CHECKSUM));

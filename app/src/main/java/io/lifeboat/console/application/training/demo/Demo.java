@@ -20,9 +20,20 @@ public record Demo(
     List<Part> parts,
     Algorithm algorithm,
     @Nullable Drill setting) {
-  /** The pages that a part can show. */
+  /** The pages and tabs that a part can show. The last two are the names in older files. */
   public static final List<String> PAGES =
-      List.of("cluster", "logs", "links", "detection", "degradation", "security");
+      List.of(
+          "cluster",
+          "replicas",
+          "files",
+          "log",
+          "backups",
+          "lab",
+          "links",
+          "degradation",
+          "security",
+          "detection",
+          "logs");
 
   /** A demonstration for any cluster of this algorithm. */
   public Demo(String id, BilingualText title, int minutes, List<Part> parts, Algorithm algorithm) {

@@ -1,11 +1,11 @@
-package io.lifeboat.console.ui.detection;
+package io.lifeboat.console.ui.data;
 
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.detection.JournalModel.Strip;
+import io.lifeboat.console.ui.data.JournalModel.Strip;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;

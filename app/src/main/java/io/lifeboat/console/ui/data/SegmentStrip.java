@@ -1,7 +1,7 @@
-package io.lifeboat.console.ui.detection;
+package io.lifeboat.console.ui.data;
 
-import io.lifeboat.console.ui.detection.JournalModel.Damage;
-import io.lifeboat.console.ui.detection.JournalModel.Strip;
+import io.lifeboat.console.ui.data.JournalModel.Damage;
+import io.lifeboat.console.ui.data.JournalModel.Strip;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;

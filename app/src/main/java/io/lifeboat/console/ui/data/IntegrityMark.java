@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.detection;
+package io.lifeboat.console.ui.data;
 
 import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;

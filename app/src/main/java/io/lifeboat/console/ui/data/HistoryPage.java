@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.detection;
+package io.lifeboat.console.ui.data;
 
 import io.lifeboat.cluster.command.OperatorCommand.RestoreBackup;
 import io.lifeboat.cluster.command.OperatorCommand.VerifyBackup;
@@ -10,7 +10,7 @@ import io.lifeboat.console.application.state.DetectionView.Integrity;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
-import io.lifeboat.console.ui.detection.HistoryModel.Repair;
+import io.lifeboat.console.ui.data.HistoryModel.Repair;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;

@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.detection;
+package io.lifeboat.console.ui.data;
 
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand.RepairRecords;

@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.detection;
+package io.lifeboat.console.ui.data;
 
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.LinkSuspicion;
@@ -6,8 +6,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.DurationFormatter;
-import io.lifeboat.console.ui.detection.DetectionModel.Cell;
-import io.lifeboat.console.ui.detection.DetectionModel.Row;
+import io.lifeboat.console.ui.data.DetectionModel.Cell;
+import io.lifeboat.console.ui.data.DetectionModel.Row;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;

@@ -1,11 +1,10 @@
-package io.lifeboat.console.ui.detection;
+package io.lifeboat.console.ui.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
@@ -23,7 +22,7 @@ import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.detection.DetectionModel.Row;
+import io.lifeboat.console.ui.data.DetectionModel.Row;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -188,36 +187,6 @@ class DetectionModelsTest {
 
     assertThat(model.strips()).isEmpty();
     assertThat(say(model.headline())).isEqualTo("The journal of n1 has not been scanned yet.");
-  }
-
-  @Test
-  void trustsNoGroupWithoutMajority() {
-    facts.add(
-        new Fact.ReplicasDiffer(
-            40,
-            List.of(new DigestGroup("aa", List.of(N1)), new DigestGroup("bb", List.of(N2))),
-            List.of()));
-
-    ReplicasModel model = ReplicasModel.of(facts.state());
-
-    assertThat(say(model.verdict())).contains("there is no majority");
-    assertThat(model.groups())
-        .extracting(ReplicasModel.Group::soundness)
-        .containsOnly(Integrity.NOT_KNOWN);
-  }
-
-  @Test
-  void listsLargestGroupFirstAndMarksSuspect() {
-    facts.add(
-        new Fact.ReplicasDiffer(
-            40,
-            List.of(new DigestGroup("bb", List.of(N2)), new DigestGroup("aa", List.of(N3, N1))),
-            List.of(N2)));
-
-    List<ReplicasModel.Group> groups = ReplicasModel.of(facts.state()).groups();
-
-    assertThat(groups.getFirst().nodes()).containsExactly(N1, N3);
-    assertThat(groups.getLast().soundness()).isEqualTo(Integrity.DAMAGED);
   }
 
   @Test

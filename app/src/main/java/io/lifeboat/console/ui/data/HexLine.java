@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.detection;
+package io.lifeboat.console.ui.data;
 
 import java.util.ArrayList;
 import java.util.HexFormat;
