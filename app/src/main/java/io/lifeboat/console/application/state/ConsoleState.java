@@ -230,6 +230,7 @@ public record ConsoleState(
     }
     return node.status() == NodeStatus.QUARANTINED
         || detection.isDamaged(node.node())
+        || detection.filesOf(node.node()).isDiskEmpty()
         || ledger.damage().stream().anyMatch(left -> left.node().equals(node.node()));
   }
 }

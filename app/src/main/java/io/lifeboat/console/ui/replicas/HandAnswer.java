@@ -130,8 +130,6 @@ record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
                 groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(node);
               }
             });
-    return groups.entrySet().stream()
-        .map(each -> Text.of(each.getKey(), each.getValue(), each.getValue().size()))
-        .toList();
+    return groups.entrySet().stream().map(each -> Text.of(each.getKey(), each.getValue())).toList();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.node.FaceplateViewModel.Comparison;
 import io.lifeboat.console.ui.node.FaceplateViewModel.Row;
@@ -57,7 +58,7 @@ class FaceplateViewModelTest {
     assertThat(model.rows())
         .extracting(Row::id, row -> row.value().key())
         .containsExactly(
-            org.assertj.core.groups.Tuple.tuple("digest", UiMsg.NOT_KNOWN),
+            org.assertj.core.groups.Tuple.tuple("digest", ReplicasMsg.NOT_COMPARED),
             org.assertj.core.groups.Tuple.tuple("suspicion", UiMsg.NOT_KNOWN),
             org.assertj.core.groups.Tuple.tuple("links", UiMsg.LINKS_NONE_CUT));
   }

@@ -13,6 +13,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.links.LinkMark;
@@ -111,7 +112,7 @@ class OverviewViewModelTest {
   void unknownDigestIsNotShownAsEqual() {
     NodeCardModel card = card(Facts.healthy(3).state(), 1);
 
-    assertThat(card.details().getLast().key()).isEqualTo(UiMsg.DIGEST_NONE);
+    assertThat(card.details().getLast().key()).isEqualTo(ReplicasMsg.NOT_COMPARED);
   }
 
   @Test

@@ -1,0 +1,154 @@
+package io.lifeboat.console.gui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.theme.Theme;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The first tab of the Data page, by clicks, on a real cluster under load. */
+class ReplicasWindowTest extends GuiTest {
+  private static final NodeId N5 = NodeId.of(5);
+
+  private final EmbeddedCluster cluster = new EmbeddedCluster(ClusterConfig.defaults(48));
+
+  @BeforeEach
+  void openPage() throws Exception {
+    open(cluster, 1_440, 900);
+    await("a leader", () -> state().service().leaderReady());
+    give(new OperatorCommand.TransferLeadership(NodeId.of(3)));
+    click("show-data");
+    awaitAgreement();
+  }
+
+  private void give(Command command) {
+    var _ = cluster.submit(command).outcome().toCompletableFuture().join();
+  }
+
+  private List<String> row(String id) {
+    return IntStream.rangeClosed(1, 5).mapToObj(node -> textOf(id.formatted(node))).toList();
+  }
+
+  private void awaitAgreement() {
+    await(
+        "equal checksums",
+        () ->
+            row("verdict-n%d").stream().allMatch("agrees"::equals)
+                && Set.copyOf(row("checksum-n%d")).size() == 1);
+  }
+
+  private void awaitText(String id, String part) {
+    await(id + ": " + part, () -> textOf(id).contains(part));
+  }
+
+  private void enter(String id, String text) {
+    click(id);
+    press(KeyCode.SHORTCUT, KeyCode.A);
+    type(text);
+    press(KeyCode.ENTER);
+  }
+
+  private void choose(String id, int place) throws Exception {
+    onFx(
+        () -> {
+          ((ChoiceBox<?>) find(id)).getSelectionModel().select(place);
+          return null;
+        });
+  }
+
+  @Test
+  void changedValueIsFoundOutvotedAndRepaired() throws Exception {
+    choose("break-victim", 4);
+    click("break-change-value");
+    awaitText("value-n4-0", "900");
+    awaitText("step-outvoted", " to 1");
+    awaitText("verdict-n4", "differs");
+    await(
+        "two checksums",
+        () -> Set.copyOf(row("checksum-n%d")).size() == 2 && textOf("value-n1-0").equals("100"));
+    shot("replicas-wrong");
+    size(1_280, 640);
+    theme(Theme.DARK);
+    language(Language.CHINESE);
+    shot("replicas-wrong-zh-dark-1280x640");
+    size(1_000, 700);
+    language(Language.ENGLISH);
+    shot("replicas-wrong-dark-1000x700");
+    size(1_920, 1_080);
+    shot("replicas-wrong-dark-1920x1080");
+    size(1_440, 900);
+    theme(Theme.LIGHT);
+
+    click("mend-n4");
+    awaitText("step-repaired", "after");
+    awaitAgreement();
+    await("the right value", () -> row("value-n%d-0").stream().allMatch("100"::equals));
+    await("no difference", () -> state().detection().difference() == null);
+    shot("replicas-repaired");
+  }
+
+  @Test
+  void writeReachesTheOtherSideOfAPartitionWhenItHeals() throws Exception {
+    enter("write-key", "colour");
+    awaitText("hand-answer", "No such key: colour");
+    awaitText("hand-details", "answered as the leader");
+    enter("write-value", "red");
+    awaitText("hand-details", "Arrived on n1, n2, n3, n4 and n5.");
+    shot("replicas-healthy");
+
+    give(
+        new NemesisCommand.PartitionNodes(
+            Set.of(N5), Set.of(NodeId.of(1), NodeId.of(2), NodeId.of(3), NodeId.of(4)), 0));
+    enter("write-value", "blue");
+    awaitText("hand-details", "Not yet on n5.");
+    awaitText("verdict-n5", "behind");
+    assertThat(onFx(() -> textOf("checksum-n5"))).startsWith("has not reached index");
+    shot("replicas-behind");
+    choose("read-from", 5);
+    click("read-once");
+    awaitText("hand-answer", "colour = red");
+    awaitText("hand-details", "n5 answered from its own replica");
+
+    click("heal-all");
+    awaitText("value-n5-0", "blue");
+    awaitAgreement();
+    enter("find-key", "k9");
+    awaitText("key-0", "/k9");
+    enter("find-key", "nothing");
+    awaitText("more-keys", "No key starts with");
+    enter("write-key", "lifeboat/x");
+    click("write-once");
+    awaitText("hand-answer", "Refused");
+  }
+
+  @Test
+  void damagedFileShowsBothChecksumsAndWipedDiskIsMissing() throws Exception {
+    choose("break-victim", 2);
+    click("break-damage-file");
+    awaitText("verdict-n2", "file damaged");
+    give(new OperatorCommand.ScrubNode(NodeId.of(2)));
+    awaitText("files-of-n2", "computed");
+    shot("replicas-file");
+
+    choose("break-victim", 5);
+    click("break-wipe-disk");
+    awaitText("files-of-n5", "missing");
+    shot("replicas-wiped");
+    click("mend-n5");
+    awaitText("step-repaired", "after");
+    click("mend-n2");
+    awaitAgreement();
+  }
+}
