@@ -69,7 +69,7 @@ public final class RoleTargets {
         .filter(
             node ->
                 node.isAvailable()
-                    && !node.partlyCut()
+                    && state.topology().isLinked(leader, node.node())
                     && !state.detection().isDamaged(node.node()))
         .map(NodeView::node)
         .filter(node -> !node.equals(leader) && state.links().link(leader, node).isHealthy())

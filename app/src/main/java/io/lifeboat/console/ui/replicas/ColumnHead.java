@@ -90,11 +90,9 @@ record ColumnHead(
   private static Text describe(Finding finding) {
     String stored = finding.stored();
     String computed = finding.computed();
-    return Text.of(
-        ReplicasMsg.FILES_DAMAGED,
-        stored == null || computed == null
-            ? finding.file()
-            : Text.of(ReplicasMsg.FILES_CHECKSUMS, abbreviate(stored), abbreviate(computed)));
+    return stored == null || computed == null
+        ? Text.of(ReplicasMsg.FILES_DAMAGED, finding.file())
+        : Text.of(ReplicasMsg.FILES_CHECKSUMS, abbreviate(stored), abbreviate(computed));
   }
 
   /** A whole file has a long hash. */
@@ -113,6 +111,6 @@ record ColumnHead(
           node.canParticipate() ? ReplicasMsg.FILES_NOT_SCANNED : ReplicasMsg.FILES_NOT_WATCHED);
     }
     long seconds = TimeUnit.MICROSECONDS.toSeconds(state.nowMicros() - files.scannedMicros());
-    return Text.of(ReplicasMsg.FILES_INTACT, Text.of(ReplicasMsg.AGO, seconds));
+    return Text.of(ReplicasMsg.FILES_INTACT, seconds);
   }
 }

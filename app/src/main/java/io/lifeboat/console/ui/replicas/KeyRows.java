@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 record KeyRows(List<Row> rows, @Nullable Text footer) {
   static final int MAX_ROWS = 8;
 
-  /** The load pads its values with dots. */
-  private static final Pattern PADDING = Pattern.compile("\\.{8,}…?");
+  private static final Pattern LOAD_KEY = Pattern.compile("run-\\w+/k\\d+");
+
+  /** The load pads its numbers with dots. */
+  private static final Pattern PADDING = Pattern.compile("(?<=\\d)\\.{8,}…?$");
 
   enum Tone {
     PLAIN,
@@ -141,18 +143,27 @@ record KeyRows(List<Row> rows, @Nullable Text footer) {
     }
     Text text =
         key.heldBy(node)
-            .map(held -> format(held.value()))
+            .map(
+                held ->
+                    format(
+                        isOfLoad(key.key())
+                            ? PADDING.matcher(held.value()).replaceAll("")
+                            : held.value()))
             .orElseGet(() -> Text.of(isCurrent ? ReplicasMsg.NO_VALUE : ReplicasMsg.NO_VALUE_YET));
     return isWrong
         ? new Cell(Text.of(ReplicasMsg.VALUE_DIFFERS, text), Tone.WRONG)
         : new Cell(text, isCurrent ? Tone.PLAIN : Tone.FAINT);
   }
 
+  static boolean isOfLoad(String key) {
+    return LOAD_KEY.matcher(key).matches();
+  }
+
   /** A value on one line. */
   static Text format(String value) {
     return value.isEmpty()
         ? Text.of(ReplicasMsg.EMPTY_VALUE)
-        : Text.of(ReplicasMsg.PLAIN, verbatim(PADDING.matcher(value).replaceAll("…")));
+        : Text.of(ReplicasMsg.PLAIN, verbatim(value));
   }
 
   /** Keeps a user's text on one line, and its spaces out of the reach of Chinese typesetting. */

@@ -28,7 +28,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
  */
 final class ReplicaColumn extends Card {
   static final PseudoClass TROUBLE = PseudoClass.getPseudoClass("trouble");
-  private static final PseudoClass FAINT = PseudoClass.getPseudoClass("faint");
+  static final PseudoClass FAINT = PseudoClass.getPseudoClass("faint");
 
   private final NodeId node;
   private final Actions actions;
@@ -65,9 +65,7 @@ final class ReplicaColumn extends Card {
             row("files-row", files),
             row("action-row", mend));
     for (int i = 0; i < KeyRows.MAX_ROWS; i++) {
-      Label cell = Labels.plain("value-cell");
-      cell.setId("value-" + node + "-" + i);
-      cells.add(cell);
+      cells.add(cell("value-" + node + "-" + i));
     }
     getChildren().addAll(cells);
   }
@@ -76,6 +74,14 @@ final class ReplicaColumn extends Card {
     HBox row = new HBox(content);
     row.getStyleClass().addAll("replica-row", style);
     return row;
+  }
+
+  /** Every column has all cells, visible or not, so that they share the free height alike. */
+  static Label cell(String id) {
+    Label cell = Labels.plain("value-cell");
+    cell.setId(id);
+    setVgrow(cell, Priority.ALWAYS);
+    return cell;
   }
 
   NodeId node() {
@@ -120,7 +126,7 @@ final class ReplicaColumn extends Card {
   void showValues(List<KeyRows.Row> rows, int column) {
     for (int i = 0; i < cells.size(); i++) {
       Label label = cells.get(i);
-      Labels.setShown(label, i < rows.size());
+      label.setVisible(i < rows.size());
       if (i < rows.size()) {
         KeyRows.Cell cell = rows.get(i).cells().get(column);
         label.setText(i18n.text(cell.text()));

@@ -13,10 +13,12 @@ import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +41,7 @@ final class ReplicaTable extends VBox {
   private List<ReplicaColumn> columns = List.of();
   private @Nullable KeyRows shownRows;
 
-  ReplicaTable(Actions actions, I18n i18n, Runnable redraw) {
+  ReplicaTable(Actions actions, I18n i18n, Runnable redraw, Consumer<String> onKeyClicked) {
     this.actions = actions;
     this.i18n = i18n;
     search.setId("find-key");
@@ -61,13 +63,14 @@ final class ReplicaTable extends VBox {
             ReplicaColumn.row("files-row", Labels.bound(i18n.bind(ReplicasMsg.FILES), "kit-title")),
             ReplicaColumn.row("action-row", search));
     for (int i = 0; i < KeyRows.MAX_ROWS; i++) {
-      Label key = Labels.plain("value-cell");
-      key.setId("key-" + i);
+      Label key = ReplicaColumn.cell("key-" + i);
+      key.setOnMouseClicked(e -> onKeyClicked.accept(key.getText()));
       keys.add(key);
     }
     names.getChildren().addAll(keys);
     footer.setId("more-keys");
     table.getStyleClass().add("replica-table");
+    setVgrow(table, Priority.ALWAYS);
     getChildren().addAll(table, footer);
     i18n.languageProperty().subscribe(language -> shownRows = null);
   }
@@ -99,15 +102,22 @@ final class ReplicaTable extends VBox {
 
   private void showRows(List<KeyRows.Row> rows, @Nullable Text leftOut) {
     for (int i = 0; i < keys.size(); i++) {
-      Labels.setShown(keys.get(i), i < rows.size());
+      keys.get(i).setVisible(i < rows.size());
       if (i < rows.size()) {
         keys.get(i).setText(KeyRows.verbatim(rows.get(i).key()));
         keys.get(i).pseudoClassStateChanged(ReplicaColumn.TROUBLE, rows.get(i).differs());
+        keys.get(i)
+            .pseudoClassStateChanged(ReplicaColumn.FAINT, KeyRows.isOfLoad(rows.get(i).key()));
       }
     }
     for (int i = 0; i < columns.size(); i++) {
       columns.get(i).showValues(rows, i);
     }
-    footer.setText(leftOut == null ? "" : i18n.text(leftOut));
+    boolean isReplay =
+        leftOut != null
+            && leftOut.key() == ReplicasMsg.PRESS_ENTER
+            && !actions.item("find", new OperatorCommand.FindKeys("")).isPossible();
+    footer.setText(
+        leftOut == null ? "" : i18n.text(isReplay ? Text.of(ReplicasMsg.ONLY_RECORDED) : leftOut));
   }
 }

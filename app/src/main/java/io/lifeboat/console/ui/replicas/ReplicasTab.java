@@ -27,11 +27,13 @@ public final class ReplicasTab extends BorderPane {
     this.display = display;
     setId("replicas");
     Runnable redraw = () -> show(display.shown());
-    table = new ReplicaTable(actions, i18n, redraw);
+
     tryIt = new TryCard(actions, i18n, redraw);
+    table = new ReplicaTable(actions, i18n, redraw, tryIt::setKey);
     breakIt = new BreakCard(display, actions, i18n);
     ScrollPane scroll = new LiveScrollPane(table);
     scroll.setFitToWidth(true);
+    scroll.setFitToHeight(true);
     cards = new HBox(tryIt, breakIt);
     cards.getStyleClass().add("replica-cards");
     cards.getChildren().forEach(card -> HBox.setHgrow(card, Priority.ALWAYS));

@@ -74,6 +74,10 @@ final class TryCard extends Card {
     return button;
   }
 
+  void setKey(String chosen) {
+    key.setText(chosen);
+  }
+
   private void write() {
     submit(new OperatorCommand.ClientWrite(key.getText().strip(), value.getText()));
   }
