@@ -4,7 +4,7 @@ import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.classroom.TraineeClassController;
 import io.lifeboat.console.ui.control.ActionButton;
-import io.lifeboat.console.ui.drill.DrillLabels;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
@@ -15,7 +15,7 @@ import javafx.scene.layout.Priority;
 public final class ClassBanner extends HBox {
   private final TraineeClassController attending;
   private final I18n i18n;
-  private final Label words = DrillLabels.styledLabel("", "drill-state");
+  private final Label words = Labels.wrapping("drill-state");
   private final ActionButton dismiss;
 
   public ClassBanner(TraineeClassController attending, I18n i18n) {
@@ -38,7 +38,7 @@ public final class ClassBanner extends HBox {
 
   public void show() {
     Text text = attending.banner();
-    DrillLabels.setShown(this, text != null);
+    Labels.setShown(this, text != null);
     words.setText(text == null ? "" : i18n.text(text));
     if (text != null) {
       dismiss.show(i18n.text(ClassMsg.DISMISS), i18n.text(ClassMsg.DISMISS_MEANS), true);

@@ -15,7 +15,8 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.ui.control.ActionButton;
-import io.lifeboat.console.ui.drill.DrillLabels;
+import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
 import java.util.ArrayList;
@@ -50,10 +51,10 @@ final class ClassRosterView extends BorderPane {
   private final FilePicker files;
   private final I18n i18n;
 
-  private final Label summary = DrillLabels.styledLabel("", "muted");
-  private final Label line = DrillLabels.styledLabel("", "class-line");
-  private final Label state = DrillLabels.styledLabel("", "drill-state");
-  private final Label note = DrillLabels.styledLabel("", "muted");
+  private final Label summary = Labels.wrapping("muted");
+  private final Label line = Labels.wrapping("class-line");
+  private final Label state = Labels.wrapping("drill-state");
+  private final Label note = Labels.wrapping("muted");
   private final ComboBox<Drill> drill = new ComboBox<>();
   private final TextField seed = new TextField(String.valueOf(DrillController.randomSeed()));
   private final TextField message = new TextField();
@@ -79,14 +80,13 @@ final class ClassRosterView extends BorderPane {
     this.files = files;
     this.i18n = i18n;
     table = new RosterTable(i18n);
-    confirmation = new Confirmation(i18n);
+    confirmation = new Confirmation("class", i18n);
     configureControls();
     board.getStyleClass().add("class-card");
-    controls =
-        row(drill, DrillLabels.boundLabel(i18n.bind(DrillMsg.SEED), "muted"), seed, start, hold);
+    controls = row(drill, Labels.bound(i18n.bind(DrillMsg.SEED), "muted"), seed, start, hold);
     VBox top =
         new VBox(
-            row(DrillLabels.boundLabel(i18n.bind(ClassMsg.PAGE), "page-title"), summary, save, end),
+            row(Labels.bound(i18n.bind(ClassMsg.PAGE), "page-title"), summary, save, end),
             confirmation,
             board,
             controls,
@@ -162,7 +162,6 @@ final class ClassRosterView extends BorderPane {
       confirmation.ask(
           Text.of(ClassMsg.START_ASK, working),
           ClassMsg.START,
-          ClassMsg.START_MEANS,
           () -> teaching.start(chosen, number));
     }
   }
@@ -207,7 +206,6 @@ final class ClassRosterView extends BorderPane {
             ? Text.of(ClassMsg.END_ASK)
             : Text.of(ClassMsg.END_ASK_BUSY, outstanding),
         ClassMsg.END,
-        ClassMsg.END_MEANS,
         teaching::end);
   }
 
@@ -224,8 +222,8 @@ final class ClassRosterView extends BorderPane {
                 rows.size(),
                 rows.stream().filter(ClassRow::isDone).count()));
     line.setText(server.line().command());
-    DrillLabels.setShown(board, server.isOpen());
-    DrillLabels.setShown(controls, server.isOpen());
+    Labels.setShown(board, server.isOpen());
+    Labels.setShown(controls, server.isOpen());
     showText(state, describe(server));
     Text said = teaching.statusMessage();
     showText(note, Stream.ofNullable(said).toList());
@@ -254,7 +252,7 @@ final class ClassRosterView extends BorderPane {
 
   private void showText(Label label, List<Text> parts) {
     label.setText(parts.stream().map(i18n::text).collect(Collectors.joining(" · ")));
-    DrillLabels.setShown(label, !parts.isEmpty());
+    Labels.setShown(label, !parts.isEmpty());
   }
 
   private void showDrills() {

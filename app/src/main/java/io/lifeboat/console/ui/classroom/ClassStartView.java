@@ -6,8 +6,8 @@ import io.lifeboat.console.application.training.classroom.InstructorClassControl
 import io.lifeboat.console.application.training.classroom.TraineeClassController;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
-import io.lifeboat.console.ui.drill.DrillLabels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.net.InetAddress;
 import javafx.scene.Node;
@@ -34,12 +34,12 @@ final class ClassStartView extends BorderPane {
 
   private final ComboBox<InetAddress> address = new ComboBox<>();
   private final ActionButton open;
-  private final Label openNote = DrillLabels.styledLabel("", "drill-wrong");
+  private final Label openNote = Labels.wrapping("drill-wrong");
   private final TextField line = new TextField();
   private final TextField name = new TextField();
   private final ActionButton join;
   private final ActionButton leave;
-  private final Label joinNote = DrillLabels.styledLabel("", "drill-state");
+  private final Label joinNote = Labels.wrapping("drill-state");
 
   ClassStartView(
       InstructorClassController teaching,
@@ -53,7 +53,7 @@ final class ClassStartView extends BorderPane {
     open = new ActionButton("class-open", () -> teaching.open(address.getValue()));
     join = new ActionButton("class-join", this::join);
     leave = new ActionButton("class-leave", attending::leave);
-    HBox head = new HBox(DrillLabels.boundLabel(i18n.bind(ClassMsg.PAGE), "page-title"));
+    HBox head = new HBox(Labels.bound(i18n.bind(ClassMsg.PAGE), "page-title"));
     head.getStyleClass().add("page-head");
     Region forms = new ResponsiveColumns(LEAST_COLUMN, createJoinForm(), createOpenForm());
     forms.getStyleClass().add("drill-columns");
@@ -76,7 +76,7 @@ final class ClassStartView extends BorderPane {
         ClassMsg.TEACH,
         ClassMsg.TEACH_ABOUT,
         field(ClassMsg.ADDRESS, address),
-        DrillLabels.boundLabel(i18n.bind(ClassMsg.ADDRESS_HINT), "muted"),
+        Labels.bound(i18n.bind(ClassMsg.ADDRESS_HINT), "muted"),
         new HBox(open),
         openNote);
   }
@@ -101,15 +101,15 @@ final class ClassStartView extends BorderPane {
   private Region card(ClassMsg heading, ClassMsg about, Node... parts) {
     VBox card =
         new VBox(
-            DrillLabels.boundLabel(i18n.bind(heading), "drill-card-title"),
-            DrillLabels.boundLabel(i18n.bind(about), "muted"));
+            Labels.bound(i18n.bind(heading), "drill-card-title"),
+            Labels.bound(i18n.bind(about), "muted"));
     card.getChildren().addAll(parts);
     card.getStyleClass().add("class-card");
     return card;
   }
 
   private Node field(ClassMsg label, Control control) {
-    Label words = DrillLabels.boundLabel(i18n.bind(label), "drill-state");
+    Label words = Labels.bound(i18n.bind(label), "drill-state");
     words.setLabelFor(control);
     control.accessibleTextProperty().bind(i18n.bind(label));
     VBox both = new VBox(words, control);
@@ -140,15 +140,15 @@ final class ClassStartView extends BorderPane {
     name.setEditable(!joined);
     join.show(i18n.text(ClassMsg.JOIN), i18n.text(ClassMsg.JOIN_MEANS), !joined);
     leave.show(i18n.text(ClassMsg.LEAVE), i18n.text(ClassMsg.LEAVE_MEANS), joined);
-    DrillLabels.setShown(leave, joined);
-    DrillLabels.setShown(join, !joined);
+    Labels.setShown(leave, joined);
+    Labels.setShown(join, !joined);
     showNote(openNote, teaching.statusMessage());
     showNote(joinNote, attending.statusMessage());
   }
 
   private void showNote(Label label, @Nullable Text note) {
     label.setText(note == null ? "" : i18n.text(note));
-    DrillLabels.setShown(label, note != null);
+    Labels.setShown(label, note != null);
   }
 
   private final class AddressConverter extends StringConverter<InetAddress> {

@@ -5,7 +5,7 @@ import io.lifeboat.console.application.training.classroom.ClassFormatter;
 import io.lifeboat.console.application.training.classroom.ClassRow;
 import io.lifeboat.console.application.training.classroom.Roster;
 import io.lifeboat.console.application.training.classroom.TraineeProgress;
-import io.lifeboat.console.ui.drill.DrillLabels;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.drill.DrillPanel;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
@@ -64,7 +64,7 @@ final class RosterTable extends TableView<RosterTable.Line> {
     setId("class-table");
     getStyleClass().add("dense");
     setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-    setPlaceholder(DrillLabels.boundLabel(i18n.bind(ClassMsg.EMPTY), "empty-words"));
+    setPlaceholder(Labels.bound(i18n.bind(ClassMsg.EMPTY), "empty-words"));
     accessibleTextProperty().bind(i18n.bind(ClassMsg.PAGE));
     for (Column each : Column.values()) {
       TableColumn<Line, String> column = new TableColumn<>();

@@ -5,6 +5,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -34,9 +35,9 @@ public final class ComparisonPanel extends BorderPane {
   private final ActionButton open;
   private final ActionButton save;
   private final ProgressBar progress = new ProgressBar();
-  private final Label status = new Label();
+  private final Label status = Labels.wrapping();
   private final HBox statusLine = new HBox(10, progress, status);
-  private final Label empty = new Label();
+  private final Label empty = Labels.wrapping();
   private final ResultView result;
   private final ScrollPane scroll;
   private boolean wasBusy;
@@ -62,8 +63,6 @@ public final class ComparisonPanel extends BorderPane {
         new ComparisonForm(
             model, i18n, new ActionButton[] {run, cancel, open, save}, this::refresh);
     status.setId("compare-status");
-    status.setWrapText(true);
-    status.setMinHeight(USE_PREF_SIZE);
     status.setAccessibleRole(AccessibleRole.TEXT);
     HBox.setHgrow(status, Priority.ALWAYS);
     progress.setId("compare-progress");
@@ -74,8 +73,6 @@ public final class ComparisonPanel extends BorderPane {
     empty.setId("compare-empty");
     empty.textProperty().bind(i18n.bind(ComparisonMsg.EMPTY));
     empty.getStyleClass().add("empty-words");
-    empty.setWrapText(true);
-    empty.setMinHeight(USE_PREF_SIZE);
     result = new ResultView(i18n, look);
     VBox content = new VBox(empty, form, statusLine, result);
     content.getStyleClass().add("compare-content");
@@ -170,7 +167,6 @@ public final class ComparisonPanel extends BorderPane {
   }
 
   private static void setNodeVisible(javafx.scene.Node node, boolean on) {
-    node.setVisible(on);
-    node.setManaged(on);
+    Labels.setShown(node, on);
   }
 }

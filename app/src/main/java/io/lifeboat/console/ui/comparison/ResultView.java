@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.comparison;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
 import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
 import java.util.List;
@@ -20,12 +21,12 @@ final class ResultView extends VBox {
 
   private final I18n i18n;
   private final Appearance look;
-  private final Label title = new Label();
+  private final Label title = Labels.wrapping();
   private final FigureTable table;
   private final RingsView rings;
   private final VBox charts = new VBox();
   private final VBox obstacles = new VBox();
-  private final Label heading = new Label();
+  private final Label heading = Labels.wrapping();
   private final ServiceChartLegend key;
   private @Nullable ComparisonView shown;
 
@@ -35,8 +36,6 @@ final class ResultView extends VBox {
     getStyleClass().add("compare-result");
     title.setId("compare-title");
     title.getStyleClass().add("panel-heading");
-    title.setWrapText(true);
-    title.setMinHeight(USE_PREF_SIZE);
     table = new FigureTable(i18n);
     rings = new RingsView(i18n);
     ScrollPane wide = new ScrollPane(table);
@@ -45,17 +44,13 @@ final class ResultView extends VBox {
     wide.setFocusTraversable(true);
     heading.textProperty().bind(i18n.bind(ComparisonMsg.CHARTS));
     heading.getStyleClass().add("column-head");
-    heading.setWrapText(true);
-    heading.setMinHeight(USE_PREF_SIZE);
     key = new ServiceChartLegend(i18n, look);
     charts.getStyleClass().add("compare-charts");
     VBox right = new VBox(heading, key, charts);
     right.getStyleClass().add("compare-charts");
-    Label legend = new Label();
+    Label legend = Labels.wrapping();
     legend.textProperty().bind(i18n.bind(ComparisonMsg.LEGEND));
     legend.getStyleClass().add("muted");
-    legend.setWrapText(true);
-    legend.setMinHeight(USE_PREF_SIZE);
     obstacles.setId("compare-obstacles");
     getChildren()
         .addAll(title, obstacles, rings, new SideBySidePane(wide, right, LEAST_CHARTS), legend);

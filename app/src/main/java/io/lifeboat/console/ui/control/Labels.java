@@ -1,12 +1,15 @@
 package io.lifeboat.console.ui.control;
 
 import javafx.beans.value.ObservableValue;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 
 /** Creates labels. None of them reads an underscore as a mnemonic. */
 public final class Labels {
+  private static final PseudoClass TROUBLED = PseudoClass.getPseudoClass("troubled");
+
   private Labels() {}
 
   public static Label plain(String... styles) {
@@ -24,10 +27,22 @@ public final class Labels {
     return label;
   }
 
+  /** A wrapping label with this text. */
+  public static Label of(String text, String... styles) {
+    Label label = wrapping(styles);
+    label.setText(text);
+    return label;
+  }
+
   public static Label bound(ObservableValue<String> text, String... styles) {
     Label label = wrapping(styles);
     label.textProperty().bind(text);
     return label;
+  }
+
+  /** Marks a node as abnormal, for the style sheets. */
+  public static void setTroubled(Node node, boolean troubled) {
+    node.pseudoClassStateChanged(TROUBLED, troubled);
   }
 
   /** A hidden node takes no room. */

@@ -10,14 +10,6 @@ final class AgeFormatter {
 
   private AgeFormatter() {}
 
-  /** The age without "ago", for tight spaces. */
-  static Text formatShort(long atMicros, long nowMicros) {
-    long seconds = Math.max(0, nowMicros - atMicros) / MICROS;
-    return seconds < SECONDS_SHOWN
-        ? Text.of(DetectionPanelMsg.AGE_SHORT_SECONDS, seconds)
-        : Text.of(DetectionPanelMsg.AGE_SHORT_MINUTES, seconds / 60);
-  }
-
   static Text format(long atMicros, long nowMicros) {
     long seconds = Math.max(0, nowMicros - atMicros) / MICROS;
     if (seconds == 0) {

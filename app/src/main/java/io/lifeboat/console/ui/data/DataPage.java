@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.data;
 
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Labels;
@@ -8,14 +7,13 @@ import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.control.TabGroup;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
-import io.lifeboat.console.ui.log.LogsPage;
+import io.lifeboat.console.ui.log.LogTab;
 import io.lifeboat.console.ui.replicas.ReplicasTab;
 import io.lifeboat.console.ui.theme.Appearance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
@@ -27,23 +25,14 @@ public final class DataPage {
   private final Display display;
   private final I18n i18n;
 
-  /**
-   * Creates the page.
-   *
-   * @param openEvent opens the explanation of the event with this sequence number
-   */
-  public DataPage(
-      Display display, Actions actions, I18n i18n, Appearance look, LongConsumer openEvent) {
+  public DataPage(Display display, Actions actions, I18n i18n, Appearance look) {
     this.display = display;
     this.i18n = i18n;
     add(DataTab.REPLICAS, () -> new ReplicasTab(display, actions, i18n), ReplicasTab::show);
-    add(
-        DataTab.FILES,
-        () -> new MatrixPage(display, actions, i18n),
-        (tab, state) -> tab.show(DetectionModel.of(state), state));
-    add(DataTab.LOG, () -> new LogsPage(display, actions, i18n, look), LogsPage::show);
-    add(DataTab.BACKUPS, () -> new HistoryPage(actions, i18n, openEvent), HistoryPage::show);
-    add(DataTab.LAB, () -> new LabPage(display, i18n), LabPage::show);
+    add(DataTab.FILES, () -> new FilesTab(display, actions, i18n), FilesTab::show);
+    add(DataTab.LOG, () -> new LogTab(display, actions, i18n, look), LogTab::show);
+    add(DataTab.BACKUPS, () -> new BackupsTab(display, actions, i18n), BackupsTab::show);
+    add(DataTab.LAB, () -> new LabTab(display, i18n), LabTab::show);
     tabs.setMinSize(0, 0);
     display.presentingProperty().subscribe(on -> Labels.setShown(tabs.getTop(), !on));
     display.selectedProperty().addListener((o, was, is) -> show(display.shown()));
@@ -76,8 +65,9 @@ public final class DataPage {
 
   /** How many nodes have known damage, whether the page is on the screen or not. */
   public static long countDamagedNodes(ConsoleState state) {
-    return state.nodes().stream()
-        .filter(node -> node.status() != NodeStatus.REMOVED && state.isDamaged(node))
+    return FilesModel.of(state).stream()
+        .filter(
+            each -> each.condition().isTrouble() || state.detection().isDamaged(each.node().node()))
         .count();
   }
 }

@@ -1,25 +1,28 @@
 package io.lifeboat.console.ui.data;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.InspectRecords;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.JournalRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.ui.action.ActionItem;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
-import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.CommandButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import javafx.geometry.Pos;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.Region;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +36,11 @@ final class RecordInspector extends VBox {
   private final Actions actions;
   private final I18n i18n;
   private final TextField index = new TextField();
-  private final ActionButton read;
-  private final ActionButton compare;
+  private final CommandButton read;
+  private final CommandButton compare;
   private final ListView<JournalRecord> list = new ListView<>();
-  private final Label facts = new Label();
+  private final Label facts = Labels.wrapping();
   private final HexDump dump = new HexDump();
-  private Optional<ActionItem> readItem = Optional.empty();
-  private Optional<ActionItem> compareItem = Optional.empty();
   private @Nullable NodeId node;
   private @Nullable ConsoleState shown;
   private Fact.@Nullable JournalRecords listed;
@@ -52,47 +53,48 @@ final class RecordInspector extends VBox {
     this.actions = actions;
     this.i18n = i18n;
     getStyleClass().add("record-inspector");
-    Label heading = new Label();
-    heading.textProperty().bind(i18n.bind(DetectionPanelMsg.RECORDS_HEADING));
-    heading.getStyleClass().add("panel-heading");
+    i18n.languageProperty()
+        .addListener(
+            (o, was, is) -> {
+              last = null;
+              list.refresh();
+            });
     index.setId("record-index");
     index.setPrefColumnCount(8);
     index.promptTextProperty().bind(i18n.bind(DetectionPanelMsg.RECORD_INDEX));
     index.accessibleTextProperty().bind(i18n.bind(DetectionPanelMsg.RECORD_INDEX));
-    index.setOnAction(e -> readItem.ifPresent(this::submit));
+    index.setOnAction(e -> read());
     index.textProperty().addListener((o, was, is) -> showItems());
-    read = new ActionButton("read-records", () -> readItem.ifPresent(this::submit));
-    compare = new ActionButton("compare-record", () -> compareItem.ifPresent(this::submit));
+    read = new CommandButton("read-records", actions, i18n);
+    compare = new CommandButton("compare-record", actions, i18n);
     FlowPane bar = new FlowPane(6, 4, index, read, compare);
     list.setId("record-list");
     list.getStyleClass().add("record-list");
-    list.setCellFactory(view -> new RecordCell(i18n));
+    list.setCellFactory(view -> new RecordCell());
     list.setPrefHeight(190);
-    list.setMinWidth(0);
-    Label none = new Label();
-    none.textProperty().bind(i18n.bind(DetectionPanelMsg.RECORDS_NONE));
-    none.getStyleClass().add("empty-words");
-    none.setWrapText(true);
-    none.setAlignment(Pos.CENTER);
-    list.setPlaceholder(none);
+    list.setPlaceholder(Labels.bound(i18n.bind(DetectionPanelMsg.RECORDS_NONE), "muted"));
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> showRecord());
     facts.setId("record-facts");
-    facts.setWrapText(true);
-    facts.setMinHeight(Region.USE_PREF_SIZE);
     VBox right = new VBox(facts, dump);
-    right.setMinWidth(545);
+    HBox.setHgrow(right, Priority.ALWAYS);
     right.getStyleClass().add("record-bytes");
-    getChildren().addAll(heading, bar, new ListWithDetails(list, right));
+    getChildren().addAll(bar, new HBox(12, list, right));
   }
 
-  private void submit(ActionItem item) {
-    actions.submit(item.command());
+  private void read() {
+    if (node != null) {
+      actions.submit(request(node));
+    }
+  }
+
+  private Command request(NodeId of) {
+    return new InspectRecords(of, parseStartIndex(index.getText()), COUNT);
   }
 
   /** Requests the records from this position on. */
   void inspect(long from) {
     index.setText(Long.toString(from));
-    readItem.ifPresent(this::submit);
+    read();
   }
 
   /**
@@ -135,29 +137,15 @@ final class RecordInspector extends VBox {
     if (of == null || state == null) {
       return;
     }
-    long from = parseStartIndex(index.getText());
-    ActionItem item = actions.item("read-records", new InspectRecords(of, from, COUNT));
-    readItem = Optional.of(item);
-    read.show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
+    read.show(actions.item("read-records", request(of)));
     JournalRecord record = list.getSelectionModel().getSelectedItem();
-    Optional<NodeId> peer = findSourcePeer(state, of);
-    compareItem =
-        record == null
-            ? Optional.empty()
-            : peer.map(
-                other -> actions.item("compare", new InspectRecords(other, record.index(), 1)));
-    compare.show(
-        i18n.text(DetectionPanelMsg.COMPARE_COPY, peer.map(NodeId::toString).orElse("–")),
-        compareItem
-            .map(ActionItem::refusal)
-            .map(i18n::text)
-            .orElseGet(
-                () ->
-                    i18n.text(
-                        record == null
-                            ? DetectionPanelMsg.COMPARE_NO_RECORD
-                            : DetectionPanelMsg.COMPARE_LINE)),
-        compareItem.filter(ActionItem::isPossible).isPresent());
+    NodeId peer = findSourcePeer(state, of).orElse(null);
+    Labels.setShown(compare, record != null && peer != null);
+    if (record != null && peer != null) {
+      compare.show(
+          Text.of(DetectionPanelMsg.COMPARE_COPY, peer),
+          actions.item("compare", new InspectRecords(peer, record.index(), 1)));
+    }
   }
 
   static long parseStartIndex(String typed) {
@@ -201,6 +189,7 @@ final class RecordInspector extends VBox {
       return;
     }
     last = seen;
+    Labels.setShown(dump, record != null);
     if (record == null) {
       facts.setText(i18n.text(DetectionPanelMsg.RECORD_HINT));
       dump.show(List.of());
@@ -224,9 +213,22 @@ final class RecordInspector extends VBox {
     dump.show(lines);
   }
 
-  /** Updates the texts after a language change. */
-  void refresh() {
-    last = null;
-    list.refresh();
+  /** One record in the list. A damaged one shows both checksums. */
+  private final class RecordCell extends ListCell<JournalRecord> {
+    @Override
+    protected void updateItem(@Nullable JournalRecord record, boolean empty) {
+      super.updateItem(record, empty);
+      Labels.setTroubled(this, record != null && !record.isSound());
+      setText(
+          record == null
+              ? null
+              : i18n.text(
+                  record.isSound()
+                      ? DetectionPanelMsg.RECORD_LINE
+                      : DetectionPanelMsg.RECORD_LINE_DAMAGED,
+                  record.index(),
+                  record.stored(),
+                  record.computed()));
+    }
   }
 }

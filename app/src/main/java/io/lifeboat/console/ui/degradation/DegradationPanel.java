@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.display.Display;
@@ -32,7 +33,7 @@ public final class DegradationPanel extends BorderPane {
   private final Display display;
   private final I18n i18n;
   private final LevelHeader head;
-  private final Label nothing = new Label();
+  private final Label nothing = Labels.wrapping();
   private final Switchboard switchboard;
   private final TreatmentMatrix matrix;
   private final VBox board = new VBox();
@@ -78,8 +79,6 @@ public final class DegradationPanel extends BorderPane {
     trace = new TracePage(i18n, onOpen);
     nothing.setId("nothing-decides");
     nothing.getStyleClass().add("nothing-decides");
-    nothing.setWrapText(true);
-    nothing.setMinHeight(Region.USE_PREF_SIZE);
     board.getStyleClass().add("degradation-page");
     board.getChildren().add(new ResponsiveColumns(430, switchboard, matrix));
     SegmentedButton pages = new SegmentedButton();
@@ -150,8 +149,7 @@ public final class DegradationPanel extends BorderPane {
     head.show(model);
     Text decides = model.nothingDecides();
     nothing.setText(decides == null ? "" : i18n.text(decides));
-    nothing.setVisible(decides != null);
-    nothing.setManaged(decides != null);
+    Labels.setShown(nothing, decides != null);
     switch (page) {
       case SWITCHBOARD -> {
         Map<RequestClass, RequestRates> rates = RequestRates.of(state);

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.degradation.GatewayModel.Row;
 import io.lifeboat.console.ui.degradation.GatewayModel.Statistics;
@@ -158,8 +159,8 @@ final class GatewayPage extends VBox {
   private void render(GatewayModel model) {
     Statistics figures = model.figures();
     boolean telling = model.breaker() != null || figures != null;
-    setShown(silent, !telling);
-    setShown(parts, telling);
+    Labels.setShown(silent, !telling);
+    Labels.setShown(parts, telling);
     showBreaker(model.breaker());
     if (figures != null) {
       inFlight.setText(
@@ -170,11 +171,6 @@ final class GatewayPage extends VBox {
               DegradationPanelMsg.RETRIES_LEFT, figures.retriesPerSecond(), figures.retryBudget()));
       figures.rows().forEach(this::showLine);
     }
-  }
-
-  private static void setShown(Node node, boolean on) {
-    node.setVisible(on);
-    node.setManaged(on);
   }
 
   private void showBreaker(@Nullable BreakerView told) {

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Arrays;
@@ -250,7 +251,6 @@ final class LevelHeader extends VBox {
 
   private void showTexts(Label label, List<Text> said) {
     label.setText(said.stream().map(i18n::text).collect(Collectors.joining(" · ")));
-    label.setVisible(!said.isEmpty());
-    label.setManaged(!said.isEmpty());
+    Labels.setShown(label, !said.isEmpty());
   }
 }

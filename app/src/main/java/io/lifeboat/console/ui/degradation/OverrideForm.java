@@ -6,11 +6,11 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
@@ -19,7 +19,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,7 @@ final class OverrideForm extends VBox {
   private final HBox reasoning;
   private final HBox ending;
   private final FlowPane fields;
-  private final Label preview = new Label();
+  private final Label preview = Labels.wrapping();
   private final ActionButton act;
   private final ActionButton local;
   private final Button cancel = new Button();
@@ -93,8 +92,6 @@ final class OverrideForm extends VBox {
     reasoning.setAlignment(Pos.CENTER_LEFT);
     fields = new FlowPane(10, 6, reasoning, ending);
     preview.setId(id + "-preview");
-    preview.setWrapText(true);
-    preview.setMinHeight(Region.USE_PREF_SIZE);
     act = new ActionButton(id + "-act", () -> submit(false));
     local = new ActionButton(id + "-local", () -> submit(true));
     cancel.setId(id + "-cancel");
@@ -150,9 +147,9 @@ final class OverrideForm extends VBox {
     asked = ask;
     reason.clear();
     end.setValue(ENDS.getFirst());
-    setShown(reasoning, ask.hasReason());
-    setShown(ending, ask.canEnd());
-    setShown(fields, ask.hasReason() || ask.canEnd());
+    Labels.setShown(reasoning, ask.hasReason());
+    Labels.setShown(ending, ask.canEnd());
+    Labels.setShown(fields, ask.hasReason() || ask.canEnd());
     setOpen(true);
     updatePreview();
     onOpened.run();
@@ -172,12 +169,7 @@ final class OverrideForm extends VBox {
   }
 
   private void setOpen(boolean open) {
-    setShown(this, open);
-  }
-
-  private static void setShown(Node node, boolean on) {
-    node.setVisible(on);
-    node.setManaged(on);
+    Labels.setShown(this, open);
   }
 
   private @Nullable Command command(boolean here) {
@@ -210,7 +202,7 @@ final class OverrideForm extends VBox {
     ActionItem alone = actions.item(id, here);
     boolean offer = !item.isPossible() && !here.equals(everywhere) && alone.isPossible();
     act.show(i18n.text(item.name()), i18n.text(item.statusText()), item.isPossible());
-    setShown(local, offer);
+    Labels.setShown(local, offer);
     Text name = here.equals(everywhere) ? item.name() : alone.name();
     local.show(
         i18n.text(DegradationPanelMsg.FORM_LOCAL, name), i18n.text(alone.statusText()), offer);

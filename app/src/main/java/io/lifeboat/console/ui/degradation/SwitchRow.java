@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.degradation.DegradationModel.Row;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -20,7 +21,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ final class SwitchRow extends VBox {
   private final Map<SwitchPosition, ToggleButton> buttons = new EnumMap<>(SwitchPosition.class);
   private final Label inForce = new Label();
   private final Label computed = new Label();
-  private final Label force = new Label();
+  private final Label force = Labels.wrapping();
   private final Label forecast = new Label();
   private @Nullable SwitchPosition wanted;
   private SwitchPosition position = SwitchPosition.AUTO;
@@ -91,8 +91,6 @@ final class SwitchRow extends VBox {
     computed.getStyleClass().add("computed");
     force.setId("force-" + id);
     force.getStyleClass().add("force-words");
-    force.setWrapText(true);
-    force.setMinHeight(Region.USE_PREF_SIZE);
     forecast.setId("forecast-" + id);
     forecast.getStyleClass().add("force-words");
     computed.setMinWidth(0);
@@ -189,8 +187,7 @@ final class SwitchRow extends VBox {
     computed.pseudoClassStateChanged(FORCED, told != null && on != wants);
     force.setText(row.force().stream().map(i18n::text).collect(Collectors.joining(" · ")));
     boolean forced = !row.force().isEmpty();
-    force.setVisible(forced);
-    force.setManaged(forced);
+    Labels.setShown(force, forced);
     setAccessibleText(title.getText() + ", " + inForce.getText() + ", " + computed.getText());
   }
 }

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -54,8 +55,7 @@ final class TracePage extends VBox {
   }
 
   private void render() {
-    empty.setVisible(shown.isEmpty());
-    empty.setManaged(shown.isEmpty());
+    Labels.setShown(empty, shown.isEmpty());
     rows.getChildren().setAll(shown.stream().map(this::row).toList());
   }
 

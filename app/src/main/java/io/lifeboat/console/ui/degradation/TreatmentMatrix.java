@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ final class TreatmentMatrix extends VBox {
   private final I18n i18n;
   private final GridPane grid = new GridPane();
   private final Label unknown = new Label();
-  private final Label spare = new Label();
+  private final Label spare = Labels.wrapping();
   private final Map<RequestClass, TreatmentCell> cells = new HashMap<>();
 
   TreatmentMatrix(I18n i18n) {
@@ -58,8 +59,6 @@ final class TreatmentMatrix extends VBox {
     spare.setId("treatments-spare");
     spare.textProperty().bind(i18n.bind(DegradationPanelMsg.MATRIX_SPARE));
     spare.getStyleClass().add("empty-words");
-    spare.setWrapText(true);
-    spare.setMinHeight(USE_PREF_SIZE);
     spare.managedProperty().bind(spare.visibleProperty());
     getChildren().addAll(heading, unknown, grid, spare);
     for (RequestPriority priority : RequestPriority.values()) {
@@ -94,8 +93,7 @@ final class TreatmentMatrix extends VBox {
       List<ClassTreatment> all,
       Map<RequestClass, RequestRates> rates,
       Map<RequestClass, Treatment> would) {
-    unknown.setVisible(all.isEmpty());
-    unknown.setManaged(all.isEmpty());
+    Labels.setShown(unknown, all.isEmpty());
     grid.setVisible(!all.isEmpty());
     spare.setVisible(all.stream().anyMatch(TreatmentMatrix::isDegradedByPolicy));
     for (ClassTreatment each : all) {

@@ -12,6 +12,7 @@ import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TraineeNames;
 import io.lifeboat.console.application.training.incident.OriginalTimes;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.TabGroup;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -40,10 +41,10 @@ public final class DebriefView extends BorderPane {
 
   private final DrillController desk;
   private final I18n i18n;
-  private final Label title = DrillLabels.styledLabel("", "page-title");
-  private final Label trainees = DrillLabels.styledLabel("", "lesson-heading");
-  private final Label end = DrillLabels.wrappingLabel("");
-  private final Label total = DrillLabels.styledLabel("", "drill-total");
+  private final Label title = Labels.wrapping("page-title");
+  private final Label trainees = Labels.wrapping("lesson-heading");
+  private final Label end = Labels.wrapping();
+  private final Label total = Labels.wrapping("drill-total");
   private final GridPane score = new GridPane();
   private final VBox times = new VBox();
   private final VBox tasks = new VBox();
@@ -77,7 +78,7 @@ public final class DebriefView extends BorderPane {
     effects.setId("debrief-effects");
     effects.getStyleClass().add("drill-tasks");
     lessons.setId("debrief-lessons");
-    empty = DrillLabels.boundLabel(i18n.bind(DrillMsg.DEBRIEF_EMPTY), "empty-words");
+    empty = Labels.bound(i18n.bind(DrillMsg.DEBRIEF_EMPTY), "empty-words");
     empty.setId("debrief-empty");
     picture = new DebriefCanvas(i18n, look);
     again = new ActionButton("debrief-again", () -> desk.repeat(true));
@@ -127,7 +128,7 @@ public final class DebriefView extends BorderPane {
 
   /** In an exercise the instructor decides what comes next. */
   void setInstructorLed() {
-    DrillLabels.setShown(tools, false);
+    Labels.setShown(tools, false);
   }
 
   /** Shows the most recent result unless it is already shown. */
@@ -143,15 +144,15 @@ public final class DebriefView extends BorderPane {
 
   private void render() {
     Debrief debrief = shown;
-    DrillLabels.setShown(empty, debrief == null);
-    DrillLabels.setShown(content, debrief != null);
+    Labels.setShown(empty, debrief == null);
+    Labels.setShown(content, debrief != null);
     if (debrief == null) {
       return;
     }
     DrillScore sum = debrief.score();
     title.setText(debrief.drill().title().in(i18n.language()));
     trainees.setText(TraineeNames.caption(sum.attendance()).map(i18n::text).orElse(""));
-    DrillLabels.setShown(trainees, !trainees.getText().isEmpty());
+    Labels.setShown(trainees, !trainees.getText().isEmpty());
     end.setText(i18n.text(DrillFormatter.endReason(sum.end())));
     total.setText(i18n.text(DrillMsg.DEBRIEF_TOTAL, sum.points(), sum.of(), sum.percent()));
     picture.show(debrief);
@@ -164,7 +165,7 @@ public final class DebriefView extends BorderPane {
     List<Node> did = new ArrayList<>();
     debrief.effects().forEach(each -> did.add(createEffectView(each)));
     if (did.isEmpty()) {
-      did.add(DrillLabels.wrappingLabel(i18n.text(DrillMsg.DEBRIEF_NO_ACTIONS)));
+      did.add(Labels.of(i18n.text(DrillMsg.DEBRIEF_NO_ACTIONS)));
     }
     effects.getChildren().setAll(did);
     lessons
@@ -207,12 +208,11 @@ public final class DebriefView extends BorderPane {
 
   private Node createLessonView(Lesson lesson, Drill drill) {
     boolean isRule = lesson.kind() == Lesson.Kind.RULE;
-    Label words = DrillLabels.wrappingLabel(i18n.text(lesson.words().apply(i18n.language())));
-    VBox card =
-        new VBox(DrillLabels.styledLabel(i18n.text(lesson.heading()), "lesson-heading"), words);
+    Label words = Labels.of(i18n.text(lesson.words().apply(i18n.language())));
+    VBox card = new VBox(Labels.of(i18n.text(lesson.heading()), "lesson-heading"), words);
     if (isRule) {
       words.setId("debrief-rule");
-      card.getChildren().add(DrillLabels.styledLabel(drill.rule().section(), "muted"));
+      card.getChildren().add(Labels.of(drill.rule().section(), "muted"));
     }
     card.getStyleClass().addAll("lesson", lesson.kind().name().toLowerCase(Locale.ROOT));
     card.setMinWidth(0);
@@ -225,29 +225,27 @@ public final class DebriefView extends BorderPane {
     score.getChildren().clear();
     int row = 0;
     for (DrillScore.Line line : sum.lines()) {
-      Label subject = DrillLabels.wrappingLabel(i18n.text(DrillFormatter.lineTitle(line, drill)));
+      Label subject = Labels.of(i18n.text(DrillFormatter.lineTitle(line, drill)));
       Label points =
-          DrillLabels.styledLabel(
+          Labels.of(
               i18n.text(
                   line.of() == 0 ? DrillMsg.POINTS : DrillMsg.POINTS_OF,
                   i18n.number((double) line.points(), 0),
                   line.of()),
               "figure-value");
-      Label why = DrillLabels.styledLabel(i18n.text(line.why()), "muted");
+      Label why = Labels.of(i18n.text(line.why()), "muted");
       score.addRow(row++, subject, points, why);
     }
     times
         .getChildren()
         .setAll(
             OriginalTimes.withComparison(drill, sum.times()).stream()
-                .map(each -> DrillLabels.wrappingLabel(i18n.text(each)))
+                .map(each -> Labels.of(i18n.text(each)))
                 .toList());
     if (sum.missing() > 0) {
       times
           .getChildren()
-          .add(
-              DrillLabels.styledLabel(
-                  i18n.text(DrillMsg.DEBRIEF_MISSING, sum.missing()), "drill-wrong"));
+          .add(Labels.of(i18n.text(DrillMsg.DEBRIEF_MISSING, sum.missing()), "drill-wrong"));
     }
   }
 
@@ -265,10 +263,9 @@ public final class DebriefView extends BorderPane {
             : (done ? state.task().met() : state.task().notMet()).in(i18n.language());
     box.getChildren()
         .addAll(
-            DrillLabels.styledLabel(
-                number + ". " + state.task().cue().words().in(i18n.language()), "drill-cue"),
-            DrillLabels.styledLabel(i18n.text(DrillFormatter.requirement(state.task())), "muted"),
-            DrillLabels.styledLabel(
+            Labels.of(number + ". " + state.task().cue().words().in(i18n.language()), "drill-cue"),
+            Labels.of(i18n.text(DrillFormatter.requirement(state.task())), "muted"),
+            Labels.of(
                 i18n.text(
                     !given ? DrillMsg.TASK_LINE : done ? DrillMsg.TASK_DONE : DrillMsg.TASK_MISSED,
                     words),
@@ -279,13 +276,12 @@ public final class DebriefView extends BorderPane {
   private Node createEffectView(Debrief.Effect effect) {
     VBox box = new VBox();
     box.getStyleClass().add("drill-task");
-    box.getChildren()
-        .add(DrillLabels.wrappingLabel(i18n.text(DrillMsg.EFFECT, effect.words(), effect.worth())));
+    box.getChildren().add(Labels.of(i18n.text(DrillMsg.EFFECT, effect.words(), effect.worth())));
     for (var each : effect.consequences()) {
-      box.getChildren().add(DrillLabels.styledLabel("→ " + i18n.text(each), "muted"));
+      box.getChildren().add(Labels.of("→ " + i18n.text(each), "muted"));
     }
     if (effect.consequences().isEmpty()) {
-      box.getChildren().add(DrillLabels.styledLabel(i18n.text(DrillMsg.EFFECT_NONE), "muted"));
+      box.getChildren().add(Labels.of(i18n.text(DrillMsg.EFFECT_NONE), "muted"));
     }
     return box;
   }

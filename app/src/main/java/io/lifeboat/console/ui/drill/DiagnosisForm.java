@@ -5,6 +5,7 @@ import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.MalfunctionKind;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import javafx.geometry.Pos;
@@ -48,7 +49,7 @@ final class DiagnosisForm extends VBox {
     nodes.getStyleClass().add("drill-tools");
     nodes.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_NODES));
     say = new ActionButton("drill-say", this::submitDiagnosis);
-    Label question = DrillLabels.boundLabel(i18n.bind(DrillMsg.DIAGNOSIS), "column-head");
+    Label question = Labels.bound(i18n.bind(DrillMsg.DIAGNOSIS), "column-head");
     question.setMinWidth(USE_PREF_SIZE);
     say.setMinWidth(USE_PREF_SIZE);
     kinds.setMinWidth(0);

@@ -13,6 +13,7 @@ import io.lifeboat.console.application.training.form.MalfunctionDraft;
 import io.lifeboat.console.application.training.form.NumberEntry;
 import io.lifeboat.console.application.training.form.TaskDraft;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ final class DraftFields extends VBox {
               draft.setDifficulty(Difficulty.values()[is.intValue()]);
               edited();
             });
-    Label name = DrillLabels.styledLabel(i18n.text(DrillFormMsg.DIFFICULTY), "muted");
+    Label name = Labels.of(i18n.text(DrillFormMsg.DIFFICULTY), "muted");
     name.setLabelFor(choice);
     return card(
         field("form-title", DrillFormMsg.TITLE, draft.title(), 1),
@@ -162,7 +163,7 @@ final class DraftFields extends VBox {
             });
     updates.add(
         () -> {
-          DrillLabels.setShown(list, !task.hints().isEmpty());
+          Labels.setShown(list, !task.hints().isEmpty());
           add.show(
               i18n.text(DrillFormMsg.ADD_HINT),
               i18n.text(DrillFormMsg.ADD_HINT_MEANS, DrillParser.MAX_HINTS),
@@ -179,7 +180,7 @@ final class DraftFields extends VBox {
     HBox body = row(text, field(id + "-cost", DrillFormMsg.COST, hint.cost(), 1));
     HBox.setHgrow(body, Priority.ALWAYS);
     Label title = heading(name, "muted");
-    updates.add(() -> DrillLabels.setShown(title, hint.isRemoved()));
+    updates.add(() -> Labels.setShown(title, hint.isRemoved()));
     list.getChildren().add(row(title, body, removeButton(id, hint, title, body)));
     return text;
   }
@@ -205,7 +206,7 @@ final class DraftFields extends VBox {
           button.button().setAccessibleText(name + " " + title.getText());
           button.pseudoClassStateChanged(REMOVED, removed);
           title.pseudoClassStateChanged(REMOVED, removed);
-          DrillLabels.setShown(body, !removed);
+          Labels.setShown(body, !removed);
           body.setDisable(removed);
         });
     return styled(button, "form-remove");
@@ -223,7 +224,7 @@ final class DraftFields extends VBox {
   }
 
   private Label heading(Text text, String style) {
-    Label label = DrillLabels.styledLabel(i18n.text(text), style);
+    Label label = Labels.of(i18n.text(text), style);
     label.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(label, Priority.ALWAYS);
     return label;

@@ -5,6 +5,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -48,9 +49,9 @@ final class DrillCard extends HBox {
             drill.limits().timeMs() / MS_PER_MINUTE,
             drill.beginning().nodes(),
             result);
-    Label title = DrillLabels.styledLabel(drill.title().in(i18n.language()), "drill-card-title");
+    Label title = Labels.of(drill.title().in(i18n.language()), "drill-card-title");
     Label line =
-        DrillLabels.styledLabel(
+        Labels.of(
             i18n.text(offer.own() ? Text.of(DrillMsg.CARD_OWN, facts) : facts),
             best == null ? "muted" : "drill-right");
     line.setId("drill-facts-" + drill.id());

@@ -10,6 +10,7 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillController.ListEntry;
 import io.lifeboat.console.application.training.drill.DrillHistory;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.i18n.CourseMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -39,14 +40,14 @@ public final class DrillCatalogue extends BorderPane {
 
   private final DrillController desk;
   private final I18n i18n;
-  private final Label completed = DrillLabels.styledLabel("", "muted");
+  private final Label completed = Labels.wrapping("muted");
   private final Map<Difficulty, VBox> columns = new EnumMap<>(Difficulty.class);
   private final List<DrillCard> cards = new ArrayList<>();
   private final Label story = new Label();
   private final TextField seed = new TextField(String.valueOf(DrillController.randomSeed()));
-  private final Label note = DrillLabels.styledLabel("", "drill-state");
+  private final Label note = Labels.wrapping("drill-state");
   private final ProgressChart progress;
-  private final Label unreadable = DrillLabels.styledLabel("", "drill-wrong");
+  private final Label unreadable = Labels.wrapping("drill-wrong");
   private final ActionButton blind;
   private final ActionButton lead;
   private final ActionButton next = new ActionButton("drill-next", this::startNext);
@@ -90,17 +91,11 @@ public final class DrillCatalogue extends BorderPane {
     name.accessibleTextProperty().bind(i18n.bind(DrillMsg.NAME));
     name.promptTextProperty().bind(i18n.bind(DrillMsg.NAME));
     name.textProperty().addListener((o, was, is) -> desk.setName(is));
-    Label title = DrillLabels.boundLabel(i18n.bind(DrillMsg.CATALOGUE), "page-title");
+    Label title = Labels.bound(i18n.bind(DrillMsg.CATALOGUE), "page-title");
     title.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(title, Priority.ALWAYS);
     HBox head =
-        new HBox(
-            title,
-            name,
-            DrillLabels.boundLabel(i18n.bind(DrillMsg.SEED), "muted"),
-            seed,
-            blind,
-            lead);
+        new HBox(title, name, Labels.bound(i18n.bind(DrillMsg.SEED), "muted"), seed, blind, lead);
     head.getStyleClass().add("page-head");
     return head;
   }
@@ -125,17 +120,14 @@ public final class DrillCatalogue extends BorderPane {
       VBox list = new VBox();
       list.getStyleClass().add("drill-column");
       columns.put(grade, list);
-      VBox column = new VBox(DrillLabels.boundLabel(i18n.bind(grade.label()), "drill-grade"), list);
+      VBox column = new VBox(Labels.bound(i18n.bind(grade.label()), "drill-grade"), list);
       column.getStyleClass().add("drill-column");
       all.add(column);
     }
     // The first column is the shortest.
     all.getFirst()
         .getChildren()
-        .addAll(
-            DrillLabels.boundLabel(i18n.bind(DrillMsg.PROGRESS), "drill-grade"),
-            progress,
-            unreadable);
+        .addAll(Labels.bound(i18n.bind(DrillMsg.PROGRESS), "drill-grade"), progress, unreadable);
     Region side = new ResponsiveColumns(LEAST_COLUMN, all.toArray(Region[]::new));
     side.getStyleClass().add("drill-columns");
     return side;
@@ -159,12 +151,12 @@ public final class DrillCatalogue extends BorderPane {
     }
     Text said = desk.statusMessage();
     note.setText(said == null ? "" : i18n.text(said));
-    DrillLabels.setShown(note, said != null);
+    Labels.setShown(note, said != null);
     int bad = desk.results().unreadable();
     unreadable.setText(bad == 0 ? "" : i18n.text(DrillMsg.UNREADABLE, bad));
     blind.show(i18n.text(DrillMsg.BLIND), i18n.text(DrillMsg.BLIND_MEANS), true);
     lead.show(i18n.text(InstructorMsg.LEAD), i18n.text(InstructorMsg.LEAD_MEANS), true);
-    DrillLabels.setShown(lead, desk.canLead());
+    Labels.setShown(lead, desk.canLead());
   }
 
   private void rebuildCards() {
@@ -207,7 +199,7 @@ public final class DrillCatalogue extends BorderPane {
   private void updateStartButtons() {
     boolean hasSeed = SEED.matcher(seed.getText().strip()).matches();
     cards.forEach(card -> card.setStartEnabled(hasSeed));
-    DrillLabels.setShown(next, shownNext.isPresent());
+    Labels.setShown(next, shownNext.isPresent());
     shownNext.ifPresent(
         drill ->
             next.show(

@@ -10,6 +10,7 @@ import io.lifeboat.console.application.training.drill.RecordingToDrillConverter;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.function.Consumer;
@@ -99,7 +100,7 @@ public final class DrillEditor extends BorderPane {
     FlowPane tools =
         new FlowPane(
             create,
-            DrillLabels.boundLabel(i18n.bind(DrillMsg.EDIT_FROM), "muted"),
+            Labels.bound(i18n.bind(DrillMsg.EDIT_FROM), "muted"),
             from,
             open,
             asForm,

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.function.Consumer;
 import javafx.scene.control.Label;
@@ -46,7 +47,7 @@ final class DrillForm extends BorderPane {
     save = new ActionButton("form-save", () -> submit(saver::save));
     start = new ActionButton("form-try", () -> submit(saver::saveAndStart));
     status = new SaveStatus("form", saver, i18n);
-    Label title = DrillLabels.boundLabel(i18n.bind(DrillFormMsg.HEADING), "page-title");
+    Label title = Labels.bound(i18n.bind(DrillFormMsg.HEADING), "page-title");
     title.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(title, Priority.ALWAYS);
     HBox head = new HBox(title, json, save, start);

@@ -5,6 +5,7 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Comparator;
 import java.util.Objects;
@@ -48,7 +49,7 @@ public final class DrillFrame extends HBox {
     tasks = new ActionButton("frame-tasks", openTasks);
     leave = new ActionButton("drill-leave", desk::leave);
     Stream.of(clock, points, tasks, leave).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
-    DrillLabels.setShown(leave, mayLeave);
+    Labels.setShown(leave, mayLeave);
     getChildren().addAll(title, clock, task, points, tasks, leave);
   }
 

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
 import java.util.EnumMap;
@@ -85,8 +86,7 @@ public final class DrillPane extends BorderPane {
   public void setInstructorLed(MessageKey waiting) {
     for (Page each : List.of(Page.CATALOGUE, Page.EDITOR)) {
       ToggleButton button = Objects.requireNonNull(buttons.get(each));
-      button.setVisible(false);
-      button.setManaged(false);
+      Labels.setShown(button, false);
     }
     drill.setPlaceholder(waiting);
     debrief.setInstructorLed();

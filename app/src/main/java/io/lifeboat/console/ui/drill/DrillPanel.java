@@ -13,6 +13,8 @@ import io.lifeboat.console.application.training.drill.DrillView.Phase;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Comparator;
@@ -24,7 +26,6 @@ import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +38,9 @@ public final class DrillPanel extends BorderPane {
 
   private final DrillController desk;
   private final I18n i18n;
-  private final Label title = DrillLabels.styledLabel("", "panel-heading");
-  private final Label story = DrillLabels.wrappingLabel("");
-  private final Label state = DrillLabels.styledLabel("", "drill-state");
+  private final Label title = Labels.wrapping("panel-heading");
+  private final Label story = Labels.wrapping();
+  private final Label state = Labels.wrapping("drill-state");
   private final Label tasksHead;
   private final VBox current = new VBox();
   private final VBox tasks = new VBox();
@@ -48,12 +49,9 @@ public final class DrillPanel extends BorderPane {
   private final NamePrompt name;
   private final VBox given = new VBox();
   private final ActionButton giveUp;
-  private final ActionButton really;
-  private final ActionButton goOn;
-  private final FlowPane ask = new FlowPane();
+  private final Confirmation ask;
   private final Map<String, TaskCard> cards = new LinkedHashMap<>();
   private List<Diagnosis> shownDiagnoses = List.of();
-  private boolean asking;
   private boolean watching;
   private @Nullable MessageKey waiting;
 
@@ -71,15 +69,10 @@ public final class DrillPanel extends BorderPane {
     tasks.getStyleClass().add("drill-tasks");
     diagnosis = new DiagnosisForm(desk, i18n);
     given.setId("drill-diagnoses");
-    giveUp = new ActionButton("drill-give-up", () -> setConfirmingGiveUp(true));
-    really = new ActionButton("drill-give-up-really", this::giveUp);
-    really.button().getStyleClass().add("destructive");
-    goOn = new ActionButton("drill-go-on", () -> setConfirmingGiveUp(false));
-    ask.getStyleClass().add("drill-tools");
-    ask.getChildren()
-        .addAll(
-            DrillLabels.boundLabel(i18n.bind(DrillMsg.GIVE_UP_ASK), "drill-state"), goOn, really);
-    tasksHead = DrillLabels.boundLabel(i18n.bind(DrillMsg.TASKS), "column-head");
+    giveUp = new ActionButton("drill-give-up", this::askToGiveUp);
+    ask = new Confirmation("drill-give-up", i18n);
+    ask.setOnClose(this::show);
+    tasksHead = Labels.bound(i18n.bind(DrillMsg.TASKS), "column-head");
     name = new NamePrompt(desk, i18n);
     VBox content = new VBox(current, name, title, story, tasksHead, tasks, given, giveUp, ask);
     content.getStyleClass().add("drill-content");
@@ -107,19 +100,15 @@ public final class DrillPanel extends BorderPane {
     show();
   }
 
-  private void setConfirmingGiveUp(boolean wants) {
-    asking = wants;
+  private void askToGiveUp() {
+    ask.ask(Text.of(DrillMsg.GIVE_UP_ASK), DrillMsg.GIVE_UP_REALLY, this::giveUp);
     show();
-    if (wants) {
-      scroll.applyCss();
-      scroll.layout();
-      scroll.setVvalue(1);
-      goOn.button().requestFocus();
-    }
+    scroll.applyCss();
+    scroll.layout();
+    scroll.setVvalue(1);
   }
 
   private void giveUp() {
-    asking = false;
     desk.giveUp();
     show();
   }
@@ -137,10 +126,10 @@ public final class DrillPanel extends BorderPane {
   /** Updates the panel several times a second while it is visible. */
   public void show() {
     DrillView view = desk.view();
-    DrillLabels.setShown(story, view != null);
-    DrillLabels.setShown(tasksHead, view != null);
+    Labels.setShown(story, view != null);
+    Labels.setShown(tasksHead, view != null);
     boolean running = view != null && view.phase() == Phase.RUNNING;
-    DrillLabels.setShown(diagnosis, running && !watching);
+    Labels.setShown(diagnosis, running && !watching);
     name.show(!watching && (view == null ? waiting != null : view.phase() != Phase.OVER));
     if (view == null) {
       MessageKey instead = waiting;
@@ -157,12 +146,11 @@ public final class DrillPanel extends BorderPane {
       diagnosis.show(view.nodes());
       showDiagnoses(view);
     }
-    asking = asking && running;
-    DrillLabels.setShown(ask, asking);
-    DrillLabels.setShown(giveUp, running && !asking && !watching);
+    if (!running) {
+      ask.close();
+    }
+    Labels.setShown(giveUp, running && !ask.isVisible() && !watching);
     giveUp.show(i18n.text(DrillMsg.GIVE_UP), i18n.text(DrillMsg.GIVE_UP_MEANS), running);
-    really.show(i18n.text(DrillMsg.GIVE_UP_REALLY), i18n.text(DrillMsg.GIVE_UP_MEANS), running);
-    goOn.show(i18n.text(DrillMsg.GO_ON), i18n.text(DrillMsg.GO_ON_MEANS), true);
   }
 
   static Text describeState(DrillView view) {
@@ -244,7 +232,7 @@ public final class DrillPanel extends BorderPane {
 
   private Label diagnosisLabel(Diagnosis said) {
     Text what = DrillFormatter.diagnosis(said);
-    return DrillLabels.styledLabel(
+    return Labels.of(
         i18n.text(said.right() ? DrillMsg.SAID_RIGHT : DrillMsg.SAID_WRONG, what),
         said.right() ? "drill-right" : "drill-wrong");
   }

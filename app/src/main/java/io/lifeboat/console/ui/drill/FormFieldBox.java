@@ -4,6 +4,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillParser;
 import io.lifeboat.console.application.training.form.FormField;
 import io.lifeboat.console.application.training.form.NumberEntry;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.css.PseudoClass;
 import javafx.scene.TraversalDirection;
@@ -28,7 +29,7 @@ final class FormFieldBox extends VBox {
   private final FormField field;
   private final TextInputControl input;
   private final I18n i18n;
-  private final Label mistake = DrillLabels.styledLabel("", "form-mistake");
+  private final Label mistake = Labels.wrapping("form-mistake");
 
   /**
    * @param rows the lines of text that are visible; a field with one takes no line breaks
@@ -47,7 +48,7 @@ final class FormFieldBox extends VBox {
               field.enter(is, i18n.language());
               onEdited.run();
             });
-    Label label = DrillLabels.styledLabel(i18n.text(name), "muted");
+    Label label = Labels.of(i18n.text(name), "muted");
     label.setLabelFor(input);
     mistake.setId(id + "-mistake");
     getStyleClass().add("form-field");
@@ -98,7 +99,7 @@ final class FormFieldBox extends VBox {
   void showMistake() {
     Text wrong = field.mistake();
     mistake.setText(wrong == null ? "" : i18n.text(wrong));
-    DrillLabels.setShown(mistake, wrong != null);
+    Labels.setShown(mistake, wrong != null);
     input.setAccessibleHelp(mistake.getText());
     input.pseudoClassStateChanged(ERROR, wrong != null);
   }

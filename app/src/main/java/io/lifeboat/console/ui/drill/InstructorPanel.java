@@ -7,6 +7,8 @@ import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
 import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -16,14 +18,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
@@ -37,31 +36,24 @@ public final class InstructorPanel extends BorderPane {
   private final InstructorController desk;
   private final DrillController drills;
   private final I18n i18n;
-  private final Label trainee = DrillLabels.wrappingLabel("");
-  private final Label team = DrillLabels.styledLabel("", "drill-state");
+  private final Label trainee = Labels.wrapping();
+  private final Label team = Labels.wrapping("drill-state");
   private final Label shared;
   private final ActionButton show;
   private final ActionButton hold;
-  private final Label exercise = DrillLabels.wrappingLabel("");
+  private final Label exercise = Labels.wrapping();
   private final ActionButton choose;
   private final ActionButton make;
   private final ActionButton leave;
-  private final ActionButton leaveReally;
-  private final ActionButton stay;
-  private final VBox leaveQuestion;
   private final ListView<ClusterCheckpoint> list = new ListView<>();
-  private final Label detail = DrillLabels.styledLabel("", "muted");
-  private final Label unreadable = DrillLabels.styledLabel("", "drill-wrong");
+  private final Label detail = Labels.wrapping("muted");
+  private final Label unreadable = Labels.wrapping("drill-wrong");
   private final TextField name = new TextField();
   private final ActionButton take;
   private final ActionButton back;
   private final ActionButton delete;
-  private final ActionButton really;
-  private final ActionButton keep;
-  private final Label askWords = DrillLabels.styledLabel("", "drill-state");
-  private final FlowPane ask;
-  private boolean asking;
-  private final Label note = DrillLabels.styledLabel("", "drill-state");
+  private final Confirmation ask;
+  private final Label note = Labels.wrapping("drill-state");
   private List<ClusterCheckpoint> shown = List.of();
   private String proposed = "";
 
@@ -83,26 +75,23 @@ public final class InstructorPanel extends BorderPane {
     setMinSize(280, 150);
     trainee.setId("instructor-trainee");
     team.setId("instructor-team");
-    shared = DrillLabels.boundLabel(i18n.bind(InstructorMsg.TEAM_SHARED), "muted");
+    shared = Labels.bound(i18n.bind(InstructorMsg.TEAM_SHARED), "muted");
     show = new ActionButton("instructor-show", desk::showTrainee);
     hold = new ActionButton("instructor-hold", this::togglePause);
     exercise.setId("instructor-exercise");
     choose = new ActionButton("instructor-choose", choosing);
     make = new ActionButton("instructor-make", () -> desk.draftDrill(DRAFT, editing));
-    leave = new ActionButton("instructor-leave", () -> setConfirmingLeave(true));
-    leaveReally = new ActionButton("instructor-leave-really", desk::leave);
-    stay = new ActionButton("instructor-stay", () -> setConfirmingLeave(false));
-    leaveQuestion =
-        new VBox(
-            6,
-            DrillLabels.boundLabel(i18n.bind(InstructorMsg.LEAVE_ASK), "drill-state"),
-            createToolbar(stay, leaveReally));
-    DrillLabels.setShown(leaveQuestion, false);
-    cancelOnEscape(leaveQuestion, stay);
+    Confirmation leaveQuestion = new Confirmation("instructor-leave", i18n);
+    leave =
+        new ActionButton(
+            "instructor-leave",
+            () ->
+                leaveQuestion.ask(
+                    Text.of(InstructorMsg.LEAVE_ASK), InstructorMsg.LEAVE_REALLY, desk::leave));
     list.setId("instructor-conditions");
     list.setCellFactory(view -> new Cell());
     list.accessibleTextProperty().bind(i18n.bind(InstructorMsg.CONDITIONS));
-    list.setPlaceholder(DrillLabels.boundLabel(i18n.bind(InstructorMsg.CONDITIONS_NONE), "muted"));
+    list.setPlaceholder(Labels.bound(i18n.bind(InstructorMsg.CONDITIONS_NONE), "muted"));
     list.setMinHeight(110);
     list.setPrefHeight(ROWS * 36);
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> refresh());
@@ -113,35 +102,25 @@ public final class InstructorPanel extends BorderPane {
     name.textProperty().addListener((o, was, is) -> refresh());
     take = new ActionButton("instructor-take", this::saveCheckpoint);
     back = new ActionButton("instructor-backtrack", () -> withSelectedCheckpoint(desk::backtrack));
-    delete = new ActionButton("instructor-delete", () -> setConfirming(true));
-    really =
-        new ActionButton(
-            "instructor-delete-really",
-            () -> {
-              withSelectedCheckpoint(desk::deleteCheckpoint);
-              setConfirming(false);
-            });
-    keep = new ActionButton("instructor-keep", () -> setConfirming(false));
-    ask = createToolbar(keep, really);
-    ask.getChildren().addFirst(askWords);
-    cancelOnEscape(ask, keep);
+    delete = new ActionButton("instructor-delete", () -> withSelectedCheckpoint(this::askToDelete));
+    ask = new Confirmation("instructor-delete", i18n);
     note.setId("instructor-note");
     VBox content =
         new VBox(
-            DrillLabels.boundLabel(i18n.bind(InstructorMsg.TAB), "panel-heading"),
-            DrillLabels.boundLabel(i18n.bind(InstructorMsg.ABOUT), "muted"),
+            Labels.bound(i18n.bind(InstructorMsg.TAB), "panel-heading"),
+            Labels.bound(i18n.bind(InstructorMsg.ABOUT), "muted"),
             note,
-            DrillLabels.boundLabel(i18n.bind(InstructorMsg.TRAINEE), "column-head"),
+            Labels.bound(i18n.bind(InstructorMsg.TRAINEE), "column-head"),
             team,
             shared,
             trainee,
             createToolbar(show, hold),
-            DrillLabels.boundLabel(i18n.bind(InstructorMsg.EXERCISE), "column-head"),
+            Labels.bound(i18n.bind(InstructorMsg.EXERCISE), "column-head"),
             exercise,
             createToolbar(choose, make, leave),
             leaveQuestion,
-            DrillLabels.boundLabel(i18n.bind(InstructorMsg.CONDITIONS), "column-head"),
-            DrillLabels.boundLabel(i18n.bind(InstructorMsg.CONDITIONS_ABOUT), "muted"),
+            Labels.bound(i18n.bind(InstructorMsg.CONDITIONS), "column-head"),
+            Labels.bound(i18n.bind(InstructorMsg.CONDITIONS_ABOUT), "muted"),
             list,
             detail,
             unreadable,
@@ -167,22 +146,6 @@ public final class InstructorPanel extends BorderPane {
     FlowPane tools = new FlowPane(buttons);
     tools.getStyleClass().add("drill-tools");
     return tools;
-  }
-
-  private static void cancelOnEscape(Node question, ActionButton cancel) {
-    question.addEventFilter(
-        KeyEvent.KEY_PRESSED,
-        e -> {
-          if (e.getCode() == KeyCode.ESCAPE) {
-            e.consume();
-            cancel.button().fire();
-          }
-        });
-  }
-
-  private void setConfirmingLeave(boolean wants) {
-    DrillLabels.setShown(leaveQuestion, wants);
-    (wants ? stay : leave).button().requestFocus();
   }
 
   /** Suggest a name unless the user has typed one. */
@@ -213,12 +176,14 @@ public final class InstructorPanel extends BorderPane {
     refresh();
   }
 
-  private void setConfirming(boolean wants) {
-    asking = wants;
-    refresh();
-    if (wants) {
-      keep.button().requestFocus();
-    }
+  private void askToDelete(ClusterCheckpoint chosen) {
+    ask.ask(
+        Text.of(InstructorMsg.DELETE_ASK, chosen.name()),
+        InstructorMsg.DELETE_REALLY,
+        () -> {
+          desk.deleteCheckpoint(chosen);
+          refresh();
+        });
   }
 
   private void withSelectedCheckpoint(Consumer<ClusterCheckpoint> use) {
@@ -253,13 +218,13 @@ public final class InstructorPanel extends BorderPane {
     suggestName();
     Text said = desk.statusMessage();
     note.setText(said == null ? "" : i18n.text(said));
-    DrillLabels.setShown(note, said != null);
+    Labels.setShown(note, said != null);
     List<String> names = desk.team();
     team.setText(
         names.isEmpty()
             ? i18n.text(InstructorMsg.TEAM_NOBODY)
             : i18n.text(InstructorMsg.TEAM_MEMBERS, names));
-    DrillLabels.setShown(shared, names.size() > 1);
+    Labels.setShown(shared, names.size() > 1);
     boolean open = desk.isTraineeShown();
     trainee.setText(i18n.text(open ? InstructorMsg.TRAINEE_SHOWN : InstructorMsg.TRAINEE_HIDDEN));
     show(show, InstructorMsg.SHOW_TRAINEE, InstructorMsg.SHOW_TRAINEE_MEANS, true);
@@ -285,8 +250,6 @@ public final class InstructorPanel extends BorderPane {
         recorded ? InstructorMsg.MAKE_DRILL_MEANS : InstructorMsg.NOTE_NOT_RECORDED,
         recorded);
     show(leave, InstructorMsg.LEAVE, InstructorMsg.LEAVE_MEANS, true);
-    show(leaveReally, InstructorMsg.LEAVE_REALLY, InstructorMsg.LEAVE_MEANS, true);
-    show(stay, InstructorMsg.KEEP, InstructorMsg.STAY_MEANS, true);
     showCheckpoints();
   }
 
@@ -301,19 +264,17 @@ public final class InstructorPanel extends BorderPane {
                 chosen.running().size(),
                 chosen.term(),
                 chosen.commitIndex()));
-    DrillLabels.setShown(detail, chosen != null);
+    Labels.setShown(detail, chosen != null);
     int bad = desk.unreadableCount();
     unreadable.setText(bad == 0 ? "" : i18n.text(InstructorMsg.UNREADABLE, bad));
-    DrillLabels.setShown(unreadable, bad > 0);
+    Labels.setShown(unreadable, bad > 0);
     boolean can = chosen != null && !desk.isBusy();
     InstructorMsg cannot = desk.isBusy() ? InstructorMsg.BUSY : InstructorMsg.CHOOSE_ONE;
     show(back, InstructorMsg.BACKTRACK, can ? InstructorMsg.BACKTRACK_MEANS : cannot, can);
     show(delete, InstructorMsg.DELETE, can ? InstructorMsg.DELETE_MEANS : cannot, can);
-    asking = asking && can;
-    askWords.setText(chosen == null ? "" : i18n.text(InstructorMsg.DELETE_ASK, chosen.name()));
-    DrillLabels.setShown(ask, asking);
-    show(really, InstructorMsg.DELETE_REALLY, InstructorMsg.DELETE_MEANS, can);
-    show(keep, InstructorMsg.KEEP, InstructorMsg.KEEP_MEANS, true);
+    if (!can) {
+      ask.close();
+    }
     boolean named = !name.getText().isBlank();
     Text obstacle = desk.refusalReason();
     String line =

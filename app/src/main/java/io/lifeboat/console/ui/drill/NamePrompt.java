@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.drill;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -17,7 +18,7 @@ final class NamePrompt extends VBox {
   private final ActionButton use;
   private final ActionButton none;
   private final VBox question;
-  private final Label recorded = DrillLabels.styledLabel("", "muted");
+  private final Label recorded = Labels.wrapping("muted");
 
   NamePrompt(DrillController drills, I18n i18n) {
     this.drills = drills;
@@ -31,9 +32,9 @@ final class NamePrompt extends VBox {
     buttons.getStyleClass().add("drill-tools");
     question =
         new VBox(
-            DrillLabels.boundLabel(i18n.bind(ClassMsg.NAME_QUESTION), "drill-state"),
+            Labels.bound(i18n.bind(ClassMsg.NAME_QUESTION), "drill-state"),
             name,
-            DrillLabels.boundLabel(i18n.bind(ClassMsg.NAME_KEPT), "muted"),
+            Labels.bound(i18n.bind(ClassMsg.NAME_KEPT), "muted"),
             buttons);
     question.getStyleClass().add("drill-task");
     recorded.setId("drill-recorded-name");
@@ -45,9 +46,9 @@ final class NamePrompt extends VBox {
    */
   void show(boolean plays) {
     boolean named = !drills.recordedName().isEmpty();
-    DrillLabels.setShown(this, plays && (named || drills.needsName()));
-    DrillLabels.setShown(question, drills.needsName());
-    DrillLabels.setShown(recorded, named);
+    Labels.setShown(this, plays && (named || drills.needsName()));
+    Labels.setShown(question, drills.needsName());
+    Labels.setShown(recorded, named);
     recorded.setText(i18n.text(ClassMsg.NAME_RECORDED, drills.recordedName()));
     use.show(
         i18n.text(ClassMsg.NAME_USE), i18n.text(ClassMsg.NAME_KEPT), !name.getText().isBlank());

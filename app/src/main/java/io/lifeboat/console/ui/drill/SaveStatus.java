@@ -5,6 +5,7 @@ import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.form.DrillSaver;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class SaveStatus extends HBox {
   private final DrillSaver saver;
   private final I18n i18n;
-  private final Label note = DrillLabels.wrappingLabel("");
+  private final Label note = Labels.wrapping();
   private final ActionButton replace;
 
   SaveStatus(String id, DrillSaver saver, I18n i18n) {
@@ -37,7 +38,7 @@ final class SaveStatus extends HBox {
     boolean isSaved = said != null && said.key() == DrillMsg.NOTE_SAVED;
     note.pseudoClassStateChanged(PseudoClass.getPseudoClass("error"), !isSaved);
     replace.show(i18n.text(DrillFormMsg.REPLACE), i18n.text(DrillFormMsg.REPLACE_MEANS), true);
-    DrillLabels.setShown(replace, saver.canReplace());
-    DrillLabels.setShown(this, said != null);
+    Labels.setShown(replace, saver.canReplace());
+    Labels.setShown(this, said != null);
   }
 }

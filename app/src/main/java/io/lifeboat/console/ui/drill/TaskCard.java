@@ -8,6 +8,7 @@ import io.lifeboat.console.application.training.drill.DrillTask;
 import io.lifeboat.console.application.training.drill.TaskState;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import javafx.css.PseudoClass;
@@ -21,9 +22,9 @@ final class TaskCard extends VBox {
   private static final PseudoClass LATE = PseudoClass.getPseudoClass("late");
 
   private final I18n i18n;
-  private final Label cue = DrillLabels.styledLabel("", "drill-cue");
-  private final Label standard = DrillLabels.styledLabel("", "muted");
-  private final Label stage = DrillLabels.styledLabel("", "drill-stage");
+  private final Label cue = Labels.wrapping("drill-cue");
+  private final Label standard = Labels.wrapping("muted");
+  private final Label stage = Labels.wrapping("drill-stage");
   private final VBox hints = new VBox();
   private final ActionButton hint;
   private final ActionButton pay;
@@ -52,8 +53,8 @@ final class TaskCard extends VBox {
 
   private void setConfirmingHint(boolean wants) {
     asking = wants;
-    DrillLabels.setShown(ask, asking);
-    DrillLabels.setShown(hint, !asking);
+    Labels.setShown(ask, asking);
+    Labels.setShown(hint, !asking);
     if (wants) {
       keep.button().requestFocus();
     }
@@ -72,14 +73,12 @@ final class TaskCard extends VBox {
     List<String> read =
         all.stream().limit(task.hints()).map(each -> each.words().in(i18n.language())).toList();
     if (hints.getChildren().size() != read.size()) {
-      hints
-          .getChildren()
-          .setAll(read.stream().map(each -> DrillLabels.styledLabel(each, "drill-hint")).toList());
+      hints.getChildren().setAll(read.stream().map(each -> Labels.of(each, "drill-hint")).toList());
     }
     boolean more = running && task.stage() == Stage.OPEN && task.hints() < all.size();
     asking = asking && more;
-    DrillLabels.setShown(hint, more && !asking);
-    DrillLabels.setShown(ask, more && asking);
+    Labels.setShown(hint, more && !asking);
+    Labels.setShown(ask, more && asking);
     if (more) {
       int cost = all.get(task.hints()).cost();
       String means = i18n.text(DrillMsg.HINT_MEANS, cost);

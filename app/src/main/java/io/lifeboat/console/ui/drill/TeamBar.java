@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.drill;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import javafx.scene.control.Label;
@@ -51,6 +52,6 @@ public final class TeamBar extends HBox {
     state.setText(words == null ? "" : i18n.text(words));
     members.setText(names.isEmpty() ? "" : i18n.text(InstructorMsg.TEAM_MEMBERS, names));
     allMembers.setText(members.getText());
-    DrillLabels.setShown(this, words != null);
+    Labels.setShown(this, words != null);
   }
 }

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.failover.FailoverTable;
 import io.lifeboat.console.application.state.failover.Milestone;
 import io.lifeboat.console.application.state.failover.Reading;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.FailoverMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -297,8 +298,7 @@ public final class FailoverView extends BorderPane {
         (milestone, shade) ->
             shade.setFill(FailoverBar.milestoneColour(milestone, look.theme().palette())));
     spread.setText(texts.formatStatistics(table));
-    spread.setVisible(table.hasDistribution());
-    spread.setManaged(table.hasDistribution());
+    Labels.setShown(spread, table.hasDistribution());
     requestLayout();
   }
 

@@ -6,7 +6,7 @@ import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.ui.control.ActionButton;
-import io.lifeboat.console.ui.drill.DrillLabels;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 public final class IncidentsPage extends BorderPane {
   private final I18n i18n;
   private final ListView<Incident> list = new ListView<>();
-  private final Label title = DrillLabels.styledLabel("", "incident-title");
-  private final Label origin = DrillLabels.styledLabel("", "muted");
+  private final Label title = Labels.wrapping("incident-title");
+  private final Label origin = Labels.wrapping("muted");
   private final VBox sections = new VBox();
-  private final Label source = DrillLabels.wrappingLabel("");
-  private final Label scenario = DrillLabels.styledLabel("", "muted");
+  private final Label source = Labels.wrapping();
+  private final Label scenario = Labels.wrapping("muted");
   private final ScrollPane scroll;
   private final ActionButton play;
   private final ActionButton demonstrate;
@@ -55,15 +55,15 @@ public final class IncidentsPage extends BorderPane {
 
     HBox head =
         new HBox(
-            DrillLabels.boundLabel(i18n.bind(IncidentMsg.PAGE), "page-title"),
-            DrillLabels.boundLabel(i18n.bind(IncidentMsg.ABOUT), "muted"));
+            Labels.bound(i18n.bind(IncidentMsg.PAGE), "page-title"),
+            Labels.bound(i18n.bind(IncidentMsg.ABOUT), "muted"));
     head.getStyleClass().add("page-head");
     VBox card =
         new VBox(
             new VBox(title, origin),
             tools(play, demonstrate),
             sections,
-            new VBox(DrillLabels.boundLabel(i18n.bind(IncidentMsg.SOURCE), "drill-state"), source),
+            new VBox(Labels.bound(i18n.bind(IncidentMsg.SOURCE), "drill-state"), source),
             tools(copy, scenario));
     card.setId("incident-card");
     scroll = new ScrollPane(card);
@@ -116,8 +116,8 @@ public final class IncidentsPage extends BorderPane {
   private Node paragraph(Incident.Section section) {
     VBox box =
         new VBox(
-            DrillLabels.styledLabel(i18n.text(section.heading()), "drill-state"),
-            DrillLabels.wrappingLabel(section.words().in(i18n.language())));
+            Labels.of(i18n.text(section.heading()), "drill-state"),
+            Labels.of(section.words().in(i18n.language())));
     if (section.heading() == IncidentMsg.LESSON) {
       box.getStyleClass().add("lesson");
     }
@@ -136,9 +136,8 @@ public final class IncidentsPage extends BorderPane {
         setGraphic(null);
         return;
       }
-      Label name =
-          DrillLabels.styledLabel(incident.drill().title().in(i18n.language()), "drill-state");
-      Label where = DrillLabels.styledLabel(incident.date().toString(), "muted");
+      Label name = Labels.of(incident.drill().title().in(i18n.language()), "drill-state");
+      Label where = Labels.of(incident.date().toString(), "muted");
       setAccessibleText(name.getText());
       setGraphic(new VBox(name, where));
     }

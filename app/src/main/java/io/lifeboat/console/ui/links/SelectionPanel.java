@@ -9,6 +9,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.nemesis.FaultForm;
@@ -40,7 +41,7 @@ final class SelectionPanel extends VBox {
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
-  private final Label title = new Label();
+  private final Label title = Labels.wrapping();
   private final VBox facts = new VBox();
   private final Map<String, ActionButton> buttons = new LinkedHashMap<>();
   private final Button setUp = new Button();
@@ -59,8 +60,6 @@ final class SelectionPanel extends VBox {
     getStyleClass().add("link-selection");
     title.setId("link-title");
     title.getStyleClass().add("panel-heading");
-    title.setWrapText(true);
-    title.setMinHeight(Region.USE_PREF_SIZE);
     facts.getStyleClass().add("link-facts");
     facts.setId("link-facts");
     grid.getStyleClass().add("action-grid");
@@ -101,8 +100,7 @@ final class SelectionPanel extends VBox {
     boolean any = !links.isEmpty();
     title.setText(i18n.text(any ? LinkNames.of(links) : Text.of(NemesisMsg.SELECTION_NONE)));
     for (Region part : List.of(grid, setUp)) {
-      part.setVisible(any);
-      part.setManaged(any);
+      Labels.setShown(part, any);
     }
     showDetails(state);
     items = any ? LinkActions.faults(actions, links, duration()) : List.of();

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
 import java.util.List;
@@ -18,25 +19,19 @@ import org.jspecify.annotations.Nullable;
 /** Shows the selected log entry and the other nodes' entries at the same index. */
 final class EntryPanel extends VBox {
   private final I18n i18n;
-  private final Label title = new Label();
-  private final Label facts = new Label();
-  private final Label summary = new Label();
-  private final Label others = new Label();
+  private final Label title = Labels.wrapping("kit-title");
+  private final Label facts = Labels.wrapping();
+  private final Label summary = Labels.wrapping("log-summary");
+  private final Label others = Labels.wrapping();
 
   EntryPanel(I18n i18n) {
     this.i18n = i18n;
     setId("log-entry");
     getStyleClass().add("log-section");
     title.setId("log-entry-title");
-    title.getStyleClass().add("log-heading");
     facts.setId("log-entry-facts");
     summary.setId("log-entry-summary");
-    summary.getStyleClass().add("log-summary");
     others.setId("log-entry-others");
-    for (Label label : new Label[] {title, facts, summary, others}) {
-      label.setWrapText(true);
-      label.setMinHeight(USE_PREF_SIZE);
-    }
     getChildren().addAll(title, facts, summary, others);
   }
 
@@ -49,7 +44,7 @@ final class EntryPanel extends VBox {
    */
   void show(ConsoleState known, @Nullable NodeId node, long index) {
     if (node == null || index < 1) {
-      setTextOrHide(title, i18n.text(LogMsg.ENTRY_HEADING));
+      setTextOrHide(title, "");
       setTextOrHide(facts, i18n.text(LogMsg.ENTRY_HINT));
       setTextOrHide(summary, "");
       setTextOrHide(others, "");
@@ -77,8 +72,7 @@ final class EntryPanel extends VBox {
 
   private static void setTextOrHide(Label label, String text) {
     label.setText(text);
-    label.setVisible(!text.isEmpty());
-    label.setManaged(!text.isEmpty());
+    Labels.setShown(label, !text.isEmpty());
   }
 
   private String describeTermAndStatus(NodeLog log, long index) {

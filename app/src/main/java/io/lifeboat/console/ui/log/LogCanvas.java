@@ -40,11 +40,9 @@ final class LogCanvas extends Region {
   private LogViewport window = LogViewport.initial(1);
   private @Nullable NodeId chosen;
   private long selected;
-  private long hovered;
   private double pressedX;
   private double pressedLeft;
   private boolean dragged;
-  private boolean onWhole;
 
   LogCanvas(I18n i18n, Appearance look) {
     this.i18n = i18n;
@@ -60,8 +58,6 @@ final class LogCanvas extends Region {
     addEventHandler(MouseEvent.MOUSE_PRESSED, this::onMousePressed);
     addEventHandler(MouseEvent.MOUSE_DRAGGED, this::onMouseDragged);
     addEventHandler(MouseEvent.MOUSE_RELEASED, this::onMouseReleased);
-    addEventHandler(MouseEvent.MOUSE_MOVED, e -> updateHover(e.getX(), e.getY()));
-    addEventHandler(MouseEvent.MOUSE_EXITED, e -> setHovered(0));
     addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     follow.addListener((o, was, is) -> setViewport(is ? window.atEnd(picture.bounds()) : window));
     focusedProperty().addListener((o, was, is) -> paint());
@@ -102,7 +98,7 @@ final class LogCanvas extends Region {
       return;
     }
     new LogPainter(canvas.getGraphicsContext2D(), picture, window, layout, look.theme(), i18n)
-        .paint(chosen, selected, hovered);
+        .paint(chosen, selected);
   }
 
   LogLayout geometry() {
@@ -150,7 +146,7 @@ final class LogCanvas extends Region {
     setViewport(next);
   }
 
-  void zoom(double factor) {
+  private void zoom(double factor) {
     zoomAround(factor, follow.get() ? window.width() : window.width() / 2);
   }
 
@@ -266,25 +262,13 @@ final class LogCanvas extends Region {
     pressedX = e.getX();
     pressedLeft = window.left();
     dragged = false;
-    onWhole = geometry().isOnOverview(e.getY()) && geometry().isOnCells(e.getX());
-    if (onWhole) {
-      jumpToOverviewPosition(e.getX());
-    }
-  }
-
-  private void jumpToOverviewPosition(double x) {
-    double part = (x - geometry().left()) / geometry().cellsWidth();
-    long index = picture.bounds().first() + Math.round(part * picture.bounds().span());
-    scrollAndStopFollowing(window.centredOn(picture.bounds().clamp(index), picture.bounds()));
   }
 
   private void onMouseDragged(MouseEvent e) {
     if (!e.isPrimaryButtonDown()) {
       return;
     }
-    if (onWhole) {
-      jumpToOverviewPosition(e.getX());
-    } else if (dragged || Math.abs(e.getX() - pressedX) > CLICK_PX) {
+    if (dragged || Math.abs(e.getX() - pressedX) > CLICK_PX) {
       dragged = true;
       setCursor(Cursor.CLOSED_HAND);
       double left = pressedLeft - (e.getX() - pressedX) / window.cell();
@@ -294,7 +278,7 @@ final class LogCanvas extends Region {
 
   private void onMouseReleased(MouseEvent e) {
     setCursor(Cursor.DEFAULT);
-    if (e.getButton() != MouseButton.PRIMARY || dragged || onWhole) {
+    if (e.getButton() != MouseButton.PRIMARY || dragged) {
       return;
     }
     int row = geometry().rowAt(e.getY());
@@ -309,20 +293,6 @@ final class LogCanvas extends Region {
       follow.set(false);
     }
     selectCell(node, index < 1 ? 0 : Math.min(index, picture.bounds().last() + 1));
-  }
-
-  private void updateHover(double x, double y) {
-    LogLayout layout = geometry();
-    boolean onCells = layout.isOnCells(x) && !layout.isOnOverview(y) && layout.rowAt(y) >= 0;
-    long index = onCells ? window.indexAt(x - layout.left()) : 0;
-    setHovered(index > picture.bounds().last() + 1 ? 0 : index);
-  }
-
-  private void setHovered(long index) {
-    if (index != hovered) {
-      hovered = index;
-      paint();
-    }
   }
 
   // Keys

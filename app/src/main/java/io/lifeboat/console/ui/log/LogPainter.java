@@ -3,19 +3,15 @@ package io.lifeboat.console.ui.log;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.ui.control.Clips;
-import io.lifeboat.console.ui.control.Mark;
-import io.lifeboat.console.ui.control.TimerEstimate;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
 import io.lifeboat.console.ui.log.LogViewModel.Row;
 import io.lifeboat.console.ui.theme.Fonts;
 import io.lifeboat.console.ui.theme.Palette;
 import io.lifeboat.console.ui.theme.Theme;
-import java.util.List;
 import javafx.geometry.VPos;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.paint.Color;
-import javafx.scene.shape.ArcType;
 import javafx.scene.text.Font;
 import javafx.scene.text.TextAlignment;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +25,6 @@ final class LogPainter {
   private final Theme theme;
   private final Palette palette;
   private final I18n i18n;
-  private final Font small;
   private final Font normal;
   private final Font bold;
 
@@ -47,7 +42,6 @@ final class LogPainter {
     this.theme = theme;
     this.palette = theme.palette();
     this.i18n = i18n;
-    small = Fonts.of(layout.px() * 0.86);
     normal = Fonts.of(layout.px());
     bold = Fonts.bold(layout.px());
   }
@@ -57,88 +51,49 @@ final class LogPainter {
    *
    * @param chosen the node whose row is marked, or null
    * @param selected the chosen index, 0 for none
-   * @param hovered the index under the pointer, 0 for none
    */
-  void paint(@Nullable NodeId chosen, long selected, long hovered) {
+  void paint(@Nullable NodeId chosen, long selected) {
     g.clearRect(0, 0, layout.width(), layout.height());
-    drawOverview();
-    drawAxis(selected, hovered);
+    drawAxis(selected);
     for (int row = 0; row < picture.rows().size(); row++) {
       drawNodeName(row, chosen);
       clipToCells(row);
       drawCells(row);
-      drawMarks(row);
       g.restore();
       drawOffscreenIndicator(row);
     }
-    drawSelectedColumn(selected);
     if (chosen != null && selected > 0) {
       drawSelectionFrame(chosen, selected);
     }
   }
 
-  // The overview of the whole log, with the viewport
-
-  private void drawOverview() {
-    double y = layout.overviewTop();
-    double h = layout.overviewHeight();
-    g.setFill(palette.plot());
-    g.fillRect(layout.left(), y, layout.cellsWidth(), h);
-    NodeId reference = picture.reference();
-    NodeLog log = reference == null ? null : picture.row(reference).map(Row::log).orElse(null);
-    double scale = layout.cellsWidth() / picture.bounds().span();
-    if (log != null) {
-      long step = Math.max(1, (long) Math.ceil(2 / scale));
-      List<LogPiece> pieces =
-          LogPiece.of(log, picture.bounds().first(), picture.bounds().last(), step);
-      for (LogPiece piece : pieces) {
-        double x = layout.left() + (piece.from() - picture.bounds().first()) * scale;
-        double w = (piece.to() - piece.from() + 1) * scale;
-        drawBackground(piece, x, y, w, h);
-      }
-    }
-    double x0 = layout.left() + (window.left() - picture.bounds().first()) * scale;
-    double x1 = x0 + window.width() / window.cell() * scale;
-    x0 = Math.max(layout.left(), x0);
-    x1 = Math.min(layout.left() + layout.cellsWidth(), Math.max(x0 + 4, x1));
-    g.setStroke(palette.line());
-    g.setLineWidth(2);
-    g.strokeRect((double) Math.round(x0), y - 1, (double) Math.max(4, Math.round(x1 - x0)), h + 2);
-    g.setFont(small);
-    g.setFill(palette.muted());
-    g.setTextAlign(TextAlignment.LEFT);
-    g.setTextBaseline(VPos.CENTER);
-    g.fillText(i18n.text(LogMsg.WHOLE_LOG_SHORT), layout.px() * 0.6, y + h / 2);
-  }
-
   // Indices
 
-  private void drawAxis(long selected, long hovered) {
-    double y = layout.axisTop() + layout.px() * 0.65;
-    g.setFont(small);
+  private void drawAxis(long selected) {
+    double y = layout.px();
+    g.setFont(normal);
     g.setTextBaseline(VPos.CENTER);
     g.setTextAlign(TextAlignment.LEFT);
     g.setFill(palette.muted());
     g.fillText(i18n.text(LogMsg.AXIS_INDEX), layout.px() * 0.6, y);
     g.setTextAlign(TextAlignment.CENTER);
-    long step = LogMarks.labelStep(window.cell(), layout.px() * 5.2);
+    long step = window.labelStep(layout.px() * 5.2);
     long first = Math.floorDiv(window.firstIndex(), step) * step;
-    long pointed = hovered > 0 ? hovered : selected;
     for (long index = first; index <= window.lastIndex(); index += step) {
       double x = centreX(index);
       boolean inSight = x > layout.left() + layout.px() && x < right() - layout.px();
-      boolean free = pointed == 0 || Math.abs(x - centreX(pointed)) > layout.px() * 4.6;
+      boolean free = selected == 0 || Math.abs(x - centreX(selected)) > layout.px() * 4.6;
       if (index >= 1 && index <= picture.bounds().last() + 1 && inSight && free) {
         g.fillText(i18n.number((double) index, 0), x, y);
       }
     }
-    if (pointed >= 1 && window.firstIndex() <= pointed && pointed <= window.lastIndex()) {
+    if (selected >= 1 && window.firstIndex() <= selected && selected <= window.lastIndex()) {
       g.setFont(bold);
       g.setFill(palette.text());
       double edge = layout.px() * 2.5;
       g.fillText(
-          i18n.number((double) pointed, 0),
-          Math.clamp(centreX(pointed), layout.left() + edge, right() - edge),
+          i18n.number((double) selected, 0),
+          Math.clamp(centreX(selected), layout.left() + edge, right() - edge),
           y);
     }
   }
@@ -155,67 +110,20 @@ final class LogPainter {
 
   private void drawNodeName(int at, @Nullable NodeId chosen) {
     Row row = picture.rows().get(at);
-    double top = layout.rowTop(at);
+    double px = layout.px();
     double y = layout.cellTop(at) + layout.cellHeight() / 2;
     if (row.node().equals(chosen)) {
-      g.setFill(palette.faint());
-      g.fillRect(0, top + 1, layout.left() - 4, layout.rowHeight() - 2);
+      g.setFill(palette.line());
+      g.fillRect(2, layout.cellTop(at), 3, layout.cellHeight());
     }
+    boolean leads = picture.leads() && row.node().equals(picture.reference());
     g.setTextAlign(TextAlignment.LEFT);
-    g.setTextBaseline(VPos.CENTER);
-    g.setFont(bold);
-    g.setFill(row.running() ? palette.text() : palette.muted());
-    g.fillText(row.node().value(), layout.px() * 0.6, y);
-    drawRole(row, layout.px() * 3.1, y);
-    TimerEstimate timer = row.timer();
-    if (timer != null) {
-      drawTimer(timer, layout.px() * 5.2, y);
-    }
-    if (layout.hasLetters() && row.running()) {
-      boolean stale = row.mark().shape() == Mark.Shape.STALE_LEADER;
-      g.setFont(small);
-      g.setFill(stale ? palette.text() : palette.muted());
-      g.setTextAlign(TextAlignment.LEFT);
-      g.fillText(
-          i18n.text(stale ? LogMsg.ROW_STALE : LogMsg.ROW_TERM, row.term()),
-          layout.px() * 0.6,
-          layout.marksTop(at) + layout.px() * 0.75);
-    }
-    if (at > 0) {
-      g.setStroke(palette.faint());
-      g.setLineWidth(1);
-      g.strokeLine(0, top + 0.5, layout.width(), top + 0.5);
-    }
-  }
-
-  /** Paints the role's letter, in a dashed ring if the node is a stale leader or is cut off. */
-  private void drawRole(Row row, double x, double y) {
-    boolean stale = row.mark().shape() == Mark.Shape.STALE_LEADER;
+    g.setFont(Fonts.bold(px * 1.45));
+    g.setFill(leads ? palette.leader() : row.running() ? palette.text() : palette.alarm());
+    g.fillText(row.node().value(), px * 0.8, y);
     g.setFont(normal);
-    g.setTextAlign(TextAlignment.CENTER);
-    g.fillText(row.mark().shape().letter(), x, y);
-    if (stale || row.mark().cutOff()) {
-      double r = layout.px() * 0.72;
-      g.setStroke(stale ? palette.alarm() : palette.line());
-      g.setLineWidth(stale ? 2 : 1.3);
-      g.setLineDashes(3, 2.5);
-      g.strokeOval(x - r, y - r, 2 * r, 2 * r);
-      g.setLineDashes();
-    }
-  }
-
-  /**
-   * Paints the election timer. Half a circle is one timeout; in the second half the timer may fire
-   * at any moment.
-   */
-  private void drawTimer(TimerEstimate timer, double x, double y) {
-    double r = layout.px() * 0.6;
-    g.setLineWidth(1);
-    g.setStroke(palette.muted());
-    g.strokeOval(x - r, y - r, 2 * r, 2 * r);
-    g.strokeLine(x, y + r - 2, x, y + r + 3);
-    g.setFill(timer.mayFire() ? palette.notice() : palette.muted());
-    g.fillArc(x - r, y - r, 2 * r, 2 * r, 90, -360 * timer.fraction(), ArcType.ROUND);
+    g.setFill(palette.muted());
+    g.fillText(i18n.text(row.role()), px * 3.4, y, layout.left() - px * 4);
   }
 
   // Cells and bands
@@ -252,12 +160,14 @@ final class LogPainter {
   }
 
   private void drawCell(Row row, LogPiece piece, long index, double y) {
-    double gap = window.cell() > 12 ? 1.5 : 0.5;
+    double gap = window.cell() > 12 ? 2.5 : 0.5;
     double x = layout.left() + window.x(index) + gap;
     double w = window.cell() - 2 * gap;
     double h = layout.cellHeight();
     boolean differs = row.differsAt(index);
-    drawBackground(piece, x, y, w, h);
+    if (piece.committed()) {
+      drawBackground(piece, x, y, w, h);
+    }
     drawBorder(piece.committed(), differs, x, y, w, h);
     if (window.hasCellLabels()) {
       g.setFont(normal);
@@ -283,7 +193,7 @@ final class LogPainter {
         g.fillRect(x, y, w, h);
       }
       case NOT_KNOWN -> {
-        g.setFill(palette.plot());
+        g.setFill(palette.faint());
         g.fillRect(x, y, w, h);
       }
       case SNAPSHOT -> drawHatching(x, y, w, h, palette.muted());
@@ -310,8 +220,8 @@ final class LogPainter {
   /** Committed entries are solid, uncommitted ones dashed, and conflicting ones thick. */
   private void drawBorder(
       boolean committed, boolean differs, double x, double y, double w, double h) {
-    Color colour = differs ? palette.alarm() : committed ? palette.line() : palette.muted();
-    double width = differs ? 2.5 : committed ? 1.4 : 1.2;
+    Color colour = differs ? palette.riskText() : palette.muted();
+    double width = differs ? 2.5 : 1;
     if (committed) {
       drawSolidFrame(colour, width, x, y, w, h);
       return;
@@ -338,7 +248,7 @@ final class LogPainter {
 
   /** A filled corner marks a conflicting entry. */
   private void drawConflictCorner(double x, double y, double size) {
-    g.setFill(palette.alarm());
+    g.setFill(palette.riskText());
     g.fillPolygon(new double[] {x, x + size, x}, new double[] {y, y, y + size}, 3);
   }
 
@@ -399,36 +309,12 @@ final class LogPainter {
     drawConflictCorner(x0, y, layout.px() * 0.75);
   }
 
-  // Marks
-
-  private void drawMarks(int at) {
-    Row row = picture.rows().get(at);
-    double y = layout.marksTop(at) + 2;
-    double s = layout.px() * 0.3;
-    for (LogMarks.Group group : LogMarks.of(row, window, layout.px())) {
-      g.setFill(palette.text());
-      for (double x : group.pointers()) {
-        double middle = layout.left() + x;
-        g.fillPolygon(
-            new double[] {middle - s, middle + s, middle},
-            new double[] {y + s * 1.4, y + s * 1.4, y},
-            3);
-      }
-      if (layout.hasLetters()) {
-        g.setFont(small);
-        g.setTextAlign(TextAlignment.CENTER);
-        g.setTextBaseline(VPos.TOP);
-        g.fillText(group.letters(), layout.left() + group.middle(), y + s * 1.4 - 1);
-      }
-    }
-  }
-
   /** Points to a log that is outside the viewport. */
   private void drawOffscreenIndicator(int at) {
     Row row = picture.rows().get(at);
     NodeLog log = row.log();
     double y = layout.cellTop(at) + layout.cellHeight() / 2;
-    g.setFont(small);
+    g.setFont(normal);
     g.setFill(palette.muted());
     g.setTextBaseline(VPos.CENTER);
     g.setTextAlign(TextAlignment.LEFT);
@@ -440,22 +326,6 @@ final class LogPainter {
   }
 
   // Selection
-
-  private void drawSelectedColumn(long selected) {
-    if (selected < window.firstIndex() || selected > window.lastIndex()) {
-      return;
-    }
-    g.save();
-    Clips.clipToRectangle(g, layout.left() - 1, 0, layout.cellsWidth() + 2, layout.height());
-    g.setStroke(palette.muted());
-    g.setLineWidth(1);
-    double x = Math.floor(centreX(selected)) + 0.5;
-    for (int row = 0; row < picture.rows().size(); row++) {
-      double top = layout.rowTop(row);
-      g.strokeLine(x, top, x, layout.cellTop(row) - 1);
-    }
-    g.restore();
-  }
 
   private void drawSelectionFrame(NodeId chosen, long selected) {
     for (int row = 0; row < picture.rows().size(); row++) {

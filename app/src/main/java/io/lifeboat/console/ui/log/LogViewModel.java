@@ -2,13 +2,11 @@ package io.lifeboat.console.ui.log;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.ReplicationProgress;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.ReplicationView;
-import io.lifeboat.console.ui.control.Mark;
-import io.lifeboat.console.ui.control.TimerEstimate;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.NodeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,20 +32,10 @@ record LogViewModel(
   /**
    * One node's log.
    *
-   * @param term the node's current term
    * @param differences where it differs from the reference
-   * @param progress the leader's replication progress for it, or null
-   * @param timer an estimate of its election timer, or null while none is running
    */
   record Row(
-      NodeId node,
-      Mark mark,
-      boolean running,
-      long term,
-      NodeLog log,
-      List<LogDifference> differences,
-      @Nullable ReplicationProgress progress,
-      @Nullable TimerEstimate timer) {
+      NodeId node, Text role, boolean running, NodeLog log, List<LogDifference> differences) {
 
     boolean differsAt(long index) {
       return differences.stream().anyMatch(d -> d.contains(index));
@@ -66,10 +54,9 @@ record LogViewModel(
     boolean leads = leader != null && state.logs().log(leader).isShapeKnown();
     NodeId reference = leads ? leader : mostUpToDate(state).map(NodeLog::node).orElse(null);
     NodeLog compared = reference == null ? null : state.logs().log(reference);
-    ReplicationView replication = leader == null ? null : state.logs().replicationBy(leader);
     List<Row> rows = new ArrayList<>();
     for (NodeView node : state.nodes()) {
-      rows.add(row(node, state, compared, replication));
+      rows.add(row(node, state, compared));
     }
     long first = state.logs().firstIndex();
     long term =
@@ -78,23 +65,15 @@ record LogViewModel(
         rows, new LogBounds(first, state.logs().lastIndex()), reference, leads, term);
   }
 
-  private static Row row(
-      NodeView node,
-      ConsoleState state,
-      @Nullable NodeLog compared,
-      @Nullable ReplicationView replication) {
+  private static Row row(NodeView node, ConsoleState state, @Nullable NodeLog compared) {
     NodeLog log = state.logs().log(node.node());
     boolean same = compared == null || compared.node().equals(node.node());
     return new Row(
         node.node(),
-        Mark.of(node, state.service().voters()),
+        NodeFormatter.role(node),
         node.status() == NodeStatus.RUNNING,
-        node.term(),
         log,
-        same ? List.of() : LogDifference.of(log, Objects.requireNonNull(compared)),
-        replication == null ? null : replication.of(node.node()).orElse(null),
-        TimerEstimate.of(node, state.elections(), state.electionTimeoutMs(), state.nowMicros())
-            .orElse(null));
+        same ? List.of() : LogDifference.of(log, Objects.requireNonNull(compared)));
   }
 
   /** The log that would win an election against all others (Raft §5.4.1). */

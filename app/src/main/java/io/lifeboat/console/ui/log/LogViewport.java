@@ -59,6 +59,15 @@ record LogViewport(double left, double cell, double width) {
     return Math.max(1, (long) Math.ceil(1 / cell));
   }
 
+  /** The interval between axis labels of this width: 1, 2, 5, 10, 20, 50 … */
+  long labelStep(double labelWidth) {
+    long step = 1;
+    for (int i = 0; step * cell < labelWidth && step < Long.MAX_VALUE / 20; i++) {
+      step = i % 3 == 1 ? step * 5 / 2 : step * 2;
+    }
+    return step;
+  }
+
   boolean hasVisibleCells() {
     return cell >= CELLED;
   }

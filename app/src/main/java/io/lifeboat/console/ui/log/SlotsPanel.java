@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.log;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SlotRow;
 import io.lifeboat.cluster.model.SlotState;
@@ -8,59 +9,47 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SlotsView;
 import io.lifeboat.console.application.state.narration.PaxosEvents;
 import io.lifeboat.console.application.text.PaxosMsg;
+import io.lifeboat.console.ui.control.Card;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Sheet;
+import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.VBox;
 
 /**
  * The logs of a Paxos cluster: the latest slots with their holes, and how the last new leader
  * filled them.
  */
-final class SlotsPanel extends ScrollPane {
+final class SlotsPanel extends Sheet {
 
   private final I18n i18n;
   private final SlotGrid live;
   private final SlotGrid reported;
-  private final Label result = new Label();
-  private final VBox takeover;
+  private final Label result = Labels.wrapping("kit-title");
+  private final Card takeover;
 
-  SlotsPanel(I18n i18n) {
+  SlotsPanel(Display display, I18n i18n) {
+    super("slots", display.presentingProperty());
     this.i18n = i18n;
     live = new SlotGrid("slots-live", i18n);
     reported = new SlotGrid("slots-reported", i18n);
     result.setId("slots-result");
-    result.setWrapText(true);
-    result.setMinHeight(USE_PREF_SIZE);
-    takeover = new VBox(4, heading(PaxosMsg.TAKEOVER), reported, result);
-    FlowPane top =
+    takeover = new Card(result, Labels.bound(i18n.bind(PaxosMsg.TAKEOVER), "muted"), reported);
+    FlowPane key =
         new FlowPane(
             16,
             2,
-            heading(PaxosMsg.SLOTS),
             legendEntry(SlotState.DECIDED, PaxosMsg.SLOT_DECIDED),
             legendEntry(SlotState.ACCEPTED, PaxosMsg.SLOT_ACCEPTED),
             legendEntry(SlotState.HOLE, PaxosMsg.SLOT_HOLE),
             legendEntry(SlotState.NO_OP, PaxosMsg.SLOT_NO_OP));
-    VBox body = new VBox(4, top, live, takeover);
-    body.getStyleClass().add("slots");
-    setId("slots");
-    getStyleClass().add("detection-scroll");
-    setContent(body);
-    setFitToWidth(true);
-    setFocusTraversable(true);
-  }
-
-  private Label heading(PaxosMsg text) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(text));
-    label.getStyleClass().add("panel-heading");
-    return label;
+    // The takeover is no detail, because it is what a demonstration of Paxos shows.
+    addPicture(new Card(live, key), takeover);
   }
 
   private Label legendEntry(SlotState state, PaxosMsg text) {
@@ -71,11 +60,20 @@ final class SlotsPanel extends ScrollPane {
 
   void show(ConsoleState state) {
     SlotsView slots = state.logs().slots();
+    List<NodeId> holed =
+        slots.rows().values().stream()
+            .filter(row -> row.count(SlotState.HOLE) > 0)
+            .map(SlotRow::node)
+            .sorted()
+            .toList();
+    showSentence(
+        holed.isEmpty() ? i18n.text(PaxosMsg.SLOTS) : i18n.text(PaxosMsg.SLOTS_WITH_HOLES, holed),
+        !holed.isEmpty());
     live.show(
         toNamedRows(slots.rows().values()).stream().map(row -> withStatus(row, state)).toList(),
         SlotWindow.firstShown(state));
     Fact.SlotsTakenOver last = slots.takeover();
-    takeover.setVisible(last != null);
+    Labels.setShown(takeover, last != null);
     if (last != null) {
       List<SlotGrid.NamedRow> rows = new ArrayList<>(toNamedRows(last.promises()));
       rows.add(new SlotGrid.NamedRow(i18n.text(PaxosMsg.PROPOSES, last.node()), last.proposals()));

@@ -9,6 +9,8 @@ import io.lifeboat.console.ui.action.ActionGroup;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.action.NodeIdAllocator;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
@@ -48,7 +50,7 @@ final class FaultFormView extends BorderPane {
   private final HBox durationRow;
   private final Label preview = new Label();
   private final ActionButton inject;
-  private final ConfirmBar confirm;
+  private final Confirmation confirm;
   private FaultForm form = FaultForm.of(FaultType.KILL);
   private List<Command> commands = List.of();
 
@@ -94,7 +96,8 @@ final class FaultFormView extends BorderPane {
     scroll.setMinHeight(90);
     setCenter(scroll);
     inject = new ActionButton("inject", this::confirmOrInject);
-    confirm = new ConfirmBar(i18n, this::cancel, this::inject);
+    confirm = new Confirmation("fault", i18n);
+    confirm.setOnClose(() -> Labels.setShown(inject, true));
     setBottom(createFooter());
     i18n.languageProperty().addListener((o, was, is) -> show(display.latest()));
     display.faultDurationMsProperty().addListener((o, was, is) -> show(display.latest()));
@@ -171,7 +174,7 @@ final class FaultFormView extends BorderPane {
 
   /** Replaces the current form. */
   void setForm(FaultForm other) {
-    closeConfirmation();
+    confirm.close();
     form = other;
     show(display.latest());
   }
@@ -186,15 +189,15 @@ final class FaultFormView extends BorderPane {
     families.forEach((family, button) -> button.setSelected(form.type().family() == family));
     type.show(form.type().family().types(), form.type());
     about.setText(i18n.text(form.type().description()));
-    SidesPart.setShown(aboutButton.isSelected(), about);
+    Labels.setShown(about, aboutButton.isSelected());
     parts.forEach(part -> part.showOrHide(form, state));
     boolean adds = form.type() == FaultType.ADD || form.type() == FaultType.REPLACE;
-    SidesPart.setShown(adds, newcomerRow);
+    Labels.setShown(newcomerRow, adds);
     newcomer.setText(
         NodeIdAllocator.nextFreeId(state)
             .map(NodeId::toString)
             .orElseGet(() -> i18n.text(NemesisMsg.MISSING_FREE_NUMBER)));
-    SidesPart.setShown(form.type().hasDuration(), durationRow);
+    Labels.setShown(durationRow, form.type().hasDuration());
     showPlan(FaultPlan.of(form, state, display.faultDurationMsProperty().get()));
   }
 
@@ -217,26 +220,14 @@ final class FaultFormView extends BorderPane {
   /** Damaging the last majority of intact copies requires confirmation. */
   private void confirmOrInject() {
     if (form.type().isDestructive() && form.evenIfLast()) {
-      SidesPart.setShown(false, inject);
-      confirm.open();
+      confirm.ask(Text.of(NemesisMsg.CONFIRM_LAST), NemesisMsg.CONFIRM_DAMAGE, this::inject);
+      Labels.setShown(inject, false);
     } else {
       inject();
     }
   }
 
-  /** Closes the confirmation and restores the button. */
-  private void closeConfirmation() {
-    confirm.close();
-    SidesPart.setShown(true, inject);
-  }
-
-  private void cancel() {
-    closeConfirmation();
-    inject.button().requestFocus();
-  }
-
   private void inject() {
-    closeConfirmation();
     commands.forEach(actions::submit);
   }
 }

@@ -8,6 +8,7 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -201,7 +202,7 @@ final class LedgerView extends BorderPane {
       detail.setText(i18n.text(UiMsg.LEDGER_DETAIL, entry.id(), entry.phase(), entry.timeLeft()));
       String seen = entry.evidence();
       evidence.setText(seen == null ? "" : seen);
-      SidesPart.setShown(seen != null && !seen.isBlank(), evidence);
+      Labels.setShown(evidence, seen != null && !seen.isBlank());
       ActionItem item = actions.item("revert", entry.revert());
       revert.show(i18n.text(UiMsg.REVERT), i18n.text(item.statusText()), item.isPossible());
       pseudoClassStateChanged(VERIFIED, entry.verified());

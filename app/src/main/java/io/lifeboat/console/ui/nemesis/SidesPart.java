@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.narration.LinkFormatter;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Endpoints;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.nemesis.FaultForm.Direction;
 import io.lifeboat.console.ui.nemesis.FaultType.TargetKind;
@@ -102,11 +103,14 @@ final class SidesPart extends FormPart {
     boolean partition = form.type().targetKind() == TargetKind.SIDES;
     boolean byHand = !partition && !form.picked().isEmpty();
     List<NodeId> all = Endpoints.all(state);
-    setShown(partition, sideA, sideB);
-    setShown(!partition && !byHand, links, with, directionRow);
-    setShown(byHand, pickedRow);
-    setShown(
-        !partition && !byHand && form.sideB().isEmpty() && !form.sideA().isEmpty(), nobodyNamed);
+    Labels.setShown(sideA, partition);
+    Labels.setShown(sideB, partition);
+    Labels.setShown(links, !partition && !byHand);
+    Labels.setShown(with, !partition && !byHand);
+    Labels.setShown(directionRow, !partition && !byHand);
+    Labels.setShown(pickedRow, byHand);
+    Labels.setShown(
+        nobodyNamed, !partition && !byHand && form.sideB().isEmpty() && !form.sideA().isEmpty());
     if (partition) {
       a.show(all, form.sideA());
       b.show(all, form.sideB());
@@ -121,12 +125,5 @@ final class SidesPart extends FormPart {
 
   private void showSelectedLinks(Set<Link> links) {
     picked.setText(i18n.text(LinkFormatter.of(new TreeSet<>(links))));
-  }
-
-  static void setShown(boolean visible, Region... rows) {
-    for (Region row : rows) {
-      row.setVisible(visible);
-      row.setManaged(visible);
-    }
   }
 }

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.policy.PolicyResults;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ final class ActivationStep extends BorderPane {
   private final ActivationController activation;
   private final I18n i18n;
   private final Label title = new Label();
-  private final Label summary = new Label();
+  private final Label summary = Labels.wrapping();
   private final GridPane rows = new GridPane();
   private final Button cancel = new Button();
   private final Button confirm = new Button();
@@ -45,8 +46,6 @@ final class ActivationStep extends BorderPane {
     title.setId("activation-title");
     title.getStyleClass().add("activation-title");
     summary.setId("activation-summary");
-    summary.setWrapText(true);
-    summary.setMinHeight(Region.USE_PREF_SIZE);
     rows.getStyleClass().add("activation-rows");
     cancel.setId("activation-cancel");
     cancel.textProperty().bind(i18n.bind(PolicyMsg.CANCEL));

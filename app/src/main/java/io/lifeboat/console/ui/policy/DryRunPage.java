@@ -12,6 +12,7 @@ import io.lifeboat.console.application.policy.PolicyEditor;
 import io.lifeboat.console.application.policy.PolicyEditor.CheckState;
 import io.lifeboat.console.application.policy.PolicyResults;
 import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -185,7 +186,7 @@ final class DryRunPage extends VBox {
           Label words = reasons.get(each);
           if (words != null) {
             words.setText(possible ? "" : "(" + i18n.text(reason) + ")");
-            PromptBar.setShown(words, !possible);
+            Labels.setShown(words, !possible);
           }
         });
     showing = false;
@@ -196,9 +197,9 @@ final class DryRunPage extends VBox {
     recorded.show();
     PolicyComparison comparison = dryRun.comparison();
     boolean done = comparison != null && editor.state() == CheckState.SOUND;
-    PromptBar.setShown(tables, done);
-    PromptBar.setShown(health, done);
-    PromptBar.setShown(floor, done);
+    Labels.setShown(tables, done);
+    Labels.setShown(health, done);
+    Labels.setShown(floor, done);
     if (comparison != null && done) {
       show(comparison);
     } else {
@@ -227,7 +228,7 @@ final class DryRunPage extends VBox {
         comparison.mine(),
         otherVerdicts);
     String name = name(against);
-    PromptBar.setShown(other, otherVerdicts != null);
+    Labels.setShown(other, otherVerdicts != null);
     if (otherVerdicts != null) {
       other.show(name, otherVerdicts, comparison.mine());
     }

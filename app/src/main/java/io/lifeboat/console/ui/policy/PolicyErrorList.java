@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.policy;
 
 import io.lifeboat.console.application.policy.DraftFault;
 import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -42,7 +43,7 @@ final class PolicyErrorList extends ListView<DraftFault> {
                 () -> Math.min(getItems().size(), MOST_ROWS) * getFixedCellSize() + 4,
                 fixedCellSizeProperty(),
                 getItems()));
-    PromptBar.setShown(this, false);
+    Labels.setShown(this, false);
   }
 
   /**
@@ -55,7 +56,7 @@ final class PolicyErrorList extends ListView<DraftFault> {
       getItems().setAll(found);
     }
     pseudoClassStateChanged(STALE, stale);
-    PromptBar.setShown(this, !found.isEmpty());
+    Labels.setShown(this, !found.isEmpty());
     refresh();
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.policy;
 
 import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -120,7 +121,7 @@ public final class PolicyPanel extends BorderPane {
     Page beside = page == Page.TEXT ? Page.DRY_RUN : page;
     Page shown = wide ? beside : page;
     buttons.forEach((each, button) -> button.setSelected(each == shown));
-    PromptBar.setShown(Objects.requireNonNull(buttons.get(Page.TEXT)), !wide);
+    Labels.setShown(Objects.requireNonNull(buttons.get(Page.TEXT)), !wide);
     stepOpen = desk.activation().pendingDraft() != null;
     if (!both.getItems().isEmpty()) {
       divider = both.getDividerPositions()[0];

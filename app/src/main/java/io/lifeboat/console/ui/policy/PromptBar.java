@@ -1,21 +1,19 @@
 package io.lifeboat.console.ui.policy;
 
+import io.lifeboat.console.ui.control.Labels;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** A prompt above the content, hidden when there is nothing to ask. */
 final class PromptBar extends VBox {
-  private final Label words = new Label();
+  private final Label words = Labels.wrapping();
 
   PromptBar(String id, Node... answers) {
     setId(id);
     getStyleClass().add("policy-bar");
     words.setId(id + "-words");
-    words.setWrapText(true);
-    words.setMinHeight(Region.USE_PREF_SIZE);
     getChildren().addAll(words, new FlowPane(6, 6, answers));
     hide();
   }
@@ -24,16 +22,11 @@ final class PromptBar extends VBox {
   boolean show(String text) {
     boolean was = isVisible();
     words.setText(text);
-    setShown(this, true);
+    Labels.setShown(this, true);
     return !was;
   }
 
   void hide() {
-    setShown(this, false);
-  }
-
-  static void setShown(Node node, boolean on) {
-    node.setVisible(on);
-    node.setManaged(on);
+    Labels.setShown(this, false);
   }
 }

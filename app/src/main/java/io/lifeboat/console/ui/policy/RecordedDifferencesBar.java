@@ -4,6 +4,7 @@ import io.lifeboat.console.application.policy.DryRunController;
 import io.lifeboat.console.application.policy.RecordedTick;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import javafx.scene.control.Label;
@@ -38,8 +39,7 @@ final class RecordedDifferencesBar extends FlowPane {
 
   void show() {
     List<RecordedTick> ticks = dryRun.ticks();
-    PromptBar.setShown(
-        this, dryRun.choice() == DryRunController.Choice.RECORDED && !ticks.isEmpty());
+    Labels.setShown(this, dryRun.choice() == DryRunController.Choice.RECORDED && !ticks.isEmpty());
     if (ticks.isEmpty()) {
       return;
     }

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.policy.PolicyVersions;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -126,18 +127,18 @@ final class VersionsPage extends VBox {
     showing = false;
     Text why = versions.problem();
     problem.setText(why == null ? "" : i18n.text(why));
-    PromptBar.setShown(problem, why != null);
+    Labels.setShown(problem, why != null);
     boolean none = versions.versions().isEmpty();
     empty.setText(
         versions.isLoaded()
             ? i18n.text(PolicyMsg.VERSIONS_NONE, PolicyHistory.MOST)
             : i18n.text(PolicyMsg.VERSIONS_READING));
-    PromptBar.setShown(empty, none);
-    PromptBar.setShown(list, !none);
-    PromptBar.setShown(tools, !none);
-    PromptBar.setShown(summary, !none);
+    Labels.setShown(empty, none);
+    Labels.setShown(list, !none);
+    Labels.setShown(tools, !none);
+    Labels.setShown(summary, !none);
     PolicyVersion chosen = versions.selected();
-    PromptBar.setShown(lines, chosen != null);
+    Labels.setShown(lines, chosen != null);
     edit.show(
         i18n.text(PolicyMsg.VERSION_TO_EDITOR),
         i18n.text(chosen == null ? PolicyMsg.VERSION_CHOOSE : PolicyMsg.VERSION_TO_EDITOR_LINE),

@@ -23,14 +23,14 @@ final class ClosingCard extends VBox {
     Label title = new Label(demo.title().in(i18n.language()));
     title.setId("closing-title");
     title.setWrapText(true);
-    Figure failovers = new Figure("closing-failovers", i18n);
+    StageFigure failovers = new StageFigure("closing-failovers", i18n);
     failovers.showCount(
         figures.failovers(), Text.of(PresentMsg.FIGURE_FAILOVERS, figures.failovers()));
-    Figure longest = new Figure("closing-longest", i18n);
+    StageFigure longest = new StageFigure("closing-longest", i18n);
     longest.showTime(figures.longestMicros(), PresentMsg.FIGURE_LONGEST);
-    Figure written = new Figure("closing-written", i18n);
+    StageFigure written = new StageFigure("closing-written", i18n);
     written.showWritten(figures.writes());
-    Figure lost = new Figure("closing-lost", i18n);
+    StageFigure lost = new StageFigure("closing-lost", i18n);
     lost.showLost(figures.writes());
     GridPane grid = new GridPane();
     grid.getStyleClass().add("closing-figures");

@@ -17,16 +17,16 @@ final class FigureColumn extends VBox {
 
   private static final PseudoClass LOW = PseudoClass.getPseudoClass("low");
 
-  private final Figure leaderless;
-  private final Figure written;
-  private final Figure lost;
+  private final StageFigure leaderless;
+  private final StageFigure written;
+  private final StageFigure lost;
   private final LogTailsView logs;
 
   FigureColumn(I18n i18n, Appearance look) {
     setId("stage-figures");
-    leaderless = new Figure("stage-leaderless", i18n);
-    written = new Figure("stage-written", i18n);
-    lost = new Figure("stage-lost", i18n);
+    leaderless = new StageFigure("stage-leaderless", i18n);
+    written = new StageFigure("stage-written", i18n);
+    lost = new StageFigure("stage-lost", i18n);
     logs = new LogTailsView("stage-logs", i18n, look);
     getChildren().addAll(leaderless, written, lost, logs);
     setMinHeight(0);

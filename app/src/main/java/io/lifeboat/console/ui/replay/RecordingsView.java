@@ -7,6 +7,7 @@ import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Confirmation;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.theme.Fonts;
@@ -28,13 +29,11 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 
 /** Lists the recordings and their actions. */
 public final class RecordingsView extends BorderPane {
@@ -52,8 +51,7 @@ public final class RecordingsView extends BorderPane {
   private final Label note = new Label();
   private final Label room = new Label();
   private final TextField title = new TextField();
-  private final Label question = new Label();
-  private final HBox asking = new HBox();
+  private final Confirmation asking;
 
   /**
    * @param open opens a recording in a separate window
@@ -61,6 +59,7 @@ public final class RecordingsView extends BorderPane {
   public RecordingsView(
       I18n i18n, RecordingsController desk, FilePicker files, Consumer<Path> open) {
     this.i18n = i18n;
+    asking = new Confirmation("recording", i18n);
     this.desk = desk;
     this.files = files;
     this.open = open;
@@ -76,12 +75,10 @@ public final class RecordingsView extends BorderPane {
             i18n.bind(
                 RecordingMsg.KEPT_WITHIN,
                 Text.of(RecordingMsg.MEGABYTES, Recordings.MOST_BYTES / BYTES_PER_MEGABYTE)));
-    buildConfirmation();
     VBox below = new VBox(buttons(), asking, note, room);
     below.getStyleClass().add("recordings-below");
     setCenter(table);
     setBottom(below);
-    addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     desk.setOnChange(this::show);
     i18n.languageProperty().addListener((o, was, is) -> show());
     sceneProperty()
@@ -91,14 +88,6 @@ public final class RecordingsView extends BorderPane {
                 desk.refresh();
               }
             });
-  }
-
-  /** Esc cancels a pending deletion. */
-  private void onKeyPressed(KeyEvent e) {
-    if (e.getCode() == KeyCode.ESCAPE && asking.isVisible()) {
-      e.consume();
-      confirmDeletion(null);
-    }
   }
 
   private void buildTable() {
@@ -139,7 +128,7 @@ public final class RecordingsView extends BorderPane {
         .selectedItemProperty()
         .addListener(
             (o, was, is) -> {
-              confirmDeletion(null);
+              asking.close();
               title.setText(is == null ? "" : is.title());
             });
   }
@@ -230,40 +219,15 @@ public final class RecordingsView extends BorderPane {
     }
   }
 
-  // Delete confirmation, with Cancel as the default
-
-  private void buildConfirmation() {
-    question.setId("recording-question");
-    Button no = new Button();
-    no.setId("recording-delete-no");
-    no.setDefaultButton(true);
-    no.textProperty().bind(i18n.bind(RecordingMsg.DELETE_NO));
-    no.setOnAction(e -> confirmDeletion(null));
-    Button yes =
-        button(
-            "recording-delete-yes",
-            RecordingMsg.DELETE_YES,
-            one -> {
-              confirmDeletion(null);
-              desk.delete(one.file());
-            });
-    asking.getChildren().addAll(question, yes, no);
-    asking.setSpacing(8);
-    asking.setAlignment(Pos.CENTER_LEFT);
-    confirmDeletion(null);
-  }
-
-  private void confirmDeletion(@Nullable RecordingSummary one) {
-    if (one != null) {
-      Text words =
-          one.mayBeInProgress()
-              ? Text.of(RecordingMsg.GOES_ON_STILL)
-              : Text.of(RecordingMsg.DELETE_ASKED, one.name());
-      question.setText(i18n.text(words));
-      asking.getChildren().get(1).setDisable(one.mayBeInProgress());
+  private void confirmDeletion(RecordingSummary one) {
+    if (one.mayBeInProgress()) {
+      asking.ask(Text.of(RecordingMsg.GOES_ON_STILL), RecordingMsg.DELETE_YES, null);
+    } else {
+      asking.ask(
+          Text.of(RecordingMsg.DELETE_ASKED, one.name()),
+          RecordingMsg.DELETE_YES,
+          () -> desk.delete(one.file()));
     }
-    asking.setVisible(one != null);
-    asking.setManaged(one != null);
   }
 
   private void export(RecordingSummary one) {

@@ -103,7 +103,7 @@ final class ConsolePanels {
     overview = new OverviewView(display, actions, i18n, look.theme().palette());
     overview.setOnOpenFaultForm(setUpFault);
     cluster = new ClusterPage(overview, display, actions, i18n, handlers);
-    DataPage data = new DataPage(display, actions, i18n, look, this::openEvent);
+    DataPage data = new DataPage(display, actions, i18n, look);
     TabGroup dataTabs = panels.registerDeck(DATA, data.tabs());
     for (DataTab tab : DataTab.values()) {
       tab.names().forEach(name -> panels.addPlace(name, DATA, () -> dataTabs.select(tab.id())));

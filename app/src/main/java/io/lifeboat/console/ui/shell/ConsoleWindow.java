@@ -491,13 +491,9 @@ public final class ConsoleWindow {
   }
 
   private void askBeforeDataLoss(ActionItem action) {
-    DataLossConfirmation question =
-        new DataLossConfirmation(
-            i18n, action, () -> actions.confirm(action.command()), overlays::close);
-    overlays.showForm(question);
     // The command may come from the window of a detached panel.
     stage.requestFocus();
-    question.focus();
+    DataLossOverlay.show(overlays, i18n, action, () -> actions.confirm(action.command()));
   }
 
   private void onCommandRefused(Refusal refused) {

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.shell;
 
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.frame.FooterView;
 import io.lifeboat.console.ui.frame.NavigationRail;
@@ -88,8 +89,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
     arrangement.setPresenting(on);
     arrangement.pane().pseudoClassStateChanged(PRESENTED, on);
     for (Node part : chrome) {
-      part.setVisible(!on);
-      part.setManaged(!on);
+      Labels.setShown(part, !on);
     }
     if (getScene() != null && getScene().getWindow() instanceof Stage window) {
       window.setFullScreen(on);

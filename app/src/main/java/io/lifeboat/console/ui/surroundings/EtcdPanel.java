@@ -14,6 +14,7 @@ import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.LinkedHashMap;
@@ -95,10 +96,8 @@ public final class EtcdPanel extends ScrollPane {
   }
 
   private static Label wrappingLabel(String style) {
-    Label label = new Label();
+    Label label = Labels.wrapping();
     label.getStyleClass().add(style);
-    label.setWrapText(true);
-    label.setMinHeight(USE_PREF_SIZE);
     return label;
   }
 

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
@@ -65,10 +66,8 @@ final class NodeTable extends GridPane {
       NodeId node = nodes.get(row - 1);
       addRow(row, name(node));
       for (MessageKey column : columns) {
-        Label cell = new Label();
+        Label cell = Labels.wrapping();
         cell.setId(column.key() + "-of-" + node);
-        cell.setWrapText(true);
-        cell.setMinHeight(USE_PREF_SIZE);
         cells.add(cell);
         addRow(row, cell);
       }

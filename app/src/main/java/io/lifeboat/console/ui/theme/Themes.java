@@ -17,6 +17,7 @@ public final class Themes {
       List.of(
           "lifeboat",
           "kit",
+          "data",
           "replicas",
           "frame",
           "picture",

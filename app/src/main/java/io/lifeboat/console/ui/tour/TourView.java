@@ -8,6 +8,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.tour.Tour;
 import io.lifeboat.console.application.training.tour.Tour.Step;
 import io.lifeboat.console.ui.control.DurationFormatter;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TourMsg;
 import java.util.function.Consumer;
@@ -37,7 +38,7 @@ public final class TourView extends Pane {
   private final Runnable seen;
   private final Region frame = new Region();
   private final Label title = new Label();
-  private final Label words = new Label();
+  private final Label words = Labels.wrapping();
   private final Button back = new Button();
   private final Button next = new Button();
   private final Button skip = new Button();
@@ -64,8 +65,6 @@ public final class TourView extends Pane {
     title.setId("tour-title");
     title.getStyleClass().add("muted");
     words.setId("tour-words");
-    words.setWrapText(true);
-    words.setMinHeight(Region.USE_PREF_SIZE);
     back.setId("tour-back");
     back.getStyleClass().addAll("flat", "small");
     back.textProperty().bind(i18n.bind(TourMsg.BACK));
@@ -158,10 +157,8 @@ public final class TourView extends Pane {
       // Hiding a focused button would move the focus to a node.
       callout.requestFocus();
     }
-    next.setVisible(step.isReadingStep());
-    next.setManaged(step.isReadingStep());
-    back.setVisible(step != Step.WELCOME && step.ordinal() <= Step.KILL.ordinal());
-    back.setManaged(back.isVisible());
+    Labels.setShown(next, step.isReadingStep());
+    Labels.setShown(back, step != Step.WELCOME && step.ordinal() <= Step.KILL.ordinal());
     skip.setText(i18n.text(step == Step.DONE ? TourMsg.CLOSE : TourMsg.SKIP));
     skip.setVisible(step != Step.DONE || drill != null);
     target = targetId(now, state, selected);

@@ -6,10 +6,13 @@ import io.lifeboat.cluster.checksum.LabReport;
 import io.lifeboat.cluster.checksum.TheoreticalMissRate;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.Text;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs experiments on a separate thread, because they take seconds. */
 public final class Laboratory {
@@ -45,6 +48,31 @@ public final class Laboratory {
     ChecksumLab lab =
         new ChecksumLab(bytes, question.others().stream().map(HexFormat.of()::parseHex).toList());
     executor.execute(() -> then.accept(runExperiment(question, lab)));
+  }
+
+  /** One algorithm's checksums of a text before and after a change, in hexadecimal digits. */
+  public record Comparison(Text name, int bits, String stored, String computed) {
+    public boolean differs() {
+      return !stored.equals(computed);
+    }
+  }
+
+  /** Compares two texts with one algorithm of each family, from the weakest to the strongest. */
+  public static List<Comparison> compare(String written, String read) {
+    return Stream.of(
+            ChecksumAlgorithm.PARITY,
+            ChecksumAlgorithm.BYTE_SUM,
+            ChecksumAlgorithm.CRC_32,
+            ChecksumAlgorithm.SHA_256)
+        .map(
+            each ->
+                new Comparison(name(each), each.bits(), digits(each, written), digits(each, read)))
+        .toList();
+  }
+
+  private static String digits(ChecksumAlgorithm algorithm, String text) {
+    String digits = HexFormat.of().formatHex(algorithm.of(text.getBytes(StandardCharsets.UTF_8)));
+    return algorithm.bits() == 1 ? digits.substring(1) : digits;
   }
 
   private static ExperimentResult runExperiment(ExperimentSettings question, ChecksumLab lab) {

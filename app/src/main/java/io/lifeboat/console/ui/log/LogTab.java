@@ -9,13 +9,13 @@ import io.lifeboat.console.ui.theme.Appearance;
 import javafx.scene.layout.BorderPane;
 
 /** Shows the logs in the way that suits the cluster's algorithm. */
-public final class LogsPage extends BorderPane {
+public final class LogTab extends BorderPane {
   private final Lazy<LogPanel> raft;
   private final Lazy<SlotsPanel> paxos;
 
-  public LogsPage(Display display, Actions actions, I18n i18n, Appearance look) {
+  public LogTab(Display display, Actions actions, I18n i18n, Appearance look) {
     raft = new Lazy<>(() -> new LogPanel(display, actions, i18n, look));
-    paxos = new Lazy<>(() -> new SlotsPanel(i18n));
+    paxos = new Lazy<>(() -> new SlotsPanel(display, i18n));
     show(display.shown());
   }
 

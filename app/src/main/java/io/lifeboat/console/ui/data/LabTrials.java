@@ -9,6 +9,9 @@ import io.lifeboat.console.application.training.lab.ExperimentSettings;
 import io.lifeboat.console.application.training.lab.LabError;
 import io.lifeboat.console.application.training.lab.Laboratory;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.LabelledField;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.TextTable;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
@@ -16,22 +19,21 @@ import io.lifeboat.console.ui.i18n.I18n;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import javafx.geometry.Pos;
-import javafx.scene.Node;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
-/** The checksum laboratory, with the damage settings and the errors that each algorithm missed. */
-final class LabPage extends VBox {
+/** Applies one kind of damage many times, and counts the errors that each algorithm misses. */
+final class LabTrials extends VBox {
   private static final int RANDOM_BYTES = 256;
   private static final int MOST_BITS = 4_096;
 
@@ -39,14 +41,14 @@ final class LabPage extends VBox {
   private final I18n i18n;
   private final Laboratory laboratory = Laboratory.withDaemonThreads();
   private final ChoiceBox<Source> source = new ChoiceBox<>();
-  private final TextField text = new TextField("Raft");
+  private final Supplier<String> text;
   private final ChoiceBox<LabError> error = new ChoiceBox<>();
   private final TextField burst = new TextField("33");
   private final TextField trials = new TextField("100000");
-  private final HBox textField;
-  private final HBox burstField;
+  private final Label heading = Labels.wrapping("kit-title");
+  private final LabelledField burstField;
   private final ActionButton run;
-  private final LabResultsView table;
+  private final TextTable table;
   private boolean running;
   private long seed = 1;
   private @Nullable ExperimentResult answer;
@@ -58,63 +60,51 @@ final class LabPage extends VBox {
     RECORD
   }
 
-  LabPage(Display display, I18n i18n) {
+  LabTrials(Display display, I18n i18n, Supplier<String> text) {
+    super(8);
     this.display = display;
     this.i18n = i18n;
-    table = new LabResultsView(i18n);
-    getStyleClass().add("detection-page");
-    Label words = new Label();
-    words.textProperty().bind(i18n.bind(DetectionPanelMsg.LAB_WORDS));
-    words.setWrapText(true);
-    words.setMinHeight(Region.USE_PREF_SIZE);
-    configureChoiceBox(source, "lab-source", DetectionPanelMsg.LAB_SOURCE, Source.values());
-    configureChoiceBox(error, "lab-error", DetectionPanelMsg.LAB_ERROR, LabError.values());
-    source.setConverter(createConverter(LabPage::name));
-    error.setConverter(createConverter(LabPage::name));
-    error.setValue(LabError.TWO_BITS);
-    configureField(text, "lab-text", 16);
-    configureField(burst, "lab-burst", 4);
-    configureField(trials, "lab-trials", 7);
+    this.text = text;
+    table =
+        new TextTable(
+            "lab-table",
+            i18n,
+            DetectionPanelMsg.LAB_ALGORITHM,
+            DetectionPanelMsg.LAB_BITS,
+            DetectionPanelMsg.LAB_MISSED,
+            DetectionPanelMsg.LAB_RATE,
+            DetectionPanelMsg.LAB_THEORY,
+            DetectionPanelMsg.LAB_SPEED,
+            DetectionPanelMsg.LAB_GROUND);
     run = new ActionButton("lab-run", this::run);
-    textField = createLabelledRow(DetectionPanelMsg.LAB_TEXT, text);
-    burstField = createLabelledRow(DetectionPanelMsg.LAB_BURST, burst);
-    FlowPane bar =
+    burstField = field(DetectionPanelMsg.LAB_BURST, burst);
+    FlowPane form =
         new FlowPane(
-            10,
-            6,
-            createLabelledRow(DetectionPanelMsg.LAB_SOURCE, source),
-            textField,
-            createLabelledRow(DetectionPanelMsg.LAB_ERROR, error),
+            choice(DetectionPanelMsg.LAB_SOURCE, source, Source.TEXT),
+            choice(DetectionPanelMsg.LAB_ERROR, error, LabError.TWO_BITS),
             burstField,
-            createLabelledRow(DetectionPanelMsg.LAB_TRIALS, trials),
+            field(DetectionPanelMsg.LAB_TRIALS, trials),
             run);
-    getChildren().addAll(words, bar, table);
-    source.setValue(Source.TEXT);
+    form.getStyleClass().add("data-form");
+    getChildren().addAll(form, heading, table);
+    i18n.languageProperty().subscribe(language -> showTexts());
   }
 
-  private <T> void configureChoiceBox(
-      ChoiceBox<T> box, String id, DetectionPanelMsg what, T[] all) {
-    box.setId(id);
-    box.getItems().setAll(all);
-    box.accessibleTextProperty().bind(i18n.bind(what));
+  private <T extends Enum<T>> LabelledField choice(
+      DetectionPanelMsg name, ChoiceBox<T> box, T first) {
+    box.setId(name.key());
+    box.getItems().setAll(first.getDeclaringClass().getEnumConstants());
+    box.setValue(first);
     box.valueProperty().addListener((o, was, is) -> show(display.latest()));
+    return new LabelledField(i18n.bind(name), box);
   }
 
-  private void configureField(TextField field, String id, int columns) {
-    field.setId(id);
-    field.setPrefColumnCount(columns);
+  private LabelledField field(DetectionPanelMsg name, TextField field) {
+    field.setId(name.key());
+    field.setPrefColumnCount(7);
     field.textProperty().addListener((o, was, is) -> show(display.latest()));
-    field.setOnAction(e -> run.button().fire());
-  }
-
-  private HBox createLabelledRow(DetectionPanelMsg key, Node control) {
-    Label label = new Label();
-    label.textProperty().bind(i18n.bind(key));
-    label.getStyleClass().add("muted");
-    label.setLabelFor(control);
-    HBox box = new HBox(5, label, control);
-    box.setAlignment(Pos.CENTER_LEFT);
-    return box;
+    field.setOnAction(e -> run());
+    return new LabelledField(i18n.bind(name), field);
   }
 
   private static DetectionPanelMsg name(Source source) {
@@ -137,8 +127,7 @@ final class LabPage extends VBox {
     };
   }
 
-  private <T> StringConverter<T> createConverter(
-      java.util.function.Function<T, DetectionPanelMsg> name) {
+  private <T> StringConverter<T> createConverter(Function<T, DetectionPanelMsg> name) {
     return new StringConverter<>() {
       @Override
       public String toString(@Nullable T value) {
@@ -164,7 +153,7 @@ final class LabPage extends VBox {
     List<String> records = records(state);
     String bytes =
         switch (source.getValue()) {
-          case TEXT -> HexFormat.of().formatHex(text.getText().getBytes(StandardCharsets.UTF_8));
+          case TEXT -> HexFormat.of().formatHex(text.get().getBytes(StandardCharsets.UTF_8));
           case RANDOM -> randomHex(seed);
           case RECORD -> records.isEmpty() ? "" : records.getFirst();
         };
@@ -209,11 +198,7 @@ final class LabPage extends VBox {
   }
 
   void show(ConsoleState state) {
-    if (source.getValue() == null || error.getValue() == null) {
-      return;
-    }
-    setShown(textField, source.getValue() == Source.TEXT);
-    setShown(burstField, error.getValue() == LabError.BURST);
+    Labels.setShown(burstField, error.getValue() == LabError.BURST);
     boolean possible = !running && buildExperiment(state).isPresent();
     boolean noRecord = source.getValue() == Source.RECORD && records(state).isEmpty();
     run.show(
@@ -225,12 +210,10 @@ final class LabPage extends VBox {
         possible);
   }
 
-  private static void setShown(Node node, boolean on) {
-    node.setVisible(on);
-    node.setManaged(on);
-  }
-
-  private void run() {
+  void run() {
+    if (running) {
+      return;
+    }
     buildExperiment(display.latest())
         .ifPresent(
             asked -> {
@@ -244,15 +227,39 @@ final class LabPage extends VBox {
   private void onResult(ExperimentResult found) {
     running = false;
     answer = found;
-    table.show(found);
+    showTexts();
     show(display.latest());
   }
 
-  void refresh() {
-    source.setConverter(createConverter(LabPage::name));
-    error.setConverter(createConverter(LabPage::name));
-    if (answer != null) {
-      table.show(answer);
+  private void showTexts() {
+    source.setConverter(createConverter(LabTrials::name));
+    error.setConverter(createConverter(LabTrials::name));
+    ExperimentResult found = answer;
+    heading.setText(
+        found == null
+            ? i18n.text(DetectionPanelMsg.LAB_WORDS)
+            : i18n.text(DetectionPanelMsg.LAB_RESULT, found.counted(), found.bytes()));
+    table.show(found == null ? List.of() : found.rows().stream().map(this::cells).toList());
+  }
+
+  private List<String> cells(ExperimentResult.Row row) {
+    return List.of(
+        i18n.text(row.name()),
+        i18n.number(row.bits(), 0),
+        i18n.number((double) row.missed(), 0),
+        formatRate(row.rate()),
+        formatRate(row.theory()),
+        i18n.number(row.gbPerSecond(), 2),
+        i18n.text(row.source()));
+  }
+
+  /** A percentage, or a power of ten for a tiny rate. */
+  private String formatRate(@Nullable Double rate) {
+    if (rate == null || rate == 0) {
+      return rate == null ? "?" : "0";
     }
+    return rate < 1e-4
+        ? String.format(Locale.ROOT, "%.1e", rate)
+        : i18n.number(rate * 100, rate < 0.1 ? 3 : 1) + " %";
   }
 }

@@ -4,29 +4,21 @@ import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.DurationFormatter;
+import io.lifeboat.console.ui.control.Figure;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
-import javafx.css.PseudoClass;
-import javafx.scene.control.Label;
-import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** A large value with a caption below it. */
-final class Figure extends VBox {
-  private static final PseudoClass BAD = PseudoClass.getPseudoClass("bad");
+/** A figure of a demonstration. */
+final class StageFigure extends Figure {
   private static final String NONE = "–";
 
   private final I18n i18n;
-  private final Label value = new Label();
-  private final Label caption = new Label();
 
-  Figure(String id, I18n i18n) {
+  StageFigure(String id, I18n i18n) {
+    super(id);
     this.i18n = i18n;
     getStyleClass().add("stage-figure");
-    value.setId(id);
-    value.getStyleClass().add("stage-value");
-    caption.getStyleClass().add("muted");
-    getChildren().addAll(value, caption);
   }
 
   void showTime(@Nullable Long micros, MessageKey name) {
@@ -50,11 +42,10 @@ final class Figure extends VBox {
     } else {
       showCount(lost, Text.of(PresentMsg.FIGURE_LOST));
     }
-    value.pseudoClassStateChanged(BAD, lost != null && lost > 0);
+    setTroubled(lost != null && lost > 0);
   }
 
   private void show(String text, Text name) {
-    value.setText(text);
-    caption.setText(i18n.text(name));
+    show(text, i18n.text(name));
   }
 }

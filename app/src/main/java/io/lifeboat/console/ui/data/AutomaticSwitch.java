@@ -1,0 +1,54 @@
+package io.lifeboat.console.ui.data;
+
+import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.narration.SwitchFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Switch;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.Locale;
+import java.util.Optional;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+
+/** A switch for automatic scans, repairs or backups, with the effect of its setting. */
+final class AutomaticSwitch extends VBox {
+  private final SwitchName name;
+  private final I18n i18n;
+  private final Switch toggle = new Switch();
+  private final Label words = Labels.wrapping("switch-words");
+  private boolean updating;
+
+  AutomaticSwitch(SwitchName name, Actions actions, I18n i18n) {
+    super(3);
+    this.name = name;
+    this.i18n = i18n;
+    String id = name.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    toggle.setId("switch-" + id);
+    toggle.textProperty().bind(i18n.bind(Wording.of(name).capitalised().key()));
+    toggle
+        .selectedProperty()
+        .addListener(
+            (o, was, is) -> {
+              if (!updating) {
+                actions.submit(new SetSwitch(name, is));
+              }
+            });
+    words.setId("words-" + id);
+    getChildren().addAll(toggle, words);
+  }
+
+  void show(ConsoleState state) {
+    boolean on = state.switchesOn().contains(name);
+    Optional<Text> missing = Unavailable.reason(new SetSwitch(name, true), state);
+    toggle.setDisable(missing.isPresent());
+    updating = true;
+    toggle.setSelected(on);
+    updating = false;
+    words.setText(i18n.text(missing.orElse(Text.of(SwitchFormatter.effect(name, on)))));
+  }
+}

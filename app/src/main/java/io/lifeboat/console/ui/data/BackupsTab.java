@@ -1,0 +1,130 @@
+package io.lifeboat.console.ui.data;
+
+import io.lifeboat.cluster.command.OperatorCommand.BackUp;
+import io.lifeboat.cluster.command.OperatorCommand.RestoreBackup;
+import io.lifeboat.cluster.command.OperatorCommand.VerifyBackup;
+import io.lifeboat.cluster.model.BackupInfo;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DetectionView.BackupView;
+import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Card;
+import io.lifeboat.console.ui.control.CommandButton;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.Sheet;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.scene.control.Label;
+import javafx.scene.control.ProgressBar;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** The backups, newest first, each with a bar for how much of the log it covers. */
+final class BackupsTab extends Sheet {
+  private final Actions actions;
+  private final I18n i18n;
+  private final CommandButton backUp;
+  private final AutomaticSwitch schedule;
+  private final GridPane grid = new GridPane();
+  private final Label now = Labels.wrapping("muted");
+  private final List<Row> rows = new ArrayList<>();
+  private List<String> names = List.of();
+
+  private record Row(Label facts, ProgressBar bar, CommandButton verify, CommandButton restore) {}
+
+  BackupsTab(Display display, Actions actions, I18n i18n) {
+    super("backups", display.presentingProperty());
+    this.actions = actions;
+    this.i18n = i18n;
+    backUp = new CommandButton("backups-back-up", actions, i18n, "kit-primary");
+    schedule = new AutomaticSwitch(SwitchName.SCHEDULED_BACKUP, actions, i18n);
+    grid.getStyleClass().add("backup-grid");
+    addTools(backUp);
+    addPicture(
+        new Card(grid, Labels.bound(i18n.bind(DetectionPanelMsg.BACKUPS_CAPTION), "muted")),
+        schedule);
+    createRows();
+  }
+
+  private void createRows() {
+    rows.clear();
+    grid.getChildren().clear();
+    addBar(Labels.bound(i18n.bind(DetectionPanelMsg.BACKUPS_NOW)), now).setProgress(1);
+    if (names.isEmpty()) {
+      addBar(
+          Labels.bound(i18n.bind(DetectionPanelMsg.BACKUPS_NO_ROW)),
+          Labels.bound(i18n.bind(DetectionPanelMsg.BACKUPS_HINT), "muted"));
+    }
+    for (String name : names) {
+      Label facts = Labels.wrapping("muted");
+      facts.setId("facts-" + name);
+      Row row =
+          new Row(
+              facts,
+              addBar(Labels.of(name), facts),
+              new CommandButton("verify-" + name, actions, i18n),
+              new CommandButton("restore-" + name, actions, i18n, "destructive"));
+      rows.add(row);
+      grid.addRow(rows.size(), row.verify, row.restore);
+    }
+  }
+
+  private ProgressBar addBar(Label name, Label facts) {
+    ProgressBar bar = new ProgressBar(0);
+    name.getStyleClass().add("kit-sentence");
+    name.setLabelFor(bar);
+    GridPane.setHgrow(bar, Priority.ALWAYS);
+    VBox words = new VBox(name, facts);
+    words.getStyleClass().add("backup-words");
+    grid.addRow(grid.getRowCount(), words, bar);
+    return bar;
+  }
+
+  void show(ConsoleState state) {
+    List<BackupView> backups = state.detection().backups().reversed();
+    List<String> present = backups.stream().map(view -> view.backup().name()).toList();
+    if (!present.equals(names)) {
+      names = present;
+      createRows();
+    }
+    long end = state.nodes().stream().mapToLong(NodeView::commitIndex).max().orElse(0);
+    now.setText(i18n.text(DetectionPanelMsg.BACKUPS_INDEX, end));
+    for (int i = 0; i < rows.size(); i++) {
+      show(rows.get(i), backups.get(i), end);
+    }
+    boolean damaged = !backups.isEmpty() && backups.getFirst().damage() != null;
+    Text sentence =
+        backups.isEmpty()
+            ? Unavailable.reason(new BackUp(), state)
+                .orElse(Text.of(DetectionPanelMsg.BACKUPS_NONE))
+            : damaged
+                ? Text.of(DetectionPanelMsg.BACKUPS_DAMAGED)
+                : Text.of(DetectionPanelMsg.BACKUPS_NEWEST, backups.getFirst().backup().index());
+    showSentence(i18n.text(sentence), damaged);
+    backUp.show(actions.item("back-up", new BackUp()));
+    schedule.show(state);
+  }
+
+  private void show(Row row, BackupView view, long end) {
+    BackupInfo backup = view.backup();
+    String damage = view.damage();
+    String size = FileSizeFormatter.format(backup.bytes(), i18n);
+    row.facts.setText(
+        damage == null
+            ? i18n.text(DetectionPanelMsg.BACKUP_FACTS, backup.index(), backup.keys(), size)
+            : i18n.text(DetectionPanelMsg.BACKUP_DAMAGED, damage));
+    row.bar.setProgress(Math.min(1, (double) backup.index() / Math.max(1, end)));
+    Labels.setTroubled(row.bar, damage != null);
+    row.verify.show(
+        Text.of(DetectionPanelMsg.VERIFY), actions.item("verify", new VerifyBackup(backup.name())));
+    row.restore.show(
+        Text.of(DetectionPanelMsg.RESTORE),
+        actions.item("restore", new RestoreBackup(backup.name(), true)));
+  }
+}

@@ -1,0 +1,140 @@
+package io.lifeboat.console.ui.data;
+
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
+import io.lifeboat.cluster.model.FilePart;
+import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.command.healing.NodeRepair;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DetectionView;
+import io.lifeboat.console.application.state.narration.RecoveryFormatter;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.action.ActionItem;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Card;
+import io.lifeboat.console.ui.control.CommandButton;
+import io.lifeboat.console.ui.control.Figure;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.data.FilesModel.Condition;
+import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** The files of one node, with the checksums of a damaged one and the actions that apply. */
+final class FilesCard extends Card {
+  private static final PseudoClass ABSENT = PseudoClass.getPseudoClass("absent");
+
+  private final Actions actions;
+  private final I18n i18n;
+  private final Figure verdict;
+  private final Figure stored;
+  private final Figure computed;
+  private final VBox checksums;
+  private final Map<FilePart, Label> parts = new EnumMap<>(FilePart.class);
+  private final Label memory;
+  private final Button inspect = new Button();
+  private final CommandButton scan;
+  private final CommandButton repair;
+  private final CommandButton recover;
+
+  FilesCard(NodeId node, Actions actions, I18n i18n, Runnable onInspect) {
+    this.actions = actions;
+    this.i18n = i18n;
+    getStyleClass().add("data-card");
+    verdict = new Figure("files-" + node);
+    stored = new Figure("stored-" + node);
+    computed = new Figure("computed-" + node);
+    computed.setTroubled(true);
+    checksums = new VBox(stored, computed);
+    checksums.getStyleClass().add("checksum-pair");
+    memory = Labels.bound(i18n.bind(DetectionPanelMsg.FILES_MEMORY), "data-warning");
+    scan = new CommandButton("files-scan-" + node, actions, i18n, "small");
+    repair = new CommandButton("files-repair-" + node, actions, i18n, "kit-primary");
+    recover = new CommandButton("recover-quorum-" + node, actions, i18n, "destructive");
+    inspect.setId("files-inspect-" + node);
+    inspect.getStyleClass().add("small");
+    inspect.textProperty().bind(i18n.bind(DetectionPanelMsg.FILES_INSPECT));
+    inspect.accessibleTextProperty().bind(inspect.textProperty().concat(" " + node));
+    inspect.setOnAction(e -> onInspect.run());
+    Label name = Labels.of(node.toString(), "data-name");
+    HBox.setHgrow(name, Priority.ALWAYS);
+    HBox head = new HBox(4, name, scan, inspect);
+    head.setAlignment(Pos.CENTER_LEFT);
+    getChildren().addAll(head, verdict);
+    for (FilePart part : FilePart.values()) {
+      Label file = Labels.bound(i18n.bind(RecoveryFormatter.of(part).key()), "data-file");
+      file.setId("part-" + node + "-" + part.name().toLowerCase(Locale.ROOT));
+      file.setGraphic(Labels.plain("data-sign"));
+      parts.put(part, file);
+      getChildren().add(file);
+    }
+    getChildren().addAll(checksums, memory, repair, recover);
+  }
+
+  void show(FilesModel model, ConsoleState state) {
+    boolean trouble = model.condition().isTrouble();
+    Labels.setTroubled(this, trouble);
+    verdict.setTroubled(trouble);
+    verdict.show(i18n.text(model.condition().word), i18n.text(model.activity(state)));
+    List<FilePart> kept = FilesModel.parts(state);
+    parts.forEach(
+        (part, file) -> {
+          Labels.setShown(file, kept.contains(part));
+          showFile(file, model.condition(part));
+        });
+    Finding mismatch = model.mismatch().orElse(null);
+    Labels.setShown(checksums, mismatch != null);
+    if (mismatch != null) {
+      stored.show(String.valueOf(mismatch.stored()), i18n.text(DetectionPanelMsg.CHECKSUM_STORED));
+      computed.show(
+          String.valueOf(mismatch.computed()), i18n.text(DetectionPanelMsg.CHECKSUM_COMPUTED));
+    }
+    NodeId node = model.node().node();
+    Labels.setShown(
+        memory, state.detection().stateOf(node).soundness() == DetectionView.Integrity.DAMAGED);
+    inspect.setDisable(kept.isEmpty());
+    scan.show(Text.of(DetectionPanelMsg.FILES_SCAN), actions.item("scrub", new ScrubNode(node)));
+    // Without a scan, only the way in which a member has exited shows that it needs a repair.
+    boolean exited = kept.isEmpty() && NodeRepair.of(node, state) instanceof RebuildNode;
+    offer(repair, trouble || memory.isVisible() || exited, () -> actions.repair(node));
+    boolean lost = state.service().margin() < 0 && !state.run().isStarting();
+    offer(
+        recover,
+        lost && (model.node().canParticipate() || actions.recoverQuorum(node).isPossible()),
+        () -> actions.recoverQuorum(node));
+  }
+
+  private static void offer(CommandButton button, boolean applies, Supplier<ActionItem> item) {
+    Labels.setShown(button, applies);
+    if (applies) {
+      button.show(item.get());
+    }
+  }
+
+  private void showFile(Label file, Condition condition) {
+    ((Label) file.getGraphic())
+        .setText(
+            switch (condition) {
+              case INTACT -> "✓";
+              case DAMAGED -> "✗";
+              case MISSING -> "–";
+              case NOT_KNOWN -> "?";
+            });
+    Labels.setTroubled(file, condition == Condition.DAMAGED);
+    file.pseudoClassStateChanged(
+        ABSENT, condition == Condition.MISSING || condition == Condition.NOT_KNOWN);
+    file.setAccessibleText(file.getText() + ": " + i18n.text(condition.word));
+  }
+}

@@ -1,0 +1,43 @@
+package io.lifeboat.console.ui.shell;
+
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.action.ActionItem;
+import io.lifeboat.console.ui.control.Confirmation;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.i18n.I18n;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/** Shows what a quorum recovery or a restore would lose, and asks. */
+final class DataLossOverlay {
+  private DataLossOverlay() {}
+
+  static void show(Overlays overlays, I18n i18n, ActionItem action, Runnable confirm) {
+    boolean isRecovery = action.command() instanceof OperatorCommand.RecoverQuorum;
+    VBox box = new VBox(10, Labels.of(i18n.text(action.name()), "overlay-title"));
+    if (isRecovery) {
+      box.getChildren()
+          .addAll(
+              Labels.of(i18n.text(CommandMsg.RECOVER_LAST_RESORT)),
+              Labels.of(i18n.text(CommandMsg.RECOVER_AFTERWARDS), "muted"));
+    }
+    Confirmation question = new Confirmation(isRecovery ? "recover" : "restore", i18n);
+    question.setOnClose(overlays::close);
+    box.getChildren().add(question);
+    box.getStyleClass().add("overlay-box");
+    box.setMaxSize(560, Region.USE_PREF_SIZE);
+    StackPane overlay = new StackPane(box);
+    overlay.getStyleClass().add("overlay");
+    overlays.showForm(overlay);
+    question.ask(
+        isRecovery
+            ? Wording.joinSentences(action.preview(), Text.of(CommandMsg.RECOVER_REPORTS_LAG))
+            : action.preview(),
+        isRecovery ? CommandMsg.RECOVER_CONFIRM : CommandMsg.RESTORE_CONFIRM,
+        confirm);
+  }
+}
