@@ -113,7 +113,7 @@ class ClassByClicksTest extends ClassConsoleTest {
       click("class-dismiss");
       reveal("drill-give-up");
       click("drill-give-up");
-      click("drill-give-up-really");
+      click("drill-give-up-confirm");
       await("the result", () -> roster.rows().getFirst().isDone());
 
       RecordedScore received = RecordedScore.of(roster.rows().getFirst().recording());

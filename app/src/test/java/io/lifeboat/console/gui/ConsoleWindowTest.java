@@ -371,15 +371,17 @@ class ConsoleWindowTest extends GuiTest {
   void screenReaderCanOperateRingMatricesAndLogs() throws Exception {
     perform("node-n3", AccessibleAction.FIRE);
     assertThat(console().display().selected()).isEqualTo(NodeId.of(3));
-    click("show-detection");
-    perform("part-n2-journal", AccessibleAction.FIRE);
+    click("show-data");
+    click("show-files");
+    perform("files-inspect-n2", AccessibleAction.FIRE);
     assertThat(console().display().selected()).isEqualTo(NodeId.of(2));
     click("show-links");
     perform("cell-n1-n2", AccessibleAction.FIRE);
     assertThat(
             onFx(() -> find("cell-n1-n2").queryAccessibleAttribute(AccessibleAttribute.SELECTED)))
         .isEqualTo(true);
-    click("show-logs");
+    click("show-data");
+    click("show-log");
     awaitFrames();
     String before = onFx(() -> find("log-canvas").getAccessibleText());
     perform("log-canvas", AccessibleAction.DECREMENT);
@@ -442,13 +444,13 @@ class ConsoleWindowTest extends GuiTest {
 
   @Test
   void eachPageRemembersWhichPanelsAreOpen() {
-    click("show-detection");
+    click("show-data");
     await("a whole page", () -> !isThere("side") && !isThere("deck-dock"));
     click("toggle-side");
     click("show-cluster");
     click("toggle-dock");
     await("the cluster without its dock", () -> isThere("side") && !isThere("deck-dock"));
-    click("show-detection");
+    click("show-data");
     await("the side", () -> isThere("side"));
   }
 }

@@ -178,11 +178,11 @@ class DrillViewsTest extends GuiTest {
     cluster.submit(new LogbookCommand.Attend("Ben", true));
     reveal("drill-give-up");
     click("drill-give-up");
-    click("drill-go-on");
-    assertThat(isThere("drill-give-up-really")).isFalse();
+    click("drill-give-up-cancel");
+    assertThat(isThere("drill-give-up-confirm")).isFalse();
     reveal("drill-give-up");
     click("drill-give-up");
-    click("drill-give-up-really");
+    click("drill-give-up-confirm");
     until("the debrief", () -> isThere("debrief-total"));
     assertThat(textOf("debrief-end")).isEqualTo("The drill was ended early.");
     assertThat(textOf("debrief-trainees")).isEqualTo("Team score: Ann, Ben");

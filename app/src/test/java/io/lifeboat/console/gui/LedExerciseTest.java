@@ -245,9 +245,9 @@ class LedExerciseTest extends GuiTest {
     assertThat(trainee()).isNotNull();
 
     press("instructor-leave");
-    until("the question", () -> isThere("instructor-stay"));
+    until("the question", () -> isThere("instructor-leave-cancel"));
     assertThat(trainee()).isNotNull();
-    press("instructor-leave-really");
+    press("instructor-leave-confirm");
     until("a cluster of one's own", () -> isThere("overview") && !isThere("instructor-mark"));
     until("it has faults again", () -> isThere("show-faults"));
     assertThat(trainee()).isNull();
@@ -275,16 +275,16 @@ class LedExerciseTest extends GuiTest {
     await("the button", () -> find("instructor-leave").isFocused());
 
     press(KeyCode.SPACE);
-    await("the question", () -> find("instructor-stay").isFocused());
+    await("the question", () -> find("instructor-leave-cancel").isFocused());
     press(KeyCode.ESCAPE);
     await(
         "it is withdrawn",
-        () -> !isThere("instructor-stay") && find("instructor-leave").isFocused());
+        () -> !isThere("instructor-leave-cancel") && find("instructor-leave").isFocused());
     press(KeyCode.SPACE);
-    await("the question again", () -> find("instructor-stay").isFocused());
+    await("the question again", () -> find("instructor-leave-cancel").isFocused());
     awaitFrames();
     press(KeyCode.TAB);
-    await("the confirmation", () -> find("instructor-leave-really").isFocused());
+    await("the confirmation", () -> find("instructor-leave-confirm").isFocused());
     press(KeyCode.SPACE);
 
     await("the user's own cluster", () -> isThere("overview") && !isThere("instructor-mark"));

@@ -12,9 +12,10 @@ import io.lifeboat.cluster.model.ReplicationProgress;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.control.Switch;
 import java.util.List;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -50,10 +51,11 @@ class LogsTest extends GuiTest {
     cluster.tell(
         new Fact.Replication(N2, 2, List.of(new ReplicationProgress(N3, LAST + 1, LAST, 0))));
     cluster.tell(new Fact.LeaderHeard(N3, N2, 2, state().nowMicros()));
-    await("the deck", () -> isThere("show-logs"));
-    click("show-logs");
+    await("the deck", () -> isThere("show-data"));
+    click("show-data");
+    click("show-log");
     await("the logs", () -> isThere("log-canvas"));
-    await("what they are compared with", () -> textOf("log-compared").contains("n2"));
+    await("what they are compared with", () -> textOf("log-sentence").contains("n2"));
   }
 
   private void shape(NodeId node, long last, TermRun... runs) {
@@ -65,7 +67,7 @@ class LogsTest extends GuiTest {
   }
 
   private boolean follows() {
-    return ((ToggleButton) find("log-follow")).isSelected();
+    return ((Switch) find("log-follow")).isSelected();
   }
 
   /** Clicks into the cells of a row, counted from 0, of three. */
@@ -118,7 +120,7 @@ class LogsTest extends GuiTest {
   @Test
   void findsAndDescribesNextDifference() throws Exception {
     openOnLogs(1440, 900);
-    assertThat(textOf("log-compared"))
+    assertThat(textOf("log-sentence"))
         .startsWith("One range differs from the log of n2, leader of term 2");
     click("log-difference");
 
@@ -178,17 +180,17 @@ class LogsTest extends GuiTest {
   @Test
   void tabKeyReachesEveryControl() throws Exception {
     openOnLogs(1440, 900);
-    focus("log-follow");
+    focus("log-difference");
     for (String next :
         List.of(
-            "log-zoom-out",
-            "log-zoom-in",
+            "log-canvas",
             "log-cells",
             "log-whole",
             "log-index",
-            "log-difference",
-            "log-canvas",
-            "log-details")) {
+            "log-follow",
+            "open-entry",
+            "open-indices",
+            "open-votes")) {
       press(KeyCode.TAB);
       await(next, () -> focused().equals(next));
     }
@@ -200,22 +202,26 @@ class LogsTest extends GuiTest {
     click("show-links");
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
-    type("show logs");
+    type("show data log");
     press(KeyCode.ENTER);
 
     await("the logs", () -> isThere("log-canvas"));
-    assertThat(console().window().layout().selectedPanels()).containsEntry("centre", "logs");
+    assertThat(console().window().layout().selectedPanels())
+        .containsEntry("centre", "data")
+        .containsEntry("data", "log");
   }
 
   @Test
   void showsVotesOfLastElection() throws Exception {
     openOnLogs(1440, 900);
 
+    click("open-votes");
     await(
         "the votes",
-        () -> isThere("log-round-0") && textOf("log-round-0").startsWith("n2 requests votes"));
-    assertThat(textOf("log-round-0")).isEqualTo("n2 requests votes, term 2: 3 granted, 2 needed");
-    assertThat(textOf("log-answers-0")).isEqualTo("✓ n1 n2 n3   →  elected");
+        () -> isThere("log-round-0-0") && textOf("log-round-0-0").startsWith("n2 requests votes"));
+    assertThat(textOf("log-round-0-0")).isEqualTo("n2 requests votes, term 2: 3 granted, 2 needed");
+    assertThat(textOf("log-round-0-1")).isEqualTo("✓ n1 n2 n3");
+    assertThat(textOf("log-round-0-2")).isEqualTo("elected");
     assertThat(isThere("log-split-vote")).isFalse();
   }
 
@@ -226,9 +232,11 @@ class LogsTest extends GuiTest {
     cluster.tell(new Fact.RoleChanged(N3, Role.CANDIDATE, 3));
     ask(N2, N3);
     ask(N3, N2);
+    click("open-votes");
     await("the split vote", () -> isThere("log-split-vote"));
     assertThat(textOf("log-split-vote")).startsWith("Split vote in term 3: none of the candidates");
-    assertThat(find("log-split-vote").getStyleClass()).contains("disagreement");
+    assertThat(find("log-split-vote").getPseudoClassStates())
+        .contains(PseudoClass.getPseudoClass("troubled"));
 
     cluster.tell(new Fact.RoleChanged(N2, Role.CANDIDATE, 4));
     cluster.tell(new Fact.RoleChanged(N3, Role.FOLLOWER, 4));
@@ -237,7 +245,8 @@ class LogsTest extends GuiTest {
     cluster.tell(new Fact.RoleChanged(N2, Role.LEADER, 4));
     cluster.tell(new Fact.LeaderElected(N2, 4));
     await("history", () -> textOf("log-split-vote").startsWith("Term 3 had a split vote"));
-    assertThat(find("log-split-vote").getStyleClass()).doesNotContain("disagreement");
+    assertThat(find("log-split-vote").getPseudoClassStates())
+        .doesNotContain(PseudoClass.getPseudoClass("troubled"));
   }
 
   private void ask(NodeId candidate, NodeId voter) {
@@ -252,13 +261,17 @@ class LogsTest extends GuiTest {
   void showsEmptyStateWithoutData() throws Exception {
     cluster = new ScriptedCluster(3, false);
     open(cluster, 1440, 900);
-    await("the deck", () -> isThere("show-logs"));
-    click("show-logs");
+    await("the deck", () -> isThere("show-data"));
+    click("show-data");
+    click("show-log");
 
-    await("nothing to compare", () -> textOf("log-compared").startsWith("No logs to compare"));
-    assertThat(textOf("log-no-votes-0")).isEqualTo("No node has requested votes yet.");
+    await("nothing to compare", () -> textOf("log-sentence").startsWith("No logs to compare"));
+    click("open-votes");
+    assertThat(textOf("log-no-votes")).isEqualTo("No node has requested votes yet.");
+    click("open-entry");
     assertThat(textOf("log-entry-facts")).startsWith("Select a cell");
     assertThat(find("log-difference").isDisabled()).isTrue();
+    click("open-indices");
     assertThat(textOf("log-node-0-1")).as("the term of n1").isEqualTo("?");
     assertThat(textOf("log-node-2-6")).as("the last index of n3").isEqualTo("?");
     shot("logs-empty-en-light-1440x900");
@@ -269,10 +282,10 @@ class LogsTest extends GuiTest {
     openOnLogs(1000, 700);
     assertThat(isInside(find("log-canvas"))).isTrue();
     language(Language.CHINESE);
-    await("in Chinese", () -> textOf("log-compared").contains("领导者"));
-    assertThat(textOf("log-round-0")).isEqualTo("n2 请求投票，任期 2：已得 3，需要 2");
-    reveal("log-details");
-    await("the details", () -> isInside(find("log-details")));
+    click("open-votes");
+    await("in Chinese", () -> textOf("log-sentence").contains("领导者"));
+    assertThat(textOf("log-round-0-0")).isEqualTo("n2 请求投票，任期 2：已得 3，需要 2");
+    await("the details", () -> isInside(find("log-round")));
     shot("logs-zh-light-1000x700");
   }
 }

@@ -123,7 +123,9 @@ class ManualPictures extends GuiTest {
     click("show-node");
     letRun(6);
     take("window");
-    takePage("logs");
+    click("show-data");
+    click("show-log");
+    take("logs");
     click("show-cluster");
     click("quick-kill-leader");
     await("the alarm", () -> textOf("status-state").startsWith("Down"));
@@ -135,10 +137,9 @@ class ManualPictures extends GuiTest {
     heal();
     click("show-cluster");
     click("quick-damage-data");
-    await("the offer", () -> textOf("headline-offer").startsWith("Scan"));
-    click("show-detection");
-    click("detection-scrub-all");
-    await("the finding", () -> textOf("detection-summary").contains("damaged"));
+    click("show-data");
+    click("show-replicas");
+    await("the finding", () -> state().detection().difference() != null);
     take("detection");
     heal();
     takePage("policies");
@@ -163,7 +164,8 @@ class ManualPictures extends GuiTest {
     openConsole(FIVE.withAlgorithm(Algorithm.PAXOS));
     click("quick-kill-leader");
     await("another leader", () -> textOf("headline").contains("was elected"));
-    click("show-logs");
+    click("show-data");
+    click("show-log");
     take("paxos");
   }
 

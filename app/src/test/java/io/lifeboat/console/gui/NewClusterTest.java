@@ -77,7 +77,8 @@ class NewClusterTest extends GuiTest {
       click("show-safety");
       await("its properties", () -> textOf("safety-summary").contains("of Paxos hold"));
       assertThat(onFx(() -> isThere("vote-guard"))).isFalse();
-      click("show-logs");
+      click("show-data");
+      click("show-log");
       await("decided slots", () -> !find("slots-live").lookupAll(".slot:decided").isEmpty());
     } finally {
       console.quit();

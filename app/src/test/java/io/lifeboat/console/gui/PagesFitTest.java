@@ -73,8 +73,18 @@ class PagesFitTest extends GuiTest {
           Map.entry(Page.RECORDINGS, "recording-open"),
           Map.entry(Page.COMPARISON, "compare-run"));
 
-  private static final List<String> PAGES_OF_DETECTION =
-      List.of("journal", "replicas", "history", "laboratory");
+  private static final List<String> PARTS_OF_DATA =
+      List.of(
+          "show-files",
+          "open-journal",
+          "open-automatic",
+          "open-repairs",
+          "show-log",
+          "open-indices",
+          "open-votes",
+          "show-backups",
+          "show-lab",
+          "open-trials");
   private static final String ELLIPSIS = "...";
 
   @ParameterizedTest
@@ -121,10 +131,13 @@ class PagesFitTest extends GuiTest {
       }
       shot(name + page.id());
     }
-    click("show-detection");
-    for (String page : PAGES_OF_DETECTION) {
-      click("detection-page-" + page);
-      problems.addAll(cutShort("detection, " + page));
+    click("show-data");
+    for (String part : PARTS_OF_DATA) {
+      reveal(part);
+      click(part);
+      problems.addAll(cutShort(part));
+      problems.addAll(pushedOut(part));
+      shot(name + part);
     }
     assertThat(problems).isEmpty();
   }

@@ -13,7 +13,6 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
-import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
 class PaxosRepairWindowTest extends GuiTest {
@@ -36,19 +35,14 @@ class PaxosRepairWindowTest extends GuiTest {
         .isInstanceOf(Outcome.Ok.class);
     assertThat(outcome(new StartNode(N2))).isInstanceOf(Outcome.Fail.class);
 
-    press(KeyCode.DIGIT2);
-    click("show-detection");
-    await(
-        "the quarantine",
-        () -> isThere("verdict-n2") && textOf("verdict-n2").startsWith("Quarantined"));
-    assertThat(onFx(() -> isThere("detection-repair-records"))).isFalse();
-    shot("paxos-detection-nodes");
-    click("detection-page-journal");
+    click("show-data");
+    click("show-files");
+    await("the damage", () -> textOf("files-n2").equals("Damaged"));
+    click("files-inspect-n2");
     await("the journal", () -> textOf("journal-headline").contains("slots 1 to"));
-    shot("paxos-detection-journal");
-
-    click("detection-page-nodes");
-    click("detection-rebuild");
+    assertThat(onFx(() -> isThere("read-records"))).isFalse();
+    shot("paxos-files");
+    click("files-repair-n2");
     await(
         "n2 follows again",
         () -> state().node(N2).filter(node -> node.role() == Role.FOLLOWER).isPresent());

@@ -47,7 +47,7 @@ class PresentationTest extends GuiTest {
     await("the caption", () -> isThere("caption"));
     assertThat(isThere("side")).isFalse();
     assertThat(isThere("deck-dock")).isFalse();
-    assertThat(isThere("show-logs")).isFalse();
+    assertThat(isThere("show-data")).isFalse();
     assertThat(isThere("heal-all")).as("no buttons").isFalse();
     assertThat(isThere("fault-strip")).as("no strip").isFalse();
     await("the figures", () -> isThere("stage-logs") && textOf("stage-lost").equals("0"));

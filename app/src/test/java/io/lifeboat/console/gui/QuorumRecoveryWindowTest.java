@@ -24,10 +24,11 @@ class QuorumRecoveryWindowTest extends GuiTest {
     awaitLeader(N1);
     cluster.tell(
         new Fact.BackupWritten(new BackupInfo("b1", 600, 2, 90, "2026-07-01T10:00:00Z"), 31));
-    click("show-detection");
+    click("show-data");
 
-    click("detection-restore-latest");
-    await("the question", () -> textOf("recovery-preview").contains("the backup b1"));
+    click("show-backups");
+    click("restore-b1");
+    await("the question", () -> textOf("restore-question").contains("the backup b1"));
     assertThat(cluster.asked()).isEmpty();
     cluster.tell(
         new Fact.BackupWritten(new BackupInfo("b2", 700, 2, 90, "2026-07-01T10:01:00Z"), 31));
@@ -44,25 +45,25 @@ class QuorumRecoveryWindowTest extends GuiTest {
     ScriptedCluster cluster = new ScriptedCluster(3, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);
-    click("show-detection");
-    click("part-n1-journal");
+    click("show-data");
+    click("show-files");
     awaitFrames();
-    assertThat(onFx(() -> isThere("detection-recover-quorum"))).isFalse();
+    assertThat(onFx(() -> isThere("recover-quorum-n1"))).isFalse();
     OTHERS.forEach(node -> cluster.submit(new KillNode(node, 0)));
 
-    click("detection-recover-quorum");
-    await("the question", () -> isThere("recovery-confirmation"));
-    assertThat(textOf("recovery-preview")).contains("retires n2 and n3");
+    click("recover-quorum-n1");
+    await("the question", () -> isThere("recover-question"));
+    assertThat(textOf("recover-question")).contains("retires n2 and n3");
     assertThat(onFx(() -> find("recover-cancel").isFocused())).isTrue();
     press(KeyCode.ESCAPE);
-    await("no question", () -> !isThere("recovery-confirmation"));
+    await("no question", () -> !isThere("recover-question"));
     assertThat(cluster.asked()).doesNotContain(new RecoverQuorum(N1));
 
-    click("detection-recover-quorum");
+    click("recover-quorum-n1");
     click("recover-confirm");
     await("the command", () -> cluster.asked().contains(new RecoverQuorum(N1)));
     cluster.tell(new Fact.QuorumRecovered(N1, 40, OTHERS, 0, "before-recovery-1"));
     await("one member", () -> state().members().all().size() == 1);
-    await("no second offer", () -> !isThere("detection-recover-quorum"));
+    await("no second offer", () -> !isThere("recover-quorum-n1"));
   }
 }

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.Locale;
 import javafx.geometry.Bounds;
 import javafx.scene.Scene;
-import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
@@ -276,12 +275,12 @@ class RecordingWindowTest extends GuiTest {
     String doomed = table().getSelectionModel().getSelectedItem().name();
     click("recording-delete");
     await("asked", () -> textOf("recording-question").contains(doomed));
-    assertThat(((Button) find("recording-delete-no")).isDefaultButton()).isTrue();
-    click("recording-delete-no");
+    assertThat(onFx(() -> find("recording-cancel").isFocused())).isTrue();
+    click("recording-cancel");
     await("not asked any more", () -> !isThere("recording-question"));
     assertThat(folder.resolve(doomed)).exists();
     click("recording-delete");
-    click("recording-delete-yes");
+    click("recording-confirm");
     await("gone", () -> table().getItems().size() == 1);
     assertThat(folder.resolve(doomed)).doesNotExist();
 

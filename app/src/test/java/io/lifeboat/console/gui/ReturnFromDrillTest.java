@@ -120,7 +120,7 @@ class ReturnFromDrillTest extends GuiTest {
     await("the drill has started", () -> isThere("drill-task-serve"));
     click("node-n1");
     shot("in-drill-" + name);
-    click("show-detection");
+    click("show-data");
     assertThat(onFx(() -> textOf("frame-title"))).isEqualTo("Respond to your first alarm");
     hover("drill-leave");
     long left = System.nanoTime();

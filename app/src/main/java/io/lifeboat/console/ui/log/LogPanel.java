@@ -138,7 +138,7 @@ final class LogPanel extends Sheet {
   void show(ConsoleState state) {
     LogViewModel picture = LogViewModel.of(state);
     canvas.show(picture);
-    showComparison(picture, state.run().engine().isExternal());
+    showComparison(picture);
     NodeId node = display.selected();
     Labels.setShown(compact, node != null);
     if (node != null) {
@@ -147,12 +147,12 @@ final class LogPanel extends Sheet {
     showDetail(state);
   }
 
-  private void showComparison(LogViewModel picture, boolean external) {
+  private void showComparison(LogViewModel picture) {
     NodeId reference = picture.reference();
     int count = picture.differenceCount();
     difference.setDisable(count == 0);
     if (reference == null) {
-      showSentence(i18n.text(external ? LogMsg.COMPARED_EXTERNAL : LogMsg.COMPARED_NONE), false);
+      showSentence(i18n.text(LogMsg.COMPARED_NONE), false);
       return;
     }
     boolean broken =

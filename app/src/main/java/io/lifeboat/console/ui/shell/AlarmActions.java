@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmDisplay;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
@@ -77,10 +78,17 @@ final class AlarmActions implements AlarmOperator {
           case TIMELINE -> "timeline";
           case FAULTS -> SideTabs.FAULTS;
           case LOAD -> SideTabs.LOAD;
-          case DETECTION -> DataTab.REPLICAS.id();
+          case DETECTION -> tabFor(alarm.kind()).id();
           case DEGRADATION -> "degradation";
           case SECURITY -> "security";
         });
+  }
+
+  private static DataTab tabFor(AlarmKind kind) {
+    return switch (kind) {
+      case CORRUPTION_FOUND, QUARANTINED, REPAIR_FAILED, SCRUB_OVERDUE -> DataTab.FILES;
+      default -> DataTab.REPLICAS;
+    };
   }
 
   @Override

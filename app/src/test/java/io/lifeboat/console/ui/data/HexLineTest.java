@@ -35,8 +35,8 @@ class HexLineTest {
   void parsesIndexFromTypedText() {
     assertThat(RecordInspector.parseStartIndex("1,912")).isEqualTo(1_912);
     assertThat(RecordInspector.parseStartIndex("")).isEqualTo(1);
-    assertThat(LabPage.parseNumber("100,000", 1_000_000)).isEqualTo(100_000);
-    assertThat(LabPage.parseNumber("2000000", 1_000_000)).isZero();
-    assertThat(LabPage.parseNumber("many", 1_000_000)).isZero();
+    assertThat(LabTrials.parseNumber("100,000", 1_000_000)).isEqualTo(100_000);
+    assertThat(LabTrials.parseNumber("2000000", 1_000_000)).isZero();
+    assertThat(LabTrials.parseNumber("many", 1_000_000)).isZero();
   }
 }

@@ -21,7 +21,6 @@ class PaxosDetectionTest {
                     List.of(NodeId.of(1)), 500, 100, false, 1, Algorithm.PAXOS))
             .state();
 
-    assertThat(DetectionModel.of(state).rows().getFirst().cells())
-        .containsOnlyKeys(FilePart.JOURNAL, FilePart.STATE, FilePart.SEALS);
+    assertThat(FilesModel.parts(state)).containsExactly(FilePart.JOURNAL, FilePart.SEALS);
   }
 }

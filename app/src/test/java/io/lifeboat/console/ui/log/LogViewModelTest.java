@@ -7,14 +7,13 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.ReplicationProgress;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.control.Mark;
 import io.lifeboat.console.ui.i18n.LogMsg;
+import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.log.LogPiece.Kind;
 import io.lifeboat.console.ui.log.LogViewModel.Row;
 import java.util.ArrayList;
@@ -188,32 +187,18 @@ class LogViewModelTest {
   }
 
   @Test
-  void rowShowsStaleLeaderAndTerm() {
+  void rowShowsStaleLeader() {
     Facts facts = three().isolated(1, 3).ready(2, 5);
 
     Row stale = row(facts.state(), N1);
 
-    assertThat(stale.mark().shape()).isEqualTo(Mark.Shape.STALE_LEADER);
-    assertThat(stale.mark().cutOff()).isTrue();
-    assertThat(stale.term()).isEqualTo(1);
+    assertThat(stale.role().key()).isEqualTo(UiMsg.ROLE_STALE_LEADER);
   }
 
   @Test
-  void groupsOverlappingMarks() {
-    Facts facts = three();
-    facts.add(new Fact.Replication(N1, 1, List.of(new ReplicationProgress(N2, 101, 100, 0))));
-    Row row = row(facts.state(), N2);
-    LogViewport wide = LogViewport.initial(900).atEnd(new LogBounds(1, 100));
-    LogViewport narrow = new LogViewport(1, 2, 900);
-
-    assertThat(LogMarks.of(row, wide, 13))
-        .extracting(LogMarks.Group::letters)
-        .containsExactly("A", "C", "M", "N");
-    assertThat(LogMarks.of(row, narrow, 13))
-        .extracting(LogMarks.Group::letters)
-        .containsExactly("ACMN");
-    assertThat(LogMarks.labelStep(30, 68)).isEqualTo(5);
-    assertThat(LogMarks.labelStep(0.00002, 68)).isEqualTo(5_000_000);
+  void axisLabelsDoNotOverlap() {
+    assertThat(new LogViewport(1, 30, 900).labelStep(68)).isEqualTo(5);
+    assertThat(new LogViewport(1, 0.00002, 900).labelStep(68)).isEqualTo(5_000_000);
   }
 
   @Test

@@ -1,0 +1,221 @@
+package io.lifeboat.console.gui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
+import io.lifeboat.cluster.command.OperatorCommand.BackUp;
+import io.lifeboat.cluster.command.OperatorCommand.InspectRecords;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
+import io.lifeboat.cluster.command.OperatorCommand.VerifyBackup;
+import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.FileDamage;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.drill.BilingualText;
+import io.lifeboat.console.ui.frame.WindowLayout;
+import io.lifeboat.console.ui.theme.Theme;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
+import javafx.scene.paint.Color;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The Data page in the real window. */
+class DataPageTest extends GuiTest {
+  private static final NodeId N1 = NodeId.of(1);
+  private static final NodeId N2 = NodeId.of(2);
+
+  private ScriptedCluster cluster;
+
+  @BeforeEach
+  void openThePanel() throws Exception {
+    cluster = new ScriptedCluster(5, true);
+    open(cluster, 1440, 900);
+    awaitLeader(N1);
+    click("show-data");
+    click("show-files");
+  }
+
+  @Test
+  void scanFindsDamageAndRepairClearsIt() throws Exception {
+    cluster.submit(new DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, false));
+    awaitFrames();
+    assertThat(onFx(() -> isThere("files-repair-n2"))).as("before it is found").isFalse();
+
+    click("files-scan-n2");
+    await("found", () -> textOf("files-n2").equals("Damaged"));
+    assertThat(textOf("stored-n2")).matches("[0-9a-f]{8}").isNotEqualTo(textOf("computed-n2"));
+    assertThat(textOf("files-n1")).isEqualTo("Not known");
+    click("files-scan-all");
+    await("all", () -> textOf("files-n5").equals("Intact"));
+    assertThat(onFx(() -> isThere("files-repair-n1"))).isFalse();
+
+    click("files-repair-n2");
+    await("asked", () -> cluster.asked().contains(new RebuildNode(N2)));
+    await("no damage", () -> !isThere("stored-n2") && !isThere("files-repair-n2"));
+    click("open-repairs");
+    await("its history", () -> textOf("repairs-0-2").equals("done"));
+    language(Language.CHINESE);
+    await("Chinese", () -> textOf("files-n1").equals("完好"));
+  }
+
+  @Test
+  void comparingCorruptRecordWithCopyLocatesBadByte() throws Exception {
+    cluster.submit(new DamageFiles(N2, FileDamage.FLIP_BITS, 1_912, 1, false));
+    cluster.submit(new ScrubNode(N2));
+    await("found", () -> isThere("stored-n2"));
+    click("files-inspect-n2");
+    click("look-1912");
+
+    await("asked", () -> cluster.asked().contains(new InspectRecords(N2, 1_912, 20)));
+    await("read", () -> textOf("record-facts").contains("Damaged."));
+    assertThat(textOf("record-facts")).contains("Compare");
+    reveal("compare-record");
+    click("compare-record");
+    await("the other copy", () -> cluster.asked().contains(new InspectRecords(N1, 1_912, 1)));
+    await("the byte", () -> textOf("record-facts").contains("One byte differs"));
+    shot("data-record-en-light-1440x900");
+  }
+
+  @Test
+  void oldPageNamesInPreferencesOpenTheirTabs() throws Exception {
+    WindowLayout layout = console().window().layout();
+    for (var name : Map.of("detection", "replicas", "logs", "log").entrySet()) {
+      click("show-cluster");
+      onFx(
+          () -> {
+            layout.selectPanels(Map.of("centre", name.getKey()));
+            return null;
+          });
+      assertThat(onFx(layout::selectedPanels))
+          .containsEntry("centre", "data")
+          .containsEntry("data", name.getValue());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"detection, replicas", "logs, log", "files, files", "backups, backups", "lab, lab"})
+  void demonstrationShowsItsTabWhicheverWasOpen(String name, String tab) throws Exception {
+    assertThat(Demo.PAGES).contains(name);
+    click(tab.equals("lab") ? "show-log" : "show-lab");
+    BilingualText words = new BilingualText("Look.", "请看。");
+    Demo.Part part =
+        new Demo.Part(words, name, List.of(), Demo.Condition.NOTHING, 1_000, 600_000, null);
+
+    onFx(
+        () -> {
+          console()
+              .window()
+              .startDemo(new Demo("own", words, 1, List.of(part), Algorithm.RAFT), () -> {});
+          return null;
+        });
+
+    await("its tab", () -> isThere(tab));
+    shot("data-stage-" + tab);
+  }
+
+  @Test
+  void switchesThatAreOnAndOffContrastInEveryTheme() throws Exception {
+    cluster.tell(new Fact.SwitchChanged(SwitchName.SCRUBBING, true));
+    click("open-automatic");
+    for (Theme theme : Theme.values()) {
+      theme(theme);
+      awaitFrames();
+      double sign = theme.isDark() ? 1 : -1;
+      await(
+          "only the switch that is on is filled in " + theme,
+          () -> sign * (brightness("switch-scrubbing") - brightness("switch-auto-repair")) > 0.5);
+    }
+  }
+
+  private double brightness(String toggle) {
+    Region track = (Region) find(toggle).lookup(".thumb-area");
+    return ((Color) track.getBackground().getFills().getLast().getFill()).getBrightness();
+  }
+
+  @Test
+  void filesAreKeyboardAccessible() throws Exception {
+    while (!onFx(() -> find("files-scan-n2").isFocused())) {
+      press(KeyCode.TAB);
+      assertThat(onFx(() -> find("deck-data").isFocusWithin())).isTrue();
+    }
+    press(KeyCode.SPACE);
+    await("asked", () -> cluster.asked().contains(new ScrubNode(N2)));
+  }
+
+  @Test
+  void switchDescribesCurrentSetting() throws Exception {
+    click("open-automatic");
+    assertThat(textOf("words-auto-repair")).isEqualTo("Repairs must be started by an operator.");
+    click("switch-auto-repair");
+    SetSwitch on = new SetSwitch(SwitchName.AUTO_REPAIR, true);
+    await("asked", () -> cluster.asked().contains(on));
+    await("what it means", () -> textOf("words-auto-repair").startsWith("Damaged replicas"));
+  }
+
+  @Test
+  void writesAndVerifiesBackup() {
+    click("show-backups");
+    click("backups-back-up");
+    await("asked", () -> cluster.asked().contains(new BackUp()));
+    await("the backup", () -> isThere("verify-backup-1"));
+    click("verify-backup-1");
+    await("verified", () -> cluster.asked().contains(new VerifyBackup("backup-1")));
+  }
+
+  @Test
+  void labOpensOnExampleThatWeakChecksumsMiss() {
+    click("show-lab");
+    awaitVerdicts("Missed", "Missed", "Detected", "Detected");
+    click("lab-flip-two");
+    awaitVerdicts("Missed", "Detected", "Detected", "Detected");
+    click("lab-flip-one");
+    awaitVerdicts("Detected", "Detected", "Detected", "Detected");
+
+    click("open-trials");
+    await("parity misses all double flips", () -> textOf("lab-table-0-2").equals("100,000"));
+    assertThat(textOf("lab-table-4-2")).as("CRC32").isEqualTo("0");
+  }
+
+  private void awaitVerdicts(String... words) {
+    await(
+        "the verdicts",
+        () ->
+            Stream.of(1, 8, 32, 256)
+                .map(bits -> textOf("lab-verdict-" + bits))
+                .toList()
+                .equals(List.of(words)));
+  }
+
+  @Test
+  void damagingLastMajorityRequiresConfirmation() throws Exception {
+    click("show-cluster");
+    click("show-faults");
+    click("family-data");
+    reveal("even-if-last");
+    click("target-n2");
+    await("its name", () -> textOf("inject").contains("n2"));
+    assertThat(isThere("fault-confirm")).isFalse();
+    click("even-if-last");
+    click("inject");
+
+    await("the question", () -> isThere("fault-confirm"));
+    press(KeyCode.SPACE);
+    await("Cancel has the keyboard", () -> !isThere("fault-confirm"));
+    assertThat(cluster.asked()).isEmpty();
+    click("inject");
+    click("fault-confirm");
+    DamageFiles damage = new DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, true);
+    await("asked", () -> cluster.asked().contains(damage));
+  }
+}
