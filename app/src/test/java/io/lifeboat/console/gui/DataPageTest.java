@@ -121,7 +121,12 @@ class DataPageTest extends GuiTest {
         });
 
     await("its tab", () -> isThere(tab));
+    await("no buttons", () -> find(tab).lookupAll(".button").stream().noneMatch(GuiTest::isShown));
+    assertThat(onFx(() -> find(tab).isFocusWithin())).isFalse();
     shot("data-stage-" + tab);
+    press(KeyCode.ESCAPE);
+    click("show-data");
+    await("its buttons", () -> find(tab).lookupAll(".button").stream().anyMatch(GuiTest::isShown));
   }
 
   @Test
@@ -151,6 +156,19 @@ class DataPageTest extends GuiTest {
     }
     press(KeyCode.SPACE);
     await("asked", () -> cluster.asked().contains(new ScrubNode(N2)));
+  }
+
+  @Test
+  void alarmAboutFilesLeadsToTheirTab() {
+    click("show-lab");
+    click("show-cluster");
+    cluster.submit(new DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, false));
+    cluster.submit(new ScrubNode(N2));
+
+    click("banner-what-to-do");
+    click("banner-open-display");
+
+    await("the damaged node", () -> textOf("files-n2").equals("Damaged"));
   }
 
   @Test

@@ -18,8 +18,11 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.data.DataTab;
+import io.lifeboat.console.ui.present.PresentationHost;
 import io.lifeboat.console.ui.theme.Theme;
 import java.util.List;
+import java.util.Map;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -61,7 +64,26 @@ class DataShotsTest extends GuiTest {
     size(1280, 640);
     capture(engine + "-1280", Language.ENGLISH, Theme.LIGHT);
     size(1920, 1080);
-    capture(engine + "-1920", Language.CHINESE, Theme.LIGHT);
+    capture(engine + "-1920", Language.CHINESE, Theme.DARK);
+    size(1280, 720);
+    language(Language.ENGLISH);
+    click("show-cluster");
+    long term = state().service().term();
+    click("quick-kill-leader");
+    await(
+        "a new leader",
+        () -> state().service().leader() != null && state().service().term() > term);
+    press(KeyCode.CONTROL, KeyCode.P);
+    for (String tab : List.of("log", "files")) {
+      onFx(
+          () -> {
+            stage().setFullScreen(false);
+            console().window().layout().selectPanels(Map.of("centre", tab));
+            ((PresentationHost) find("console")).stage().setRight(null);
+            return null;
+          });
+      shot("data-" + engine + "-stage-" + tab);
+    }
   }
 
   private void capture(String name, Language language, Theme theme) throws Exception {

@@ -19,6 +19,7 @@ import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.GridPane;
@@ -32,6 +33,7 @@ final class BackupsTab extends Sheet {
   private final CommandButton backUp;
   private final AutomaticSwitch schedule;
   private final GridPane grid = new GridPane();
+  private final Card picture;
   private final Label now = Labels.wrapping("muted");
   private final List<Row> rows = new ArrayList<>();
   private List<String> names = List.of();
@@ -46,9 +48,8 @@ final class BackupsTab extends Sheet {
     schedule = new AutomaticSwitch(SwitchName.SCHEDULED_BACKUP, actions, i18n);
     grid.getStyleClass().add("backup-grid");
     addTools(backUp);
-    addPicture(
-        new Card(grid, Labels.bound(i18n.bind(DetectionPanelMsg.BACKUPS_CAPTION), "muted")),
-        schedule);
+    picture = new Card(grid, Labels.bound(i18n.bind(DetectionPanelMsg.BACKUPS_CAPTION), "muted"));
+    addPicture(picture, schedule);
     createRows();
   }
 
@@ -98,11 +99,14 @@ final class BackupsTab extends Sheet {
     for (int i = 0; i < rows.size(); i++) {
       show(rows.get(i), backups.get(i), end);
     }
+    // Backups made with the tools of etcd are not known here.
+    Optional<Text> elsewhere = Unavailable.reason(new BackUp(), state);
+    Labels.setShown(picture, elsewhere.isEmpty());
+    Labels.setShown(schedule, elsewhere.isEmpty());
     boolean damaged = !backups.isEmpty() && backups.getFirst().damage() != null;
     Text sentence =
         backups.isEmpty()
-            ? Unavailable.reason(new BackUp(), state)
-                .orElse(Text.of(DetectionPanelMsg.BACKUPS_NONE))
+            ? elsewhere.orElse(Text.of(DetectionPanelMsg.BACKUPS_NONE))
             : damaged
                 ? Text.of(DetectionPanelMsg.BACKUPS_DAMAGED)
                 : Text.of(DetectionPanelMsg.BACKUPS_NEWEST, backups.getFirst().backup().index());

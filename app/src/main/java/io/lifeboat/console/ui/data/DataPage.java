@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.css.PseudoClass;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 
@@ -34,7 +35,13 @@ public final class DataPage {
     add(DataTab.BACKUPS, () -> new BackupsTab(display, actions, i18n), BackupsTab::show);
     add(DataTab.LAB, () -> new LabTab(display, i18n), LabTab::show);
     tabs.setMinSize(0, 0);
-    display.presentingProperty().subscribe(on -> Labels.setShown(tabs.getTop(), !on));
+    display
+        .presentingProperty()
+        .subscribe(
+            on -> {
+              Labels.setShown(tabs.getTop(), !on);
+              tabs.pseudoClassStateChanged(PseudoClass.getPseudoClass("presented"), on);
+            });
     display.selectedProperty().addListener((o, was, is) -> show(display.shown()));
     i18n.languageProperty().addListener((o, was, is) -> show(display.shown()));
   }

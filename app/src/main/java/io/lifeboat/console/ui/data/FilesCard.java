@@ -69,6 +69,7 @@ final class FilesCard extends Card {
     inspect.accessibleTextProperty().bind(inspect.textProperty().concat(" " + node));
     inspect.setOnAction(e -> onInspect.run());
     Label name = Labels.of(node.toString(), "data-name");
+    name.setMinWidth(USE_PREF_SIZE);
     HBox.setHgrow(name, Priority.ALWAYS);
     HBox head = new HBox(4, name, scan, inspect);
     head.setAlignment(Pos.CENTER_LEFT);
@@ -97,6 +98,11 @@ final class FilesCard extends Card {
     Finding mismatch = model.mismatch().orElse(null);
     Labels.setShown(checksums, mismatch != null);
     if (mismatch != null) {
+      Label file = parts.get(mismatch.part());
+      if (getChildren().indexOf(checksums) != getChildren().indexOf(file) + 1) {
+        getChildren().remove(checksums);
+        getChildren().add(getChildren().indexOf(file) + 1, checksums);
+      }
       stored.show(String.valueOf(mismatch.stored()), i18n.text(DetectionPanelMsg.CHECKSUM_STORED));
       computed.show(
           String.valueOf(mismatch.computed()), i18n.text(DetectionPanelMsg.CHECKSUM_COMPUTED));

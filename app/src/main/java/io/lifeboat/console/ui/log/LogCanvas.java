@@ -5,12 +5,12 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
 import io.lifeboat.console.ui.log.LogViewModel.Row;
 import io.lifeboat.console.ui.theme.Appearance;
-import io.lifeboat.console.ui.theme.Themes;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
@@ -21,6 +21,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.Region;
+import javafx.scene.text.Font;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ final class LogCanvas extends Region {
 
   private final I18n i18n;
   private final Appearance look;
+  private final ObservableValue<Font> font;
   private final Canvas canvas = new Canvas();
   private final BooleanProperty follow = new SimpleBooleanProperty(this, "follow", true);
   private Runnable onChosen = () -> {};
@@ -44,7 +46,10 @@ final class LogCanvas extends Region {
   private double pressedLeft;
   private boolean dragged;
 
-  LogCanvas(I18n i18n, Appearance look) {
+  /** The canvas takes its text size from this font, which follows the style sheets. */
+  LogCanvas(I18n i18n, Appearance look, ObservableValue<Font> font) {
+    this.font = font;
+    font.subscribe(this::requestLayout);
     this.i18n = i18n;
     this.look = look;
     setId("log-canvas");
@@ -106,7 +111,7 @@ final class LogCanvas extends Region {
   }
 
   private double fontSize() {
-    return Themes.textPx(look.textScale());
+    return font.getValue().getSize();
   }
 
   private int rowCount() {

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.log;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.NodeLog;
 import io.lifeboat.console.ui.control.Clips;
+import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
 import io.lifeboat.console.ui.log.LogViewModel.Row;
@@ -22,7 +23,6 @@ final class LogPainter {
   private final LogViewModel picture;
   private final LogViewport window;
   private final LogLayout layout;
-  private final Theme theme;
   private final Palette palette;
   private final I18n i18n;
   private final Font normal;
@@ -39,7 +39,6 @@ final class LogPainter {
     this.picture = picture;
     this.window = window;
     this.layout = layout;
-    this.theme = theme;
     this.palette = theme.palette();
     this.i18n = i18n;
     normal = Fonts.of(layout.px());
@@ -58,7 +57,9 @@ final class LogPainter {
     for (int row = 0; row < picture.rows().size(); row++) {
       drawNodeName(row, chosen);
       clipToCells(row);
-      drawCells(row);
+      if (!picture.rows().get(row).wiped()) {
+        drawCells(row);
+      }
       g.restore();
       drawOffscreenIndicator(row);
     }
@@ -116,10 +117,9 @@ final class LogPainter {
       g.setFill(palette.line());
       g.fillRect(2, layout.cellTop(at), 3, layout.cellHeight());
     }
-    boolean leads = picture.leads() && row.node().equals(picture.reference());
     g.setTextAlign(TextAlignment.LEFT);
     g.setFont(Fonts.bold(px * 1.45));
-    g.setFill(leads ? palette.leader() : row.running() ? palette.text() : palette.alarm());
+    g.setFill(row.leads() ? palette.leader() : row.running() ? palette.text() : palette.alarm());
     g.fillText(row.node().value(), px * 0.8, y);
     g.setFont(normal);
     g.setFill(palette.muted());
@@ -185,7 +185,7 @@ final class LogPainter {
   private void drawBackground(LogPiece piece, double x, double y, double w, double h) {
     switch (piece.kind()) {
       case ENTRIES -> {
-        g.setFill(TermColours.of(piece.term(), theme));
+        g.setFill(termColour(piece.term()));
         g.fillRect(x, y, w, h);
       }
       case MIXED -> {
@@ -193,12 +193,19 @@ final class LogPainter {
         g.fillRect(x, y, w, h);
       }
       case NOT_KNOWN -> {
-        g.setFill(palette.faint());
+        g.setFill(palette.plot().interpolate(palette.muted(), 0.2));
         g.fillRect(x, y, w, h);
       }
       case SNAPSHOT -> drawHatching(x, y, w, h, palette.muted());
       case MISSING -> drawHatching(x, y, w, h, palette.alarm());
     }
+  }
+
+  /** The leader's term has the leader's hue, and other terms alternate between two greys. */
+  private Color termColour(long term) {
+    return picture.leads() && term == picture.term()
+        ? palette.plot().interpolate(palette.leader(), 0.4)
+        : palette.plot().interpolate(palette.muted(), term % 2 == 0 ? 0.2 : 0.4);
   }
 
   private void drawHatching(double x, double y, double w, double h, Color colour) {
@@ -285,9 +292,7 @@ final class LogPainter {
       double centre = y + layout.cellHeight() / 2;
       if (piece.kind() != LogPiece.Kind.ENTRIES || window.hasVisibleCells()) {
         g.setFill(
-            piece.kind() == LogPiece.Kind.ENTRIES
-                ? TermColours.of(piece.term(), theme)
-                : palette.plot());
+            piece.kind() == LogPiece.Kind.ENTRIES ? termColour(piece.term()) : palette.plot());
         g.fillRect(middle - w / 2, centre - h / 2, w, h);
       }
       g.setFont(normal);
@@ -318,7 +323,9 @@ final class LogPainter {
     g.setFill(palette.muted());
     g.setTextBaseline(VPos.CENTER);
     g.setTextAlign(TextAlignment.LEFT);
-    if (log.lastIndex() == 0) {
+    if (row.wiped()) {
+      g.fillText(i18n.text(DetectionPanelMsg.FILES_DISK_EMPTY), layout.left() + 4, y);
+    } else if (log.lastIndex() == 0) {
       g.fillText(i18n.text(LogMsg.LOG_EMPTY), layout.left() + 4, y);
     } else if (log.lastIndex() < window.firstIndex()) {
       g.fillText(i18n.text(LogMsg.LOG_ENDS_BEFORE, log.lastIndex()), layout.left() + 4, y);

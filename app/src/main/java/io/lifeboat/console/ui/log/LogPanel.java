@@ -13,8 +13,8 @@ import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.LogMsg;
 import io.lifeboat.console.ui.theme.Appearance;
-import io.lifeboat.console.ui.theme.Themes;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
@@ -41,12 +41,13 @@ final class LogPanel extends Sheet {
     this.display = display;
     this.actions = actions;
     this.i18n = i18n;
-    canvas = new LogCanvas(i18n, look);
+    Label key = Labels.bound(i18n.bind(LogMsg.KEY_LINE), "muted");
+    canvas = new LogCanvas(i18n, look, key.fontProperty());
     compact = new CommandButton("log-compact", actions, i18n);
     FlowPane bar = createToolbar();
     display.presentingProperty().subscribe(on -> Labels.setShown(bar, !on));
     addTools(tool(difference, "log-difference", LogMsg.NEXT_DIFFERENCE, canvas::jumpToDifference));
-    addPicture(new Card(canvas, Labels.bound(i18n.bind(LogMsg.KEY_LINE), "muted"), bar));
+    addPicture(new Card(canvas, key, bar));
     EntryPanel selected = new EntryPanel(i18n);
     entry =
         addDetail(
@@ -63,14 +64,13 @@ final class LogPanel extends Sheet {
         .subscribe(
             height -> {
               double ems = bar.isVisible() ? SURROUNDING_EMS : SURROUNDING_EMS_ON_STAGE;
-              canvas.setMaxHeight(Math.max(0, getHeight() - ems * Themes.textPx(look.textScale())));
+              canvas.setMaxHeight(Math.max(0, getHeight() - ems * key.getFont().getSize()));
             });
     canvas.setOnSelectionChanged(this::onEntrySelected);
     canvas.selectCell(null, 0);
     display.selectedProperty().addListener((o, was, is) -> highlightNode(is));
     display.presentingProperty().addListener((o, was, is) -> highlightNode(display.selected()));
     look.themeProperty().addListener((o, was, is) -> canvas.paint());
-    look.textScaleProperty().addListener((o, was, is) -> canvas.requestLayout());
     highlightNode(display.selected());
   }
 

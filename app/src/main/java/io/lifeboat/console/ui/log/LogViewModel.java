@@ -35,7 +35,13 @@ record LogViewModel(
    * @param differences where it differs from the reference
    */
   record Row(
-      NodeId node, Text role, boolean running, NodeLog log, List<LogDifference> differences) {
+      NodeId node,
+      Text role,
+      boolean running,
+      boolean leads,
+      boolean wiped,
+      NodeLog log,
+      List<LogDifference> differences) {
 
     boolean differsAt(long index) {
       return differences.stream().anyMatch(d -> d.contains(index));
@@ -72,6 +78,8 @@ record LogViewModel(
         node.node(),
         NodeFormatter.role(node),
         node.status() == NodeStatus.RUNNING,
+        node.node().equals(state.service().leader()),
+        state.detection().filesOf(node.node()).isDiskEmpty(),
         log,
         same ? List.of() : LogDifference.of(log, Objects.requireNonNull(compared)));
   }

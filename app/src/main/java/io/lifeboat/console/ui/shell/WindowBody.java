@@ -99,6 +99,10 @@ final class WindowBody extends BorderPane implements PresentationHost {
   @Override
   public void showPage(String id) {
     panels.select(id);
+    if (!id.equals(ConsolePanels.CLUSTER)) {
+      // Otherwise the first control of the page would get the focus, and with it the keys.
+      stage.requestFocus();
+    }
   }
 
   @Override

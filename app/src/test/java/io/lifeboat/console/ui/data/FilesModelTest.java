@@ -172,7 +172,7 @@ class FilesModelTest {
         .pause(3_998)
         .add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "in", found));
 
-    assertThat(lastRepair()).endsWith("3.0 s", "4.0 s");
+    assertThat(lastRepair()).endsWith("3.00 s", "4.00 s");
   }
 
   @Test
