@@ -36,6 +36,9 @@ import javafx.scene.layout.VBox;
 final class FilesCard extends Card {
   private static final PseudoClass ABSENT = PseudoClass.getPseudoClass("absent");
 
+  /** A larger cluster needs two rows of cards, which have room for damaged files only. */
+  private static final int MOST_WITH_ALL_FILES = 5;
+
   private final Actions actions;
   private final I18n i18n;
   private final Figure verdict;
@@ -90,9 +93,11 @@ final class FilesCard extends Card {
     verdict.setTroubled(trouble);
     verdict.show(i18n.text(model.condition().word), i18n.text(model.activity(state)));
     List<FilePart> kept = FilesModel.parts(state);
+    boolean all = state.members().voters().size() <= MOST_WITH_ALL_FILES;
     parts.forEach(
         (part, file) -> {
-          Labels.setShown(file, kept.contains(part));
+          Labels.setShown(
+              file, kept.contains(part) && (all || model.condition(part) == Condition.DAMAGED));
           showFile(file, model.condition(part));
         });
     Finding mismatch = model.mismatch().orElse(null);

@@ -10,6 +10,7 @@ import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Sheet;
 import io.lifeboat.console.ui.control.Tiles;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
@@ -58,6 +59,8 @@ final class LabTab extends Sheet {
                 trials.run();
               }
             });
+    // The results arrive later, and make the detail higher.
+    trials.heightProperty().addListener((o, was, is) -> FxThread.later(this::scrollToDetails));
     written.textProperty().subscribe(text -> compare());
     read.textProperty().subscribe(text -> compare());
     i18n.languageProperty().subscribe(language -> compare());

@@ -120,7 +120,9 @@ final class LogPanel extends Sheet {
     if (canvas.selectedIndex() > 0) {
       LogEntryLookup.of(display.latest().logs().log(node), canvas.selectedIndex())
           .ifPresent(actions::submit);
-      entry.setSelected(!display.presentingProperty().get());
+      if (!entry.isSelected() && !display.presentingProperty().get()) {
+        entry.fire();
+      }
     }
     showDetail(display.shown());
   }

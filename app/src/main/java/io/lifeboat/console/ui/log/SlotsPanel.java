@@ -30,7 +30,7 @@ final class SlotsPanel extends Sheet {
   private final I18n i18n;
   private final SlotGrid live;
   private final SlotGrid reported;
-  private final Label result = Labels.wrapping("kit-title");
+  private final Label result = Labels.wrapping();
   private final Card takeover;
 
   SlotsPanel(Display display, I18n i18n) {
@@ -39,7 +39,7 @@ final class SlotsPanel extends Sheet {
     live = new SlotGrid("slots-live", i18n);
     reported = new SlotGrid("slots-reported", i18n);
     result.setId("slots-result");
-    takeover = new Card(result, Labels.bound(i18n.bind(PaxosMsg.TAKEOVER), "muted"), reported);
+    takeover = new Card(Labels.bound(i18n.bind(PaxosMsg.TAKEOVER), "kit-title"), reported, result);
     FlowPane key =
         new FlowPane(
             16,
