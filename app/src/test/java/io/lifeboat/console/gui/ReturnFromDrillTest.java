@@ -121,6 +121,8 @@ class ReturnFromDrillTest extends GuiTest {
     click("node-n1");
     shot("in-drill-" + name);
     click("show-data");
+    click("show-files");
+    await("the files of the drill", () -> isThere("files-n1"));
     assertThat(onFx(() -> textOf("frame-title"))).isEqualTo("Respond to your first alarm");
     hover("drill-leave");
     long left = System.nanoTime();
