@@ -19,7 +19,7 @@ import java.util.List;
  * applied before it is not compared with what follows. The ledger of writes counts the loss.
  */
 public final class SafetyChecker {
-  private static final SafetyChecker START = start(EngineKind.ATOMIX);
+  private static final SafetyChecker START = start(EngineKind.ATOMIX, true);
 
   private final LeaderPerTerm elections;
   private final LeaderAppendOnly appends;
@@ -50,14 +50,20 @@ public final class SafetyChecker {
     return START;
   }
 
-  private static SafetyChecker start(EngineKind engine) {
+  private static SafetyChecker start(EngineKind engine, boolean seesFaults) {
     return new SafetyChecker(
         LeaderPerTerm.start(),
         LeaderAppendOnly.start(),
         LogMatching.start(SafetyProperty.LOG_MATCHING.forAlgorithm(engine.algorithm())),
         LeaderCompleteness.start(),
-        StateMachineSafety.start(),
+        // No fault can change the memory of another program.
+        StateMachineSafety.start(seesFaults || engine.isExternal()),
         !engine.isExternal());
+  }
+
+  /** The state before any fact, for a stream that leaves out the facts about faults. */
+  public static SafetyChecker withHiddenFaults() {
+    return start(EngineKind.ATOMIX, false);
   }
 
   /**
@@ -66,7 +72,9 @@ public final class SafetyChecker {
    */
   public SafetyChecker next(FactRecord record) {
     if (record.fact() instanceof Fact.ClusterStarting starting) {
-      return starting.runsOn() == EngineKind.ATOMIX ? START : start(starting.runsOn());
+      return starting.runsOn() == EngineKind.ATOMIX && states.seesFaults()
+          ? START
+          : start(starting.runsOn(), states.seesFaults());
     }
     if (!isEvidence(record.fact())) {
       return this;

@@ -9,8 +9,8 @@ import java.util.List;
  * Checks State Machine Safety (Raft Figure 3): no two servers apply different entries for the same
  * index. The digests of replicas at equal indices are compared, whenever they were reported, the
  * committed entries in the journals, and the terms of the entries that each node has applied. The
- * last {@value #INDICES} indices are kept; replicas that are further apart are not compared.
- * Immutable.
+ * last {@value #INDICES} indices are kept; replicas that are further apart are not compared. Memory
+ * that was changed on purpose is no violation ({@link ChangedMemory}). Immutable.
  */
 final class StateMachineSafety {
   static final int INDICES = 8_192;
@@ -19,6 +19,10 @@ final class StateMachineSafety {
   private final BlockReports blocks;
   private final AppliedTerms terms;
   private final SafetyFinding finding;
+  private final ChangedMemory memory;
+
+  /** If faults are hidden, any digest may be of changed memory, so only logs prove a violation. */
+  private final boolean seesFaults;
 
   private record DigestReport(NodeId node, String digest, long sequence) {}
 
@@ -26,38 +30,61 @@ final class StateMachineSafety {
       BoundedIndexMap<DigestReport> digests,
       BlockReports blocks,
       AppliedTerms terms,
-      SafetyFinding finding) {
+      SafetyFinding finding,
+      ChangedMemory memory,
+      boolean seesFaults) {
     this.digests = digests;
     this.blocks = blocks;
     this.terms = terms;
     this.finding = finding;
+    this.memory = memory;
+    this.seesFaults = seesFaults;
   }
 
-  static StateMachineSafety start() {
-    return withoutEvidence(SafetyFinding.none(SafetyProperty.STATE_MACHINE_SAFETY));
-  }
-
-  private static StateMachineSafety withoutEvidence(SafetyFinding finding) {
+  static StateMachineSafety start(boolean seesFaults) {
     return new StateMachineSafety(
-        BoundedIndexMap.ofCapacity(INDICES), BlockReports.none(), AppliedTerms.none(), finding);
+        BoundedIndexMap.ofCapacity(INDICES),
+        BlockReports.none(),
+        AppliedTerms.none(),
+        SafetyFinding.none(SafetyProperty.STATE_MACHINE_SAFETY),
+        ChangedMemory.NONE,
+        seesFaults);
   }
 
   StateMachineSafety next(FactRecord record) {
     return switch (record.fact()) {
-      case Fact.ReplicaDigest f -> onDigest(f, record);
+      case Fact.ReplicaDigest f -> memory.contains(f.node()) ? this : onDigest(f, record);
       case Fact.LogBlock f -> onLogBlock(f, record);
       case Fact.NodeStarted f -> with(terms.withRestart(f.node()));
       case Fact.NodeLevels f -> with(terms.withAppliedIndex(f.node(), f.appliedIndex()));
       case Fact.LogShape f -> onLogShape(f, record);
-      case Fact.QuorumRecovered _, Fact.HistoryRestarted _ -> withoutEvidence(finding);
-      case Fact.FactsDropped f ->
-          new StateMachineSafety(digests, blocks, terms, finding.withMissing(f.count()));
-      default -> this;
+      case Fact.QuorumRecovered _, Fact.HistoryRestarted _ ->
+          with(
+              BoundedIndexMap.ofCapacity(INDICES),
+              BlockReports.none(),
+              AppliedTerms.none(),
+              finding);
+      case Fact.FactsDropped f -> with(digests, blocks, terms, finding.withMissing(f.count()));
+      default -> with(memory.next(record.fact()));
     };
   }
 
+  private StateMachineSafety with(
+      BoundedIndexMap<DigestReport> digests,
+      BlockReports blocks,
+      AppliedTerms terms,
+      SafetyFinding finding) {
+    return new StateMachineSafety(digests, blocks, terms, finding, memory, seesFaults);
+  }
+
+  private StateMachineSafety with(ChangedMemory next) {
+    return next.equals(memory)
+        ? this
+        : new StateMachineSafety(digests, blocks, terms, finding, next, seesFaults);
+  }
+
   private StateMachineSafety with(AppliedTerms next) {
-    return new StateMachineSafety(digests, blocks, next, finding);
+    return with(digests, blocks, next, finding);
   }
 
   private StateMachineSafety onLogShape(Fact.LogShape shape, FactRecord record) {
@@ -71,9 +98,12 @@ final class StateMachineSafety {
     DigestReport first = digests.get(f.index());
     if (first == null) {
       DigestReport told = new DigestReport(f.node(), f.digest(), record.sequence());
-      return new StateMachineSafety(digests.with(f.index(), told), blocks, terms, finding);
+      return with(digests.with(f.index(), told), blocks, terms, finding);
     }
     if (!first.digest.equals(f.digest())) {
+      if (!seesFaults) {
+        return this;
+      }
       return withViolation(
           record,
           new Contradiction.DifferentStates(
@@ -86,19 +116,18 @@ final class StateMachineSafety {
     }
     return first.node.equals(f.node())
         ? this
-        : new StateMachineSafety(
-            digests, blocks, terms, finding.withConfirmedRange(f.index(), f.index()));
+        : with(digests, blocks, terms, finding.withConfirmedRange(f.index(), f.index()));
   }
 
   private StateMachineSafety onLogBlock(Fact.LogBlock block, FactRecord record) {
     BlockReports.Report first = blocks.firstReport(block);
     if (first == null) {
-      return new StateMachineSafety(digests, blocks.plus(block, record.sequence()), terms, finding);
+      return with(digests, blocks.plus(block, record.sequence()), terms, finding);
     }
     if (first.block().digest().equals(block.digest())) {
       return first.block().node().equals(block.node())
           ? this
-          : new StateMachineSafety(
+          : with(
               digests, blocks, terms, finding.withConfirmedRange(block.toIndex(), block.toIndex()));
     }
     return withViolation(
@@ -112,8 +141,11 @@ final class StateMachineSafety {
   }
 
   private StateMachineSafety withViolation(FactRecord record, Contradiction what) {
-    return new StateMachineSafety(
-        digests, blocks, terms, finding.withViolation(what, record.atMicros()));
+    return with(digests, blocks, terms, finding.withViolation(what, record.atMicros()));
+  }
+
+  boolean seesFaults() {
+    return seesFaults;
   }
 
   SafetyFinding finding() {

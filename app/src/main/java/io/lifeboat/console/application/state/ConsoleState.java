@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -14,7 +15,9 @@ import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.state.timeline.TimelineView;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -232,5 +235,25 @@ public record ConsoleState(
         || detection.isDamaged(node.node())
         || detection.filesOf(node.node()).isDiskEmpty()
         || ledger.damage().stream().anyMatch(left -> left.node().equals(node.node()));
+  }
+
+  /** Whether two running replicas report different digests for one index. */
+  public boolean hasDifferentDigests() {
+    Map<Long, String> byIndex = new HashMap<>();
+    for (NodeView node : nodes) {
+      String digest = node.digest();
+      if (digest != null
+          && node.canParticipate()
+          && !digest.equals(byIndex.computeIfAbsent(node.digestIndex(), index -> digest))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a repair has started and not ended. The node may be no member meanwhile. */
+  public boolean isUnderRepair(NodeId node) {
+    DetectionView.RepairView repair = detection.repairs().get(node);
+    return repair != null && repair.last().phase() == RepairPhase.STARTED;
   }
 }

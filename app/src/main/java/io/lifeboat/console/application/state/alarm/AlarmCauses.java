@@ -143,10 +143,10 @@ final class AlarmCauses {
               && (kind == LINK_DEGRADED || kind == REPLICA_NOT_APPLYING || kind == DISK_FULL);
       case REPLICA_NOT_APPLYING -> kind == DISK_FULL && hasCommonSubject(cause, of);
       case CORRUPTION_FOUND -> kind == QUARANTINED && hasCommonSubject(cause, of);
-      case SAFETY_BROKEN ->
-          kind == REPLICA_DIFFERS && of.key().subject().id().equals("state-machine-safety");
+
       case LINK_DEGRADED -> kind == QUORUM_LOST || isCutTogether(cause, of);
-      case QUORUM_LOST,
+      case SAFETY_BROKEN,
+          QUORUM_LOST,
           REPLICA_DIFFERS,
           CANNOT_TELL,
           DISK_FULL,

@@ -38,7 +38,7 @@ public final class ConsoleReducer {
   private static final ConsoleReducer BLANK =
       new ConsoleReducer(ConsoleState.BLANK, ReducerMemory.BLANK);
   private static final ConsoleReducer BLANK_OF_TRAINEE =
-      new ConsoleReducer(ConsoleState.BLANK_OF_TRAINEE, ReducerMemory.BLANK);
+      new ConsoleReducer(ConsoleState.BLANK_OF_TRAINEE, ReducerMemory.BLANK_OF_TRAINEE);
 
   private final ConsoleState state;
   private final ReducerMemory memory;

@@ -24,17 +24,21 @@ record ReducerMemory(
     SafetyChecker checker,
     Reachability reachability,
     NarrationHistory story) {
-  static final ReducerMemory BLANK =
-      new ReducerMemory(
-          FailoverTracker.start(),
-          null,
-          null,
-          DigestTracker.EMPTY,
-          Buffers.BLANK,
-          AlarmEngine.BLANK,
-          SafetyChecker.start(),
-          Reachability.NONE,
-          NarrationHistory.BLANK);
+  static final ReducerMemory BLANK = blank(SafetyChecker.start());
+  static final ReducerMemory BLANK_OF_TRAINEE = blank(SafetyChecker.withHiddenFaults());
+
+  private static ReducerMemory blank(SafetyChecker checker) {
+    return new ReducerMemory(
+        FailoverTracker.start(),
+        null,
+        null,
+        DigestTracker.EMPTY,
+        Buffers.BLANK,
+        AlarmEngine.BLANK,
+        checker,
+        Reachability.NONE,
+        NarrationHistory.BLANK);
+  }
 
   /** Replaces the data for alarms and events. */
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.

@@ -18,7 +18,6 @@ import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
@@ -268,10 +267,7 @@ final class ModelTrainee implements FactListener {
     if (raised.contains(AlarmKind.LEADER_FLAPPING)) {
       say(MalfunctionKind.LEADER_FLAPPING, List.of());
     }
-    boolean broken =
-        seen.safety().verdict(SafetyView.Property.STATE_MACHINE_SAFETY)
-            == SafetyView.Verdict.BROKEN;
-    if (broken && seen.service().leaderReady() && once("compare", 6)) {
+    if (seen.hasDifferentDigests() && seen.service().leaderReady() && once("compare", 6)) {
       cluster.submit(new OperatorCommand.CompareReplicas(), Actor.OPERATOR);
     }
     double rate = seen.client().acknowledgedPerSecond() + seen.client().refusedPerSecond();
