@@ -92,7 +92,7 @@ class DrillByClicksTest extends GuiTest {
   }
 
   private String waitingAlarm() {
-    return isThere("banner-acknowledge") ? textOf("banner-title") : "";
+    return isThere("banner-acknowledge") ? find("banner-acknowledge").getAccessibleHelp() : "";
   }
 
   private boolean isMet(String task) {

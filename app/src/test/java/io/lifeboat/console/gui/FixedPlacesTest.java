@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FileDamage;
@@ -135,6 +136,9 @@ class FixedPlacesTest extends GuiTest {
     press(KeyCode.ESCAPE);
 
     click("heal-all");
+    await("the repair", () -> cluster.asked().contains(new RebuildNode(N4)));
+    cluster.tell(Degradations.level(ServiceLevel.NORMAL, null));
+    cluster.calm(3);
     await("the report", () -> textOf("headline").startsWith("Back to normal"));
     assertThat(changesOnAllPages(before)).as("after healing").isEmpty();
   }

@@ -5,14 +5,15 @@ import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
-import io.lifeboat.console.application.state.alarm.AlarmState;
+import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.Capitalised;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.SteadyButton;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import java.util.Locale;
+import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -27,8 +28,8 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the most urgent unacknowledged alarm. It always uses the latest state, because a frozen
- * display must not hide an alarm.
+ * Shows the most urgent alarm that is active and unacknowledged. It always uses the latest state,
+ * because a frozen display must not hide an alarm.
  */
 public final class AlarmBanner extends HBox {
   /** For this long after the alarm changes, a click may have been meant for the previous one. */
@@ -110,14 +111,34 @@ public final class AlarmBanner extends HBox {
         "banner-acknowledge",
         AlarmBoardMsg.ACKNOWLEDGE_KEY,
         name,
-        title.getText(),
+        last == null ? "" : i18n.text(last.line().title()),
         true,
         this::acknowledge);
   }
 
-  /** Keeps the sentence that the alarm has replaced in sight, in small type. */
-  public void showSecondaryText(String sentence) {
-    news.setText(sentence);
+  /**
+   * Shows the headline with the alarm: one in large type, and the other below it.
+   *
+   * @return whether the band's large sentence is that of the headline
+   */
+  public boolean showWith(Headline headline) {
+    AlarmBannerModel model = last;
+    if (model == null || !model.isShown()) {
+      return true;
+    }
+    Text alarm = model.line().title();
+    Optional<Text> gist = headline.gistAbove(model.line());
+    title.setText(i18n.text(gist.orElse(alarm)));
+    news.setText(i18n.text(gist.isPresent() ? alarm : headline.sentence()));
+    whole.setText(title.getText() + "\n" + news.getText());
+    // Good news, such as an election, does not take the colour of the alarm below it.
+    boolean isRed = model.line().priority() == AlarmPriority.CRITICAL && gist.isEmpty();
+    if (!isRed) {
+      getStyleClass().remove("critical");
+    } else if (!getStyleClass().contains("critical")) {
+      getStyleClass().add("critical");
+    }
+    return gist.isPresent();
   }
 
   /** Draws the alarms of this state. */
@@ -126,7 +147,7 @@ public final class AlarmBanner extends HBox {
         AlarmBannerModel.of(latest.visibleAlarms(), latest.nowMicros()).orElse(null);
     AlarmBannerModel before = last;
     last = model;
-    if (model == null) {
+    if (model == null || !model.isShown()) {
       showAdvice(false);
       setShown(false);
     } else if (!model.equals(before)) {
@@ -135,29 +156,24 @@ public final class AlarmBanner extends HBox {
       }
       render();
     }
-    beat.show(nowNanos, model != null && !display.reduceMotionProperty().get());
+    beat.show(nowNanos, isVisible() && !display.reduceMotionProperty().get());
   }
 
   private void render() {
     AlarmBannerModel model = last;
-    if (model == null) {
+    if (model == null || !model.isShown()) {
       return;
     }
     AlarmLine line = model.line();
     mark.show(line.priority(), line.state(), i18n);
     priority.setText(Capitalised.words(i18n.text(line.priority().label())));
-    title.setText(i18n.text(line.title()));
-    whole.setText(title.getText());
+
     since.setText(i18n.text(model.since()));
     when.setText(i18n.text(AlarmBoardMsg.RAISED_AT, Clock.formatAbsolute(line.raisedMicros())));
     show(more, model.more() == null ? "" : i18n.text(model.more()));
     show(flood, model.flood() == null ? "" : i18n.text(model.flood()));
-    getStyleClass().removeAll("critical", "high", "medium", "low", "gone");
-    getStyleClass().add(styleClass(line.priority()));
-    if (line.state() == AlarmState.RETURNED) {
-      getStyleClass().add("gone");
-    }
-    setAccessibleText(priority.getText() + ": " + title.getText() + ", " + since.getText());
+
+    setAccessibleText(priority.getText() + ": " + i18n.text(line.title()) + ", " + since.getText());
     advice.show(line.key(), line);
     setShown(true);
   }
@@ -166,10 +182,6 @@ public final class AlarmBanner extends HBox {
     label.setText(text);
     label.setVisible(!text.isEmpty());
     label.setManaged(!text.isEmpty());
-  }
-
-  private static String styleClass(AlarmPriority priority) {
-    return priority.name().toLowerCase(Locale.ROOT);
   }
 
   private void setShown(boolean shown) {
@@ -190,14 +202,14 @@ public final class AlarmBanner extends HBox {
     }
   }
 
-  /** The displayed alarm, or null while the banner is hidden. */
+  /** The alarm that is acknowledged next, even if it has cleared; null for none. */
   public @Nullable AlarmKey alarm() {
     return last == null ? null : last.line().key();
   }
 
   /** Opens the alarm's guidance. */
   public void openAdvice() {
-    if (last != null) {
+    if (isVisible()) {
       showAdvice(true);
     }
   }

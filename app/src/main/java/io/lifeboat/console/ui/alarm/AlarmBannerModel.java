@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The contents of the alarm banner.
  *
  * @param line the displayed alarm
- * @param since how long the alarm has been active, or that it has cleared
+ * @param since how long the alarm has been active
  * @param more how many more alarms are waiting, or null if none are
  * @param flood the number of recent alarms during a flood, or null
  */
@@ -24,21 +24,21 @@ record AlarmBannerModel(AlarmLine line, Text since, @Nullable Text more, @Nullab
   }
 
   private static AlarmBannerModel of(AlarmLine line, AlarmsView alarms, long nowMicros) {
-    int more = alarms.unacknowledgedCount() - 1;
+    long more =
+        alarms.active().stream()
+            .filter(other -> other.state() == AlarmState.UNACKNOWLEDGED && !other.equals(line))
+            .count();
     return new AlarmBannerModel(
         line,
-        since(line, nowMicros),
+        Text.of(
+            AlarmBoardMsg.BANNER_SINCE,
+            AlarmFormatter.formatDuration(nowMicros - line.raisedMicros())),
         more == 0 ? null : Text.of(AlarmBoardMsg.BANNER_MORE, more),
         alarms.flood() ? Text.of(AlarmBoardMsg.BANNER_FLOOD, alarms.recent()) : null);
   }
 
-  private static Text since(AlarmLine line, long nowMicros) {
-    Long cleared = line.clearedMicros();
-    return line.state() == AlarmState.RETURNED && cleared != null
-        ? Text.of(
-            AlarmBoardMsg.BANNER_GONE, AlarmFormatter.formatDuration(cleared - line.raisedMicros()))
-        : Text.of(
-            AlarmBoardMsg.BANNER_SINCE,
-            AlarmFormatter.formatDuration(nowMicros - line.raisedMicros()));
+  /** A cleared alarm can still be acknowledged, but is not shown. */
+  boolean isShown() {
+    return line.state() == AlarmState.UNACKNOWLEDGED;
   }
 }

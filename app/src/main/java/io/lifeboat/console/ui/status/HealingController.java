@@ -76,18 +76,20 @@ public final class HealingController {
     HealingProcedure current = healing;
     if (current != null) {
       current.nextCommands(state, now).forEach(actions::submit);
-      report =
-          new Headline(
-              current.isFinished() ? current.report(state) : current.progress(state),
-              state.nowMicros(),
-              current.isFinished() && !current.isNormal(state),
-              current.isFinished() ? current.suggestedCommand(state) : null);
+      report = current.headline(state, state.nowMicros());
       if (current.isFinished()) {
         healing = null;
         finished = current;
         clearsUntilNanos = now + CLEARING_NANOS;
       }
-    } else if (clearsUntilNanos != 0) {
+      return;
+    }
+    if (finished != null && report != null && report.abnormal()) {
+      // What remains may end by itself, or through the offered command.
+      report = finished.headline(state, Objects.requireNonNull(report.atMicros()));
+      clearsUntilNanos = report.abnormal() ? clearsUntilNanos : now + CLEARING_NANOS;
+    }
+    if (clearsUntilNanos != 0) {
       acknowledge(state, now);
     }
   }
@@ -117,7 +119,8 @@ public final class HealingController {
         finished != null
             && reported != null
             && shown.nowMicros() >= reported
-            && finished.isNormal(shown) == mine.abnormal();
+            && !mine.abnormal()
+            && !finished.isNormal(shown);
     if (healing == null && (replaced || outdated)) {
       report = null;
       return latest;

@@ -1,8 +1,14 @@
 package io.lifeboat.console.ui.status;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
@@ -34,8 +40,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /**
  * The band above every page. Its first row says whether the service is up, who leads, how many more
- * may fail and whether anything was lost. Its second row has one sentence and one action, which an
- * alarm takes until it is acknowledged.
+ * may fail and whether anything was lost. Its second row has one sentence and one action, which it
+ * shares with an active alarm until it is acknowledged.
  */
 public final class StatusBand extends VBox {
   private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
@@ -154,7 +160,7 @@ public final class StatusBand extends VBox {
     show(StatusModel.of(shown));
     headline.show(news, shown);
     alarm.show(display.latest(), nowNanos);
-    alarm.showSecondaryText(alarm.isVisible() ? i18n.text(news.sentence()) : "");
+    Command offer = alarm.showWith(news) ? news.offer() : null;
     Text notNow =
         display.frozenProperty().get()
             ? Text.of(UiMsg.FROZEN_MARK, display.lagMicros() / 1_000_000L)
@@ -165,7 +171,9 @@ public final class StatusBand extends VBox {
     heal.setManaged(heal.isVisible());
     ActionItem all = actions.healAll();
     heal.show(i18n.text(all.name()), i18n.text(all.statusText()), all.isPossible());
-    action.offer(alarm.isVisible() ? alarm.acknowledgement() : suggestedAction(news.offer()));
+    // A trainee must also acknowledge the alarms that have cleared.
+    boolean waits = alarm.isVisible() || (shown.ledger().hidden() && alarm.alarm() != null);
+    action.offer(waits && offer == null ? alarm.acknowledgement() : suggestedAction(offer));
   }
 
   private void show(StatusModel model) {
@@ -191,10 +199,17 @@ public final class StatusBand extends VBox {
       return null;
     }
     ActionItem item = actions.item("headline-offer", command);
+    Text name =
+        switch (command) {
+          case RebuildNode(NodeId node) -> Text.of(CommandMsg.ACTION_REPAIR, node);
+          case SwitchCommand.ActivatePolicy _ -> Text.of(HealingMsg.RESET_POLICY);
+          case OperatorCommand.SetWorkload _ -> Text.of(HealingMsg.RESET_LOAD);
+          default -> item.name();
+        };
     return new SteadyButton.Offer(
         item.id(),
         command,
-        i18n.text(item.name()),
+        i18n.text(name),
         i18n.text(item.statusText()),
         item.isPossible(),
         () -> actions.submit(command));

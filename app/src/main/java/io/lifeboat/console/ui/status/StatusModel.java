@@ -1,5 +1,8 @@
 package io.lifeboat.console.ui.status;
 
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.BreakerState;
+import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -9,7 +12,9 @@ import io.lifeboat.console.application.state.RunView;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.state.headline.WriteCount;
+import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -115,12 +120,22 @@ record StatusModel(
   }
 
   private static StateLabel servingLabel(ConsoleState state) {
-    if (state.degradation().isDegraded()) {
+    if (WriteRefusal.of(state).isPresent()) {
+      return new StateLabel(Text.of(HeadlineMsg.STATE_NO_WRITES), Tone.DOWN);
+    }
+    // Damage comes first, because a policy may degrade the service in response to it.
+    Fact.ReplicasDiffer difference = state.detection().difference();
+    if (state.members().all().stream().anyMatch(state.detection()::isDamaged)
+        || (difference != null && difference.suspects().isEmpty())) {
+      return new StateLabel(Tone.RISK, FrameMsg.STATE_AT_RISK);
+    }
+    BreakerView breaker = state.degradation().gateway().breaker();
+    if (state.degradation().isDegraded()
+        || (breaker != null && breaker.state() == BreakerState.OPEN)) {
       return new StateLabel(Tone.RISK, FrameMsg.STATE_DEGRADED);
     }
-    boolean damaged = state.members().all().stream().anyMatch(state.detection()::isDamaged);
     return state.service().status() == ServiceStatus.DEGRADED
-            || damaged
+            || !state.logs().disks().isEmpty()
             || state.safety().hasViolation()
         ? new StateLabel(Tone.RISK, FrameMsg.STATE_AT_RISK)
         : new StateLabel(Tone.NORMAL, FrameMsg.STATE_UP);

@@ -65,6 +65,7 @@ class AlarmBoardTest {
             List.of(
                 line(AlarmKind.STALE_LEADER, 1, AlarmState.ACKNOWLEDGED),
                 line(AlarmKind.STALE_LEADER, 2, AlarmState.UNACKNOWLEDGED),
+                line(AlarmKind.REPLICA_LAGGING, 4, AlarmState.UNACKNOWLEDGED),
                 line(AlarmKind.REPLICA_LAGGING, 3, AlarmState.RETURNED)),
             false);
 
@@ -77,12 +78,11 @@ class AlarmBoardTest {
   }
 
   @Test
-  void clearedAlarmShowsDuration() {
+  void clearedAlarmIsNotShown() {
     AlarmsView alarms =
         view(List.of(line(AlarmKind.REPLICA_LAGGING, 3, AlarmState.RETURNED)), false);
 
-    assertThat(text(AlarmBannerModel.of(alarms, 99_000_000).orElseThrow().since()))
-        .isEqualTo("cleared, lasted 4 s");
+    assertThat(AlarmBannerModel.of(alarms, 99_000_000).orElseThrow().isShown()).isFalse();
   }
 
   @ParameterizedTest

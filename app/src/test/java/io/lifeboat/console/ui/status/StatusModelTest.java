@@ -3,17 +3,25 @@ package io.lifeboat.console.ui.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.DigestGroup;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillReducer;
 import io.lifeboat.console.ui.status.StatusModel.Tone;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,5 +98,60 @@ class StatusModelTest {
   void lossIsUnknownAfterSafetyViolation() {
     Facts twoLeadersOfOneTerm = serving(5).add(new Fact.WritesCounted(10, 0L)).ready(2, 1);
     assertThat(writes(twoLeadersOfOneTerm)).isEqualTo("10 written · lost: not known");
+  }
+
+  @Test
+  void idleClusterThatWouldRefuseWritesIsNotUp() {
+    assertThat(row(Facts.healthy(3))).startsWith("Up");
+    assertThat(row(Facts.healthy(3).cut(NodeId.CLIENT, NodeId.of(2)))).startsWith("Up");
+    assertThat(row(Facts.healthy(3).cut(NodeId.CLIENT, NodeId.of(1)))).startsWith("No writes");
+    assertThat(row(Facts.healthyEtcd(3).add(new Fact.SpaceAlarm(true, 1)))).startsWith("No writes");
+    assertThat(
+            row(
+                Facts.healthy(3)
+                    .add(
+                        new Fact.TreatmentsChanged(
+                            Degradations.table(ServiceLevel.MAINTENANCE),
+                            Degradations.health(true, 1)))))
+        .startsWith("No writes");
+  }
+
+  @Test
+  void traineeSeesWrongReplicaUntilItsRepairButNoViolation() {
+    NodeId wrong = NodeId.of(3);
+    Facts facts =
+        serving(3)
+            .pause(5_000)
+            .add(new Fact.WritesCounted(10, 0L))
+            .fault("f1", FaultKind.STATE, 3, FaultPhase.VERIFIED, null)
+            .digest(1, 9, "aaaa")
+            .digest(3, 9, "bbbb");
+    assertThat(english(StatusModel.of(seenByTrainee(facts)).state())).isEqualTo("Up");
+
+    facts.add(
+        new Fact.ReplicasDiffer(
+            9,
+            List.of(
+                new DigestGroup("aaaa", List.of(NodeId.of(1), NodeId.of(2))),
+                new DigestGroup("bbbb", List.of(wrong))),
+            List.of(wrong)));
+    Headline headline = Headline.of(seenByTrainee(facts));
+    assertThat(english(headline.sentence())).isEqualTo("n3 holds different data. n1 and n2 agree.");
+    assertThat(headline.offer()).isNull();
+
+    facts.add(new Fact.ReplicasAgree(12, "cccc", List.of(NodeId.of(1), NodeId.of(2), wrong)));
+    assertThat(english(Headline.of(seenByTrainee(facts)).sentence()))
+        .startsWith("The replicas agree again.");
+    StatusModel repaired = StatusModel.of(seenByTrainee(facts));
+    assertThat(english(repaired.state())).isEqualTo("Up");
+    assertThat(english(repaired.writes())).isEqualTo("10 written · 0 lost");
+  }
+
+  private static ConsoleState seenByTrainee(Facts facts) {
+    DrillReducer drill = DrillReducer.initial();
+    for (FactRecord record : facts.records()) {
+      drill = drill.next(record);
+    }
+    return drill.traineeState();
   }
 }

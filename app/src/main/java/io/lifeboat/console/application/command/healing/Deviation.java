@@ -10,12 +10,10 @@ import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
-import io.lifeboat.console.application.state.DetectionView.RepairView;
 import io.lifeboat.console.application.state.NodeView;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +38,8 @@ record Deviation(Kind kind, String what, Command command) {
     DOWN,
     SWITCH,
     LEVEL,
-    DAMAGE
+    DAMAGE,
+    DIFFERENCE
   }
 
   /** Whether both concern the same thing. The command may differ in a name or a reason. */
@@ -86,19 +85,15 @@ record Deviation(Kind kind, String what, Command command) {
       all.add(new Deviation(Kind.LEVEL, "", new ChooseLevel(null, by, reason, null, false)));
     }
     for (NodeView node : state.nodes()) {
-      if (state.isDamaged(node) || isUnderRepair(node.node(), state)) {
+      if (state.isDamaged(node) || state.isUnderRepair(node.node())) {
         all.add(new Deviation(Kind.DAMAGE, node.node().toString(), new RebuildNode(node.node())));
       }
     }
+    // A comparison confirms the repairs, or finds the replica that still needs one.
+    if (all.stream().noneMatch(each -> each.kind == Kind.DAMAGE)
+        && (state.detection().difference() != null || state.hasDifferentDigests())) {
+      all.add(new Deviation(Kind.DIFFERENCE, "", new OperatorCommand.CompareReplicas()));
+    }
     return all;
-  }
-
-  /**
-   * A node leaves the cluster during a rebuild, so the cluster is not back to normal until it
-   * rejoins.
-   */
-  static boolean isUnderRepair(NodeId node, ConsoleState state) {
-    RepairView repair = state.detection().repairs().get(node);
-    return repair != null && repair.last().phase() == RepairPhase.STARTED;
   }
 }

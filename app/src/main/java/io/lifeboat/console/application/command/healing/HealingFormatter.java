@@ -1,11 +1,6 @@
 package io.lifeboat.console.application.command.healing;
 
-import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.command.healing.Deviation.Kind;
-import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.NodeView;
-import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -31,6 +26,9 @@ final class HealingFormatter {
     addIfPresent(Kind.CERTIFICATES, HealingMsg.DO_RENEW, all, parts);
     addForEachNode(Kind.DOWN, HealingMsg.DO_START, all, parts);
     addForEachNode(Kind.DAMAGE, HealingMsg.DO_REBUILD, all, parts);
+    if (!has(Kind.DAMAGE, all)) {
+      addIfPresent(Kind.DIFFERENCE, HealingMsg.DO_COMPARE, all, parts);
+    }
     long switches = all.stream().filter(each -> each.kind() == Kind.SWITCH).count();
     if (switches > 0) {
       parts.add(Text.of(HealingMsg.DO_SWITCHES, switches));
@@ -50,30 +48,9 @@ final class HealingFormatter {
     addIfPresent(Kind.CERTIFICATES, HealingMsg.LEFT_CERTIFICATES, all, parts);
     addForEachNode(Kind.DOWN, HealingMsg.LEFT_DOWN, all, parts);
     addForEachNode(Kind.DAMAGE, HealingMsg.LEFT_DAMAGE, all, parts);
+    addIfPresent(Kind.DIFFERENCE, HealingMsg.LEFT_DIFFERENCE, all, parts);
     addIfPresent(Kind.SWITCH, HealingMsg.LEFT_SWITCHES, all, parts);
     addIfPresent(Kind.LEVEL, HealingMsg.LEFT_LEVEL, all, parts);
-    return parts;
-  }
-
-  /** What keeps the cluster from being normal, although no command of healing changes it. */
-  static List<Text> describeUnresolved(ConsoleState state) {
-    List<Text> parts = new ArrayList<>();
-    ServiceView service = state.service();
-    if (service.leader() == null || !service.leaderReady()) {
-      parts.add(Text.of(HealingMsg.LEFT_NO_LEADER));
-    } else if (service.downSinceMicros() != null) {
-      parts.add(Text.of(HealingMsg.LEFT_UNSERVED));
-    }
-    for (NodeView node : state.nodes()) {
-      boolean joining = node.status() == NodeStatus.STARTING || node.role() == Role.PROMOTABLE;
-      if (node.canParticipate() && node.unreachable()) {
-        if (!state.run().surroundings().silent().contains(node.node())) {
-          parts.add(Text.of(HealingMsg.LEFT_SILENT, node.node()));
-        }
-      } else if (joining && node.status().isUp()) {
-        parts.add(Text.of(HealingMsg.LEFT_JOINING, node.node()));
-      }
-    }
     return parts;
   }
 

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmState;
+import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -87,9 +88,14 @@ public final class HealingProcedure {
         return List.of();
       }
     }
-    // "Normal" needs a leader that serves, and every member.
-    over = late || !left.isEmpty() || HealingFormatter.describeUnresolved(state).isEmpty();
+    over = late || !left.isEmpty() || !isRecovering(state);
     return List.of();
+  }
+
+  /** If nothing was wrong that healing could change, the symptoms have no reason to end. */
+  private boolean isRecovering(ConsoleState state) {
+    return !Symptoms.ofNodes(state).isEmpty()
+        || (!given.isEmpty() && Symptoms.ofService(state).isPresent());
   }
 
   private List<Deviation> remainingDeviations(ConsoleState state) {
@@ -127,8 +133,7 @@ public final class HealingProcedure {
 
   private boolean hasFailed(Deviation each, ConsoleState state) {
     // An automatic repair may have come first.
-    if (each.command() instanceof RebuildNode(NodeId node)
-        && Deviation.isUnderRepair(node, state)) {
+    if (each.command() instanceof RebuildNode(NodeId node) && state.isUnderRepair(node)) {
       return false;
     }
     return state.commands().stream()
@@ -145,10 +150,9 @@ public final class HealingProcedure {
     return over;
   }
 
-  /** Whether a leader serves, every member answers, and nothing is left to heal. */
+  /** Whether a leader serves, every member answers, and no alarm or deviation is left. */
   public boolean isNormal(ConsoleState state) {
-    return remainingDeviations(state).isEmpty()
-        && HealingFormatter.describeUnresolved(state).isEmpty();
+    return remainingDeviations(state).isEmpty() && Symptoms.of(state).isEmpty();
   }
 
   /** The cleared alarms that only need an acknowledgement, for problems that are solved now. */
@@ -165,7 +169,7 @@ public final class HealingProcedure {
   /** Describes what healing would do in this state. */
   public static Text plan(ConsoleState state) {
     List<Deviation> all = Deviation.of(state, "");
-    List<Text> unsettled = HealingFormatter.describeUnresolved(state);
+    List<Text> unsettled = Symptoms.of(state);
     if (all.isEmpty() && !unsettled.isEmpty()) {
       return Text.of(HealingMsg.PLAN_WAIT, unsettled);
     }
@@ -183,26 +187,46 @@ public final class HealingProcedure {
           ? Text.of(wasNormal ? HealingMsg.DONE_NOTHING : HealingMsg.DONE_BY_ITSELF)
           : Text.of(HealingMsg.DONE, HealingFormatter.describeCompleted(done, faults));
     }
-    List<Text> open = new ArrayList<>(HealingFormatter.describeRemaining(left));
-    open.addAll(HealingFormatter.describeUnresolved(state));
+    List<Text> open = describeRemaining(state);
     return done.isEmpty()
         ? Text.of(HealingMsg.LEFT_ONLY, open)
         : Text.of(HealingMsg.LEFT, HealingFormatter.describeCompleted(done, faults), open);
   }
 
-  /** One sentence about the current step. */
-  public Text progress(ConsoleState state) {
+  private Text progress(ConsoleState state) {
     List<Deviation> open =
         remainingDeviations(state).stream().filter(each -> contains(given, each)).toList();
     List<Text> steps =
         HealingFormatter.describeRemaining(open.isEmpty() ? remainingDeviations(state) : open);
-    return Text.of(
-        HealingMsg.UNDER_WAY, steps.isEmpty() ? HealingFormatter.describeUnresolved(state) : steps);
+    return Text.of(HealingMsg.UNDER_WAY, steps.isEmpty() ? Symptoms.of(state) : steps);
   }
 
-  /** The suggested action for the first remaining problem; null when everything is normal. */
+  /** The suggested action for the first remaining problem; null for none. */
   public @Nullable Command suggestedCommand(ConsoleState state) {
     List<Deviation> left = remainingDeviations(state);
-    return left.isEmpty() ? null : left.getFirst().command();
+    return left.isEmpty() ? Symptoms.remedy(state) : left.getFirst().command();
+  }
+
+  /** The current step, or the result with the way back. */
+  public Headline headline(ConsoleState state, long atMicros) {
+    if (!over) {
+      return new Headline(progress(state), atMicros, false, null);
+    }
+    if (isNormal(state)) {
+      return new Headline(report(state), atMicros, false, null);
+    }
+    return new Headline(
+        report(state),
+        atMicros,
+        true,
+        suggestedCommand(state),
+        Text.of(HealingMsg.LEFT_ONLY, describeRemaining(state)));
+  }
+
+  private List<Text> describeRemaining(ConsoleState state) {
+    List<Text> open =
+        new ArrayList<>(HealingFormatter.describeRemaining(remainingDeviations(state)));
+    open.addAll(Symptoms.of(state));
+    return open;
   }
 }

@@ -45,11 +45,17 @@ final class FailoverHeadline {
         elected == null || elected < LEAST_SHOWN_MS
             ? Text.of(HeadlineMsg.ELECTED_UNTIMED, winner)
             : Text.of(HeadlineMsg.ELECTED, winner, elected / 1_000);
+
+    boolean refused = WriteRefusal.of(state).isPresent();
     return new Headline(
-        Wording.joinSentences(how, won, describeWrites(failover, state)),
+        Wording.joinSentences(
+            how,
+            won,
+            refused ? ServiceHeadline.describeEffect(state) : describeWrites(failover, state)),
         failover.startedAtMicros(),
-        false,
-        null);
+        refused,
+        null,
+        refused ? null : won);
   }
 
   private static Text describeCause(Failover failover, ConsoleState state) {

@@ -17,6 +17,9 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.InjectedDamage;
 import io.lifeboat.console.application.state.NodeView;
+import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
@@ -35,9 +38,14 @@ import org.jspecify.annotations.Nullable;
  * @param atMicros when it happened, on the fact clock; null before the first event
  * @param abnormal whether the cluster still has a problem because of it
  * @param offer a command that helps, or null
+ * @param gist the part that says more than the alarms of the same moment, or null
  */
 public record Headline(
-    Text sentence, @Nullable Long atMicros, boolean abnormal, @Nullable Command offer) {
+    Text sentence,
+    @Nullable Long atMicros,
+    boolean abnormal,
+    @Nullable Command offer,
+    @Nullable Text gist) {
 
   /** Events this soon after a failover are its consequences. */
   private static final long AFTERMATH_MICROS = 2_000_000;
@@ -48,12 +56,31 @@ public record Headline(
   /** An outage that starts this long after an event has another cause. */
   private static final long UNRELATED_MICROS = 15_000_000;
 
+  /** For this long, an event is shown instead of a problem that began before it. */
+  private static final long NEWS_MICROS = 10_000_000;
+
+  public Headline(
+      Text sentence, @Nullable Long atMicros, boolean abnormal, @Nullable Command offer) {
+    this(sentence, atMicros, abnormal, offer, null);
+  }
+
+  /** The large sentence while this alarm waits; empty if that is the alarm's own title. */
+  public Optional<Text> gistAbove(AlarmLine alarm) {
+    AlarmKind kind = alarm.key().kind();
+    return atMicros == null
+            || alarm.raisedMicros() > atMicros + UNRELATED_MICROS
+            || kind == AlarmKind.SAFETY_BROKEN
+            || kind == AlarmKind.CANNOT_TELL
+        ? Optional.empty()
+        : Optional.ofNullable(gist);
+  }
+
   /** The headline for this state. A trainee must find the remedy, so gets no offer. */
   public static Headline of(ConsoleState state) {
     if (state.phase() == Phase.BLANK || state.phase() == Phase.STARTING) {
       return ofStartup(state);
     }
-    Headline news = ofLatestCause(state);
+    Headline news = ofPresent(state);
     if (state.ledger().hidden()) {
       return news.withSuggestedCommand(null);
     }
@@ -64,7 +91,25 @@ public record Headline(
   }
 
   private Headline withSuggestedCommand(@Nullable Command command) {
-    return new Headline(sentence, atMicros, abnormal, command);
+    return new Headline(sentence, atMicros, abnormal, command, gist);
+  }
+
+  private static Headline ofPresent(ConsoleState state) {
+    Headline news = ofLatestCause(state);
+    if (state.service().status() == ServiceStatus.DOWN) {
+      return new Headline(news.sentence, news.atMicros, news.abnormal, news.offer);
+    }
+    return DifferenceHeadline.of(state)
+        .filter(problem -> !news.interrupts(problem, state))
+        .orElse(news);
+  }
+
+  private boolean interrupts(Headline problem, ConsoleState state) {
+    return atMicros != null
+        && problem.atMicros != null
+        && atMicros > problem.atMicros + AFTERMATH_MICROS
+        && state.nowMicros() < atMicros + NEWS_MICROS
+        && !Objects.equals(offer, problem.offer);
   }
 
   /** The latest of all causes. A fault starts before its effects, which say more about it. */
@@ -119,7 +164,10 @@ public record Headline(
   }
 
   private static Headline ofNormalState(ConsoleState state) {
-    boolean abnormal = state.service().leader() == null || ServiceHeadline.isUnserved(state);
+    boolean abnormal =
+        state.service().leader() == null
+            || ServiceHeadline.isUnserved(state)
+            || WriteRefusal.of(state).isPresent();
     return new Headline(ServiceHeadline.describeLeader(state), null, abnormal, null);
   }
 
@@ -239,6 +287,16 @@ public record Headline(
                           && (asked.command() instanceof OperatorCommand.AddNode
                               || asked.command() instanceof OperatorCommand.ReplaceNode));
       what = isNew ? what : Text.of(HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
+    } else if (what.key() == DetectionMsg.REPAIR_COMPLETED
+        || what.key() == DetectionMsg.REPAIR_COMPLETED_AFTER) {
+      what = Text.of(HeadlineMsg.REPAIRED, what.arguments().getFirst());
+    } else if (DifferenceHeadline.hasEnded(event, state.detection())) {
+      return new Headline(
+          Wording.joinSentences(
+              Text.of(HeadlineMsg.AGREE_AGAIN), ServiceHeadline.describeEffect(state)),
+          event.atMicros(),
+          false,
+          null);
     } else if (what.key() == DetectionMsg.DAMAGE_FOUND) {
       what = Text.of(HeadlineMsg.DAMAGE_FOUND, what.arguments().getFirst());
     } else if (event.category() == Category.LINK && event.weight() != Severity.NORMAL) {

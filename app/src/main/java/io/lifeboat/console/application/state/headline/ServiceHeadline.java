@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.ServiceView;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
+import java.util.Optional;
 
 /** Says how the cluster is doing at this moment. */
 final class ServiceHeadline {
@@ -24,7 +25,9 @@ final class ServiceHeadline {
   /** Who leads, for a headline without an event. */
   static Text describeLeader(ConsoleState state) {
     NodeId leader = state.service().leader();
-    if (leader == null || (!isUnserved(state) && isCutFromClients(leader, state))) {
+    if (leader == null
+        || (!isUnserved(state)
+            && (isCutFromClients(leader, state) || WriteRefusal.of(state).isPresent()))) {
       return describeEffect(state);
     }
     return isUnserved(state)
@@ -32,7 +35,7 @@ final class ServiceHeadline {
         : Text.of(HeadlineMsg.NORMAL, leader, runningCount(state), state.members().all().size());
   }
 
-  private static boolean isCutFromClients(NodeId leader, ConsoleState state) {
+  static boolean isCutFromClients(NodeId leader, ConsoleState state) {
     return !state.topology().isLinked(NodeId.CLIENT, leader);
   }
 
@@ -60,6 +63,10 @@ final class ServiceHeadline {
     }
     if (isCutFromClients(leader, state)) {
       return Text.of(HeadlineMsg.CLIENTS_CUT, leader);
+    }
+    Optional<WriteRefusal> refusal = WriteRefusal.of(state);
+    if (refusal.isPresent()) {
+      return Text.of(HeadlineMsg.NO_WRITES, refusal.get().reason());
     }
     if (!service.marginKnown() || service.status() == ServiceStatus.UNKNOWN) {
       return Text.of(HeadlineMsg.ELECTED_UNTIMED, leader);

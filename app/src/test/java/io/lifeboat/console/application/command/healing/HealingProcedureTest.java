@@ -147,7 +147,7 @@ class HealingProcedureTest {
         .isEqualTo("Not healed: no leader is ready.");
     assertThat(english(HealingProcedure.plan(leaderless.state()))).contains("no leader is ready");
     assertThat(english(healing.report(leaderless.ready(2, 2).state())))
-        .isEqualTo("Back to normal. The cluster recovered on its own.");
+        .isEqualTo("Back to normal.");
   }
 
   @Test
@@ -173,5 +173,22 @@ class HealingProcedureTest {
 
     assertThat(healing.nextCommands(down.add(new Fact.NodeQuarantined(N2, "lost")).state(), 3))
         .containsExactly(new RebuildNode(N2));
+  }
+
+  @Test
+  void namesWhatNoCommandHeals() {
+    assertThat(reportOn(Facts.healthyEtcd(3).add(new Fact.SpaceAlarm(true, 1))))
+        .isEqualTo("Not healed: etcd is out of space.");
+    assertThat(reportOn(Facts.healthy(3).add(new Fact.LeaderElected(N2, 1))))
+        .isEqualTo("Not healed: Election Safety is broken (only a new cluster clears this).");
+    assertThat(reportOn(Facts.healthy(3).add(new Fact.DiskLatency(N2, true, 900))))
+        .startsWith("Not healed: the alarm");
+  }
+
+  private static String reportOn(Facts facts) {
+    HealingProcedure healing =
+        new HealingProcedure(facts.state(), "", false, (command, now) -> true, 0);
+    assertThat(healing.nextCommands(facts.state(), 1)).isEmpty();
+    return english(healing.headline(facts.state(), 0).sentence());
   }
 }

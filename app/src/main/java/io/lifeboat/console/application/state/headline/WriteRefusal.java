@@ -1,0 +1,70 @@
+package io.lifeboat.console.application.state.headline;
+
+import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.text.HeadlineMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import java.util.Optional;
+
+/** Why no write is accepted although a leader is ready. It is known without any load. */
+public enum WriteRefusal {
+  NO_SPACE(HeadlineMsg.REFUSED_NO_SPACE),
+  CLIENTS_CUT(HeadlineMsg.REFUSED_CLIENTS_CUT),
+  OPERATOR(HeadlineMsg.REFUSED_OPERATOR),
+  POLICY(HeadlineMsg.REFUSED_POLICY);
+
+  private final HeadlineMsg reason;
+
+  WriteRefusal(HeadlineMsg reason) {
+    this.reason = reason;
+  }
+
+  /** The reason as a part of a sentence. */
+  public Text reason() {
+    return Text.of(reason);
+  }
+
+  public static Optional<WriteRefusal> of(ConsoleState state) {
+    NodeId leader = state.service().leader();
+    if (leader == null || !state.service().leaderReady()) {
+      return Optional.empty();
+    }
+    if (state.run().surroundings().etcd().isOutOfSpace()) {
+      return Optional.of(NO_SPACE);
+    }
+    if (ServiceHeadline.isCutFromClients(leader, state) && state.client().writesPerSecond() == 0) {
+      return Optional.of(CLIENTS_CUT);
+    }
+    return ofGateway(state.degradation());
+  }
+
+  private static Optional<WriteRefusal> ofGateway(DegradationView view) {
+    List<ClassTreatment> writes =
+        view.treatments().stream().filter(each -> each.kind() == RequestKind.WRITE).toList();
+    if (writes.isEmpty() || !writes.stream().allMatch(WriteRefusal::isRefused)) {
+      return Optional.empty();
+    }
+    if (writes.stream()
+        .anyMatch(
+            each ->
+                each.cause() == TreatmentCause.SWITCH || each.cause() == TreatmentCause.LEVEL)) {
+      return Optional.of(OPERATOR);
+    }
+    // For a moment after an election, the table is still the one for a cluster without a leader.
+    Health health = view.health().latest();
+    return health == null || (health.hasQuorum() && health.leaderKnown())
+        ? Optional.of(POLICY)
+        : Optional.empty();
+  }
+
+  private static boolean isRefused(ClassTreatment writes) {
+    return writes.treatment() == Treatment.READ_ONLY || writes.treatment() == Treatment.SHED;
+  }
+}

@@ -1,0 +1,105 @@
+package io.lifeboat.console.gui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.model.PolicySource;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.text.Language;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The band on a real cluster shows the present. */
+@Tag("slow")
+class StatusBandTest extends GuiTest {
+  private EmbeddedCluster cluster;
+
+  @BeforeEach
+  void openOnServingCluster() throws Exception {
+    cluster =
+        new EmbeddedCluster(
+            ClusterConfig.defaults(7)
+                .withTolerance(ToleranceLevel.MEDIUM)
+                .withSize(5)
+                .withPolicy(
+                    BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA)));
+    open(cluster, 1280, 640);
+    onFx(
+        () -> {
+          stage().setMinHeight(0);
+          return null;
+        });
+    size(1280, 640);
+    awaitUp();
+  }
+
+  @Test
+  void wrongReplicaTakesBandUntilItsRepair() throws Exception {
+    click("quick-damage-data");
+    await(
+        "the difference",
+        () ->
+            largeSentence()
+                .matches("n. holds a different value for “price”. n., n., n. and n. agree."));
+    await("the offer", () -> textOf("headline-offer").startsWith("Repair n"));
+    shots("differs");
+    click("headline-offer");
+    hover("status-leader");
+    await(
+        "the repair",
+        () -> state().detection().difference() == null && state().service().voters() == 5);
+    awaitUp();
+    assertThat(state().safety().hasViolation()).isFalse();
+    shots("repaired");
+  }
+
+  @Test
+  void electionStandsAboveAlarm() throws Exception {
+    click("quick-kill-leader");
+    hover("status-leader");
+    await("the alarm", () -> isThere("alarm-banner") && textOf("banner-news").contains("is down"));
+    await("the election", () -> largeSentence().contains("was elected after"));
+    shots("failover");
+  }
+
+  @Test
+  void healAllOffersWayBackFromPolicy() throws Exception {
+    String script = "function decide(r, h) return r.kind == 'WRITE' and 'SHED' or 'FULL' end";
+    cluster.submit(
+        new SwitchCommand.ActivatePolicy(
+            PolicySource.of("closed", PolicyLanguage.LUA, script), "Ada"));
+    await("the alarm", () -> isThere("alarm-banner") && textOf("status-state").equals("No writes"));
+    press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.H);
+    await("the report", () -> largeSentence().equals("Not healed: the policy refuses all writes."));
+    shots("policy");
+    click("headline-offer");
+    awaitUp();
+    await("the end", () -> largeSentence().equals("Back to normal."));
+  }
+
+  private void awaitUp() {
+    await(
+        "a calm band",
+        () ->
+            textOf("status-state").equals("Up")
+                && textOf("status-writes").endsWith("0 lost")
+                && !isThere("alarm-banner"));
+  }
+
+  private String largeSentence() {
+    return textOf(isThere("alarm-banner") ? "banner-title" : "headline");
+  }
+
+  private void shots(String name) throws Exception {
+    shot("band-" + name + "-en");
+    language(Language.CHINESE);
+    shot("band-" + name + "-zh");
+    language(Language.ENGLISH);
+  }
+}
