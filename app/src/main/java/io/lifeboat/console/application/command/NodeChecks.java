@@ -122,8 +122,11 @@ final class NodeChecks {
                     : wrongState(FactsMsg.CANNOT_NOT_LEADING, node));
   }
 
-  /** Only a running voter can become a candidate. */
+  /** Only a running voter that does not lead can become a candidate. */
   static Availability checkCandidacy(NodeView node, ConsoleState state) {
+    if (node.node().equals(state.service().leader())) {
+      return wrongState(FactsMsg.CANNOT_LEADS_ALREADY, node);
+    }
     return requireRunning(node)
         .andThen(
             () ->
