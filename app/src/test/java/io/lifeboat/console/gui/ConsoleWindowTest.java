@@ -290,7 +290,7 @@ class ConsoleWindowTest extends GuiTest {
 
     press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.H);
     await("the report", () -> textOf("headline").startsWith("Back to normal: one fault reverted"));
-    assertThat(textOf("headline")).contains("n3 rebuilt");
+    assertThat(textOf("headline")).contains("n3 repaired");
     assertThat(cluster.asked())
         .contains(new HealAll(""), new RearmFaults(), new RebuildNode(NodeId.of(3)));
     press(KeyCode.DIGIT3);

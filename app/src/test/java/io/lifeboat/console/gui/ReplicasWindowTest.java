@@ -100,6 +100,20 @@ class ReplicasWindowTest extends GuiTest {
   }
 
   @Test
+  void oneClickOnTheStripShowsTheWrongValue() {
+    click("show-files");
+    click("show-cluster");
+    click("quick-damage-data");
+    await(
+        "900 next to 100",
+        () -> row("value-n%d-0").stream().filter(value -> value.startsWith("900")).count() == 1);
+    click("heal-all");
+    awaitAgreement();
+    awaitText("status-state", "Up");
+    awaitText("status-writes", "0 lost");
+  }
+
+  @Test
   void writeReachesTheOtherSideOfAPartitionWhenItHeals() throws Exception {
     enter("write-key", "colour");
     awaitText("hand-answer", "No such key: colour");

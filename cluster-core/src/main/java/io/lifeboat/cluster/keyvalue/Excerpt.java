@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.keyvalue;
 
+import io.lifeboat.cluster.model.KeySample;
 import java.util.List;
 import java.util.Map;
 
@@ -15,7 +16,6 @@ public record Excerpt(
     long index, long keyCount, Map<String, Versioned> values, List<String> listed) {
   public static final int KEYS_PER_PREFIX = 8;
   public static final int MAX_KEY_CHARS = 256;
-  private static final int MAX_VALUE_CHARS = 24;
 
   /** What to take, as of which index. */
   public record Query(long index, List<String> keys, List<String> prefixes) {}
@@ -24,15 +24,7 @@ public record Excerpt(
     return key.length() <= MAX_KEY_CHARS && !key.startsWith(KeyValueEntry.SETTINGS_PREFIX);
   }
 
-  public static String shorten(String value) {
-    if (value.length() <= MAX_VALUE_CHARS) {
-      return value;
-    }
-    boolean splitsPair = Character.isHighSurrogate(value.charAt(MAX_VALUE_CHARS - 1));
-    return value.substring(0, MAX_VALUE_CHARS - (splitsPair ? 1 : 0)) + "…";
-  }
-
   public static Versioned shorten(Versioned entry) {
-    return new Versioned(shorten(entry.value()), entry.version(), entry.revision());
+    return new Versioned(KeySample.shorten(entry.value()), entry.version(), entry.revision());
   }
 }

@@ -5,6 +5,8 @@ import java.util.Optional;
 
 /** What the replicas hold for one key. A replica that is in no group has no value. */
 public record KeySample(String key, List<Held> values) {
+  private static final int MAX_VALUE_CHARS = 24;
+
   public KeySample {
     values = List.copyOf(values);
   }
@@ -19,6 +21,15 @@ public record KeySample(String key, List<Held> values) {
     public Held {
       nodes = List.copyOf(nodes);
     }
+  }
+
+  /** A value as a sample holds it. */
+  public static String shorten(String value) {
+    if (value.length() <= MAX_VALUE_CHARS) {
+      return value;
+    }
+    boolean splitsPair = Character.isHighSurrogate(value.charAt(MAX_VALUE_CHARS - 1));
+    return value.substring(0, MAX_VALUE_CHARS - (splitsPair ? 1 : 0)) + "…";
   }
 
   public Optional<Held> heldBy(NodeId node) {

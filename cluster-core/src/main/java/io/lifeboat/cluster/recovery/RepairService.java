@@ -180,7 +180,8 @@ public final class RepairService {
       return refused;
     }
     if (endsDispute) {
-      arbiter.decideAgainst(slot.node);
+      // No other wrong replica may become the source of the repair.
+      arbiter.disputed().stream().filter(injected::isStateDamaged).forEach(arbiter::decideAgainst);
       states.tick();
     }
     Long found = foundMicros(slot.node);

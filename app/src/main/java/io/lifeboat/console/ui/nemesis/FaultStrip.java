@@ -21,6 +21,7 @@ public final class FaultStrip extends HBox {
   private final I18n i18n;
   private final Map<QuickFault, ActionButton> buttons = new EnumMap<>(QuickFault.class);
   private final ActionButton custom;
+  private final Runnable openReplicas;
   private final Label preview = new Label();
   private @Nullable QuickFault previewed;
 
@@ -28,8 +29,11 @@ public final class FaultStrip extends HBox {
    * Creates the strip.
    *
    * @param openForm opens the form with all kinds of faults
+   * @param openReplicas shows the replicas, where damaged data can be seen
    */
-  public FaultStrip(Display display, Actions actions, I18n i18n, Runnable openForm) {
+  public FaultStrip(
+      Display display, Actions actions, I18n i18n, Runnable openForm, Runnable openReplicas) {
+    this.openReplicas = openReplicas;
     this.display = display;
     this.actions = actions;
     this.i18n = i18n;
@@ -69,6 +73,9 @@ public final class FaultStrip extends HBox {
   private void inject(QuickFault fault) {
     item(fault).ifPresent(item -> actions.submit(item.command()));
     setHovered(fault, false);
+    if (fault == QuickFault.DAMAGE_DATA) {
+      openReplicas.run();
+    }
   }
 
   private Optional<ActionItem> item(QuickFault fault) {

@@ -147,6 +147,8 @@ record FaceplateViewModel(
     Text value =
         state.detection().suspicions().stream()
             .filter(link -> link.of().equals(node.node()))
+            // A node that is cut off suspects every other node.
+            .filter(link -> state.node(link.by()).filter(NodeView::cutOff).isEmpty())
             .max(Comparator.comparingDouble(LinkSuspicion::phi))
             .map(link -> suspicion(link, state.heartbeatMs()))
             .orElseGet(() -> Text.of(UiMsg.NOT_KNOWN));

@@ -38,11 +38,16 @@ public final class ClusterPage extends BorderPane {
       Runnable openForm, Runnable openList, Runnable replay, BooleanSupplier mayReplay) {}
 
   public ClusterPage(
-      OverviewView picture, Display display, Actions actions, I18n i18n, Handlers handlers) {
+      OverviewView picture,
+      Display display,
+      Actions actions,
+      I18n i18n,
+      Handlers handlers,
+      Runnable openReplicas) {
     this.picture = picture;
     this.i18n = i18n;
     mayReplay = handlers.mayReplay;
-    strip = new FaultStrip(display, actions, i18n, handlers.openForm);
+    strip = new FaultStrip(display, actions, i18n, handlers.openForm, openReplicas);
     chips = new FaultChips(actions, i18n, handlers.openList);
     replay = new ActionButton("replay-slowly", handlers.replay);
     replay.button().getStyleClass().add("small");

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.keyvalue.Excerpt;
+import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -39,7 +39,7 @@ record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
     if (outcome == null) {
       return new HandAnswer(Text.of(ReplicasMsg.WAITING), List.of(), false);
     }
-    String key = KeyRows.verbatim(Excerpt.shorten(keyOf(request.command())));
+    String key = KeyRows.verbatim(KeySample.shorten(keyOf(request.command())));
     ReadAnswer entry = ReadAnswer.of(outcome);
     if (entry == null) {
       Text reason = Text.of(ReplicasMsg.BECAUSE, Phrases.toText(outcome.explanation()));
@@ -123,7 +123,7 @@ record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
                         .filter(held -> held.version() >= index)
                         .map(
                             held ->
-                                held.value().equals(Excerpt.shorten(write.value()))
+                                held.value().equals(KeySample.shorten(write.value()))
                                     ? ReplicasMsg.HAVE_IT
                                     : ReplicasMsg.HOLD_ANOTHER)
                         .orElse(reported ? ReplicasMsg.LACK_IT : ReplicasMsg.NOT_REPORTED);

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -54,16 +55,14 @@ final class ReplicaColumn extends Card {
     name.setText(node.value());
     name.setMinWidth(USE_PREF_SIZE);
     verdict.setId("verdict-" + node);
-    HBox.setHgrow(verdict, Priority.ALWAYS);
+    FlowPane title = new FlowPane(name, verdict);
+    title.getStyleClass().addAll("replica-row", "name-row");
     checksum.setId("checksum-" + node);
     files.setId("files-of-" + node);
     mend = new ActionButton("mend-" + node, () -> actions.submit(action.get().command()));
     getChildren()
         .addAll(
-            row("name-row", name, verdict),
-            row("checksum-row", checksum),
-            row("files-row", files),
-            row("action-row", mend));
+            title, row("checksum-row", checksum), row("files-row", files), row("action-row", mend));
     for (int i = 0; i < KeyRows.MAX_ROWS; i++) {
       cells.add(cell("value-" + node + "-" + i));
     }

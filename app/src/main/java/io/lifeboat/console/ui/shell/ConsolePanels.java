@@ -102,7 +102,9 @@ final class ConsolePanels {
 
     overview = new OverviewView(display, actions, i18n, look.theme().palette());
     overview.setOnOpenFaultForm(setUpFault);
-    cluster = new ClusterPage(overview, display, actions, i18n, handlers);
+    cluster =
+        new ClusterPage(
+            overview, display, actions, i18n, handlers, () -> panels.select("replicas"));
     DataPage data = new DataPage(display, actions, i18n, look);
     TabGroup dataTabs = panels.registerDeck(DATA, data.tabs());
     for (DataTab tab : DataTab.values()) {

@@ -77,7 +77,7 @@ class HealingProcedureTest {
     assertThat(healing.nextCommands(state(), 7)).isEmpty();
     assertThat(healing.isFinished()).isTrue();
     assertThat(english(healing.report(state())))
-        .isEqualTo("Back to normal: one fault reverted, n3 started and n2 rebuilt.");
+        .isEqualTo("Back to normal: one fault reverted, n3 started and n2 repaired.");
     assertThat(healing.suggestedCommand(state())).isNull();
   }
 
