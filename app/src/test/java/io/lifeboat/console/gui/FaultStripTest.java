@@ -50,6 +50,8 @@ class FaultStripTest extends GuiTest {
     click("quick-slow-link");
     await("the slow link", () -> !state().links().link(N1, N5).isHealthy());
     click("quick-damage-data");
+    await("the replicas", () -> isThere("replicas"));
+    click("show-cluster");
     await("another node", () -> isThere("chip-damage-n4") && describe("n4").contains("damaged"));
     click("quick-overload");
     await("the burst", () -> cluster.asked().contains(new LoadBurst(3_000, 0)));

@@ -27,11 +27,11 @@ public enum Explanation implements Template {
   PAXOS_FILE_FOREIGN("{0} does not hold the votes of {1}"),
   PAXOS_OWN_RECORDS(
       "each Paxos node writes different records, so they cannot be compared or copied; scan or"
-          + " repair the node instead"),
+          + " rebuild the node instead"),
   PAXOS_NO_SNAPSHOT("the file has no intact snapshot; a Paxos node writes its first one at 2 MiB"),
   PAXOS_NO_PROMISE("the file has no intact record of a promise"),
   PAXOS_NO_RECORD("the file has no intact record for slot {0#}"),
-  PAXOS_NOT_READY("{0} is frozen or starting; repair it when it runs or has stopped"),
+  PAXOS_NOT_READY("{0} is frozen or starting; rebuild it when it runs or has stopped"),
   PAXOS_TOO_FEW_VOTERS("running voters that a wiped node must ask: {0#} needed, {1#} available"),
   PAXOS_MEMBERS_SILENT("{0} must ask every running member for its promise, but cannot reach {1*}"),
   PAXOS_REJOINING("{0} is recovering from a wipe and does not vote yet"),
@@ -98,7 +98,7 @@ public enum Explanation implements Template {
   HOST_NOT_REACHED("host {0} cannot be reached: {1?}"),
   HOST_OTHER_VERSION("host {0} has another version of Lifeboat"),
   HOST_SILENT("the host of {0} does not answer"),
-  HOST_KEPT_NOTHING("its host kept nothing when the connection ended, so it is repaired"),
+  HOST_KEPT_NOTHING("its host kept nothing when the connection ended, so it is rebuilt"),
   /** Only in recordings of earlier versions. */
   NO_SIGSTOP("this operating system cannot suspend a process"),
   NO_PRLIMIT("limiting the files of a process needs Linux and the program prlimit"),
@@ -374,7 +374,7 @@ public enum Explanation implements Template {
           + " permanent"),
   MUST_BE_STOPPED("{0} must be stopped or quarantined for that"),
   NO_DAMAGE("no damage was found"),
-  REBUILD_INSTEAD("{0?}; repair it"),
+  REBUILD_INSTEAD("{0?}; rebuild it"),
   STILL_DAMAGED("it is still damaged afterwards: {0?}"),
   NO_LONGER_DAMAGED("nothing is damaged any more"),
   RECORDS_REPAIRED("{0#} records: {1?}"),
@@ -435,7 +435,7 @@ public enum Explanation implements Template {
   ANSWER_OF_ONE_NODE("an answer of {0} alone"),
   RESTORED_NOT_COMPARED("restored, but no replica came to the mark in time to compare"),
   RESTORED_DIFFERENT("after it {0} is not the state of the backup, {1}"),
-  RESTORED("{0#} keys restored; at index {1#} the checksum is that of the backup, {2}"),
+  RESTORED("{0#} keys restored; at index {1#} the digest is that of the backup, {2}"),
 
   // Clients' requests
   READ_VALUE("{0} (index {1#})"),
@@ -459,7 +459,7 @@ public enum Explanation implements Template {
   CONNECTION_REFUSED("the node refused the connection"),
   MEMORY_DAMAGED(
       "a value in the memory of this node is not as it was applied, so it answers nothing until it"
-          + " is repaired or restarted"),
+          + " is rebuilt or restarted"),
   RESERVED_KEYS("keys that begin with {0} are the console's own"),
 
   // Degradation
