@@ -128,7 +128,7 @@ class ReplicasWindowTest extends GuiTest {
     enter("write-value", "blue");
     awaitText("hand-details", "Not yet on n5.");
     awaitText("verdict-n5", "behind");
-    assertThat(onFx(() -> textOf("checksum-n5"))).startsWith("has not reached index");
+    assertThat(onFx(() -> textOf("checksum-n5"))).startsWith("not yet at index");
     shot("replicas-behind");
     choose("read-from", 5);
     click("read-once");
