@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import java.util.Objects;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FaultKind;
@@ -239,16 +240,7 @@ public record ConsoleState(
 
   /** Whether two running replicas report different digests for one index. */
   public boolean hasDifferentDigests() {
-    Map<Long, String> byIndex = new HashMap<>();
-    for (NodeView node : nodes) {
-      String digest = node.digest();
-      if (digest != null
-          && node.canParticipate()
-          && !digest.equals(byIndex.computeIfAbsent(node.digestIndex(), index -> digest))) {
-        return true;
-      }
-    }
-    return false;
+    return nodes.stream().filter(NodeView::canParticipate).map(NodeView::digest).filter(Objects::nonNull).distinct().count() > 1;
   }
 
   /** Whether a repair has started and not ended. The node may be no member meanwhile. */

@@ -62,8 +62,8 @@ public record FilesView(
     return wiped || findings.stream().anyMatch(f -> f.kind() == FindingKind.EMPTY_DISK);
   }
 
-  /** A clean scan of a running node says nothing about what its end has left. */
-  public FilesView afterKill() {
+  /** Forgets a scan without findings, because the files may have changed since. */
+  public FilesView withoutCleanScan() {
     return isDamaged()
         ? this
         : new FilesView(null, 0, null, findings, total, foundMicros, quarantine, wiped);

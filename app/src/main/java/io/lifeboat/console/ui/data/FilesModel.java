@@ -93,10 +93,10 @@ record FilesModel(NodeView node, FilesView files) {
 
   /** What is being done with the files, or when they were scanned. */
   Text activity(ConsoleState state) {
-    DetectionView.RepairView repair = state.detection().repairs().get(node.node());
+    
     Fact.ScrubProgress scan = files.progress();
     Long found = files.foundMicros();
-    if (repair != null && repair.last().phase() == RepairPhase.STARTED) {
+    if (state.isUnderRepair(node.node())) {
       return Text.of(DetectionPanelMsg.VERDICT_REPAIRING);
     }
     if (scan != null && scan.bytesTotal() > 0) {

@@ -34,15 +34,12 @@ record ColumnHead(
   /** A node that is removed only for its repair keeps its column. */
   static List<ColumnHead> all(ConsoleState state) {
     return state.nodes().stream()
-        .filter(node -> node.status() != NodeStatus.REMOVED || isBeingRepaired(state, node.node()))
+        .filter(node -> node.status() != NodeStatus.REMOVED || state.isUnderRepair(node.node()))
         .map(node -> of(state, node))
         .toList();
   }
 
-  static boolean isBeingRepaired(ConsoleState state, NodeId node) {
-    DetectionView.RepairView repair = state.detection().repairs().get(node);
-    return repair != null && repair.endedMicros() == null;
-  }
+  
 
   /** "index 12", or with etcd "revision 12". */
   static Text position(ConsoleState state, long index) {
@@ -64,7 +61,7 @@ record ColumnHead(
         id,
         id.equals(state.service().leader()),
         checksum,
-        isBeingRepaired(state, id) ? Text.of(ReplicasMsg.REPAIRING) : checksum.verdict(),
+        state.isUnderRepair(id) ? Text.of(ReplicasMsg.REPAIRING) : checksum.verdict(),
         note,
         damage.orElseGet(() -> describeScan(state, node)),
         damage.isPresent());

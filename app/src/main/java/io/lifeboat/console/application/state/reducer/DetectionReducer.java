@@ -75,15 +75,17 @@ final class DetectionReducer {
     return with(v, draft -> draft.records = records);
   }
 
-  /** A user who sees the fault knows that the files are gone, before any scan. */
+  /** A user who sees the fault knows that the last scan is out of date. */
   static DetectionView onFaultChanged(DetectionView before, Fact.FaultChanged f) {
-    return f.fault() == FaultKind.WIPED_DISK && f.phase() == FaultPhase.VERIFIED
-        ? updateFiles(before, f.targets().getFirst(), FilesView::afterWipe)
-        : before;
+    if (f.phase() != FaultPhase.VERIFIED) { return before; }
+return switch (f.fault()) {
+case WIPED_DISK -> updateFiles(before, f.targets().getFirst(), FilesView::afterWipe);
+case FILES -> updateFiles(before, f.targets().getFirst(), FilesView::withoutCleanScan);
+default -> before; };
   }
 
   static DetectionView onNodeKilled(DetectionView before, NodeId node) {
-    return updateFiles(before, node, FilesView::afterKill);
+    return updateFiles(before, node, FilesView::withoutCleanScan);
   }
 
   // States
