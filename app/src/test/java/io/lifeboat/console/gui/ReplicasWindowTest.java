@@ -114,6 +114,23 @@ class ReplicasWindowTest extends GuiTest {
   }
 
   @Test
+  void secondWrongReplicaIsOutvotedAndAWriteEndsTheDifference() {
+    click("break-change-value");
+    awaitText("step-outvoted", " to 1");
+    click("break-change-value");
+    awaitText("step-outvoted", "3 to 2");
+    enter("write-key", "price");
+    click("write-once");
+    awaitText("hand-details", "Enter a value");
+    enter("write-value", "700");
+    await("no difference", () -> state().detection().difference() == null);
+
+    give(new OperatorCommand.BackUp());
+    give(new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP));
+    await("no answer about replaced data", () -> textOf("hand-answer").isEmpty());
+  }
+
+  @Test
   void writeReachesTheOtherSideOfAPartitionWhenItHeals() throws Exception {
     enter("write-key", "colour");
     awaitText("hand-answer", "No such key: colour");
@@ -144,7 +161,7 @@ class ReplicasWindowTest extends GuiTest {
     awaitText("more-keys", "No key starts with");
     enter("write-key", "lifeboat/x");
     click("write-once");
-    awaitText("hand-answer", "Refused");
+    awaitText("hand-answer", "refused");
   }
 
   @Test

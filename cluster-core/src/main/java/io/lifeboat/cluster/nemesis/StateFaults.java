@@ -60,6 +60,10 @@ public final class StateFaults {
         || (!command.evenIfLast() && !copies.canDamage(slot.node, context.topology()))) {
       return change(id, slot, command);
     }
+    // A second flip would undo the first.
+    if (life.probe().isCorrupted() || copies.isStateDamaged(slot.node)) {
+      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, slot.node);
+    }
     ReplicaView newest =
         context.replicas().stream()
             .map(Replica::probe)

@@ -131,8 +131,11 @@ public final class AutoRepair {
   /** Whether the leader's state is wrong, and an intact voter is ready to take over. */
   boolean shouldHandOver(NodeHandle leader) {
     // Without the record guard, a run is meant to show what the engine alone does with damage.
-boolean isUnguarded = context.engine.has(Engine.Capability.JOURNAL) && !isOn.test(SwitchName.RECORD_GUARD);
-if (isUnguarded || !arbiter.outvoted().contains(leader.node) || leader.node.equals(repairs.underWay())) {
+    boolean isUnguarded =
+        context.engine.has(Engine.Capability.JOURNAL) && !isOn.test(SwitchName.RECORD_GUARD);
+    if (isUnguarded
+        || !arbiter.outvoted().contains(leader.node)
+        || leader.node.equals(repairs.underWay())) {
       return false;
     }
     Topology now = preconditions.replicating();

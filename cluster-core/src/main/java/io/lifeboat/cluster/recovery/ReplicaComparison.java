@@ -62,7 +62,7 @@ public final class ReplicaComparison {
   /** The replicas that the last comparison saw, and those that were suspicious at its start. */
   private List<Replica> compared = List.of();
 
-  private List<Replica> wereSuspicious = List.of();
+  private List<Symptom> wereSuspicious = List.of();
 
   /** The difference that was reported last, or null when the replicas have agreed since. */
   private @Nullable ReportedDifference told;
@@ -134,12 +134,20 @@ public final class ReplicaComparison {
                     each -> !compared.contains(each) && each.probe().lastIndex() >= lastIndex));
   }
 
-  private static List<Replica> suspicious(List<Replica> replicas) {
+  private record Symptom(Replica replica, boolean isCorrupted, long contradictions) {}
+
+  private static List<Symptom> suspicious(List<Replica> replicas) {
     return replicas.stream()
-        .filter(
+        .map(
             each ->
-                each.probe().isCorrupted()
-                    || replicas.stream().map(Replica::probe).anyMatch(each.probe()::contradicts))
+                new Symptom(
+                    each,
+                    each.probe().isCorrupted(),
+                    replicas.stream()
+                        .map(Replica::probe)
+                        .filter(each.probe()::contradicts)
+                        .count()))
+        .filter(each -> each.isCorrupted || each.contradictions > 0)
         .toList();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
@@ -63,8 +64,12 @@ class ChangedPriceTest {
   void priceOfTheUserIsNotOverwritten() {
     try (Driven run = Driven.three(Algorithm.RAFT, Placement.THREADS)) {
       run.ok(new OperatorCommand.ClientWrite("price", "15"));
-      assertThat(run.outcome(NemesisCommand.ChangeState.ofPrice(run.leader(), false)).detail())
+      NodeId victim = run.leader();
+      assertThat(run.outcome(NemesisCommand.ChangeState.ofPrice(victim, false)).detail())
           .contains("\"95\"", "\"15\"");
+      assertThat(run.outcome(NemesisCommand.ChangeState.ofPrice(victim, false)))
+          .as("a flip back")
+          .isInstanceOf(Outcome.Fail.class);
     }
   }
 }

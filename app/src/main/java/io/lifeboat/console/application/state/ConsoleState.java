@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.state;
 
-import java.util.Objects;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FaultKind;
@@ -16,9 +15,8 @@ import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.alarm.AlarmsView;
 import io.lifeboat.console.application.state.timeline.Chronicle;
 import io.lifeboat.console.application.state.timeline.TimelineView;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -240,7 +238,13 @@ public record ConsoleState(
 
   /** Whether two running replicas report different digests for one index. */
   public boolean hasDifferentDigests() {
-    return nodes.stream().filter(NodeView::canParticipate).map(NodeView::digest).filter(Objects::nonNull).distinct().count() > 1;
+    return nodes.stream()
+            .filter(NodeView::canParticipate)
+            .map(NodeView::digest)
+            .filter(Objects::nonNull)
+            .distinct()
+            .count()
+        > 1;
   }
 
   /** Whether a repair has started and not ended. The node may be no member meanwhile. */

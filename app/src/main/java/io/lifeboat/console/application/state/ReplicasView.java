@@ -30,6 +30,9 @@ public record ReplicasView(
   public ReplicasView next(Fact fact, long atMicros) {
     return switch (fact) {
       case Fact.ValuesSampled f -> new ReplicasView(f, request, damage);
+      // The last answer is about data that has been replaced.
+      case Fact.BackupRestored _, Fact.QuorumRecovered _, Fact.HistoryRestarted _ ->
+          new ReplicasView(values, null, damage);
       case Fact.CommandRequested f when isRequest(f.command()) ->
           with(new HandRequest(f.id(), f.command(), null, null));
       case Fact.RequestAnswered f when request != null && request.id.equals(f.id()) ->

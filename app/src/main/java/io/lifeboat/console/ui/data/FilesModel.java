@@ -8,9 +8,7 @@ import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
-import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.FilesView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.narration.RecoveryFormatter;
@@ -93,7 +91,7 @@ record FilesModel(NodeView node, FilesView files) {
 
   /** What is being done with the files, or when they were scanned. */
   Text activity(ConsoleState state) {
-    
+
     Fact.ScrubProgress scan = files.progress();
     Long found = files.foundMicros();
     if (state.isUnderRepair(node.node())) {

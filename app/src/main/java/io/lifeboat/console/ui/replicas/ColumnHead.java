@@ -6,7 +6,6 @@ import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DetectionView;
 import io.lifeboat.console.application.state.FilesView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ReplicaChecksum;
@@ -38,8 +37,6 @@ record ColumnHead(
         .map(node -> of(state, node))
         .toList();
   }
-
-  
 
   /** "index 12", or with etcd "revision 12". */
   static Text position(ConsoleState state, long index) {

@@ -28,7 +28,7 @@ record DamageStep(ReplicasMsg name, Text detail, boolean isDone) {
           .toList();
     }
     InjectedDamage damage = progress.damage();
-    boolean isRepairing = state.isUnderRepair( damage.node());
+    boolean isRepairing = state.isUnderRepair(damage.node());
     boolean isOver =
         progress.repairedMicros() != null
             || (!isRepairing && !state.topology().suspects().contains(damage.node()));

@@ -150,9 +150,15 @@ record KeyRows(List<Row> rows, @Nullable Text footer) {
                             ? PADDING.matcher(held.value()).replaceAll("")
                             : held.value()))
             .orElseGet(() -> Text.of(isCurrent ? ReplicasMsg.NO_VALUE : ReplicasMsg.NO_VALUE_YET));
-    boolean isOlder = key.heldBy(node).filter(own -> key.values().stream().anyMatch(other -> other.version() > own.version())).isPresent();
-return isWrong ? new Cell(Text.of(ReplicasMsg.VALUE_DIFFERS, text), Tone.WRONG)
-        : new Cell(isOlder && !isCurrent ? Text.of(ReplicasMsg.VALUE_OLDER, text) : text, isCurrent ? Tone.PLAIN : Tone.FAINT);
+    boolean isOlder =
+        key.heldBy(node)
+            .filter(own -> key.values().stream().anyMatch(other -> other.version() > own.version()))
+            .isPresent();
+    return isWrong
+        ? new Cell(Text.of(ReplicasMsg.VALUE_DIFFERS, text), Tone.WRONG)
+        : new Cell(
+            isOlder && !isCurrent ? Text.of(ReplicasMsg.VALUE_OLDER, text) : text,
+            isCurrent ? Tone.PLAIN : Tone.FAINT);
   }
 
   static boolean isOfLoad(String key) {

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ReplicasView;
 import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
@@ -12,6 +13,7 @@ import io.lifeboat.console.ui.control.LabelledField;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -24,17 +26,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes and reads one key by hand, and shows the answer. */
 final class TryCard extends Card {
+  private static final String EXAMPLE_KEY = "greeting";
+  private static final String EXAMPLE_VALUE = "hello";
+
   private final Actions actions;
   private final I18n i18n;
   private final Runnable redraw;
-  private final TextField key = new TextField("greeting");
-  private final TextField value = new TextField("hello");
+  private final TextField key = new TextField(EXAMPLE_KEY);
+  private final TextField value = new TextField(EXAMPLE_VALUE);
   private final NodeChooser source = new NodeChooser("read-from");
   private final Label sentence = Labels.plain("kit-sentence");
-  private final Label details = Labels.wrapping("muted");
+  private final Label details = Labels.plain("muted");
 
   /** Why the last request was not even sent. */
   private @Nullable Text refusal;
+
+  private ReplicasView.@Nullable HandRequest request;
 
   TryCard(Actions actions, I18n i18n, Runnable redraw) {
     super(i18n.bind(ReplicasMsg.TRY_IT));
@@ -43,6 +50,14 @@ final class TryCard extends Card {
     this.redraw = redraw;
     key.setId("write-key");
     key.setOnAction(e -> read());
+    // The example's value must not end up in another key by a slip of the hand.
+    key.textProperty()
+        .subscribe(
+            (was, is) -> {
+              if (was.equals(EXAMPLE_KEY) && value.getText().equals(EXAMPLE_VALUE)) {
+                value.clear();
+              }
+            });
     value.setId("write-value");
     value.setOnAction(e -> write());
     sentence.setId("hand-answer");
@@ -79,6 +94,11 @@ final class TryCard extends Card {
   }
 
   private void write() {
+    if (value.getText().isEmpty()) {
+      refusal = Text.of(ReplicasMsg.NEEDS_VALUE);
+      redraw.run();
+      return;
+    }
     submit(new OperatorCommand.ClientWrite(key.getText().strip(), value.getText()));
   }
 
@@ -104,6 +124,10 @@ final class TryCard extends Card {
 
   void show(ConsoleState state, List<NodeId> members) {
     source.show(i18n.text(ReplicasMsg.THE_LEADER), members);
+    if (!Objects.equals(request, state.detection().replicas().request())) {
+      request = state.detection().replicas().request();
+      refusal = null;
+    }
     HandAnswer answer = refusal == null ? HandAnswer.of(state) : HandAnswer.refused(refusal);
     sentence.setText(i18n.text(answer.sentence()));
     sentence.pseudoClassStateChanged(ReplicaColumn.TROUBLE, answer.isTrouble());

@@ -98,7 +98,7 @@ class FilesModelTest {
   @Test
   void reportsUnknownBeforeFirstScan() {
     assertThat(files(N1).condition()).isEqualTo(Condition.NOT_KNOWN);
-    assertThat(summary()).startsWith("No files have been scanned");
+    assertThat(summary()).startsWith("There is no current scan");
     assertThat(say(JournalView.headline(facts.state(), N1))).contains("not been scanned");
   }
 
@@ -106,7 +106,7 @@ class FilesModelTest {
   void cleanScanShowsItsAgeAndWhatIsLeft() {
     facts.add(scrubbed(N1, 0)).pause(7_000).add(scrubbed(N2, 0));
     assertThat(say(files(N1).activity(facts.state()))).isEqualTo("Scanned 7 s ago");
-    assertThat(summary()).contains("the files of n3 have not been scanned");
+    assertThat(summary()).contains("the files of n3 have no current scan");
     facts.add(scrubbed(N3, 0));
     assertThat(summary()).contains("every file intact");
   }

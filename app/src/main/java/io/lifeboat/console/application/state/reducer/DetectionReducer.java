@@ -2,7 +2,6 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DigestGroup;
-import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
@@ -77,11 +76,14 @@ final class DetectionReducer {
 
   /** A user who sees the fault knows that the last scan is out of date. */
   static DetectionView onFaultChanged(DetectionView before, Fact.FaultChanged f) {
-    if (f.phase() != FaultPhase.VERIFIED) { return before; }
-return switch (f.fault()) {
-case WIPED_DISK -> updateFiles(before, f.targets().getFirst(), FilesView::afterWipe);
-case FILES -> updateFiles(before, f.targets().getFirst(), FilesView::withoutCleanScan);
-default -> before; };
+    if (f.phase() != FaultPhase.VERIFIED) {
+      return before;
+    }
+    return switch (f.fault()) {
+      case WIPED_DISK -> updateFiles(before, f.targets().getFirst(), FilesView::afterWipe);
+      case FILES -> updateFiles(before, f.targets().getFirst(), FilesView::withoutCleanScan);
+      default -> before;
+    };
   }
 
   static DetectionView onNodeKilled(DetectionView before, NodeId node) {
@@ -104,7 +106,11 @@ default -> before; };
                 states.put(
                     node, before.stateOf(node).withComparison(Integrity.SOUND, f.index(), at)));
     boolean settled =
-        states.values().stream().allMatch(verdict -> verdict.soundness() == Integrity.SOUND);
+        states.entrySet().stream()
+            .allMatch(
+                each ->
+                    each.getValue().soundness() == Integrity.SOUND
+                        || f.nodes().contains(each.getKey()));
     return with(
         before,
         draft -> {

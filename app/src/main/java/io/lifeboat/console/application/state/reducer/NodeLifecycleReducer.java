@@ -54,9 +54,10 @@ final class NodeLifecycleReducer {
         node,
         card -> {
           card.status = NodeStatus.STARTING;
-// A restart does not give a wiped acceptor its vote back.
-boolean rejoins = draft.run.algorithm() == Algorithm.PAXOS && card.role == Role.PROMOTABLE;
-card.role = rejoins ? Role.PROMOTABLE : Role.INACTIVE;
+          // A restart does not give a wiped acceptor its vote back.
+          boolean rejoins =
+              draft.run.algorithm() == Algorithm.PAXOS && card.role == Role.PROMOTABLE;
+          card.role = rejoins ? Role.PROMOTABLE : Role.INACTIVE;
           card.leaderBelief = null;
           card.ready = false;
           card.statusReason = null;

@@ -3,11 +3,14 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.AccessRole;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.cluster.scenario.StepAction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -138,5 +141,20 @@ public record Drill(
   /** Whether it is solved with etcd's own tools. */
   public boolean needsEtcd() {
     return beginning.engine().isExternal();
+  }
+
+  /** Whether the command replaces a prepared value. A task that reads values judges that itself. */
+  boolean isDataDestroyedBy(Command command) {
+    if (!(command instanceof OperatorCommand.ClientWrite write)
+        || tasks.stream().anyMatch(task -> task.standard() instanceof Standard.ReadValue)) {
+      return false;
+    }
+    for (Step step : preparation.reversed()) {
+      if (step.action() instanceof StepAction.Fixed(OperatorCommand.ClientWrite prepared)
+          && prepared.key().equals(write.key())) {
+        return !prepared.equals(write);
+      }
+    }
+    return false;
   }
 }

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.command.LogbookCommand.BeginDrill;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -289,6 +290,9 @@ final class DrillProgressReducer {
     if (command instanceof NemesisCommand.HealAll) {
       return Rating.SAFETY_LEVER;
     }
+    if (was.drill().isDataDestroyedBy(command)) {
+      return Rating.UNNECESSARY;
+    }
     if (!CommandNames.isMutating(command)) {
       return Rating.LOOKED;
     }
@@ -309,6 +313,14 @@ final class DrillProgressReducer {
   }
 
   private void onCommandCompleted(Fact.CommandCompleted f) {
+    if (riskMicros == null
+        && f.outcome() instanceof Outcome.Ok
+        && actions.stream()
+            .anyMatch(
+                each ->
+                    each.id().equals(f.id()) && was.drill().isDataDestroyedBy(each.command()))) {
+      riskMicros = moment.at();
+    }
     actions =
         actions.stream()
             .map(each -> each.id().equals(f.id()) ? each.with(f.outcome()) : each)

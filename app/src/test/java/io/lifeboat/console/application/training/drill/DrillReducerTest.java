@@ -285,6 +285,28 @@ class DrillReducerTest {
   }
 
   @Test
+  void overwritingAPreparedValuePutsDataAtRisk() {
+    String preparation =
+        "\"preparation\": [{\"atMs\": 0, \"do\": \"client-write\", \"key\": \"ledger\", \"value\":"
+            + " \"1000\"}], ";
+    DrillRun run =
+        DrillRun.begun(
+            "the-leader-dies",
+            DrillRun.text().replace("\"malfunctions\"", preparation + "\"malfunctions\""),
+            7);
+    write(run, "greeting", "hello");
+    write(run, "ledger", "1000");
+    assertThat(run.course().riskMicros()).isNull();
+    write(run, "ledger", "hello");
+    assertThat(run.course().riskMicros()).isNotNull();
+  }
+
+  private static void write(DrillRun run, String key, String value) {
+    run.done(
+        run.give(new OperatorCommand.ClientWrite(key, value), Actor.OPERATOR), Outcome.Ok.PLAIN);
+  }
+
+  @Test
   void repairedReplicaCountsAsIntact() {
     DrillRun run =
         DrillRun.begun()
