@@ -106,6 +106,9 @@ final class ReplicaColumn extends Card {
     }
     files.setText(i18n.text(head.files()));
     files.pseudoClassStateChanged(TROUBLE, head.hasBadFiles());
+    if (!standing.isTrouble() && mend.isFocusWithin()) {
+      requestFocus(); // The next control is a text field, which would swallow the shortcuts.
+    }
     mend.setVisible(standing.isTrouble());
     if (standing.isTrouble()) {
       boolean awaitsScan = head.files().key() == ReplicasMsg.FILES_UNNOTICED;
