@@ -139,7 +139,7 @@ class ManualPictures extends GuiTest {
     click("quick-damage-data");
     click("show-data");
     click("show-replicas");
-    await("the finding", () -> state().detection().difference() != null);
+    await("the vote", () -> textOf("step-outvoted").endsWith(" to 1"));
     take("detection");
     heal();
     takePage("policies");
