@@ -6,6 +6,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.text.Language;
@@ -170,7 +171,14 @@ class ReplicasWindowTest extends GuiTest {
     click("break-damage-file");
     awaitText("verdict-n2", "file damaged");
     give(new OperatorCommand.ScrubNode(NodeId.of(2)));
-    awaitText("files-of-n2", "computed");
+    await("the finding", () -> !state().detection().filesOf(NodeId.of(2)).findings().isEmpty());
+    Finding found = state().detection().filesOf(NodeId.of(2)).findings().getFirst();
+    // The bit may hit the record's length, without which there is nothing to compute.
+    awaitText(
+        "files-of-n2",
+        found.computed() == null
+            ? "bad record length"
+            : "stored " + found.stored() + "\ncomputed " + found.computed());
     shot("replicas-file");
 
     choose("break-victim", 5);

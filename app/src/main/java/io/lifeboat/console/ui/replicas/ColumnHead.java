@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.replicas;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -84,6 +85,9 @@ record ColumnHead(
   private static Text describe(Finding finding) {
     String stored = finding.stored();
     String computed = finding.computed();
+    if (finding.kind() == FindingKind.CORRUPT_RECORD && computed == null) {
+      return Text.of(ReplicasMsg.FILES_BAD_LENGTH);
+    }
     return stored == null || computed == null
         ? Text.of(ReplicasMsg.FILES_DAMAGED, finding.file())
         : Text.of(ReplicasMsg.FILES_CHECKSUMS, abbreviate(stored), abbreviate(computed));

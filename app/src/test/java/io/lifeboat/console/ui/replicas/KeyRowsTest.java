@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.DigestGroup;
+import io.lifeboat.cluster.model.FilePart;
+import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
+import io.lifeboat.console.application.text.ReplicasMsg;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +71,24 @@ class KeyRowsTest {
 
     facts.digest(1, 20, "a").digest(2, 20, "a").digest(3, 20, "b");
     assertThat(rows(ofTrainee())).startsWith("price [PLAIN, PLAIN, WRONG]");
+  }
+
+  @Test
+  void recordWithoutAComputedChecksumSaysWhy() {
+    Finding finding =
+        new Finding(
+            FilePart.JOURNAL,
+            FindingKind.CORRUPT_RECORD,
+            "n3-1.log",
+            7L,
+            64,
+            40,
+            "length 4194336",
+            null,
+            3);
+    facts.add(new Fact.DamageFound(N3, ScanOccasion.BACKGROUND, List.of(finding), 1));
+    assertThat(ColumnHead.all(facts.state()).getLast().files().key())
+        .isEqualTo(ReplicasMsg.FILES_BAD_LENGTH);
   }
 
   @Test
