@@ -66,7 +66,10 @@ class EveryScenarioPlayedTest {
     assertAllHold(
         run(
             repairScenarios(
-                "wrong-snapshot-spreads", "learner-counts-as-copy", "dispute-deletes-nothing")));
+                "wrong-snapshot-spreads",
+                "learner-counts-as-copy",
+                "dispute-deletes-nothing",
+                "needed-copy-stays")));
     assertSentencesAreTrue();
   }
 
@@ -87,6 +90,7 @@ class EveryScenarioPlayedTest {
             repairScenarios(
                 "wrong-leader-rebuilt-follower",
                 "dispute-deletes-nothing",
+                "needed-copy-stays",
                 "repair-waits-for-entries",
                 "empty-stale-read",
                 "restore-resets-switches"),

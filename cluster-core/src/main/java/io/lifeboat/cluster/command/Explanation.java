@@ -365,6 +365,9 @@ public enum Explanation implements Template {
   REPAIR_NEEDS_VOTERS("the other voters are too few for a quorum without {0}"),
   REPAIR_NEEDS_LEADER("there is no leader"),
   REPAIR_NEEDS_SOURCE("{0} cannot reach a running member with an intact copy"),
+  COPY_STILL_NEEDED(
+      "the files of {1*} are damaged, so the quorum needs the intact copy on {0}; repair those"
+          + " files first"),
   LAST_INTACT_COPY("{0} has the last intact copy; repair the other members first"),
   STATE_DISPUTED(
       "the states of {0*} differ, and it is not known which one is right; bring back any missing"

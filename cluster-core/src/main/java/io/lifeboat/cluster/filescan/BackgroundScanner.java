@@ -278,6 +278,16 @@ public final class BackgroundScanner implements AutoCloseable {
     return scan(slot, ScanOccasion.BACKGROUND, null);
   }
 
+  /** Scans the other nodes now, as far as background scans are on and can read their files. */
+  public CompletableFuture<Void> scanAllExcept(NodeId node) {
+    return CompletableFuture.allOf(
+        context.nodeHandles().stream()
+            .filter(other -> isBackgroundScanEnabled() && !other.node.equals(node))
+            .filter(other -> other.status != NodeStatus.FROZEN && refusal(other) == null)
+            .map(other -> scan(other, ScanOccasion.BACKGROUND, null).handle((_, _) -> other))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
   private boolean isBackgroundScanEnabled() {
     return isOn.test(SwitchName.SCRUBBING)
         && context.config.hosting().placement() != Placement.HOSTS;

@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -249,6 +250,24 @@ public final class MembershipChanges {
     return refused != null
         ? refused
         : trackChange(Explanation.REMOVING.of(node), leave(id, context.nodeHandle(node), whenLate));
+  }
+
+  /** Removes a node unless a check refuses. No other change starts while the check runs. */
+  public CompletableFuture<Outcome> removeUnless(
+      CommandId id, NodeId node, Supplier<CompletableFuture<Outcome.@Nullable Fail>> check) {
+    CompletableFuture<Outcome> refused = validateRemove(node);
+    if (refused != null) {
+      return refused;
+    }
+    return trackChange(
+        Explanation.REMOVING.of(node),
+        check
+            .get()
+            .thenCompose(
+                refusal ->
+                    refusal == null
+                        ? leave(id, context.nodeHandle(node), () -> {})
+                        : CompletableFuture.completedFuture(refusal)));
   }
 
   /** The refusal that a removal of this node would get now, or null. */

@@ -14,10 +14,20 @@ public final class DamagedReplicas {
   private final Set<NodeId> badFiles = ConcurrentHashMap.newKeySet();
   private final Set<NodeId> badState = ConcurrentHashMap.newKeySet();
   private final Set<NodeId> badNextWrite = ConcurrentHashMap.newKeySet();
+  private final Set<NodeId> leaving = ConcurrentHashMap.newKeySet();
 
   /** Whether a majority of the voters would still have an intact copy. */
   boolean canDamage(NodeId node, Topology now) {
-    return now.withSuspects(damaged().plus(node)).hasIntactMajority();
+    return now.withSuspects(damaged().plus(node)).withSuspects(leaving).hasIntactMajority();
+  }
+
+  /** Marks a copy that an operator gives up as soon as the others have been scanned. */
+  public void markLeaving(NodeId node) {
+    leaving.add(node);
+  }
+
+  public void clearLeaving(NodeId node) {
+    leaving.remove(node);
   }
 
   public NodeSet damaged() {

@@ -218,6 +218,10 @@ public record Topology(
         voters, learners, running, cut, NodeSet.copyOf(suspects).or(NodeSet.copyOf(more)));
   }
 
+  public Topology withOnlySuspects(Set<NodeId> nodes) {
+    return new Topology(voters, learners, running, cut, nodes);
+  }
+
   public Topology withRunning(NodeId node) {
     return new Topology(voters, learners, NodeSet.copyOf(running).plus(node), cut, suspects);
   }

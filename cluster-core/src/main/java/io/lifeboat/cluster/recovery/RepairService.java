@@ -49,6 +49,7 @@ public final class RepairService {
   private final ReplicaArbiter arbiter;
   private final StateCopyGuard states;
   private final RepairPreconditions preconditions;
+  private final RemovalGuard removals;
   private final Map<NodeId, Long> outvotedMicros = new ConcurrentHashMap<>();
 
   private final Map<NodeId, Long> suspects = new ConcurrentHashMap<>();
@@ -73,6 +74,11 @@ public final class RepairService {
     this.arbiter = arbiter;
     this.states = states;
     this.preconditions = new RepairPreconditions(context, arbiter);
+    this.removals = new RemovalGuard(context, membership, scrubbing, scans, injected, arbiter);
+  }
+
+  public RemovalGuard removals() {
+    return removals;
   }
 
   private CompletableFuture<Outcome> rejectAsBusy() {
@@ -134,15 +140,8 @@ public final class RepairService {
   public CompletableFuture<Outcome> rebuild(CommandId id, NodeHandle slot) {
     return awaitLeader(context.config.electionTimeoutMs())
         .thenCompose(led -> states.settle())
-        .thenCompose(settled -> startRebuild(id, slot, injected.isStateDamaged(slot.node)));
-  }
-
-  /** Takes a member away, unless its copy may be the only right one. */
-  public CompletableFuture<Outcome> unlessDisputed(
-      NodeId node, Supplier<CompletableFuture<Outcome>> removal) {
-    return arbiter.disputed().contains(node)
-        ? Outcomes.fail(FailReason.UNSAFE, Explanation.STATE_DISPUTED, arbiter.disputed())
-        : removal.get();
+        .thenCompose(settled -> removals.scanOthers(slot.node))
+        .thenCompose(scanned -> startRebuild(id, slot, injected.isStateDamaged(slot.node)));
   }
 
   /** A transfer of leadership leaves the cluster without a leader for a few milliseconds. */
@@ -178,6 +177,10 @@ public final class RepairService {
         copiesState ? copy.validate(slot) : membership.validateRemove(slot.node);
     if (refused != null) {
       return refused;
+    }
+    Outcome stillNeeded = removals.refusal(slot.node);
+    if (stillNeeded != null) {
+      return CompletableFuture.completedFuture(stillNeeded);
     }
     if (endsDispute) {
       // No other wrong replica may become the source of the repair.

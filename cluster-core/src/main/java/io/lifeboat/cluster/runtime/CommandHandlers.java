@@ -116,10 +116,9 @@ record CommandHandlers(
       case OperatorCommand.FindKeys(String prefix) -> values.find(prefix);
       case OperatorCommand.LocalRead(NodeId node, String key) -> clients.readLocally(node, key);
       case OperatorCommand.AddNode(NodeId node) -> membership.add(id, node);
-      case OperatorCommand.RemoveNode(NodeId node) ->
-          repairs.unlessDisputed(node, () -> membership.remove(id, node));
+      case OperatorCommand.RemoveNode(NodeId node) -> repairs.removals().remove(id, node);
       case OperatorCommand.ReplaceNode(NodeId node, NodeId with) ->
-          repairs.unlessDisputed(node, () -> membership.replace(id, node, with));
+          repairs.removals().replace(id, node, with);
       case OperatorCommand.RecoverQuorum(NodeId node) ->
           quorum.recover(id, context.nodeHandle(node));
       case OperatorCommand.InspectLog inspect -> logs.inspect(id, inspect);
