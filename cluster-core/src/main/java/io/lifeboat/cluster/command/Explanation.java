@@ -454,6 +454,9 @@ public enum Explanation implements Template {
   BECAUSE_OF_LEVEL("an operator chose this service level"),
   BECAUSE_OF_SWITCH("an operator turned a switch"),
   BECAUSE_OF_QUORUM("without a quorum nothing can be committed"),
+  WRITE_TOO_LARGE(
+      "the key and the value do not fit into one log entry, which holds 64 KiB or half a segment,"
+          + " whichever is less"),
   QUEUED_TOO_LONG("it waited until its patience was over; nothing was sent"),
   BREAKER_OPEN("the circuit breaker is open; nothing was sent"),
   /** Only in recordings of versions whose gateway had a rate limit. */

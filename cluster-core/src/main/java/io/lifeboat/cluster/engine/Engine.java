@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine;
 
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.model.EngineKind;
 import java.util.Collection;
@@ -41,6 +42,11 @@ public sealed interface Engine extends CommandSupport permits EmbeddedEngine, Ex
   boolean has(Capability capability);
 
   EngineFiles files();
+
+  /** The largest key and value of one write together, in bytes. */
+  default int maxWriteBytes(ClusterConfig config) {
+    return Integer.MAX_VALUE;
+  }
 
   /** The number of election rounds that a term stands for. */
   default long roundOf(long term) {

@@ -61,6 +61,8 @@ public sealed interface OperationResult {
     DAMAGED,
     /** The store refuses writes, because it has exceeded its quota. */
     NO_SPACE,
+    /** The write does not fit into a log entry. */
+    TOO_LARGE,
     CLOSED
   }
 }

@@ -292,7 +292,7 @@ public final class Gateway {
    */
   static boolean isRefusal(OperationResult.Fail fail) {
     return switch (fail.reason()) {
-      case READ_ONLY, SHED, QUEUED_TOO_LONG, BREAKER_OPEN, OVERLOADED, NO_SPACE -> true;
+      case READ_ONLY, SHED, QUEUED_TOO_LONG, BREAKER_OPEN, OVERLOADED, NO_SPACE, TOO_LARGE -> true;
       case NO_SOUND_REPLICA, NO_LEADER, UNREACHABLE, DAMAGED, CLOSED -> false;
     };
   }

@@ -64,6 +64,7 @@ public final class Outcomes {
       case OVERLOADED, NO_SPACE -> FailReason.ENGINE;
       case UNREACHABLE, NO_SOUND_REPLICA -> FailReason.WRONG_STATE;
       case DAMAGED -> FailReason.UNSAFE;
+      case TOO_LARGE -> FailReason.BAD_ARGUMENT;
       case CLOSED -> FailReason.CLOSED;
     };
   }
@@ -87,6 +88,7 @@ public final class Outcomes {
       case UNREACHABLE -> Explanation.CONNECTION_REFUSED.of();
       case DAMAGED -> Explanation.MEMORY_DAMAGED.of();
       case NO_SPACE -> Explanation.ETCD_NO_SPACE.of();
+      case TOO_LARGE -> Explanation.WRITE_TOO_LARGE.of();
       case CLOSED -> Explanation.CLUSTER_CLOSING.of();
     };
   }

@@ -23,6 +23,7 @@ import io.lifeboat.cluster.filescan.RecordChecksumWriter;
 import io.lifeboat.cluster.filescan.ScanFindings;
 import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.gateway.WriteSizeLimit;
 import io.lifeboat.cluster.membership.ExternalMembers;
 import io.lifeboat.cluster.membership.LeadershipTransfers;
 import io.lifeboat.cluster.membership.MembershipChanges;
@@ -142,7 +143,7 @@ final class ClusterComponents {
         new StaleReader(context::replicas, sessions::localRead, this::isKnownDamaged);
     this.gateway =
         new Gateway(
-            sessions::submit,
+            new WriteSizeLimit(sessions::submit, context.engine.maxWriteBytes(config)),
             replicas,
             facts,
             threads.workload,

@@ -117,6 +117,25 @@ class EmbeddedClusterTest {
   }
 
   @Test
+  void largestWriteIsStoredAndLargerOneIsRefused() throws Exception {
+    try (EmbeddedCluster cluster = new EmbeddedCluster(ClusterConfig.defaults(SEED).withSize(3))) {
+      FactWatch watch = new FactWatch(cluster);
+      cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
+      watch.awaitLeaderAfter(0);
+      String largest = "x".repeat(65_471);
+
+      ask(cluster, new OperatorCommand.ClientWrite("k", largest));
+
+      assertThat(outcome(cluster, new OperatorCommand.ClientWrite("k", largest + "y")))
+          .isInstanceOfSatisfying(
+              Outcome.Fail.class, fail -> assertThat(fail.detail()).contains("one log entry"));
+      assertThat(outcome(cluster, new OperatorCommand.ClientRead("k")).detail())
+          .startsWith(largest)
+          .doesNotContain("xy");
+    }
+  }
+
+  @Test
   void readOnlyRejectsWritesWithReasonButServesReads() throws Exception {
     ClusterConfig config =
         ClusterConfig.defaults(SEED)

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.protocols.raft.partition.impl.RaftClientCommunicator;
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.EmbeddedEngine;
@@ -25,6 +26,9 @@ import org.slf4j.LoggerFactory;
 
 /** Raft, as implemented by Atomix. */
 public final class AtomixEngine implements EmbeddedEngine {
+  /** Room for an entry's term, time, session, sequence number and lengths. */
+  private static final int ENTRY_HEADER_BYTES = 64;
+
   private static final Logger LOG = LoggerFactory.getLogger(AtomixEngine.class);
 
   @Override
@@ -50,6 +54,11 @@ public final class AtomixEngine implements EmbeddedEngine {
   @Override
   public EngineFiles files() {
     return new AtomixFiles();
+  }
+
+  @Override
+  public int maxWriteBytes(ClusterConfig config) {
+    return GuardedContext.maxEntryBytes(config) - ENTRY_HEADER_BYTES;
   }
 
   @Override
