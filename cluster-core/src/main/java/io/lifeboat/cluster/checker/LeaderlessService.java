@@ -36,7 +36,7 @@ public final class LeaderlessService {
     switch (record.fact()) {
       case Fact.HealthMeasured measured -> leaderless = !measured.health().leaderKnown();
       case Fact.GatewayFigures figures -> {
-        if (leaderless && before) {
+        if (leaderless && before && figures.hasLimits()) {
           figures.classes().forEach(this::add);
         }
         before = leaderless;

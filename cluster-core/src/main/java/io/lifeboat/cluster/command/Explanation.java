@@ -294,6 +294,7 @@ public enum Explanation implements Template {
   NO_SUCH_FAULT("no fault {0} is active"),
 
   // Load
+  OVERLOAD_FACTOR("the factor of an overload is from 0.5 to 4"),
   BURST_RATE("a burst has from 1 to {0#} operations a second"),
   HOT_KEY_SHARE("a hot key takes from 1 to 100 percent"),
   MORE_OPERATIONS("{0#} operations more were started"),

@@ -184,6 +184,26 @@ public sealed interface NemesisCommand extends Command {
   @JsonTypeName("load-burst")
   record LoadBurst(int operationsPerSecond, long durationMs) implements Inject {}
 
+  /**
+   * Limits the cluster to {@value #CAPACITY} requests a second, and offers this multiple of it in
+   * place of the workload. It replaces an earlier overload.
+   */
+  @JsonTypeName("overload")
+  record Overload(double factor, long durationMs) implements Inject {
+    public static final int CAPACITY = 300;
+    public static final double MIN_FACTOR = 0.5;
+    public static final double DEFAULT_FACTOR = 2;
+    public static final double MAX_FACTOR = 4;
+
+    public int requestsPerSecond() {
+      return (int) Math.round(factor * CAPACITY);
+    }
+
+    public boolean hasValidFactor() {
+      return factor >= MIN_FACTOR && factor <= MAX_FACTOR;
+    }
+  }
+
   /** Delays all messages to and from the client. */
   @JsonTypeName("slow-client")
   record SlowClient(int delayMs, int jitterMs, long durationMs) implements Inject {}

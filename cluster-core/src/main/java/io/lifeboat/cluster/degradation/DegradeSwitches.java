@@ -43,7 +43,8 @@ public final class DegradeSwitches {
       return now;
     }
     return switch (name) {
-      case STALE_READS -> now == Treatment.FULL ? Treatment.STALE_READ : now;
+      case STALE_READS ->
+          now == Treatment.FULL || now == Treatment.QUEUED ? Treatment.STALE_READ : now;
       case SHED_BATCH, SHED_NORMAL, PAUSE_SCANS -> Treatment.SHED;
       case READ_ONLY -> now.atLeast(Treatment.READ_ONLY);
       case QUEUE_WRITES -> now == Treatment.READ_ONLY ? Treatment.QUEUED : now;
@@ -98,6 +99,13 @@ public final class DegradeSwitches {
       }
     }
     return on;
+  }
+
+  /** Whether this switch, when it is on, is a reason to handle this class in this way. */
+  public static boolean causes(DegradeSwitch name, RequestClass request, Treatment treatment) {
+    return isApplicable(name, request)
+        && isEffectOf(name, treatment)
+        && !(name == DegradeSwitch.READ_ONLY && treatment == Treatment.SHED);
   }
 
   private static boolean isEffectOf(DegradeSwitch name, Treatment treatment) {

@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
  *     capacity that more important requests leave unused
  */
 public record GatewayRules(DecisionTable table, Set<RequestClass> yielding) {
+  /** The places in the priority queue, and in the queue of requests that the rules hold back. */
+  public static final int QUEUE_CAPACITY = 256;
+
   public GatewayRules {
     yielding = Set.copyOf(yielding);
   }

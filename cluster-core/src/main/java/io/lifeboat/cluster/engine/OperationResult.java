@@ -55,6 +55,8 @@ public sealed interface OperationResult {
     NO_SOUND_REPLICA,
     /** Too many operations were waiting, or all sessions were busy until its deadline. */
     OVERLOADED,
+    /** It waited in an overloaded cluster until its time limit, and was not carried out. */
+    EXPIRED,
     /** The only node that was asked refused the connection. */
     UNREACHABLE,
     /** The only node that was asked does not answer, because its memory was damaged. */

@@ -15,6 +15,7 @@ import io.lifeboat.cluster.model.CertificateInfo;
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.ClientOperation;
+import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.EngineKind;
@@ -955,12 +956,19 @@ public sealed interface Fact {
    * Request handling changed for at least one class of requests.
    *
    * @param classes all classes
-   * @param health the measurement that led to the change
+   * @param health the measurement at the time of the change
+   * @param basis why the policy answers differently; null if it does not, and in older recordings
    */
   @JsonTypeName("treatments-changed")
-  record TreatmentsChanged(List<ClassTreatment> classes, Health health) implements Fact {
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record TreatmentsChanged(
+      List<ClassTreatment> classes, Health health, @Nullable DecisionBasis basis) implements Fact {
     public TreatmentsChanged {
       classes = List.copyOf(classes);
+    }
+
+    public TreatmentsChanged(List<ClassTreatment> classes, Health health) {
+      this(classes, health, null);
     }
   }
 
@@ -977,7 +985,7 @@ public sealed interface Fact {
    *
    * @param classes the classes with requests in the period
    * @param inFlight requests that were sent to the cluster and have no answer yet
-   * @param inFlightLimit the highest number of such requests (the bulkhead)
+   * @param inFlightLimit the highest number of such requests (the bulkhead); 0 without limits
    * @param retries how many retries were sent in the period
    * @param retryBudget how many retries are left until new requests arrive
    */
@@ -995,6 +1003,11 @@ public sealed interface Fact {
     public GatewayFigures {
       classes = List.copyOf(classes);
       priorities = List.copyOf(priorities);
+    }
+
+    /** Whether the priority queue and the circuit breaker were in use. */
+    public boolean hasLimits() {
+      return inFlightLimit > 0;
     }
   }
 

@@ -286,6 +286,7 @@ public final class FailoverTracker {
           SPLIT_VOTE,
           FLAP_LEADER,
           LOAD_BURST,
+          OVERLOAD,
           SLOW_CLIENT,
           HOT_KEY,
           FILES,

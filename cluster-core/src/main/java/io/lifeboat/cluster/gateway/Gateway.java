@@ -33,6 +33,9 @@ public final class Gateway {
   /** Additional places in each queue for critical requests: enough for a failover in a burst. */
   public static final int CRITICAL_RESERVE = 1_024;
 
+  /** How many requests can wait for a cluster with a limited capacity. */
+  public static final int MAX_BACKLOG = 4_096;
+
   private static final String OBSERVER = NodeId.CLIENT.value();
   private static final long HIGHEST_MICROS = 120_000_000L;
 
@@ -52,6 +55,7 @@ public final class Gateway {
   private boolean idleReported;
 
   private final Backends serving;
+  private final CapacityLimit capacity;
   private final Breaker breaker;
   private final WaitingRequests holding;
   private final RequestClassCounters counts = new RequestClassCounters();
@@ -125,7 +129,8 @@ public final class Gateway {
     this.breaker =
         new Breaker(clocks.wall(), view -> facts.offer(OBSERVER, new Fact.BreakerChanged(view)));
     this.holding = new WaitingRequests(WaitingRequests.PATIENCE_MS, clocks.nanos());
-    Sessions direct = withLatencyMeasurement(sessions);
+    this.capacity = new CapacityLimit(sessions, timer, clocks.nanos());
+    Sessions direct = withLatencyMeasurement(capacity);
     StaleReads stale = read -> SafeCalls.call(() -> replicas.read(read));
     this.serving =
         new Backends(
@@ -177,7 +182,16 @@ public final class Gateway {
   public void configureLimits(boolean limits, boolean retries) {
     serving.limited.configure(limits, retries);
     limited = limits || retries;
+    boolean isNew = limits && !prioritizes;
     prioritizes = limits;
+    if (isNew) {
+      capacity.failWaiting(Reason.OVERLOADED); // they come back through the priority queue
+    }
+  }
+
+  /** Limits the requests per second that reach the cluster; 0 for no limit. */
+  public void limitCapacity(int requestsPerSecond) {
+    capacity.set(requestsPerSecond);
   }
 
   /** Whether requests wait here in the order of their priority. */
@@ -207,6 +221,7 @@ public final class Gateway {
     long servedTerm;
     synchronized (this) {
       servedTerm = acknowledgedTerm;
+      counts.recordArrival(request);
       OperationResult.Fail refusal = refusal(decision, operation);
       if (refusal != null) {
         refused++;
@@ -257,9 +272,17 @@ public final class Gateway {
     if (stale && !operation.isWrite()) {
       return serving.replicas.read(operation);
     }
-    return limited
-        ? serving.limited.submit(request, operation)
-        : serving.direct.submit(operation, timeoutMs);
+    if (limited) {
+      return serving.limited.submit(request, operation);
+    }
+    return serving
+        .direct
+        .submit(operation, timeoutMs)
+        .thenCompose(
+            result ->
+                prioritizes && result.equals(new OperationResult.Fail(Reason.OVERLOADED))
+                    ? serve(request, operation)
+                    : CompletableFuture.completedFuture(result));
   }
 
   /** Serves a request in full if there is spare capacity, and otherwise as the policy decided. */
@@ -293,7 +316,7 @@ public final class Gateway {
   static boolean isRefusal(OperationResult.Fail fail) {
     return switch (fail.reason()) {
       case READ_ONLY, SHED, QUEUED_TOO_LONG, BREAKER_OPEN, OVERLOADED, NO_SPACE, TOO_LARGE -> true;
-      case NO_SOUND_REPLICA, NO_LEADER, UNREACHABLE, DAMAGED, CLOSED -> false;
+      case NO_SOUND_REPLICA, NO_LEADER, EXPIRED, UNREACHABLE, DAMAGED, CLOSED -> false;
     };
   }
 
@@ -383,6 +406,7 @@ public final class Gateway {
   public void close() {
     serving.limited.close();
     holding.close();
+    capacity.failWaiting(Reason.CLOSED);
   }
 
   /** The figures of each priority since the start. */
@@ -458,7 +482,7 @@ public final class Gateway {
     long now = facts.nowMicros();
     long periodMs = Math.max(1, (now - lastReportMicros) / 1_000);
     lastReportMicros = now;
-    reportLimits(periodMs);
+    reportClasses(periodMs);
     boolean idle =
         acknowledgedReads + acknowledgedWrites + refused + failed + notKnown + inFlight == 0;
     if (idle && idleReported) {
@@ -491,15 +515,14 @@ public final class Gateway {
     notKnown = 0;
   }
 
-  /** The gateway's own figures, while limits are enabled. */
-  private void reportLimits(long periodMs) {
+  private void reportClasses(long periodMs) {
     List<ClassFigures> classes = counts.drain();
     List<PriorityFigures> priorities = counts.drainPriorities(this::waitingCount);
-    boolean quiet = classes.isEmpty() && quietReported;
-    if (!limited || quiet) {
+    boolean quiet = classes.isEmpty() && inFlight == 0;
+    if (quiet && quietReported) {
       return;
     }
-    quietReported = classes.isEmpty();
+    quietReported = quiet;
     RetryBudget budget = serving.limited.budget();
     long retried = budget.retryCount() - retriesTold;
     retriesTold += retried;
@@ -510,8 +533,8 @@ public final class Gateway {
             classes,
             priorities,
             breaker.view(),
-            serving.limited.inFlight(),
-            RequestDispatcher.IN_FLIGHT,
+            prioritizes ? serving.limited.inFlight() : inFlight,
+            prioritizes ? RequestDispatcher.IN_FLIGHT : 0,
             retried,
             budget.remaining()));
   }

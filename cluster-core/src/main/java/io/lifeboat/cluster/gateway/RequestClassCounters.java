@@ -17,13 +17,14 @@ import org.HdrHistogram.Histogram;
 /** Counts how the requests of each class ended since the last report. Not thread-safe. */
 final class RequestClassCounters {
   private static final long HIGHEST_MICROS = 120_000_000L;
-  private static final int KINDS = 6;
+  private static final int KINDS = 7;
   private static final int FULL = 0;
   private static final int STALE = 1;
   private static final int QUEUED = 2;
   private static final int REFUSED = 3;
   private static final int FAILED = 4;
   private static final int NOT_KNOWN = 5;
+  private static final int ARRIVED = 6;
 
   private final long[][] counts = new long[RequestClass.values().size()][KINDS];
   private final Map<RequestPriority, Histogram> latencies = new EnumMap<>(RequestPriority.class);
@@ -34,6 +35,10 @@ final class RequestClassCounters {
       latencies.put(each, new Histogram(1, HIGHEST_MICROS, 2));
       earlier.put(each, new Histogram(1, HIGHEST_MICROS, 2));
     }
+  }
+
+  void recordArrival(RequestClass request) {
+    count(request, ARRIVED);
   }
 
   void recordQueued(RequestClass request) {
@@ -86,7 +91,8 @@ final class RequestClassCounters {
                 of[QUEUED],
                 of[REFUSED],
                 of[FAILED],
-                of[NOT_KNOWN]));
+                of[NOT_KNOWN],
+                of[ARRIVED]));
       }
       Arrays.fill(of, 0);
     }

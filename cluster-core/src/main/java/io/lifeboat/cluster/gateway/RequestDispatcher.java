@@ -3,6 +3,7 @@ package io.lifeboat.cluster.gateway;
 import io.github.resilience4j.bulkhead.Bulkhead;
 import io.github.resilience4j.bulkhead.BulkheadConfig;
 import io.github.resilience4j.core.IntervalFunction;
+import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
@@ -30,7 +31,7 @@ final class RequestDispatcher {
    * The queue capacity. It is lower than the number of requests that the built-in client keeps
    * open, so that overload shows here.
    */
-  static final int QUEUE = 256;
+  static final int QUEUE = GatewayRules.QUEUE_CAPACITY;
 
   /** One request for each session, so that the rest wait here, ordered by priority. */
   static final int IN_FLIGHT = 32;
@@ -128,9 +129,15 @@ final class RequestDispatcher {
 
   /** Sends a request. The future never completes exceptionally. */
   CompletableFuture<OperationResult> submit(RequestClass request, Operation operation) {
-    // A request that is sent just before its time limit occupies the cluster and still ends as not
-    // known. In a long queue that would happen to all of them.
-    return submit(request, operation, timeoutMs - timeoutMs / 5);
+    return submit(request, operation, maxWaitMs(timeoutMs));
+  }
+
+  /**
+   * A request that is sent just before its time limit occupies the cluster and still ends as not
+   * known. In a long queue that would happen to all of them.
+   */
+  static long maxWaitMs(long timeoutMs) {
+    return timeoutMs - timeoutMs / 5;
   }
 
   /**

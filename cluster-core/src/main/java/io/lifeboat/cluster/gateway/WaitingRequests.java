@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 
 /** Requests that wait until their class is served again. Bounded and thread-safe. */
 final class WaitingRequests {
-  static final int CAPACITY = 256;
+  static final int CAPACITY = GatewayRules.QUEUE_CAPACITY;
   static final long PATIENCE_MS = 3_000;
 
   private final RequestQueue<HeldRequest> queue =

@@ -198,6 +198,7 @@ final class Moves {
                     d.dice.between(100, 400),
                     DURATION,
                     d.randomMs(50, 200))));
+    moves.add(loadMove("overload", d -> d.addStep("overload", DURATION, d.randomMs(50, 200))));
     moves.add(
         loadMove(
             "hot-key",

@@ -1,5 +1,8 @@
 package io.lifeboat.cluster.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
+
 /**
  * How the requests of one class ended in a period.
  *
@@ -9,7 +12,9 @@ package io.lifeboat.cluster.model;
  * @param refused refused with a reason, certainly without effect
  * @param failed failed for another reason, certainly without effect
  * @param notKnown not answered in time
+ * @param arrived the requests that began in the period; null in older recordings
  */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record ClassFigures(
     RequestKind kind,
     RequestPriority priority,
@@ -18,4 +23,24 @@ public record ClassFigures(
     long queued,
     long refused,
     long failed,
-    long notKnown) {}
+    long notKnown,
+    @Nullable Long arrived) {
+
+  /** Figures without a count of arrivals. */
+  public ClassFigures(
+      RequestKind kind,
+      RequestPriority priority,
+      long full,
+      long stale,
+      long queued,
+      long refused,
+      long failed,
+      long notKnown) {
+    this(kind, priority, full, stale, queued, refused, failed, notKnown, null);
+  }
+
+  /** How many requests ended in the period, in whatever way. */
+  public long ended() {
+    return full + stale + refused + failed + notKnown;
+  }
+}

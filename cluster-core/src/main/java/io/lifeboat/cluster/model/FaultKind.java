@@ -21,6 +21,8 @@ public enum FaultKind {
   SPLIT_VOTE,
   FLAP_LEADER,
   LOAD_BURST,
+  /** More requests than an artificially limited cluster can serve. */
+  OVERLOAD,
   SLOW_CLIENT,
   HOT_KEY,
   /** Bytes in a node's files are changed. */

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
@@ -21,16 +22,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Faults that add load. Overlapping bursts add up; if there are several hot keys, the highest share
- * applies.
+ * applies. An overload replaces the previous one.
  */
 public final class LoadFaults {
   private static final int HIGHEST_RATE = 5_000;
 
   private final FaultLifecycle faults;
   private final WorkloadGenerator workload;
+  private final Gateway gateway;
   private final Map<String, ExtraLoad> strains = new LinkedHashMap<>();
 
-  public LoadFaults(FaultLifecycle faults, WorkloadGenerator workload) {
+  public LoadFaults(FaultLifecycle faults, WorkloadGenerator workload, Gateway gateway) {
+    this.gateway = gateway;
     this.faults = faults;
     this.workload = workload;
   }
@@ -42,7 +45,24 @@ public final class LoadFaults {
     return injectLoad(
         id,
         FaultKind.LOAD_BURST,
-        new ExtraLoad(command.operationsPerSecond(), 0),
+        new ExtraLoad(command.operationsPerSecond(), 0, 0),
+        command.durationMs(),
+        new LoadInjection(WorkloadGenerator.ExtraCounts::extra, Explanation.MORE_OPERATIONS));
+  }
+
+  public CompletableFuture<Outcome> overload(CommandId id, NemesisCommand.Overload command) {
+    if (!command.hasValidFactor()) {
+      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.OVERLOAD_FACTOR);
+    }
+    // The earlier one is not reverted, because that would lift the limit for a moment.
+    for (ActiveFault earlier : faults.faultsOfKind(FaultKind.OVERLOAD)) {
+      strains.remove(earlier.id());
+      faults.markCompleted(earlier.id(), null, id);
+    }
+    return injectLoad(
+        id,
+        FaultKind.OVERLOAD,
+        new ExtraLoad(0, 0, command.requestsPerSecond()),
         command.durationMs(),
         new LoadInjection(WorkloadGenerator.ExtraCounts::extra, Explanation.MORE_OPERATIONS));
   }
@@ -54,7 +74,7 @@ public final class LoadFaults {
     return injectLoad(
         id,
         FaultKind.HOT_KEY,
-        new ExtraLoad(0, command.percent()),
+        new ExtraLoad(0, command.percent(), 0),
         command.durationMs(),
         new LoadInjection(WorkloadGenerator.ExtraCounts::hot, Explanation.OPERATIONS_OF_ONE_KEY));
   }
@@ -71,7 +91,9 @@ public final class LoadFaults {
   private void applyExtraLoad() {
     int extra = strains.values().stream().mapToInt(ExtraLoad::extraPerSecond).sum();
     int hot = strains.values().stream().mapToInt(ExtraLoad::hotPercent).max().orElse(0);
-    workload.setExtraLoad(new ExtraLoad(Math.min(extra, HIGHEST_RATE), hot));
+    int overload = strains.values().stream().mapToInt(ExtraLoad::overloadPerSecond).sum();
+    gateway.limitCapacity(overload > 0 ? NemesisCommand.Overload.CAPACITY : 0);
+    workload.setExtraLoad(new ExtraLoad(Math.min(extra, HIGHEST_RATE), hot, overload));
   }
 
   private final class LoadInjection implements FaultLifecycle.Injection {

@@ -61,7 +61,7 @@ public final class Outcomes {
       case NO_LEADER -> FailReason.NO_LEADER;
       case READ_ONLY -> FailReason.READ_ONLY;
       case SHED, QUEUED_TOO_LONG, BREAKER_OPEN -> FailReason.SHED;
-      case OVERLOADED, NO_SPACE -> FailReason.ENGINE;
+      case OVERLOADED, EXPIRED, NO_SPACE -> FailReason.ENGINE;
       case UNREACHABLE, NO_SOUND_REPLICA -> FailReason.WRONG_STATE;
       case DAMAGED -> FailReason.UNSAFE;
       case TOO_LARGE -> FailReason.BAD_ARGUMENT;
@@ -81,7 +81,7 @@ public final class Outcomes {
           because == null
               ? Explanation.REQUESTS_REFUSED.of()
               : Explanation.REQUESTS_REFUSED_BECAUSE.of(because);
-      case QUEUED_TOO_LONG -> Explanation.QUEUED_TOO_LONG.of();
+      case QUEUED_TOO_LONG, EXPIRED -> Explanation.QUEUED_TOO_LONG.of();
       case BREAKER_OPEN -> Explanation.BREAKER_OPEN.of();
       case NO_SOUND_REPLICA -> Explanation.NO_SOUND_REPLICA.of();
       case OVERLOADED -> Explanation.TOO_MANY_OPERATIONS.of();

@@ -198,7 +198,7 @@ final class ClusterComponents {
     LeadershipFaults leadership = new LeadershipFaults(context, faults, links);
     MembershipChanges membership =
         new MembershipChanges(context, processes, links::onEndpointAdded);
-    LoadFaults load = new LoadFaults(faults, workload);
+    LoadFaults load = new LoadFaults(faults, workload, gateway);
     this.checksums = new RecordChecksumWriter(context);
     this.scans = new BackgroundScanner(context, findings, switchesOn::contains);
     FileFaults fileFaults = new FileFaults(context, faults, copies);

@@ -166,6 +166,7 @@ record CommandHandlers(
       case NemesisCommand.SplitVote c -> leadership.splitVote(id, c.durationMs());
       case NemesisCommand.FlapLeader c -> leadership.flap(id, c.periodMs(), c.durationMs());
       case NemesisCommand.LoadBurst c -> load.burst(id, c);
+      case NemesisCommand.Overload c -> load.overload(id, c);
       case NemesisCommand.SlowClient c -> links.slowClient(id, c);
       case NemesisCommand.HotKey c -> load.hotKey(id, c);
       case NemesisCommand.DamageFiles c -> fileFaults.damage(id, context.nodeHandle(c.node()), c);

@@ -15,6 +15,7 @@ import static io.lifeboat.cluster.scenario.Target.ByRole.REST;
 import static io.lifeboat.cluster.scenario.Target.ByRole.STOPPED;
 
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.LinkShapes;
@@ -114,6 +115,7 @@ public final class StepKinds {
     kinds.put(
         "load-burst",
         new Kind(List.of("operationsPerSecond", DURATION), StepKinds::parseLoadBurst));
+    kinds.put("overload", new Kind(List.of("factor", DURATION), StepKinds::parseOverload));
     kinds.put("hot-key", new Kind(List.of("percent", DURATION), StepKinds::parseHotKey));
     kinds.put("revert", new Kind(List.of("step"), StepKinds::parseRevert));
     kinds.put("heal-all", new Kind(List.of("reason"), StepKinds::parseHealAll));
@@ -370,6 +372,16 @@ public final class StepKinds {
     return new StepAction.Fixed(
         new NemesisCommand.LoadBurst(
             (int) step.wholeNumber("operationsPerSecond", 1, 5_000), parseDuration(step, context)));
+  }
+
+  private static StepAction parseOverload(Fields step, Context context)
+      throws BadScenarioException {
+    step.value(DURATION, FileError.NUMBER_FOR_BURST.of());
+    double factor =
+        step.has("factor")
+            ? step.number("factor", Overload.MIN_FACTOR, Overload.MAX_FACTOR)
+            : Overload.DEFAULT_FACTOR;
+    return new StepAction.Fixed(new Overload(factor, parseDuration(step, context)));
   }
 
   private static StepAction parseHotKey(Fields step, Context context) throws BadScenarioException {

@@ -36,6 +36,11 @@ public final class WorkloadGenerator {
    */
   private static final RequestMix BURST_PRIORITIES = new RequestMix(10, 40, 0, 0);
 
+  /** Without batch requests, twice the capacity fits, and leaves a little for some of them. */
+  private static final RequestMix OVERLOAD_MIX = new RequestMix(15, 55, 15, 5);
+
+  private static final int OVERLOAD_WRITE_PERCENT = 40;
+
   /** The hot key, while there is one. It is always the same. */
   private static final int HOT_KEY = 0;
 
@@ -91,9 +96,9 @@ public final class WorkloadGenerator {
 
   /** Changes the load that faults add. */
   public synchronized void setExtraLoad(ExtraLoad next) {
-    boolean sameRate = next.extraPerSecond() == strain.extraPerSecond();
+    int before = rate();
     strain = next;
-    if (!sameRate) {
+    if (rate() != before) {
       restart();
     }
   }
@@ -103,9 +108,10 @@ public final class WorkloadGenerator {
    *
    * @param extraPerSecond additional operations a second, even when the load is off
    * @param hotPercent share of all operations for one key, 0 to 100
+   * @param overloadPerSecond operations of all classes in place of the load; 0 for none
    */
-  public record ExtraLoad(int extraPerSecond, int hotPercent) {
-    public static final ExtraLoad NONE = new ExtraLoad(0, 0);
+  public record ExtraLoad(int extraPerSecond, int hotPercent, int overloadPerSecond) {
+    public static final ExtraLoad NONE = new ExtraLoad(0, 0, 0);
   }
 
   /** The number of operations that faults have added so far. */
@@ -116,7 +122,12 @@ public final class WorkloadGenerator {
   }
 
   private int rate() {
-    return (settings.enabled() ? settings.operationsPerSecond() : 0) + strain.extraPerSecond();
+    int usual = settings.enabled() ? settings.operationsPerSecond() : 0;
+    return (isOverload() ? strain.overloadPerSecond() : usual) + strain.extraPerSecond();
+  }
+
+  private boolean isOverload() {
+    return strain.overloadPerSecond() > 0;
   }
 
   private void restart() {
@@ -132,7 +143,7 @@ public final class WorkloadGenerator {
   private void schedule() {
     cancelTick();
     if (running && !isBatched()) {
-      long tick = rate() <= COARSE_UP_TO_RATE ? COARSE_TICK_MS : FINE_TICK_MS;
+      long tick = rate() <= COARSE_UP_TO_RATE || isOverload() ? COARSE_TICK_MS : FINE_TICK_MS;
       ticking = thread.scheduleAtFixedRate(this::tick, 0, tick, TimeUnit.MILLISECONDS);
     }
   }
@@ -208,13 +219,13 @@ public final class WorkloadGenerator {
 
   private void issue() {
     boolean extra = strain.extraPerSecond() > 0 && random.nextInt(rate()) < strain.extraPerSecond();
-    RequestMix mix = settings.classes();
+    RequestMix mix = isOverload() ? OVERLOAD_MIX : settings.classes();
     boolean allNormal = mix.criticalPercent() + mix.batchPercent() == 0;
     RequestPriority priority = randomPriority(extra && allNormal ? BURST_PRIORITIES : mix);
     if (inFlight.get() >= inFlightLimit(priority)) {
       return;
     }
-    if (extra) {
+    if (extra || isOverload()) {
       extraIssued++;
     }
     boolean hot = random.nextInt(100) < strain.hotPercent();
@@ -222,7 +233,8 @@ public final class WorkloadGenerator {
       hotIssued++;
     }
     String key = keyPrefix + (hot ? HOT_KEY : random.nextInt(settings.keys()));
-    boolean write = random.nextInt(100) < settings.writePercent();
+    boolean write =
+        random.nextInt(100) < (isOverload() ? OVERLOAD_WRITE_PERCENT : settings.writePercent());
     inFlight.incrementAndGet();
     if (write) {
       String value = nextValue();
@@ -248,8 +260,14 @@ public final class WorkloadGenerator {
     }
   }
 
-  /** The client must not skip a critical operation for which the gateway has a place. */
+  /**
+   * The client must not skip a critical operation for which the gateway has a place. In an overload
+   * it skips none, so that it is the gateway that refuses them.
+   */
   private int inFlightLimit(RequestPriority priority) {
+    if (isOverload()) {
+      return 2 * Gateway.MAX_BACKLOG;
+    }
     boolean reserved = priority == RequestPriority.CRITICAL && gateway.isPrioritizing();
     return IN_FLIGHT_LIMIT + (reserved ? Gateway.CRITICAL_RESERVE : 0);
   }

@@ -30,7 +30,7 @@ class AccessRoleTest {
                         set-tolerance note act-on-alarm take-hint diagnose end-drill kill unfreeze attend'
           INSTRUCTOR | 'hazard freeze isolate rejoin partition bridge majorities-ring disturb-links
                         hold-messages catch-message act-on-message step-down force-election
-                        split-vote flap-leader load-burst slow-client hot-key damage-files
+                        split-vote flap-leader load-burst overload slow-client hot-key damage-files
                         change-state apply-wrongly revert heal-all rearm begin-drill
                         kill-new-member
                         begin-malfunction give-cue housekeeping hold wipe-disk slow-disk'

@@ -7,8 +7,10 @@ import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.HealthInput;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicyLanguage;
@@ -90,7 +92,8 @@ final class DegradationSamples {
                             RequestPriority.BATCH,
                             Treatment.SHED,
                             TreatmentCause.POLICY)),
-                    health)));
+                    health,
+                    new DecisionBasis(health, health, List.of(HealthInput.QUEUE_DEPTH)))));
     facts.addAll(
         List.of(
             new Fact.HealthMeasured(health),
@@ -98,7 +101,8 @@ final class DegradationSamples {
             new Fact.GatewayFigures(
                 250,
                 List.of(
-                    new ClassFigures(RequestKind.WRITE, RequestPriority.NORMAL, 10, 0, 1, 2, 3, 4)),
+                    new ClassFigures(
+                        RequestKind.WRITE, RequestPriority.NORMAL, 10, 0, 1, 2, 3, 4, 21L)),
                 List.of(new PriorityFigures(RequestPriority.CRITICAL, 0, 10, 900)),
                 closed,
                 12,

@@ -252,6 +252,7 @@ public final class SampleFacts {
             new NemesisCommand.SplitVote(3_000),
             new NemesisCommand.FlapLeader(1_000, 10_000),
             new NemesisCommand.LoadBurst(1_000, 5_000),
+            new NemesisCommand.Overload(2, 5_000),
             new NemesisCommand.SlowClient(200, 50, 5_000),
             new NemesisCommand.HotKey(90, 5_000))
         .forEach(command -> facts.add(new Fact.CommandRequested(id, command)));

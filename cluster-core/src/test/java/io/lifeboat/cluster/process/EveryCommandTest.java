@@ -122,6 +122,7 @@ class EveryCommandTest {
     inject(() -> new NemesisCommand.ForceElection(run.follower()));
     inject(() -> new NemesisCommand.SlowClient(50, 0, 0));
     inject(() -> new NemesisCommand.LoadBurst(500, 0));
+    inject(() -> new NemesisCommand.Overload(2, 0));
   }
 
   private void damage() {

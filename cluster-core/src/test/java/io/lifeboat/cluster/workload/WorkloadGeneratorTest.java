@@ -117,7 +117,7 @@ class WorkloadGeneratorTest {
     gateway.setRules(
         GatewayRules.strict(Decisions.decideWithoutPolicy(ServiceLevel.MAINTENANCE, Map.of())));
 
-    load.setExtraLoad(new WorkloadGenerator.ExtraLoad(5_000, 0));
+    load.setExtraLoad(new WorkloadGenerator.ExtraLoad(5_000, 0, 0));
 
     await()
         .atMost(PATIENCE)

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.degradation.ActivePolicy;
+import io.lifeboat.cluster.degradation.BuiltInPolicy;
 import io.lifeboat.cluster.degradation.ChosenLevel;
 import io.lifeboat.cluster.degradation.DecisionTable;
 import io.lifeboat.cluster.degradation.Decisions;
@@ -20,11 +21,13 @@ import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
+import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.Strategy;
 import io.lifeboat.cluster.model.SwitchPosition;
@@ -37,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,6 +137,8 @@ public final class DegradationController implements AutoCloseable {
     ServiceLevel level = chosen == null ? null : chosen.level();
     DecisionTable byPolicy;
     GatewayRules rules;
+    Function<RequestClass, DecisionBasis> bases = request -> DecisionBasis.ofNewRules(health);
+    PolicyTable steady = BuiltInPolicy.fullServiceTable();
     if (degrades) {
       PolicyHost.Tick given = host.tick(health);
       publishPolicyChange(given.news());
@@ -140,7 +146,8 @@ public final class DegradationController implements AutoCloseable {
         ticksWithLeader += health.leaderKnown() ? 1 : 0;
         steadying = new Hysteresis(CALM_MS);
       }
-      PolicyTable steady = steadying.next(given.answer().table(), context.facts.nowMicros());
+      bases = given.inputs()::basisOf;
+      steady = steadying.next(given.answer().table(), context.facts.nowMicros());
       byPolicy = Decisions.decide(steady, null, Map.of(), health);
       rules =
           GatewayRules.of(
@@ -157,7 +164,8 @@ public final class DegradationController implements AutoCloseable {
     }
     gateway.setRules(rules);
     if (isStartupComplete()) {
-      news.publish(byPolicy, rules.table(), health, now);
+      DecisionBasis basis = news.findChangedClass(steady, rules.table()).map(bases).orElse(null);
+      news.publish(byPolicy, rules.table(), health, basis, now);
     }
   }
 

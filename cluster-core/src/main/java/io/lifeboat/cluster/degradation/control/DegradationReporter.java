@@ -8,10 +8,13 @@ import io.lifeboat.cluster.degradation.DegradeSwitches;
 import io.lifeboat.cluster.degradation.ServiceLevels;
 import io.lifeboat.cluster.degradation.Setting;
 import io.lifeboat.cluster.degradation.SwitchOverride;
+import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.Treatment;
@@ -20,6 +23,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +41,7 @@ final class DegradationReporter {
   private final ReplicatedSettings settings;
   private final Map<DegradeSwitch, Fact> switches = new EnumMap<>(DegradeSwitch.class);
   private @Nullable DecisionTable table;
+  private @Nullable PolicyTable lastAnswer;
   private Fact.@Nullable ServiceLevelChanged level;
   private long levelSinceMicros;
   private @Nullable CommandId cause;
@@ -63,10 +68,28 @@ final class DegradationReporter {
     return level == null ? 0 : (context.facts.nowMicros() - levelSinceMicros) / 1_000;
   }
 
+  /** A class whose handling changes along with the policy's answer. Call it at every tick. */
+  Optional<RequestClass> findChangedClass(PolicyTable answer, DecisionTable next) {
+    PolicyTable answerBefore = lastAnswer;
+    DecisionTable before = table;
+    lastAnswer = answer;
+    return answerBefore == null || before == null
+        ? Optional.empty()
+        : RequestClass.values().stream()
+            .filter(each -> answer.treatment(each) != answerBefore.treatment(each))
+            .filter(each -> next.treatment(each) != before.treatment(each))
+            .findFirst();
+  }
+
   /**
    * @param byPolicy the table without the choices of operators
    */
-  void publish(DecisionTable byPolicy, DecisionTable next, Health health, long nowMillis) {
+  void publish(
+      DecisionTable byPolicy,
+      DecisionTable next,
+      Health health,
+      @Nullable DecisionBasis basis,
+      long nowMillis) {
     publishSwitches(byPolicy, next, nowMillis);
     if (!next.equals(table)) {
       table = next;
@@ -81,7 +104,8 @@ final class DegradationReporter {
                               each.getValue().treatment(),
                               each.getValue().cause()))
                   .toList(),
-              health),
+              health,
+              basis),
           cause);
     }
     publishLevel(next, nowMillis);

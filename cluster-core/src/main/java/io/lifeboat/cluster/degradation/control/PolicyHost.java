@@ -1,15 +1,17 @@
 package io.lifeboat.cluster.degradation.control;
 
+import io.lifeboat.cluster.degradation.BuiltInPolicy;
+import io.lifeboat.cluster.degradation.DecidingInputs;
 import io.lifeboat.cluster.degradation.PolicyResult;
 import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
+import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -57,21 +59,24 @@ public final class PolicyHost implements AutoCloseable {
   private long runningMillis;
 
   private long askedMillis;
-  private @Nullable PolicyResult lastGood;
+  private @Nullable Answer lastGood;
+  private @Nullable DecidingInputs lastBuiltIn;
   private long goodMillis;
   private @Nullable PolicyFault fault;
   private long faultMillis;
   private @Nullable PolicyConsequence told;
 
   /** A table, or the reason why there is none. */
-  private record Evaluation(Policy by, @Nullable PolicyResult table, @Nullable PolicyFault fault) {}
+  private record Evaluation(Policy by, @Nullable Answer table, @Nullable PolicyFault fault) {}
+
+  private record Answer(PolicyResult result, DecidingInputs inputs) {}
 
   /**
    * The result of a tick.
    *
    * @param news a change of the policy's state since the previous tick; null when there is none
    */
-  record Tick(PolicyResult answer, @Nullable StateChange news) {}
+  record Tick(PolicyResult answer, DecidingInputs inputs, @Nullable StateChange news) {}
 
   /**
    * A change of the policy's state.
@@ -179,12 +184,18 @@ public final class PolicyHost implements AutoCloseable {
   Tick tick(Health health) {
     long now = advanceClock();
     collectResult(now);
-    startEvaluation(health, now);
-    PolicyResult good = lastGood;
-    boolean fresh = good != null && now - goodMillis <= GOOD_FOR_MS;
-    PolicyResult table = fresh ? Objects.requireNonNull(good) : PolicyResult.builtIn(health);
+    Answer good = now - goodMillis <= GOOD_FOR_MS ? lastGood : null;
+    startEvaluation(health, now, good == null ? null : good.inputs);
+    Answer answer = good == null ? askBuiltIn(health) : good;
+    lastBuiltIn = good == null ? answer.inputs : null;
     faultMillis = fault == null ? faultMillis : now;
-    return new Tick(table, stateChange(fresh, now));
+    return new Tick(answer.result, answer.inputs, stateChange(good != null, now));
+  }
+
+  private Answer askBuiltIn(Health health) {
+    PolicyResult result = PolicyResult.builtIn(health);
+    return new Answer(
+        result, DecidingInputs.of(BuiltInPolicy::table, health, result.table(), lastBuiltIn));
   }
 
   private long advanceClock() {
@@ -226,13 +237,13 @@ public final class PolicyHost implements AutoCloseable {
     }
   }
 
-  private void startEvaluation(Health health, long now) {
+  private void startEvaluation(Health health, long now, @Nullable DecidingInputs last) {
     Policy by = policy;
     if (by != null && asking == null && !closed) {
       askedMillis = now;
       try {
         asking =
-            CompletableFuture.supplyAsync(() -> evaluate(by, health), thread)
+            CompletableFuture.supplyAsync(() -> evaluate(by, health, last), thread)
                 .exceptionally(error -> engineFailure(by, error));
       } catch (RejectedExecutionException e) {
         LOG.debug("{} is not asked: too much waits, or the end has come", by.source().name(), e);
@@ -240,9 +251,12 @@ public final class PolicyHost implements AutoCloseable {
     }
   }
 
-  private static Evaluation evaluate(Policy by, Health health) {
+  private static Evaluation evaluate(Policy by, Health health, @Nullable DecidingInputs last) {
     try {
-      return new Evaluation(by, PolicyResult.of(by, health), null);
+      PolicyResult result = PolicyResult.of(by, health);
+      DecidingInputs inputs =
+          DecidingInputs.of(supposed -> PolicyTable.of(by, supposed), health, result.table(), last);
+      return new Evaluation(by, new Answer(result, inputs), null);
     } catch (PolicyFaultException e) {
       return new Evaluation(by, null, e.fault());
     }
