@@ -1,5 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
 import io.lifeboat.console.application.diagnostics.bench.ProcessReading;
 import io.lifeboat.console.application.diagnostics.bench.Sleeper;
@@ -17,7 +18,7 @@ import javafx.stage.Stage;
 
 /**
  * Measures an idle console's resource use: with the cluster in view, with each other panel, and
- * minimised.
+ * minimised. It ends with the Degradation page during an overload.
  */
 public final class IdleBenchmark implements BenchmarkRunner.Benchmark {
   private static final Duration FIRST = Duration.ofSeconds(30);
@@ -78,6 +79,7 @@ public final class IdleBenchmark implements BenchmarkRunner.Benchmark {
     pause.sleep(SETTLING);
     rows.add(measureRow(ConsoleCost.MINIMISED, "", each, pause));
     ConsoleState end = console.store().latest();
+    rows.add(measureOverload(console, stage, pause));
     return new ConsoleCost(
         windowMs,
         first,
@@ -85,6 +87,18 @@ public final class IdleBenchmark implements BenchmarkRunner.Benchmark {
         end.alarms().recent(),
         Math.max(0, end.service().term() - 1),
         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+  }
+
+  private ConsoleCost.Row measureOverload(CompositionRoot console, Stage stage, Sleeper pause)
+      throws InterruptedException {
+    FxThread.later(
+        () -> {
+          stage.setIconified(false);
+          console.window().layout().selectPanels(Map.of("centre", "traffic"));
+        });
+    console.cluster().submit(new Overload(Overload.DEFAULT_FACTOR, 0));
+    pause.sleep(each); // until the policy has reacted, and the new paths are compiled
+    return measureRow(ConsoleCost.OVERLOADED, "", each.multipliedBy(MAIN_TIMES), pause);
   }
 
   private ConsoleCost.Row measureRow(String id, String name, Duration time, Sleeper pause)

@@ -15,7 +15,10 @@ import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.control.Switch;
+import java.util.Map;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +35,7 @@ class DegradationTest extends GuiTest {
     open(cluster, 1440, 900);
     awaitLeader(NodeId.of(1));
     click("show-degradation");
-    await("the panel", () -> isThere("degrade-read-only"));
+    await("the page", () -> isThere("degrade-read-only"));
   }
 
   private void focus(String id) throws Exception {
@@ -52,86 +55,87 @@ class DegradationTest extends GuiTest {
         });
   }
 
-  @Test
-  void forcingSwitchByKeyboardKeepsPolicyChoiceVisible() throws Exception {
-    assertThat(textOf("in-force-stale-reads")).isEqualTo("in force: not known");
+  private void policyTurns(DegradeSwitch name, boolean on) {
     cluster.tell(
         new Fact.DegradeSwitchChanged(
-            DegradeSwitch.STALE_READS,
-            SwitchPosition.AUTO,
-            true,
-            true,
-            false,
-            null,
-            null,
-            null,
-            null));
-    await("on", () -> textOf("in-force-stale-reads").equals("in force: on"));
-    focus("degrade-stale-reads-auto");
-    press(KeyCode.RIGHT);
-    press(KeyCode.RIGHT);
+            name, SwitchPosition.AUTO, on, on, false, null, null, null, null));
+  }
+
+  private void awaitAsked(DegradeSwitch name, SwitchPosition position, boolean local) {
+    await(
+        "asked",
+        () -> cluster.asked().contains(new ForceSwitch(name, position, ME, "", null, local)));
+  }
+
+  @Test
+  void oneKeyFlipsSwitchAndSecondHandsItBack() throws Exception {
+    assertThat(textOf("degrade-stale-reads-line")).isEqualTo("Not known yet");
+    policyTurns(DegradeSwitch.STALE_READS, false);
+
+    focus("degrade-stale-reads");
     press(KeyCode.SPACE);
-    await("the question", () -> isThere("turn-reason") && find("turn-reason").isFocused());
-    assertThat(cluster.asked()).isEmpty();
+
+    awaitAsked(DegradeSwitch.STALE_READS, SwitchPosition.FORCED_ON, false);
+    await("on", () -> textOf("degrade-stale-reads-line").startsWith("On by you"));
+    assertThat(((Switch) find("degrade-stale-reads")).isSelected()).isTrue();
+    language(Language.CHINESE);
+    await("Chinese", () -> textOf("degrade-stale-reads-line").startsWith("由您开启"));
+
+    press(KeyCode.SPACE);
+
+    awaitAsked(DegradeSwitch.STALE_READS, SwitchPosition.AUTO, false);
+    await("off", () -> !((Switch) find("degrade-stale-reads")).isSelected());
+  }
+
+  @Test
+  void switchOfPolicyIsForcedOffWithReasonAndDuration() throws Exception {
+    policyTurns(DegradeSwitch.SHED_BATCH, true);
+    await("on", () -> ((Switch) find("degrade-shed-batch")).isSelected());
+    click("flip-options");
+    click("flip-reason");
     type("drill");
-    press(KeyCode.ENTER);
+    choose("flip-duration", 2);
+
+    click("degrade-shed-batch");
 
     ForceSwitch off =
         new ForceSwitch(
-            DegradeSwitch.STALE_READS, SwitchPosition.FORCED_OFF, ME, "drill", null, false);
+            DegradeSwitch.SHED_BATCH, SwitchPosition.FORCED_OFF, ME, "drill", 300_000L, false);
     await("asked", () -> cluster.asked().contains(off));
-    await("off", () -> textOf("in-force-stale-reads").equals("in force: off"));
-    assertThat(isThere("turn")).isFalse();
-    assertThat(textOf("force-stale-reads")).startsWith("Forced by " + ME).contains("“drill”");
-    cluster.tell(
-        new Fact.DegradeSwitchChanged(
-            DegradeSwitch.STALE_READS,
-            SwitchPosition.FORCED_OFF,
-            true,
-            false,
-            false,
-            ME,
-            "drill",
-            Degradations.EPOCH,
-            null));
-    await("both are seen", () -> textOf("computed-stale-reads").equals("policy: on"));
-    nothingIsTurnedBeforeItIsConfirmed();
-    withoutAQuorumTheLocalSwitchIsOffered();
-    language(Language.CHINESE);
-    await("Chinese", () -> textOf("computed-stale-reads").equals("策略：打开"));
-  }
-
-  private void nothingIsTurnedBeforeItIsConfirmed() {
-    int asked = cluster.asked().size();
-    click("degrade-shed-batch-on");
-    await("the question", () -> isThere("turn-reason"));
-    press(KeyCode.ESCAPE);
-    await("given up", () -> !isThere("turn"));
-    assertThat(cluster.asked()).hasSize(asked);
-    assertThat(find("degrade-shed-batch-auto").isFocused()).isTrue();
-  }
-
-  private void withoutAQuorumTheLocalSwitchIsOffered() throws Exception {
-    cluster.tell(new Fact.NodeKilled(NodeId.of(2)));
-    cluster.tell(new Fact.NodeKilled(NodeId.of(3)));
-    await("no quorum", () -> state().service().margin() < 0);
-    reveal("degrade-shed-batch");
-    click("degrade-shed-batch-on");
-    await("the offer", () -> isThere("turn-local"));
-    assertThat(find("turn-act").isDisabled()).isTrue();
-    assertThat(textOf("turn-preview")).startsWith("There is no quorum.");
-    focus("turn-local");
-    press(KeyCode.SPACE);
-
-    ForceSwitch here =
-        new ForceSwitch(DegradeSwitch.SHED_BATCH, SwitchPosition.FORCED_ON, ME, "", null, true);
-    await("asked", () -> cluster.asked().contains(here));
-    await("said", () -> textOf("force-shed-batch").contains("on this gateway only"));
+    await("said", () -> textOf("degrade-shed-batch-line").matches("Off by you.*“drill”.*min left"));
+    click("flip-options");
+    click("degrade-shed-batch-auto");
+    awaitAsked(DegradeSwitch.SHED_BATCH, SwitchPosition.AUTO, false);
   }
 
   @Test
-  void showsMatrixServiceLevelAndDecisions() throws Exception {
-    assertThat(textOf("degradation-level")).isEqualTo("The service level is not known yet");
+  void switchActsLocallyWithoutQuorum() {
+    cluster.tell(new Fact.NodeKilled(NodeId.of(2)));
+    cluster.tell(new Fact.NodeKilled(NodeId.of(3)));
+    await("no quorum", () -> state().service().margin() < 0);
+
+    click("degrade-shed-batch");
+
+    awaitAsked(DegradeSwitch.SHED_BATCH, SwitchPosition.FORCED_ON, true);
+    await("said", () -> textOf("degrade-shed-batch-line").contains("on this gateway only"));
+  }
+
+  @Test
+  void oneClickSetsTolerance() {
+    cluster.tell(new Fact.ToleranceChanged(ToleranceLevel.LOW));
+
+    click("tolerance-medium");
+
+    await("asked", () -> cluster.asked().contains(new SetTolerance(ToleranceLevel.MEDIUM)));
+    await("in force", () -> ((ToggleButton) find("tolerance-medium")).isSelected());
+    assertThat(((ToggleButton) find("tolerance-low")).isSelected()).isFalse();
+  }
+
+  @Test
+  void showsMatrixServiceLevelAndDecisions() {
+    click("show-details");
+    await(
+        "the tab", () -> textOf("degradation-level").equals("The service level is not known yet"));
     cluster.tell(
         new Fact.TreatmentsChanged(
             Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 12)));
@@ -139,45 +143,37 @@ class DegradationTest extends GuiTest {
         new Fact.TreatmentsChanged(
             Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 12)));
     cluster.tell(Degradations.level(ServiceLevel.READ_ONLY, TreatmentCause.NO_QUORUM));
-    await(
-        "a cell",
-        () ->
-            isThere("treatment-write-critical")
-                && textOf("treatment-write-critical").equals("read-only"));
-    await("the level", () -> textOf("degradation-level").equals("Read-only"));
+
+    await("the level", () -> textOf("degradation-level").equals("Read-only · 0 s · no quorum"));
+    assertThat(textOf("treatment-write-critical")).isEqualTo("read-only");
     assertThat(textOf("cause-write-critical")).isEqualTo("no quorum");
     assertThat(textOf("treatment-local-read-batch")).isEqualTo("full");
-    assertThat(textOf("degradation-age")).isEqualTo("for 0 s: no quorum");
 
-    click("degradation-page-decisions");
+    click("level-reduced");
+    await(
+        "asked",
+        () -> cluster.asked().contains(new ChooseLevel(ServiceLevel.REDUCED, ME, "", null, false)));
+    await("in force", () -> textOf("degradation-level").contains("Reduced was chosen by you"));
+
+    click("show-decisions");
     long last = state().degradation().trace().getLast().sequence();
     await("the decision", () -> isThere("decision-" + last));
     assertThat(textOf("decision-" + last)).startsWith("all writes → read-only");
-    assertThat(textOf("decision-why-" + last))
-        .isEqualTo("because of quorum yes → no, leader known yes → no and quorum margin 1 → -1");
-    aLevelIsChosenForATime();
-    theToleranceIsSetAfterItWasExplained();
+    assertThat(textOf("decision-why-" + last)).isEqualTo("There is no quorum.");
   }
 
-  private void aLevelIsChosenForATime() throws Exception {
-    choose("choose-level", 1 + ServiceLevel.REDUCED.ordinal());
-    await("the question", () -> isThere("decide-end") && find("decide-reason").isFocused());
-    choose("decide-end", 2);
-    type("less load");
-    press(KeyCode.ENTER);
-    ChooseLevel reduced = new ChooseLevel(ServiceLevel.REDUCED, ME, "less load", 300_000L, false);
-    await("asked", () -> cluster.asked().contains(reduced));
-    await("in force", () -> textOf("degradation-choice").contains(ME + " chose Reduced"));
-  }
+  @Test
+  void formerPageOfPoliciesLeadsToItsTab() throws Exception {
+    click("show-cluster");
 
-  private void theToleranceIsSetAfterItWasExplained() throws Exception {
-    cluster.tell(new Fact.ToleranceChanged(ToleranceLevel.LOW));
-    await("degradation is disabled", () -> isThere("nothing-decides"));
-    choose("choose-tolerance", ToleranceLevel.MEDIUM.ordinal());
-    await("what it arms", () -> textOf("decide-preview").contains("a degradation policy"));
-    focus("decide-act");
-    press(KeyCode.SPACE);
-    await("asked", () -> cluster.asked().contains(new SetTolerance(ToleranceLevel.MEDIUM)));
-    await("armed", () -> !isThere("nothing-decides"));
+    onFx(
+        () -> {
+          console().window().layout().selectPanels(Map.of("centre", "policies"));
+          return null;
+        });
+
+    await(
+        "the editor and its effect",
+        () -> isThere("policy-code") && isThere("strip-outcome-refused"));
   }
 }

@@ -3,7 +3,7 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
-import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
@@ -54,7 +54,7 @@ class FaultStripTest extends GuiTest {
     click("show-cluster");
     await("another node", () -> isThere("chip-damage-n4") && describe("n4").contains("damaged"));
     click("quick-overload");
-    await("the burst", () -> cluster.asked().contains(new LoadBurst(3_000, 0)));
+    await("the overload", () -> cluster.asked().contains(new Overload(2, 0)));
     click("quick-custom");
     await("the form", () -> isThere("nemesis"));
   }

@@ -133,7 +133,16 @@ class ManualPictures extends GuiTest {
     click("banner-what-to-do");
     take("alarms");
     press(KeyCode.ESCAPE);
-    takePage("degradation");
+    heal();
+    click("show-cluster");
+    click("quick-overload");
+    click("show-degradation");
+    click("tolerance-low");
+    letRun(20);
+    click("tolerance-medium");
+    letRun(20);
+    take("degradation");
+    takePage("policies");
     heal();
     click("show-cluster");
     click("quick-damage-data");
@@ -142,7 +151,6 @@ class ManualPictures extends GuiTest {
     await("the vote", () -> textOf("step-outvoted").endsWith(" to 1"));
     take("detection");
     heal();
-    takePage("policies");
     takePage("recordings");
     click("show-cluster");
     click("quick-kill-leader");

@@ -63,8 +63,7 @@ class PagesFitTest extends GuiTest {
           Map.entry(Page.CLUSTER, "quick-custom"),
           Map.entry(Page.DATA, "show-lab"),
           Map.entry(Page.LINKS, "catch-drop"),
-          Map.entry(Page.DEGRADATION, "degrade-read-only-on"),
-          Map.entry(Page.POLICIES, "policy-activate"),
+          Map.entry(Page.DEGRADATION, "tolerance-medium"),
           Map.entry(Page.SECURITY, "security"),
           Map.entry(Page.HOSTS, "hosts"),
           Map.entry(Page.DRILLS, "drill-start-the-leader-dies"),
@@ -131,6 +130,14 @@ class PagesFitTest extends GuiTest {
       }
       shot(name + page.id());
     }
+    click("show-degradation");
+    for (String tab : List.of("decisions", "details", "policies")) {
+      click("show-" + tab);
+      problems.addAll(cutShort(tab));
+      problems.addAll(pushedOut(tab));
+      shot(name + tab);
+    }
+    assertThat(onFx(() -> isInSight("policy-activate"))).isTrue();
     click("show-data");
     for (String part : PARTS_OF_DATA) {
       reveal(part);

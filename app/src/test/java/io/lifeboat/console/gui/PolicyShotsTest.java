@@ -16,6 +16,7 @@ class PolicyShotsTest extends GuiTest {
   void capturesPolicyEditor() throws Exception {
     open(cluster, 1440, 900);
     awaitLeader(NodeId.of(1));
+    click("show-degradation");
     click("show-policies");
     await("judged", () -> textOf("policy-state").startsWith("✓"));
     shot("policy-text-en-light-1440x900");

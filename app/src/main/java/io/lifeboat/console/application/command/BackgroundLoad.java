@@ -32,7 +32,7 @@ public final class BackgroundLoad {
    */
   public static BackgroundLoad limit(Cluster cluster, List<FaultView> faults) {
     faults.stream()
-        .filter(fault -> fault.kind() == FaultKind.LOAD_BURST)
+        .filter(fault -> fault.kind() == FaultKind.LOAD_BURST || fault.kind() == FaultKind.OVERLOAD)
         .forEach(burst -> cluster.submit(new RevertFault(burst.id()), Actor.SCRIPT));
     WorkloadSettings load = cluster.report().workload();
     if (!load.enabled() || load.operationsPerSecond() <= MAX_RATE) {

@@ -133,6 +133,10 @@ final class CommandCheck {
           requireInRange(c.periodMs(), 1, LONGEST_PAUSE_MS, FactsMsg.FIELD_PERIOD);
       case NemesisCommand.LoadBurst c ->
           requireInRange(c.operationsPerSecond(), 1, HIGHEST_RATE, FactsMsg.FIELD_RATE);
+      case NemesisCommand.Overload c ->
+          c.hasValidFactor()
+              ? ALLOWED
+              : refused(FailReason.BAD_ARGUMENT, new Phrases.Key(Explanation.OVERLOAD_FACTOR));
       case NemesisCommand.SlowClient c ->
           LinkChecks.checkDelay(c.delayMs()).andThen(() -> LinkChecks.checkDelay(c.jitterMs()));
       case NemesisCommand.HotKey c -> requireInRange(c.percent(), 1, 100, FactsMsg.FIELD_PERCENT);

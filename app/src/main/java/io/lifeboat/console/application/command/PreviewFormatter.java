@@ -212,6 +212,9 @@ final class PreviewFormatter {
               Duration.ofMillis(c.periodMs()),
               Duration.ofMillis(state.electionTimeoutMs()),
               Duration.ofMillis(2L * state.electionTimeoutMs()));
+      case NemesisCommand.Overload c ->
+          Text.of(
+              CommandMsg.PREVIEW_OVERLOAD, NemesisCommand.Overload.CAPACITY, c.requestsPerSecond());
       case NemesisCommand.LoadBurst c ->
           state.workload().enabled()
               ? Text.of(

@@ -14,9 +14,14 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Predicts how requests would be handled if a degrade switch were flipped. */
+/** What a degrade switch does to requests, now and if it were flipped. */
 public final class SwitchForecast {
   private SwitchForecast() {}
+
+  /** Whether this switch, when it is on, is a reason to handle this class in this way. */
+  public static boolean explains(DegradeSwitch name, RequestClass request, Treatment treatment) {
+    return DegradeSwitches.causes(name, request, treatment);
+  }
 
   /** The new handling of each class that would change; empty while the present one is not known. */
   public static Map<RequestClass, Treatment> afterToggle(DegradeSwitch name, DegradationView view) {

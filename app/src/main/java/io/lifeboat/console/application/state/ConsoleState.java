@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FaultKind;
@@ -187,6 +188,22 @@ public record ConsoleState(
 
   public List<CommandView> commands() {
     return record.commands();
+  }
+
+  /** The factor of the visible overload, as long as its command is in the log. */
+  public Optional<Double> overloadFactor() {
+    return ledger()
+        .overload()
+        .flatMap(
+            fault ->
+                commands().stream().filter(each -> each.id().equals(fault.cause())).findFirst())
+        .map(asked -> asked.command() instanceof NemesisCommand.Overload c ? c.factor() : null);
+  }
+
+  /** Whether requests are deliberately given up, or wait in a long queue. */
+  public boolean isDegraded() {
+    return degradation().isDegraded()
+        || TrafficSummary.of(this).filter(TrafficSummary::isCongested).isPresent();
   }
 
   public Optional<NodeView> node(NodeId id) {

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyFault;
@@ -16,6 +17,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.timeline.Chronicle;
+import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +47,8 @@ public record DegradationView(
     @Nullable Long epochMicros) {
   private static final int TRACE = 100;
   private static final int HEALTHS = 600;
-  private static final int FIGURES = 24;
+  private static final int FIGURES = 260;
+  private static final int FLIPS = 40;
 
   /** The state before the first report. */
   public static final DegradationView NONE =
@@ -55,7 +58,7 @@ public record DegradationView(
           Map.of(),
           List.of(),
           new HealthView(Chronicle.ofCapacity(HEALTHS)),
-          new GatewayView(null, Chronicle.ofCapacity(FIGURES)),
+          new GatewayView(null, Chronicle.ofCapacity(FIGURES), Chronicle.ofCapacity(FLIPS)),
           new PolicyView(null, null, null, null),
           Chronicle.ofCapacity(TRACE),
           null);
@@ -110,6 +113,11 @@ public record DegradationView(
     public boolean isForced() {
       return position != SwitchPosition.AUTO;
     }
+
+    /** Whether it is on, or was forced on and has no request to act on. */
+    public boolean isTurnedOn() {
+      return on || position == SwitchPosition.FORCED_ON;
+    }
   }
 
   /** One measurement for policies. */
@@ -124,15 +132,40 @@ public record DegradationView(
   }
 
   /** The gateway's figures of one period. */
-  public record GatewaySample(long atMicros, Fact.GatewayFigures figures) {}
+  public record GatewaySample(long atMicros, Fact.GatewayFigures figures) {
+    public long fromMicros() {
+      return atMicros - figures.periodMs() * 1_000;
+    }
+  }
+
+  /**
+   * A change of a switch, of the chosen level or of the tolerance level.
+   *
+   * @param before the traffic until then, if an operator made the change
+   */
+  public record Flip(
+      long atMicros, Text label, boolean isByOperator, @Nullable TrafficSummary before) {}
 
   /**
    * The gateway's own reports.
    *
    * @param breaker the last state of the circuit breaker, or null
-   * @param recent the latest figures, oldest first, at most {@value #FIGURES}
+   * @param recent the latest figures, oldest first, at most {@value #FIGURES}, which is a minute
    */
-  public record GatewayView(@Nullable BreakerView breaker, Chronicle<GatewaySample> recent) {
+  public record GatewayView(
+      @Nullable BreakerView breaker, Chronicle<GatewaySample> recent, Chronicle<Flip> flips) {
+    /** The periods that ended after this time, oldest first. */
+    public List<GatewaySample> since(long micros) {
+      int first = recent.size();
+      while (first > 0 && recent.get(first - 1).atMicros() > micros) {
+        first--;
+      }
+      return recent.subList(first, recent.size());
+    }
+
+    public Optional<Flip> lastOperatorFlip() {
+      return flips.last(1, 0, Flip::isByOperator).stream().findFirst();
+    }
 
     public Optional<GatewaySample> latest() {
       return recent.isEmpty() ? Optional.empty() : Optional.of(recent.getLast());
@@ -170,25 +203,24 @@ public record DegradationView(
       RequestPriority priority,
       @Nullable Treatment from,
       Treatment to,
+      TreatmentCause causeBefore,
       TreatmentCause cause) {}
 
   /**
-   * One decision: the changes, and the measurement that led to them.
+   * One decision.
    *
    * @param sequence the sequence number of its fact
-   * @param before the measurement of the previous decision, or null
-   * @param fields the fields that differ from that measurement
+   * @param basis why the policy changed its answer; null if it did not, and in older recordings
    */
   public record TraceEntry(
       long sequence,
       long atMicros,
       List<Change> changes,
-      @Nullable Health before,
-      Health health,
-      List<HealthField> fields) {
+      boolean isFirst,
+      @Nullable DecisionBasis basis) {
+
     public TraceEntry {
       changes = List.copyOf(changes);
-      fields = List.copyOf(fields);
     }
   }
 

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,11 @@ public record FaultsView(
   public FaultsView {
     active = List.copyOf(active);
     damage = List.copyOf(damage);
+  }
+
+  /** The visible overload, of which there is at most one. */
+  public Optional<FaultView> overload() {
+    return active.stream().filter(fault -> fault.kind() == FaultKind.OVERLOAD).findFirst();
   }
 
   /** Whether a visible fault of this kind has left damage on the node. */

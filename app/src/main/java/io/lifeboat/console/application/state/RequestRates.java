@@ -1,47 +1,43 @@
 package io.lifeboat.console.application.state;
 
-import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.ClassFigures;
-import io.lifeboat.cluster.model.RequestClass;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import io.lifeboat.cluster.model.RequestKind;
 
 /**
- * The requests per second of one class in the last second.
+ * What happened to requests, per second.
  *
- * @param served answered in full or by a replica
+ * @param offered the requests that began; the others are requests that ended
+ * @param served answered in full. A local read asks for a replica's answer, so it counts here
+ * @param stale answered by a replica in place of the leader
+ * @param refused refused with a reason
+ * @param timedOut not answered in time, or failed
  */
-public record RequestRates(double served, double refused, double all) {
-  private static final long WINDOW_MICROS = 1_000_000;
+public record RequestRates(
+    double offered, double served, double stale, double refused, double timedOut) {
+  public static final RequestRates NONE = new RequestRates(0, 0, 0, 0, 0);
 
-  /** The rates of every class; empty while the gateway reports none. */
-  public static Map<RequestClass, RequestRates> of(ConsoleState state) {
-    List<Fact.GatewayFigures> recent =
-        state.degradation().gateway().recent().stream()
-            .filter(each -> state.nowMicros() - each.atMicros() < WINDOW_MICROS)
-            .map(DegradationView.GatewaySample::figures)
-            .toList();
-    double seconds = recent.stream().mapToLong(Fact.GatewayFigures::periodMs).sum() / 1_000.0;
-    if (seconds <= 0) {
-      return Map.of();
-    }
-    Map<RequestClass, RequestRates> rates = new HashMap<>();
-    RequestClass.values().forEach(each -> rates.put(each, new RequestRates(0, 0, 0)));
-    for (Fact.GatewayFigures figures : recent) {
-      for (ClassFigures of : figures.classes()) {
-        long served = of.full() + of.stale();
-        long all = served + of.refused() + of.failed() + of.notKnown();
-        rates.merge(
-            new RequestClass(of.kind(), of.priority()),
-            new RequestRates(served / seconds, of.refused() / seconds, all / seconds),
-            RequestRates::plus);
-      }
-    }
-    return rates;
+  /** The share of one period in the rates of a time of this length. */
+  public static RequestRates of(ClassFigures counted, double seconds) {
+    long local = counted.kind() == RequestKind.LOCAL_READ ? counted.stale() : 0;
+    Long arrived = counted.arrived();
+    return new RequestRates(
+        (arrived == null ? counted.ended() : arrived) / seconds,
+        (counted.full() + local) / seconds,
+        (counted.stale() - local) / seconds,
+        counted.refused() / seconds,
+        (counted.failed() + counted.notKnown()) / seconds);
   }
 
-  private RequestRates plus(RequestRates other) {
-    return new RequestRates(served + other.served, refused + other.refused, all + other.all);
+  public double ended() {
+    return served + stale + refused + timedOut;
+  }
+
+  public RequestRates plus(RequestRates other) {
+    return new RequestRates(
+        offered + other.offered,
+        served + other.served,
+        stale + other.stale,
+        refused + other.refused,
+        timedOut + other.timedOut);
   }
 }

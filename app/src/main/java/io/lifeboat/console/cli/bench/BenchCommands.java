@@ -23,8 +23,8 @@ public final class BenchCommands extends CommandGroup {
   /** Covers the first half minute and the time to switch panels. */
   private static final int FIXED_SECONDS = 47;
 
-  /** The cluster's panel counts for three, then come nine others and the minimised window. */
-  private static final int MEASURED = 13;
+  /** The cluster's page counts for three, and the overload for four; the other rows for one. */
+  private static final int MEASURED = 18;
 
   public BenchCommands(CommandContext context) {
     super(context);

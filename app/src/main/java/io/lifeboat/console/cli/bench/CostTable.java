@@ -49,7 +49,11 @@ final class CostTable {
   private List<String> cells(ConsoleCost.Row row) {
     List<String> cells = new ArrayList<>();
     cells.add(
-        row.id().equals(ConsoleCost.MINIMISED) ? messages.get(BenchMsg.MINIMISED) : row.name());
+        switch (row.id()) {
+          case ConsoleCost.MINIMISED -> messages.get(BenchMsg.MINIMISED);
+          case ConsoleCost.OVERLOADED -> messages.get(BenchMsg.OVERLOADED);
+          default -> row.name();
+        });
     cells.add(percent(row.cores()));
     for (CpuGroup group : CpuGroup.values()) {
       cells.add(percent(row.shares().getOrDefault(group, 0.0)));

@@ -15,6 +15,7 @@ import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
 import io.lifeboat.cluster.command.NemesisCommand.MajoritiesRing;
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.RejoinNode;
 import io.lifeboat.cluster.command.NemesisCommand.SlowClient;
 import io.lifeboat.cluster.command.NemesisCommand.SlowDisk;
@@ -170,6 +171,7 @@ public final class Actions {
     all.add(item("ring", new MajoritiesRing(durationMs)));
     all.add(item("split-vote", new SplitVote(durationMs)));
     all.add(item("flap", new FlapLeader(FLAP_PERIOD_MS, durationMs)));
+    all.add(item("overload", new Overload(Overload.DEFAULT_FACTOR, durationMs)));
     all.add(item("burst", new LoadBurst(BURST_PER_SECOND, durationMs)));
     all.add(item("slow-client", new SlowClient(SLOW_CLIENT_MS, SLOW_CLIENT_MS / 4, durationMs)));
     all.add(item("hot-key", new HotKey(HOT_KEY_PERCENT, durationMs)));

@@ -1,20 +1,20 @@
-package io.lifeboat.console.ui.degradation;
+package io.lifeboat.console.ui.control;
 
 import javafx.scene.layout.Region;
 
 /** A partly filled horizontal bar. */
-final class FillBar extends Region {
+public final class FillBar extends Region {
   private final Region filled = new Region();
   private double share;
 
-  FillBar() {
+  public FillBar() {
     getStyleClass().add("share-bar");
     filled.getStyleClass().add("share-filled");
     getChildren().add(filled);
   }
 
   /** The filled fraction, from 0 to 1. */
-  void show(double next) {
+  public void show(double next) {
     share = Math.clamp(next, 0, 1);
     requestLayout();
   }

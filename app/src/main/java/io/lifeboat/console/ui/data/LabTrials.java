@@ -9,6 +9,7 @@ import io.lifeboat.console.application.training.lab.ExperimentSettings;
 import io.lifeboat.console.application.training.lab.LabError;
 import io.lifeboat.console.application.training.lab.Laboratory;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.control.LabelledField;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.TextTable;
@@ -128,17 +129,7 @@ final class LabTrials extends VBox {
   }
 
   private <T> StringConverter<T> createConverter(Function<T, DetectionPanelMsg> name) {
-    return new StringConverter<>() {
-      @Override
-      public String toString(@Nullable T value) {
-        return value == null ? "" : i18n.text(name.apply(value));
-      }
-
-      @Override
-      public T fromString(String string) {
-        throw new UnsupportedOperationException("a choice is not typed");
-      }
-    };
+    return Converters.of(value -> i18n.text(name.apply(value)));
   }
 
   // Input

@@ -2,9 +2,11 @@ package io.lifeboat.console.ui.degradation;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
+import io.lifeboat.console.application.state.narration.DecisionCause;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -12,13 +14,15 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** Lists the decisions on request handling, newest first. */
-final class TracePage extends VBox {
+final class DecisionsTab extends BorderPane {
   /** Older decisions are in the event log. */
   private static final int SHOWN = 50;
 
@@ -28,16 +32,21 @@ final class TracePage extends VBox {
   private final VBox rows = new VBox();
   private List<TraceEntry> shown = List.of();
 
-  TracePage(I18n i18n, LongConsumer onOpen) {
+  DecisionsTab(I18n i18n, LongConsumer onOpen) {
     this.i18n = i18n;
     this.onOpen = onOpen;
-    getStyleClass().add("degradation-page");
     empty.setId("trace-empty");
     empty.textProperty().bind(i18n.bind(DegradationPanelMsg.TRACE_EMPTY));
     empty.getStyleClass().add("empty-words");
     rows.setId("decision-trace");
     rows.getStyleClass().add("decision-trace");
-    getChildren().addAll(empty, rows);
+    VBox content = new VBox(empty, rows);
+    content.getStyleClass().add("sheet-body");
+    ScrollPane scroll = new LiveScrollPane(content);
+    scroll.setFitToWidth(true);
+    scroll.getStyleClass().add("sheet");
+    setCenter(scroll);
+    i18n.languageProperty().subscribe((was, is) -> render());
   }
 
   void show(ConsoleState state) {
@@ -48,10 +57,6 @@ final class TracePage extends VBox {
       shown = latest;
       render();
     }
-  }
-
-  void refresh() {
-    render();
   }
 
   private void render() {
@@ -69,7 +74,7 @@ final class TracePage extends VBox {
     what.setWrapText(true);
     what.setMinHeight(USE_PREF_SIZE);
     what.setOnAction(e -> onOpen.accept(entry.sequence()));
-    Label why = new Label(i18n.text(describeCause(entry)));
+    Label why = new Label(i18n.text(DecisionCause.of(entry)));
     why.setId("decision-why-" + entry.sequence());
     why.getStyleClass().add("trace-why");
     why.setWrapText(true);
@@ -86,14 +91,5 @@ final class TracePage extends VBox {
     return entry.changes().isEmpty()
         ? Text.of(DegradationPanelMsg.TRACE_SAME)
         : Text.of(DegradationPanelMsg.TRACE_CHANGES, DegradationFormatter.changes(entry.changes()));
-  }
-
-  private static Text describeCause(TraceEntry entry) {
-    if (entry.before() == null) {
-      return Text.of(DegradationPanelMsg.TRACE_FIRST);
-    }
-    return entry.fields().isEmpty()
-        ? Text.of(DegradationPanelMsg.TRACE_NO_FIELD)
-        : Text.of(DegradationPanelMsg.TRACE_BECAUSE, DegradationFormatter.differences(entry));
   }
 }

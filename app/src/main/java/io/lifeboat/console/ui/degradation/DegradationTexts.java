@@ -1,160 +1,91 @@
 package io.lifeboat.console.ui.degradation;
 
-import io.lifeboat.cluster.model.ClassTreatment;
-import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
 import io.lifeboat.console.application.state.DegradationView.PolicyFaultView;
 import io.lifeboat.console.application.state.DegradationView.PolicyView;
-import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
+import io.lifeboat.console.ui.i18n.UiMsg;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The content of the header and the switchboard.
- *
- * @param level the level's name, or a note that it is unknown
- * @param levelAge the level's age and cause, or null
- * @param degraded whether the level is below normal
- * @param chosen the level an operator chose, or null
- * @param choice who chose it, why and until when; empty if no level was chosen
- * @param policy the active policy
- * @param fault the policy's error, or null
- * @param tolerance the tolerance level, or null while unknown
- * @param notes notes on the tolerance level
- * @param nothingDecides a note that degradation is disabled, or null
- */
-record DegradationModel(
-    Text level,
-    @Nullable Text levelAge,
-    boolean degraded,
-    @Nullable ServiceLevel chosen,
-    List<Text> choice,
-    Text policy,
-    @Nullable Text fault,
-    @Nullable ToleranceLevel tolerance,
-    List<Text> notes,
-    @Nullable Text nothingDecides,
-    List<Row> switches,
-    List<ClassTreatment> treatments) {
+/** The lines about the service level, the policy and the tolerance level. */
+final class DegradationTexts {
   private static final long MICROS_PER_MS = 1_000;
 
-  /**
-   * One switch.
-   *
-   * @param told the reported state, or null before the first report
-   * @param force who forced it, why and until when; empty in automatic mode
-   */
-  record Row(DegradeSwitch name, @Nullable SwitchView told, List<Text> force) {}
+  private DegradationTexts() {}
 
-  static DegradationModel of(ConsoleState state) {
-    DegradationView view = state.degradation();
-    LevelView level = view.level();
-    boolean degraded = level != null && level.level() != ServiceLevel.NORMAL;
-    return new DegradationModel(
-        level == null
-            ? Text.of(DegradationPanelMsg.LEVEL_UNKNOWN)
-            : DegradationFormatter.of(level.level()),
-        level == null ? null : describeAge(level, state.nowMicros()),
-        degraded,
-        level == null ? null : level.chosen(),
-        level == null ? List.of() : choice(level, state),
-        policy(view.policy()),
-        fault(view.policy().trouble(), state.nowMicros()),
-        view.tolerance(),
-        notes(view.tolerance(), state),
-        nothingDecides(view),
-        Arrays.stream(DegradeSwitch.values()).map(name -> row(name, state)).toList(),
-        view.treatments());
-  }
-
-  private static Text describeAge(LevelView level, long now) {
-    Text span = DegradationFormatter.formatDuration((now - level.sinceMicros()) / MICROS_PER_MS);
-    return level.cause() == null
-        ? Text.of(DegradationPanelMsg.LEVEL_HOLDS, span)
-        : Text.of(
-            DegradationPanelMsg.LEVEL_HOLDS_BECAUSE, span, DegradationFormatter.of(level.cause()));
-  }
-
-  private static List<Text> choice(LevelView level, ConsoleState state) {
+  /** The level with its age and cause, and who chose it. */
+  static List<Text> level(ConsoleState state) {
+    LevelView level = state.degradation().level();
+    if (level == null) {
+      return List.of(Text.of(DegradationPanelMsg.LEVEL_UNKNOWN));
+    }
+    Text name = DegradationFormatter.of(level.level());
+    Text age = age(level.sinceMicros(), state);
+    TreatmentCause cause = level.cause();
+    List<Text> parts = new ArrayList<>();
+    parts.add(
+        cause == null
+            ? Text.of(UiMsg.LEVEL_SINCE, name, age)
+            : Text.of(UiMsg.LEVEL_SINCE_BECAUSE, name, age, DegradationFormatter.of(cause)));
     ServiceLevel chosen = level.chosen();
-    if (chosen == null) {
-      return List.of();
-    }
-    List<Text> said = new ArrayList<>();
-    said.add(
-        Text.of(
-            DegradationPanelMsg.CHOSEN, DegradationFormatter.of(chosen), operatorName(level.by())));
-    Expiry ends = new Expiry(level.untilMillis(), level.untilMicros());
-    addOverrideDetails(said, level.reason(), ends, level.local(), state);
-    return said;
-  }
-
-  private static Row row(DegradeSwitch name, ConsoleState state) {
-    SwitchView told = state.degradation().switches().get(name);
-    if (told == null || !told.isForced()) {
-      return new Row(name, told, List.of());
-    }
-    List<Text> said = new ArrayList<>();
-    said.add(Text.of(DegradationPanelMsg.FORCED_BY, operatorName(told.by())));
-    Long since = told.sinceMillis();
-    Long epoch = state.degradation().epochMicros();
-    if (since != null && epoch != null) {
-      long ago = (epoch + state.nowMicros()) / MICROS_PER_MS - since;
-      said.add(Text.of(DegradationPanelMsg.SINCE, DegradationFormatter.formatDuration(ago)));
-    }
-    addOverrideDetails(
-        said,
-        told.reason(),
-        new Expiry(told.untilMillis(), told.untilMicros()),
-        told.local(),
-        state);
-    return new Row(name, told, said);
-  }
-
-  /** An expiry time, in epoch milliseconds and on the fact clock. */
-  private record Expiry(@Nullable Long millis, @Nullable Long micros) {}
-
-  private static void addOverrideDetails(
-      List<Text> said, @Nullable String reason, Expiry ends, boolean local, ConsoleState state) {
-    if (reason != null && !reason.isBlank()) {
-      said.add(Text.of(DegradationPanelMsg.REASON_GIVEN, reason));
-    }
-    Long millis = ends.millis();
-    Long micros = ends.micros();
-    if (millis == null) {
-      said.add(Text.of(DegradationPanelMsg.NO_END));
-    } else if (micros == null) {
-      said.add(Text.of(DegradationPanelMsg.UNTIL, TimeOfDay.of(millis)));
-    } else {
-      long left = Math.ceilDiv(micros - state.nowMicros(), MICROS_PER_MS);
-      said.add(
+    if (chosen != null) {
+      parts.add(
           Text.of(
-              DegradationPanelMsg.UNTIL_LEFT,
-              TimeOfDay.of(millis),
-              DegradationFormatter.formatDuration(left)));
+              DegradationPanelMsg.CHOSEN, DegradationFormatter.of(chosen), operator(level.by())));
+      parts.addAll(terms(level.reason(), level.untilMicros(), level.local(), state));
+    }
+    return parts;
+  }
+
+  private static Text age(long sinceMicros, ConsoleState state) {
+    return DegradationFormatter.formatDuration((state.nowMicros() - sinceMicros) / MICROS_PER_MS);
+  }
+
+  /** The reason, the remaining time and the scope of what an operator has set. */
+  static List<Text> terms(
+      @Nullable String reason, @Nullable Long untilMicros, boolean local, ConsoleState state) {
+    List<Text> parts = new ArrayList<>();
+    if (reason != null && !reason.isBlank()) {
+      parts.add(Text.of(DegradationPanelMsg.REASON_GIVEN, reason));
+    }
+    if (untilMicros != null) {
+      long leftMs = Math.ceilDiv(untilMicros - state.nowMicros(), MICROS_PER_MS);
+      parts.add(
+          Text.of(DegradationPanelMsg.TIME_LEFT, DegradationFormatter.formatDuration(leftMs)));
     }
     if (local) {
-      said.add(Text.of(DegradationPanelMsg.HERE_ONLY));
+      parts.add(Text.of(DegradationPanelMsg.HERE_ONLY));
     }
+    return parts;
   }
 
-  private static Object operatorName(@Nullable String by) {
-    return by == null || by.isBlank() ? Text.of(DegradationPanelMsg.SOMEBODY) : by;
+  static Object operator(@Nullable String by) {
+    if (by == null || by.isBlank()) {
+      return Text.of(DegradationPanelMsg.SOMEBODY);
+    }
+    return by.equals(OperatorName.current()) ? Text.of(DegradationPanelMsg.YOU) : by;
   }
 
-  private static Text policy(PolicyView policy) {
+  static Text policy(DegradationView view) {
+    ToleranceLevel tolerance = view.tolerance();
+    if (tolerance != null && !tolerance.degrades()) {
+      return Text.of(DegradationPanelMsg.NOTHING_DECIDES, DegradationFormatter.of(tolerance));
+    }
+    PolicyView policy = view.policy();
     PolicySource source = policy.source();
     if (source == null) {
       return Text.of(DegradationPanelMsg.POLICY_UNKNOWN);
@@ -166,39 +97,30 @@ record DegradationModel(
         : Text.of(DegradationPanelMsg.POLICY_BY, name, hash, policy.by());
   }
 
-  private static @Nullable Text fault(@Nullable PolicyFaultView trouble, long now) {
+  static Optional<Text> policyFault(ConsoleState state) {
+    PolicyFaultView trouble = state.degradation().policy().trouble();
     if (trouble == null) {
-      return null;
+      return Optional.empty();
     }
     PolicyFault fault = trouble.fault();
-    Text span = DegradationFormatter.formatDuration((now - trouble.atMicros()) / MICROS_PER_MS);
-    return fault.line() > 0
-        ? Text.of(DegradationPanelMsg.FAULT_AT, span, fault.message(), fault.place())
-        : Text.of(DegradationPanelMsg.FAULT, span, fault.message());
+    Text span = age(trouble.atMicros(), state);
+    return Optional.of(
+        fault.line() > 0
+            ? Text.of(DegradationPanelMsg.FAULT_AT, span, fault.message(), fault.place())
+            : Text.of(DegradationPanelMsg.FAULT, span, fault.message()));
   }
 
-  private static List<Text> notes(@Nullable ToleranceLevel level, ConsoleState state) {
-    if (level == null) {
-      return List.of(Text.of(DegradationPanelMsg.TOLERANCE_UNKNOWN));
-    }
-    List<Text> notes = new ArrayList<>();
-
-    int running = (int) state.nodes().stream().filter(NodeView::canParticipate).count();
-    if (running < level.nodes()) {
-      notes.add(
-          Text.of(
-              DegradationPanelMsg.NODES_DIFFER,
-              running,
-              DegradationFormatter.of(level),
-              level.nodes()));
-    }
-    return notes;
-  }
-
-  private static @Nullable Text nothingDecides(DegradationView view) {
-    ToleranceLevel level = view.tolerance();
-    return level == null || level.degrades()
-        ? null
-        : Text.of(DegradationPanelMsg.NOTHING_DECIDES, DegradationFormatter.of(level));
+  /** Says so if fewer nodes are running than the tolerance level requires. */
+  static Optional<Text> toleranceNote(ConsoleState state) {
+    long running = state.nodes().stream().filter(NodeView::canParticipate).count();
+    return Optional.ofNullable(state.degradation().tolerance())
+        .filter(level -> running < level.nodes())
+        .map(
+            level ->
+                Text.of(
+                    DegradationPanelMsg.NODES_DIFFER,
+                    running,
+                    DegradationFormatter.of(level),
+                    level.nodes()));
   }
 }

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.control.FillBar;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.ResponsiveColumns;
 import io.lifeboat.console.ui.degradation.GatewayModel.Row;
@@ -32,7 +33,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
 /** Shows the gateway's circuit breaker, queues, latencies and remaining budgets. */
-final class GatewayPage extends VBox {
+final class GatewayDetails extends VBox {
   private static final PseudoClass TROUBLED = PseudoClass.getPseudoClass("troubled");
 
   private final I18n i18n;
@@ -51,9 +52,8 @@ final class GatewayPage extends VBox {
   /** The figures of one priority. */
   private record Line(Label waiting, FillBar bar, Label answered, Label p99) {}
 
-  GatewayPage(I18n i18n) {
+  GatewayDetails(I18n i18n) {
     this.i18n = i18n;
-    getStyleClass().add("degradation-page");
     silent.setId("gateway-silent");
     silent.textProperty().bind(i18n.bind(DegradationPanelMsg.GATEWAY_SILENT));
     silent.getStyleClass().add("empty-words");

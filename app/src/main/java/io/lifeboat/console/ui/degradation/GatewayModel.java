@@ -41,7 +41,11 @@ record GatewayModel(@Nullable BreakerView breaker, @Nullable Statistics figures)
   static GatewayModel of(GatewayView view) {
     return new GatewayModel(
         view.breaker(),
-        view.latest().map(GatewaySample::figures).map(GatewayModel::figures).orElse(null));
+        view.latest()
+            .map(GatewaySample::figures)
+            .filter(Fact.GatewayFigures::hasLimits)
+            .map(GatewayModel::figures)
+            .orElse(null));
   }
 
   private static Statistics figures(Fact.GatewayFigures told) {

@@ -1,193 +1,126 @@
 package io.lifeboat.console.ui.degradation;
 
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
+import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.control.Labels;
-import io.lifeboat.console.ui.degradation.DegradationModel.Row;
+import io.lifeboat.console.ui.control.Switch;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
-import java.util.EnumMap;
 import java.util.Locale;
-import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.controlsfx.control.SegmentedButton;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.javafx.FontIcon;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/**
- * Shows a degrade switch with its position, its effective and computed states, and any override.
- */
-final class SwitchRow extends VBox {
-  private static final PseudoClass ON = PseudoClass.getPseudoClass("on");
-  private static final PseudoClass UNKNOWN = PseudoClass.getPseudoClass("unknown");
+/** A degrade switch as one toggle, with who turned it on and why, or what it would do. */
+final class SwitchRow extends HBox {
   private static final PseudoClass FORCED = PseudoClass.getPseudoClass("forced");
+  private static final PseudoClass ON = PseudoClass.getPseudoClass("on");
 
   private final DegradeSwitch name;
+  private final OverrideOptions options;
   private final I18n i18n;
-  private final Label title = new Label();
+  private final Switch toggle = new Switch();
+  private final Label line = Labels.wrapping("switch-line");
   private final Tooltip meaning = new Tooltip();
-  private final Map<SwitchPosition, ToggleButton> buttons = new EnumMap<>(SwitchPosition.class);
-  private final Label inForce = new Label();
-  private final Label computed = new Label();
-  private final Label force = Labels.wrapping();
-  private final Label forecast = new Label();
-  private @Nullable SwitchPosition wanted;
-  private SwitchPosition position = SwitchPosition.AUTO;
-  private @Nullable Row shown;
+  private final Button auto = new Button();
+  private boolean isOn;
+  private SwitchPosition next = SwitchPosition.FORCED_ON;
 
-  /**
-   * Creates a row.
-   *
-   * @param onTurn receives the requested position
-   */
-  SwitchRow(DegradeSwitch name, I18n i18n, Consumer<SwitchPosition> onTurn) {
+  SwitchRow(DegradeSwitch name, OverrideOptions options, I18n i18n) {
     this.name = name;
+    this.options = options;
     this.i18n = i18n;
-    String id = name.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    setId("degrade-" + id);
+    String id = "degrade-" + name.name().toLowerCase(Locale.ROOT).replace('_', '-');
     getStyleClass().add("degrade-row");
-    title.getStyleClass().add("degrade-name");
-    title.setTooltip(meaning);
+    Label title =
+        Labels.bound(i18n.bind(DegradationFormatter.of(name).capitalised().key()), "degrade-name");
+    title.setLabelFor(toggle);
+    title.setOnMouseClicked(e -> toggle.fire());
+    toggle.setId(id);
+    toggle.setMinWidth(USE_PREF_SIZE);
+    toggle.accessibleTextProperty().bind(title.textProperty());
+    toggle.accessibleHelpProperty().bind(line.textProperty());
+    toggle.selectedProperty().subscribe((was, is) -> onToggled(is));
+    line.setId(id + "-line");
+    auto.setId(id + "-auto");
+    auto.getStyleClass().add("small");
+    auto.setMinWidth(USE_PREF_SIZE);
+    auto.textProperty().bind(i18n.bind(DegradationPanelMsg.BACK_TO_AUTO));
+    auto.setOnAction(
+        e -> {
+          toggle.requestFocus();
+          options.submit(setting(SwitchPosition.AUTO), true);
+        });
     meaning.setWrapText(true);
     meaning.setMaxWidth(420);
-    SegmentedButton positions = new SegmentedButton();
-    positions.getStyleClass().add("positions");
-    for (SwitchPosition each : SwitchPosition.values()) {
-      ToggleButton button = new ToggleButton();
-      button.setId("degrade-" + id + "-" + positionId(each));
-      button.textProperty().bind(i18n.bind(message(each)));
-      button.setMnemonicParsing(false);
-      button.getStyleClass().add("small");
-      button.setOnAction(
-          e -> {
-            if (each == position) {
-              updateSelection();
-            } else {
-              onTurn.accept(each);
-            }
-          });
-      buttons.put(each, button);
-      positions.getButtons().add(button);
+    Tooltip.install(this, meaning);
+    title.setMaxWidth(Double.MAX_VALUE);
+    setHgrow(title, Priority.ALWAYS);
+    HBox head = new HBox(title, auto);
+    head.setAlignment(Pos.CENTER_LEFT);
+    VBox words = new VBox(head, line);
+    words.setAlignment(Pos.CENTER_LEFT);
+    words.getStyleClass().add("degrade-words");
+    setHgrow(words, Priority.ALWAYS);
+    getChildren().addAll(toggle, words);
+  }
+
+  private OverrideOptions.Setting setting(SwitchPosition position) {
+    return (by, reason, ms, local) ->
+        new SwitchCommand.ForceSwitch(name, position, by, reason, ms, local);
+  }
+
+  /** The toggle moves when a fact confirms the flip. */
+  private void onToggled(boolean wanted) {
+    if (wanted != isOn) {
+      toggle.setSelected(isOn);
+      options.submit(setting(next), next == SwitchPosition.AUTO);
     }
-    positions.setMinWidth(USE_PREF_SIZE);
-    inForce.setId("in-force-" + id);
-    inForce.getStyleClass().add("in-force");
-    inForce.setMinWidth(USE_PREF_SIZE);
-    computed.setId("computed-" + id);
-    computed.getStyleClass().add("computed");
-    force.setId("force-" + id);
-    force.getStyleClass().add("force-words");
-    forecast.setId("forecast-" + id);
-    forecast.getStyleClass().add("force-words");
-    computed.setMinWidth(0);
-    HBox line = new HBox(8, title, positions, inForce, computed);
-    line.setAlignment(Pos.CENTER_LEFT);
-    getChildren().addAll(line, forecast, force);
   }
 
-  boolean hasKeyboardFocus() {
-    return buttons.values().stream().anyMatch(Node::isFocusVisible);
-  }
-
-  void showForecast(Text text) {
-    forecast.setText(i18n.text(text));
-  }
-
-  static String positionId(SwitchPosition position) {
-    return switch (position) {
-      case AUTO -> "auto";
-      case FORCED_ON -> "on";
-      case FORCED_OFF -> "off";
+  /** Flipping a switch back to what the policy wants hands it back to the policy. */
+  private static SwitchPosition afterFlip(@Nullable SwitchView now) {
+    if (now == null) {
+      return SwitchPosition.FORCED_ON;
+    }
+    return switch (now.position()) {
+      case AUTO -> now.on() ? SwitchPosition.FORCED_OFF : SwitchPosition.FORCED_ON;
+      case FORCED_ON -> now.computedOn() ? SwitchPosition.FORCED_OFF : SwitchPosition.AUTO;
+      case FORCED_OFF ->
+          now.computedOn() || now.on() ? SwitchPosition.AUTO : SwitchPosition.FORCED_ON;
     };
   }
 
-  private static DegradationPanelMsg message(SwitchPosition position) {
-    return switch (position) {
-      case AUTO -> DegradationPanelMsg.POSITION_AUTO;
-      case FORCED_ON -> DegradationPanelMsg.POSITION_ON;
-      case FORCED_OFF -> DegradationPanelMsg.POSITION_OFF;
-    };
-  }
-
-  DegradeSwitch name() {
-    return name;
-  }
-
-  /** Shows a requested position, or the effective one for null. */
-  void showRequestedPosition(@Nullable SwitchPosition next) {
-    wanted = next;
-    updateSelection();
-  }
-
-  /** Updates the texts after a language change. */
-  void refresh() {
-    Row row = shown;
-    if (row != null) {
-      shown = null;
-      show(row);
-    }
-  }
-
-  /** Focuses the selected position. */
-  void focusPosition() {
-    ToggleButton button = buttons.get(position);
-    if (button != null) {
-      button.requestFocus();
-    }
-  }
-
-  private void updateSelection() {
-    SwitchPosition shown = wanted == null ? position : wanted;
-    buttons.forEach((each, button) -> button.setSelected(each == shown));
-  }
-
-  void show(Row row) {
-    if (row.equals(shown)) {
-      return;
-    }
-    shown = row;
-    SwitchView told = row.told();
-    boolean on = told != null && told.on();
-    boolean wants = told != null && told.computedOn();
-    position = told == null ? SwitchPosition.AUTO : told.position();
-    updateSelection();
-    title.setText(i18n.text(DegradationFormatter.of(name)));
-    meaning.setText(i18n.text(DegradationFormatter.explain(name, on)));
-    inForce.setText(
-        i18n.text(
-            told == null
-                ? DegradationPanelMsg.IN_FORCE_UNKNOWN
-                : on ? DegradationPanelMsg.IN_FORCE_ON : DegradationPanelMsg.IN_FORCE_OFF));
-    inForce.setGraphic(
-        new FontIcon(
-            told == null
-                ? MaterialDesignH.HELP_CIRCLE_OUTLINE
-                : on ? MaterialDesignT.TOGGLE_SWITCH : MaterialDesignT.TOGGLE_SWITCH_OFF_OUTLINE));
-    inForce.pseudoClassStateChanged(ON, on);
-    inForce.pseudoClassStateChanged(UNKNOWN, told == null);
-    computed.setText(
-        told == null
-            ? ""
-            : i18n.text(
-                wants ? DegradationPanelMsg.COMPUTED_ON : DegradationPanelMsg.COMPUTED_OFF));
-    computed.pseudoClassStateChanged(FORCED, told != null && on != wants);
-    force.setText(row.force().stream().map(i18n::text).collect(Collectors.joining(" · ")));
-    boolean forced = !row.force().isEmpty();
-    Labels.setShown(force, forced);
-    setAccessibleText(title.getText() + ", " + inForce.getText() + ", " + computed.getText());
+  void show(ConsoleState state, @Nullable TrafficSummary traffic) {
+    SwitchView now = state.degradation().switches().get(name);
+    boolean isForced = now != null && now.isForced();
+    isOn = now != null && now.isTurnedOn();
+    next = afterFlip(now);
+    toggle.setSelected(isOn);
+    Text refusal = options.item(setting(next), next == SwitchPosition.AUTO).refusal();
+    toggle.setDisable(refusal != null);
+    auto.setDisable(refusal != null);
+    auto.setVisible(isForced);
+    meaning.setText(
+        i18n.text(refusal == null ? DegradationFormatter.explain(name, true) : refusal));
+    line.setText(
+        SwitchLine.of(name, state, traffic).stream()
+            .map(i18n::text)
+            .collect(Collectors.joining(" · ")));
+    pseudoClassStateChanged(FORCED, isForced);
+    pseudoClassStateChanged(ON, isOn);
   }
 }

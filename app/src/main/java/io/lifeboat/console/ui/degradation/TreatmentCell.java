@@ -10,7 +10,6 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Locale;
-import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
@@ -22,9 +21,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** How one class of requests is handled, how many there are, and what a switch would change. */
+/** How one class of requests is handled, and what has happened to them. */
 final class TreatmentCell extends VBox {
-  private static final PseudoClass CHANGES = PseudoClass.getPseudoClass("changes");
 
   private final I18n i18n;
   private final Label word = new Label();
@@ -50,10 +48,9 @@ final class TreatmentCell extends VBox {
   /**
    * Updates the cell.
    *
-   * @param rates null while they are not known
-   * @param would the handling after the switch under the pointer is flipped, or null for no change
+   * @param rates null without requests
    */
-  void show(ClassTreatment of, @Nullable RequestRates rates, @Nullable Treatment would) {
+  void show(ClassTreatment of, @Nullable RequestRates rates) {
     if (of.treatment() != shown) {
       shown = of.treatment();
       word.setGraphic(new FontIcon(icon(of.treatment())));
@@ -65,13 +62,11 @@ final class TreatmentCell extends VBox {
         of.treatment() == Treatment.FULL
             && (of.cause() == TreatmentCause.POLICY || of.cause() == TreatmentCause.ADMIN);
     word.setText(i18n.text(what));
-    rate.setText(rates == null ? "–" : i18n.text(DegradationPanelMsg.CELL_RATE, rates.all()));
-    if (would != null) {
-      cause.setText(i18n.text(DegradationPanelMsg.CELL_WOULD, DegradationFormatter.of(would)));
-    } else {
-      cause.setText(plain ? "" : i18n.text(why));
-    }
-    pseudoClassStateChanged(CHANGES, would != null);
+    rate.setText(
+        rates == null
+            ? "–"
+            : i18n.text(DegradationPanelMsg.CELL_RATE, rates.served(), rates.ended()));
+    cause.setText(plain ? "" : i18n.text(why));
     String said =
         i18n.text(
             DegradationPanelMsg.CELL, DegradationFormatter.of(of.kind(), of.priority()), what, why);
@@ -81,7 +76,12 @@ final class TreatmentCell extends VBox {
             ? said
             : said
                 + "\n"
-                + i18n.text(DegradationPanelMsg.CELL_RATES, rates.served(), rates.refused()));
+                + i18n.text(
+                    DegradationPanelMsg.CELL_RATES,
+                    rates.served(),
+                    rates.stale(),
+                    rates.refused(),
+                    rates.timedOut()));
   }
 
   private static Ikon icon(Treatment treatment) {

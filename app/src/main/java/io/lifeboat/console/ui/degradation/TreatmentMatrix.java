@@ -36,7 +36,7 @@ final class TreatmentMatrix extends VBox {
     getStyleClass().add("treatments");
     Label heading = new Label();
     heading.textProperty().bind(i18n.bind(DegradationPanelMsg.MATRIX));
-    heading.getStyleClass().add("panel-heading");
+    heading.getStyleClass().add("kit-title");
     grid.setId("treatments");
     grid.getStyleClass().add("treatment-grid");
 
@@ -84,21 +84,13 @@ final class TreatmentMatrix extends VBox {
     return label;
   }
 
-  /**
-   * Updates the cells.
-   *
-   * @param would the changes that the switch under the pointer would make
-   */
-  void show(
-      List<ClassTreatment> all,
-      Map<RequestClass, RequestRates> rates,
-      Map<RequestClass, Treatment> would) {
+  void show(List<ClassTreatment> all, Map<RequestClass, RequestRates> rates) {
     Labels.setShown(unknown, all.isEmpty());
     grid.setVisible(!all.isEmpty());
     spare.setVisible(all.stream().anyMatch(TreatmentMatrix::isDegradedByPolicy));
     for (ClassTreatment each : all) {
       RequestClass request = new RequestClass(each.kind(), each.priority());
-      Objects.requireNonNull(cells.get(request)).show(each, rates.get(request), would.get(request));
+      Objects.requireNonNull(cells.get(request)).show(each, rates.get(request));
     }
   }
 

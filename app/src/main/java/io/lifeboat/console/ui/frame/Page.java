@@ -4,7 +4,6 @@ import io.lifeboat.console.ui.i18n.FrameMsg;
 import java.util.Locale;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
@@ -18,7 +17,6 @@ public enum Page {
   DATA(FrameMsg.SECTION_LIVE, MaterialDesignD.DATABASE_OUTLINE),
   LINKS(FrameMsg.SECTION_LIVE, MaterialDesignS.SWAP_HORIZONTAL),
   DEGRADATION(FrameMsg.SECTION_LIVE, MaterialDesignT.TUNE),
-  POLICIES(FrameMsg.SECTION_LIVE, MaterialDesignC.CODE_BRACES),
   SECURITY(FrameMsg.SECTION_LIVE, MaterialDesignS.SHIELD_LOCK_OUTLINE),
   HOSTS(FrameMsg.SECTION_LIVE, MaterialDesignS.SERVER),
   DRILLS(FrameMsg.SECTION_TRAIN, MaterialDesignS.SCHOOL_OUTLINE),

@@ -98,8 +98,9 @@ public final class Panels {
     return place.panel();
   }
 
-  /** Removes a panel that does not apply to this window. */
+  /** Removes a panel or a place that does not apply to this window. */
   public void remove(String id) {
+    places.remove(id);
     Panel panel = panels.remove(id);
     if (panel != null) {
       panel.deck().remove(id);
@@ -187,7 +188,6 @@ public final class Panels {
           case "data" -> GlossaryMsg.ABOUT_DATA;
           case "links" -> GlossaryMsg.ABOUT_LINKS;
           case "degradation" -> GlossaryMsg.ABOUT_DEGRADATION;
-          case "policies" -> GlossaryMsg.ABOUT_POLICIES;
           case "comparison" -> GlossaryMsg.ABOUT_COMPARISON;
           case "trends" -> GlossaryMsg.ABOUT_TRENDS;
           case "timeline" -> GlossaryMsg.ABOUT_TIMELINE;

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.nemesis;
 
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Converters;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.function.Consumer;
@@ -64,16 +65,6 @@ public final class Choice<T> extends ChoiceBox<T> {
   }
 
   private StringConverter<T> converter() {
-    return new StringConverter<>() {
-      @Override
-      public String toString(T value) {
-        return value == null ? "" : i18n.text(name.apply(value));
-      }
-
-      @Override
-      public T fromString(String text) {
-        throw new UnsupportedOperationException("a choice is not typed");
-      }
-    };
+    return Converters.of(value -> i18n.text(name.apply(value)));
   }
 }

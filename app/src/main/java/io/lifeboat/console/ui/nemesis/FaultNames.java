@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.NemesisCommand.HoldMessages;
 import io.lifeboat.cluster.command.NemesisCommand.HotKey;
 import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
 import io.lifeboat.cluster.command.NemesisCommand.MajoritiesRing;
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.SlowClient;
 import io.lifeboat.cluster.command.NemesisCommand.SplitVote;
@@ -75,6 +76,7 @@ public final class FaultNames {
           case SplitVote _ -> Text.of(NemesisMsg.LEDGER_SPLIT_VOTE);
           case FlapLeader c -> Text.of(NemesisMsg.LEDGER_FLAP, Duration.ofMillis(c.periodMs()));
           case LoadBurst c -> Text.of(NemesisMsg.LEDGER_BURST, c.operationsPerSecond());
+          case Overload c -> Text.of(NemesisMsg.LEDGER_OVERLOAD, c.factor());
           case SlowClient c ->
               Text.of(
                   NemesisMsg.LEDGER_SLOW_CLIENT,

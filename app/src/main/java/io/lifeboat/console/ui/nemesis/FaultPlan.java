@@ -13,6 +13,7 @@ import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
 import io.lifeboat.cluster.command.NemesisCommand.MajoritiesRing;
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.RejoinNode;
 import io.lifeboat.cluster.command.NemesisCommand.SlowClient;
@@ -115,6 +116,7 @@ record FaultPlan(List<Command> commands, @Nullable Text problem) {
       case SPLIT_VOTE -> new SplitVote(durationMs);
       case FLAP -> new FlapLeader(roundedValue(n, Parameter.PERIOD), durationMs);
       case BURST -> new LoadBurst((int) roundedValue(n, Parameter.RATE), durationMs);
+      case OVERLOAD -> new Overload(n.getOrDefault(Parameter.FACTOR, 0.0), durationMs);
       case SLOW_CLIENT ->
           new SlowClient(
               (int) roundedValue(n, Parameter.DELAY),

@@ -188,6 +188,14 @@ public enum FaultType {
       TargetKind.NODE,
       false),
 
+  OVERLOAD(
+      FaultFamily.LOAD,
+      NemesisMsg.TYPE_OVERLOAD,
+      NemesisMsg.ABOUT_OVERLOAD,
+      TargetKind.NOBODY,
+      true,
+      Parameter.FACTOR,
+      2),
   BURST(
       FaultFamily.LOAD,
       NemesisMsg.TYPE_BURST,

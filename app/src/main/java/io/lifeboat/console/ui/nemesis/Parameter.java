@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.nemesis;
 
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.console.application.text.NemesisMsg;
 import java.util.OptionalDouble;
 import java.util.regex.Pattern;
@@ -16,6 +17,12 @@ enum Parameter {
   BANDWIDTH(NemesisMsg.PARAMETER_BANDWIDTH, NemesisMsg.UNIT_KILOBYTES, 0, 2_000_000, false),
   PERIOD(NemesisMsg.PARAMETER_PERIOD, NemesisMsg.UNIT_MS, 1, 600_000, true),
   RATE(NemesisMsg.PARAMETER_RATE, NemesisMsg.UNIT_PER_SECOND, 1, 5_000, true),
+  FACTOR(
+      NemesisMsg.PARAMETER_FACTOR,
+      NemesisMsg.UNIT_CAPACITIES,
+      Overload.MIN_FACTOR,
+      Overload.MAX_FACTOR,
+      false),
   SHARE(NemesisMsg.PARAMETER_SHARE, NemesisMsg.UNIT_PERCENT, 1, 100, true),
   /** A record's index; 0 lets the seed choose. */
   INDEX(NemesisMsg.PARAMETER_INDEX, NemesisMsg.UNIT_INDEX, 0, 999_999_999, true),

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.DisturbLinks;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
-import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.Link;
@@ -31,7 +31,6 @@ enum QuickFault {
   OVERLOAD(FrameMsg.OVERLOAD, FrameMsg.NEEDS_LEADER);
 
   private static final int DELAY_MS = 300;
-  private static final int BURST_PER_SECOND = 3_000;
 
   private final FrameMsg label;
   private final FrameMsg missing;
@@ -75,7 +74,7 @@ enum QuickFault {
       case DAMAGE_DATA ->
           RoleTargets.findHealthyFollower(state, leader)
               .map(node -> NemesisCommand.ChangeState.ofPrice(node, false));
-      case OVERLOAD -> Optional.of(new LoadBurst(BURST_PER_SECOND, durationMs));
+      case OVERLOAD -> Optional.of(new Overload(Overload.DEFAULT_FACTOR, durationMs));
     };
   }
 

@@ -48,6 +48,7 @@ public final class OverviewView extends Region {
   private final EdgeLayer edgeLayer = new EdgeLayer();
   private final ParticleLayer particleLayer = new ParticleLayer();
   private final ElectionLayer electionLayer;
+  private final ClientGauge gauge;
   private final Pane cardLayer = new Pane();
   private final Label client = new Label();
   private final Label caption = new Label();
@@ -82,6 +83,7 @@ public final class OverviewView extends Region {
     this.drawing = new PartitionGesture(display, actions, i18n, cutLayer, () -> layout);
     this.hover = new LinkHover(i18n, display::shown);
     this.menus = new RingMenus(display, actions, i18n);
+    this.gauge = new ClientGauge(i18n);
     this.electionLayer = new ElectionLayer(i18n);
     sideLayer = new SideLayer("side", i18n);
     previewLayer = new PreviewLayer(i18n);
@@ -115,6 +117,7 @@ public final class OverviewView extends Region {
             edgeLayer,
             particleLayer,
             client);
+    getChildren().addAll(gauge.nodes());
     getChildren().addAll(cardLayer, electionLayer, previewLayer, caption, legend, notice);
     getChildren().addAll(cutLayer, hover);
     caption.visibleProperty().bind(display.presentingProperty().not());
@@ -231,6 +234,7 @@ public final class OverviewView extends Region {
     updateTraffic(state);
     markSelection();
     electionLayer.show(state);
+    gauge.show(state);
     showCaption();
     OverviewViewModel model = OverviewViewModel.of(state);
     if (!model.equals(last)) {
@@ -423,6 +427,7 @@ public final class OverviewView extends Region {
     double h = client.prefHeight(-1);
     client.resizeRelocate(layout.centreX() - w / 2, layout.centreY() - h / 2, w, h);
     taken.add(client.getBoundsInParent());
+    gauge.place(client.getBoundsInParent(), notice.isVisible() ? notice.getHeight() + 14 : 10);
     Bounds area = new BoundingBox(0, 0, width, room);
     drawRegions(area, taken);
     electionLayer.setRingLayout(layout, area, taken);

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.NemesisCommand.FreezeNode;
 import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
+import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.SlowDisk;
 import io.lifeboat.cluster.command.NemesisCommand.WipeDisk;
@@ -75,7 +76,7 @@ final class PreviewLayer extends Group {
           c.links().stream()
               .filter(link -> link.from().compareTo(link.to()) < 0)
               .forEach(link -> drawLink(link.from(), link.to(), layout));
-      case LoadBurst _ ->
+      case LoadBurst _, Overload _ ->
           drawLink(
               NodeId.CLIENT,
               Objects.requireNonNullElse(state.service().leader(), NodeId.CLIENT),

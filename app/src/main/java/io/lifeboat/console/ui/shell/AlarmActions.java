@@ -79,7 +79,7 @@ final class AlarmActions implements AlarmOperator {
           case FAULTS -> SideTabs.FAULTS;
           case LOAD -> SideTabs.LOAD;
           case DETECTION -> tabFor(alarm.kind()).id();
-          case DEGRADATION -> "degradation";
+          case DEGRADATION -> "traffic";
           case SECURITY -> "security";
         });
   }

@@ -5,7 +5,6 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.failover.FailoverRow;
 import io.lifeboat.console.application.text.ComparisonMsg;
-import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.alarm.AlarmListView;
@@ -13,9 +12,11 @@ import io.lifeboat.console.ui.comparison.ComparisonPanel;
 import io.lifeboat.console.ui.control.Deck;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.control.TabGroup;
+import io.lifeboat.console.ui.control.TabbedPage;
 import io.lifeboat.console.ui.data.DataPage;
 import io.lifeboat.console.ui.data.DataTab;
-import io.lifeboat.console.ui.degradation.DegradationPanel;
+import io.lifeboat.console.ui.degradation.DegradationPage;
+import io.lifeboat.console.ui.degradation.DegradationTab;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.failover.FailoverView;
 import io.lifeboat.console.ui.frame.Panels;
@@ -67,6 +68,7 @@ final class ConsolePanels {
   private final Deck centre;
   private final ClusterPage cluster;
   private final TabGroup dock;
+  private final TabGroup degradationTabs;
   private final OverviewView overview;
   private final EventLogView events;
   private final TrendChart trends;
@@ -105,14 +107,19 @@ final class ConsolePanels {
     cluster =
         new ClusterPage(
             overview, display, actions, i18n, handlers, () -> panels.select("replicas"));
-    DataPage data = new DataPage(display, actions, i18n, look);
+    TabbedPage data = DataPage.create(display, actions, i18n, look);
     TabGroup dataTabs = panels.registerDeck(DATA, data.tabs());
     for (DataTab tab : DataTab.values()) {
       tab.names().forEach(name -> panels.addPlace(name, DATA, () -> dataTabs.select(tab.id())));
     }
     Lazy<LinksPane> links = new Lazy<>(() -> new LinksPane(display, actions, i18n, setUpFault));
-    Lazy<DegradationPanel> degradation = new Lazy<>(() -> degradationPanel(actions));
     Lazy<PolicyPanel> policies = new Lazy<>(() -> new PolicyPanel(policyDesk, i18n, files));
+    TabbedPage degradation =
+        DegradationPage.create(display, actions, i18n, look, policies, this::openEvent);
+    degradationTabs = panels.registerDeck(DEGRADATION, degradation.tabs());
+    for (DegradationTab tab : DegradationTab.values()) {
+      panels.addPlace(tab.id(), DEGRADATION, () -> degradationTabs.select(tab.id()));
+    }
     Lazy<ComparisonPanel> comparison =
         new Lazy<>(() -> new ComparisonPanel(comparisonDesk, i18n, look, files));
     panels.add(centre, CLUSTER, UiMsg.PANEL_CLUSTER, cluster, (s, now) -> cluster.show(s));
@@ -122,9 +129,8 @@ final class ConsolePanels {
         centre,
         DEGRADATION,
         DegradationPanelMsg.PANEL,
-        degradation,
-        (s, now) -> degradation.get().show(s));
-    panels.add(centre, "policies", PolicyMsg.PANEL, policies, (s, now) -> policies.get().show());
+        degradationTabs,
+        (s, now) -> degradation.show(s));
     panels.add(
         centre, "comparison", ComparisonMsg.PANEL, comparison, (s, now) -> comparison.get().show());
     Lazy<HostsPage> hosts = new Lazy<>(() -> new HostsPage(display, actions, i18n));
@@ -158,15 +164,13 @@ final class ConsolePanels {
         (s, now) -> alarmList.get().show(display.latest(), now));
     panels.add(dock, "safety", SafetyPanelMsg.PANEL, safety, (s, now) -> safety.get().show(s));
     dock.setBadge(AlarmActions.LIST, "");
-    pages = new PageEntries(panels, i18n, degradation, policies, comparison);
+    pages = new PageEntries(panels, i18n, policies, comparison);
   }
 
-  private DegradationPanel degradationPanel(Actions actions) {
-    DegradationPanel panel = new DegradationPanel(display, actions, i18n, this::openEvent);
-    if (panels.has("policies")) {
-      panel.addPolicyEditorLink(() -> panels.select("policies"));
-    }
-    return panel;
+  /** Removes the editor of policies, which a recording has no use for. */
+  void removePolicyTab() {
+    degradationTabs.remove(DegradationTab.POLICIES.id());
+    panels.remove(DegradationTab.POLICIES.id());
   }
 
   /** The registry, for operations common to all panels. */
@@ -213,7 +217,7 @@ final class ConsolePanels {
     updateBadge(
         centre,
         DEGRADATION,
-        latest.run().isStarting() ? 0 : DegradationPanel.countActiveSwitches(latest));
+        latest.run().isStarting() ? 0 : DegradationPage.countActiveSwitches(latest));
     policyDesk.recordActivePolicy();
     trends.setFastRefresh(eventful);
     panels.show(shown, nowNanos, skipsCostly ? COSTLY : Set.of());

@@ -7,7 +7,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.comparison.ComparisonPanel;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.data.DataTab;
-import io.lifeboat.console.ui.degradation.DegradationPanel;
+import io.lifeboat.console.ui.degradation.DegradationTab;
 import io.lifeboat.console.ui.frame.Panels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
@@ -21,19 +21,13 @@ import java.util.List;
 final class PageEntries {
   private final Panels panels;
   private final I18n i18n;
-  private final Lazy<DegradationPanel> degradation;
   private final Lazy<PolicyPanel> policies;
   private final Lazy<ComparisonPanel> comparison;
 
   PageEntries(
-      Panels panels,
-      I18n i18n,
-      Lazy<DegradationPanel> degradation,
-      Lazy<PolicyPanel> policies,
-      Lazy<ComparisonPanel> comparison) {
+      Panels panels, I18n i18n, Lazy<PolicyPanel> policies, Lazy<ComparisonPanel> comparison) {
     this.panels = panels;
     this.i18n = i18n;
-    this.degradation = degradation;
     this.policies = policies;
     this.comparison = comparison;
   }
@@ -44,14 +38,8 @@ final class PageEntries {
       add(all, tab.id(), () -> {}, DetectionPanelMsg.CMD_PAGE, Text.of(tab.title()));
     }
     add(all, "policies", () -> policies.get().openEditor(), PolicyMsg.CMD_OPEN);
-    for (DegradationPanel.Page page : DegradationPanel.Page.values()) {
-      Text name = Text.of(page.message());
-      add(
-          all,
-          "degradation",
-          () -> degradation.get().openPage(page),
-          DegradationPanelMsg.CMD_PAGE,
-          name);
+    for (DegradationTab tab : DegradationTab.values()) {
+      add(all, tab.id(), () -> {}, DegradationPanelMsg.CMD_PAGE, Text.of(tab.title()));
     }
     add(all, "comparison", () -> comparison.get().focusForm(), ComparisonMsg.CMD_OPEN);
     add(

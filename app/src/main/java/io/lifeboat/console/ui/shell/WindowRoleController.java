@@ -125,7 +125,7 @@ final class WindowRoleController {
   void setRecording(String name) {
     role = WindowRole.RECORDING;
     title = () -> i18n.text(ReplayMsg.TITLE, name);
-    panels.registry().remove("policies");
+    panels.removePolicyTab();
     panels.registry().remove("comparison");
     status.markRecording();
     panels.cluster().hideStrip();

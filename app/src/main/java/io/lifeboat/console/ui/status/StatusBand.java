@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.status;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.SwitchCommand;
@@ -8,6 +9,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
@@ -204,6 +206,14 @@ public final class StatusBand extends VBox {
           case RebuildNode(NodeId node) -> Text.of(CommandMsg.ACTION_REPAIR, node);
           case SwitchCommand.ActivatePolicy _ -> Text.of(HealingMsg.RESET_POLICY);
           case OperatorCommand.SetWorkload _ -> Text.of(HealingMsg.RESET_LOAD);
+          case NemesisCommand.RevertFault(String id)
+              when display
+                  .latest()
+                  .ledger()
+                  .overload()
+                  .filter(it -> it.id().equals(id))
+                  .isPresent() ->
+              Text.of(HeadlineMsg.END_OVERLOAD);
           default -> item.name();
         };
     return new SteadyButton.Offer(

@@ -130,8 +130,7 @@ record StatusModel(
       return new StateLabel(Tone.RISK, FrameMsg.STATE_AT_RISK);
     }
     BreakerView breaker = state.degradation().gateway().breaker();
-    if (state.degradation().isDegraded()
-        || (breaker != null && breaker.state() == BreakerState.OPEN)) {
+    if (state.isDegraded() || (breaker != null && breaker.state() == BreakerState.OPEN)) {
       return new StateLabel(Tone.RISK, FrameMsg.STATE_DEGRADED);
     }
     return state.service().status() == ServiceStatus.DEGRADED

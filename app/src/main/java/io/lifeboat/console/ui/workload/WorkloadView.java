@@ -1,12 +1,8 @@
 package io.lifeboat.console.ui.workload;
 
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
-import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
-import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.RequestMix;
-import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.ClientView;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.MessageKey;
@@ -37,7 +33,6 @@ public final class WorkloadView extends VBox {
   private final Actions actions;
   private final I18n i18n;
   private final Switch enabled = new Switch();
-  private final Switch readOnly = new Switch();
   private final Switch mixed = new Switch();
   private final Slider rate = new Slider(0, Math.log10(5_000), Math.log10(50));
   private final TextField rateField = new TextField();
@@ -87,16 +82,6 @@ public final class WorkloadView extends VBox {
     enabled.setId("workload-on");
     enabled.textProperty().bind(i18n.bind(UiMsg.WORKLOAD_ON));
     enabled.selectedProperty().addListener((o, was, is) -> send(settings.withEnabled(is)));
-    readOnly.setId("read-only");
-    readOnly.textProperty().bind(i18n.bind(UiMsg.READ_ONLY_SWITCH));
-    readOnly
-        .selectedProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (!updating) {
-                setReadOnly(is);
-              }
-            });
     rate.setId("workload-rate");
     rate.accessibleTextProperty().bind(i18n.bind(UiMsg.WORKLOAD_RATE));
     rate.valueProperty().addListener((o, was, is) -> onRateSliderMoved());
@@ -135,7 +120,7 @@ public final class WorkloadView extends VBox {
     mix.setWrapText(true);
     mix.setMinWidth(0);
     mixed.accessibleHelpProperty().bind(mix.textProperty());
-    VBox switches = new VBox(6, enabled, mixed, mix, readOnly);
+    VBox switches = new VBox(6, enabled, mixed, mix);
     switches.getStyleClass().add("switches");
     return new VBox(8, switches, grid);
   }
@@ -143,7 +128,8 @@ public final class WorkloadView extends VBox {
   /** Opens the fault form for load faults. */
   private Node createLoadFaultButtons() {
     FlowPane row = new FlowPane(6, 6);
-    for (FaultType type : List.of(FaultType.BURST, FaultType.SLOW_CLIENT, FaultType.HOT_KEY)) {
+    for (FaultType type :
+        List.of(FaultType.OVERLOAD, FaultType.BURST, FaultType.SLOW_CLIENT, FaultType.HOT_KEY)) {
       Button button = new Button();
       button.setId("load-" + type.name().toLowerCase(Locale.ROOT).replace('_', '-'));
       button.setMnemonicParsing(false);
@@ -212,14 +198,6 @@ public final class WorkloadView extends VBox {
     }
   }
 
-  private void setReadOnly(boolean on) {
-    SwitchPosition position = on ? SwitchPosition.FORCED_ON : SwitchPosition.AUTO;
-    String by = OperatorName.current();
-    actions.submit(new ForceSwitch(DegradeSwitch.READ_ONLY, position, by, "", null, false));
-    // Show the effective value, whether or not the change was accepted.
-    last = null;
-  }
-
   private void refresh() {
     if (last != null) {
       render(last);
@@ -233,7 +211,6 @@ public final class WorkloadView extends VBox {
     try {
       settings = model.settings();
       enabled.setSelected(settings.enabled());
-      readOnly.setSelected(model.readOnly());
       mixed.setSelected(!settings.classes().equals(RequestMix.PLAIN));
       if (settingsChanged && !rate.isValueChanging() && !writes.isValueChanging()) {
         rate.setValue(Math.log10(settings.operationsPerSecond()));

@@ -287,6 +287,7 @@ class CommandPreviewTest {
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.RearmFaults()),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.LoadBurst(2_000, 5_000)),
         of("no load", idle, new NemesisCommand.LoadBurst(2_000, 0)),
+        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.Overload(2, 5_000)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.SlowClient(200, 50, 5_000)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.HotKey(90, 5_000)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.KillNewMember(0)),

@@ -12,7 +12,6 @@ import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
-import io.lifeboat.console.application.state.RequestRates;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -54,16 +53,6 @@ class SwitchForecastTest {
             .add(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON))
             .add(new Fact.TreatmentsChanged(table, Degradations.health(false, 5)));
     assertThat(SwitchForecast.afterToggle(DegradeSwitch.READ_ONLY, facts.state().degradation()))
-        .isEmpty();
-  }
-
-  @Test
-  void ratesCoverOnlyLastSecond() {
-    Facts facts = at(ServiceLevel.NORMAL).add(Degradations.figures(20, 5));
-    assertThat(RequestRates.of(facts.state()).values())
-        .anyMatch(rates -> rates.served() > 0 && rates.all() > rates.served());
-    assertThat(RequestRates.of(facts.pause(1_500).levels(1, 1, 1, 5).state()))
-        .as("not known any more")
         .isEmpty();
   }
 }

@@ -4,29 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BreakerState;
+import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.HealthInput;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.degradation.DegradationModel.Row;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class DegradationModelsTest {
-
-  private static DegradationModel of(Facts facts) {
-    return DegradationModel.of(facts.state());
-  }
 
   private static String said(Text text) {
     return Messages.strict(Language.ENGLISH).format(text);
@@ -36,21 +36,18 @@ class DegradationModelsTest {
     return texts.stream().map(DegradationModelsTest::said).toList();
   }
 
-  private static Row row(DegradationModel model, DegradeSwitch name) {
-    return model.switches().stream().filter(row -> row.name() == name).findFirst().orElseThrow();
+  private static List<String> line(DegradeSwitch name, Facts facts) {
+    return said(SwitchLine.of(name, facts.state(), TrafficSummary.of(facts.state()).orElse(null)));
   }
 
   @Test
   void showsUnreportedStateAsUnknown() {
-    DegradationModel model = of(Facts.healthy(3));
-    assertThat(said(model.level())).isEqualTo("The service level is not known yet");
-    assertThat(model.degraded()).isFalse();
-    assertThat(model.tolerance()).isNull();
-    assertThat(said(model.notes())).containsExactly("The tolerance level is not known yet.");
-    assertThat(said(model.policy())).isEqualTo("The policy is not known yet");
-    assertThat(model.nothingDecides()).isNull();
-    assertThat(model.switches()).hasSize(DegradeSwitch.values().length);
-    assertThat(row(model, DegradeSwitch.READ_ONLY).told()).isNull();
+    Facts facts = Facts.healthy(3);
+    assertThat(said(DegradationTexts.level(facts.state())))
+        .containsExactly("The service level is not known yet");
+    assertThat(said(DegradationTexts.policy(facts.state().degradation())))
+        .isEqualTo("The policy is not known yet");
+    assertThat(line(DegradeSwitch.READ_ONLY, facts)).containsExactly("Not known yet");
   }
 
   @Test
@@ -61,12 +58,49 @@ class DegradationModelsTest {
         .add(Degradations.forced(DegradeSwitch.SHED_BATCH, at, 300_000))
         .pause(11_999)
         .levels(1, 1, 1, 5);
-    Row row = row(of(facts), DegradeSwitch.SHED_BATCH);
-    assertThat(said(row.force())).hasSize(4);
-    assertThat(said(row.force()).subList(0, 3))
-        .containsExactly("Forced by Ada", "12 s ago", "“drill”");
-    assertThat(said(row.force()).getLast()).endsWith(", 4 min left");
-    assertThat(row(of(facts), DegradeSwitch.READ_ONLY).force()).isEmpty();
+
+    assertThat(line(DegradeSwitch.SHED_BATCH, facts))
+        .containsExactly("On by Ada", "12 s ago", "“drill”", "4 min left");
+  }
+
+  @Test
+  void switchOfPolicyNamesDecidingInput() {
+    Health slow = Degradations.health(true, 1_200);
+    DecisionBasis basis =
+        new DecisionBasis(Degradations.health(true, 900), slow, List.of(HealthInput.P99_MILLIS));
+    Facts facts =
+        Facts.healthy(3)
+            .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.NORMAL), slow))
+            .add(
+                new Fact.DegradeSwitchChanged(
+                    DegradeSwitch.SHED_BATCH,
+                    SwitchPosition.AUTO,
+                    true,
+                    true,
+                    false,
+                    null,
+                    null,
+                    null,
+                    null))
+            .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.REDUCED), slow, basis));
+
+    assertThat(line(DegradeSwitch.SHED_BATCH, facts))
+        .containsExactly("On by the policy: p99 900 → 1,200 ms");
+  }
+
+  @Test
+  void switchThatIsOffSaysWhatItWouldDo() {
+    Facts facts =
+        Facts.healthy(3)
+            .add(
+                new Fact.TreatmentsChanged(
+                    Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 5)))
+            .add(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.AUTO))
+            .add(Degradations.turned(DegradeSwitch.PAUSE_SCANS, SwitchPosition.AUTO))
+            .add(Degradations.figures(25, 0));
+
+    assertThat(line(DegradeSwitch.READ_ONLY, facts)).containsExactly("Would refuse 100 writes / s");
+    assertThat(line(DegradeSwitch.PAUSE_SCANS, facts)).containsExactly("Would affect no scan now");
   }
 
   @Test
@@ -82,29 +116,28 @@ class DegradationModelsTest {
             "",
             null));
     facts.pause(5_999).levels(1, 1, 1, 5);
-    DegradationModel model = of(facts);
-    assertThat(said(model.level())).isEqualTo("Reduced");
-    assertThat(said(Objects.requireNonNull(model.levelAge()))).isEqualTo("for 6 s: chosen level");
-    assertThat(model.chosen()).isEqualTo(ServiceLevel.REDUCED);
-    assertThat(said(model.choice()))
+
+    assertThat(said(DegradationTexts.level(facts.state())))
         .containsExactly(
-            "Grace chose Reduced",
-            "until it is changed",
-            "on this gateway only, not yet replicated");
+            "Reduced · 6 s · chosen level",
+            "Reduced was chosen by Grace",
+            "on this gateway only, until the quorum is back");
   }
 
   @Test
   void reportsUnmetToleranceRequirements() {
     Facts facts = Facts.healthy(3).add(new Fact.ToleranceChanged(ToleranceLevel.MEDIUM));
-    assertThat(of(facts).notes()).isEmpty();
-    assertThat(of(facts).nothingDecides()).isNull();
+    assertThat(DegradationTexts.toleranceNote(facts.state())).isEmpty();
+
     facts.add(new Fact.ToleranceChanged(ToleranceLevel.HIGH));
-    assertThat(said(of(facts).notes())).containsExactly("3 nodes are running; High requires 5.");
+    assertThat(said(DegradationTexts.toleranceNote(facts.state()).orElseThrow()))
+        .isEqualTo("3 nodes are running; High requires 5.");
 
     facts.add(new Fact.ToleranceChanged(ToleranceLevel.LOW)).killed(2);
-    assertThat(said(of(facts).notes())).containsExactly("2 nodes are running; Low requires 3.");
-    assertThat(said(Objects.requireNonNull(of(facts).nothingDecides())))
-        .startsWith("Low: degradation is disabled");
+    assertThat(said(DegradationTexts.toleranceNote(facts.state()).orElseThrow()))
+        .isEqualTo("2 nodes are running; Low requires 3.");
+    assertThat(said(DegradationTexts.policy(facts.state().degradation())))
+        .startsWith("No policy decides");
   }
 
   @Test
@@ -117,12 +150,13 @@ class DegradationModelsTest {
                     new PolicyFault("conservative", 2, PolicyFault.Kind.RUNTIME, "nil", "x"),
                     PolicyConsequence.LAST_GOOD));
     String hash = Degradations.POLICY.sha256().substring(0, 8);
-    assertThat(said(of(facts).policy()))
+
+    assertThat(said(DegradationTexts.policy(facts.state().degradation())))
         .isEqualTo("Policy conservative (Lua) · " + hash + " · activated by Ada");
-    assertThat(said(Objects.requireNonNull(of(facts).fault())))
+    assertThat(said(DegradationTexts.policyFault(facts.state()).orElseThrow()))
         .isEqualTo("No valid rules for 0 s: nil (conservative:2)");
     facts.add(new Fact.PolicyRecovered("conservative"));
-    assertThat(of(facts).fault()).isNull();
+    assertThat(DegradationTexts.policyFault(facts.state())).isEmpty();
   }
 
   @Test

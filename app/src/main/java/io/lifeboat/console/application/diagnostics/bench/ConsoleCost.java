@@ -26,6 +26,9 @@ public record ConsoleCost(
   /** The name of the row for a minimised window. */
   public static final String MINIMISED = "minimised";
 
+  /** The name of the row for the Degradation page during an overload. */
+  public static final String OVERLOADED = "overloaded";
+
   public ConsoleCost {
     rows = List.copyOf(rows);
   }
@@ -33,7 +36,7 @@ public record ConsoleCost(
   /**
    * One state of the window.
    *
-   * @param id the id of the selected panel, or {@link #MINIMISED}
+   * @param id the id of the selected panel, {@link #MINIMISED} or {@link #OVERLOADED}
    * @param name the panel's name in the language of the run
    * @param cores processor time, as a share of one core
    * @param shares this processor time by purpose

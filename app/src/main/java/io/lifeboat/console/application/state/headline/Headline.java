@@ -67,8 +67,9 @@ public record Headline(
   /** The large sentence while this alarm waits; empty if that is the alarm's own title. */
   public Optional<Text> gistAbove(AlarmLine alarm) {
     AlarmKind kind = alarm.key().kind();
-    return atMicros == null
-            || alarm.raisedMicros() > atMicros + UNRELATED_MICROS
+    boolean isVague = kind == AlarmKind.DEGRADED || kind == AlarmKind.SHED_RATE;
+    boolean isUnrelated = atMicros == null || alarm.raisedMicros() > atMicros + UNRELATED_MICROS;
+    return (isUnrelated && !(isVague && abnormal))
             || kind == AlarmKind.SAFETY_BROKEN
             || kind == AlarmKind.CANNOT_TELL
         ? Optional.empty()
@@ -100,8 +101,19 @@ public record Headline(
       return new Headline(news.sentence, news.atMicros, news.abnormal, news.offer);
     }
     return DifferenceHeadline.of(state)
+        .or(() -> TrafficHeadline.ofOverload(state))
         .filter(problem -> !news.interrupts(problem, state))
+        .or(() -> TrafficHeadline.ofDegradation(state).filter(less -> news.yieldsTo(less, state)))
         .orElse(news);
+  }
+
+  /** A policy may degrade the service for a moment because of this event, which then says more. */
+  private boolean yieldsTo(Headline degradation, ConsoleState state) {
+    return !abnormal
+        && (atMicros == null
+            || state.nowMicros() > atMicros + NEWS_MICROS
+            || (degradation.atMicros != null
+                && degradation.atMicros > atMicros + AFTERMATH_MICROS));
   }
 
   private boolean interrupts(Headline problem, ConsoleState state) {

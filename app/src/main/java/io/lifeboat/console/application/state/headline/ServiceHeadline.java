@@ -71,11 +71,10 @@ final class ServiceHeadline {
     if (!service.marginKnown() || service.status() == ServiceStatus.UNKNOWN) {
       return Text.of(HeadlineMsg.ELECTED_UNTIMED, leader);
     }
-    if (service.margin() == 0) {
-      return Text.of(HeadlineMsg.GOES_ON_NO_MARGIN);
-    }
-    return Text.of(
-        state.degradation().isDegraded() ? HeadlineMsg.GOES_ON_DEGRADED : HeadlineMsg.GOES_ON,
-        service.margin());
+    Text margin =
+        service.margin() == 0
+            ? Text.of(HeadlineMsg.GOES_ON_NO_MARGIN)
+            : Text.of(HeadlineMsg.GOES_ON, service.margin());
+    return state.isDegraded() ? TrafficHeadline.describe(state) : margin;
   }
 }

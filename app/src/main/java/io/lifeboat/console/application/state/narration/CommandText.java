@@ -168,6 +168,8 @@ public record CommandText(Text name, Text request) {
       case NemesisCommand.SplitVote _ -> same(CommandMsg.DO_SPLIT_VOTE);
       case NemesisCommand.FlapLeader c ->
           of(CommandMsg.ACTION_FLAP, CommandMsg.DO_FLAP, Duration.ofMillis(c.periodMs()));
+      case NemesisCommand.Overload c ->
+          of(CommandMsg.ACTION_OVERLOAD, CommandMsg.DO_OVERLOAD, c.factor());
       case NemesisCommand.LoadBurst c ->
           of(CommandMsg.ACTION_BURST, CommandMsg.DO_BURST, c.operationsPerSecond());
       case NemesisCommand.SlowClient c ->

@@ -16,7 +16,6 @@ import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
-import io.lifeboat.console.application.state.HealthField;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.DegradationMsg;
 import io.lifeboat.console.application.text.Text;
@@ -158,7 +157,7 @@ final class DegradationEvents {
 
   static EventText handlingChanged(NarrationContext context) {
     TraceEntry entry = context.after().degradation().trace().getLast();
-    boolean first = entry.before() == null;
+    boolean first = entry.isFirst();
     boolean gives = entry.changes().stream().allMatch(change -> change.to() == Treatment.FULL);
     Text title =
         entry.changes().isEmpty()
@@ -167,19 +166,7 @@ final class DegradationEvents {
                 first ? DegradationMsg.TREATED_FIRST : DegradationMsg.TREATED,
                 DegradationFormatter.changes(entry.changes()));
     return event(
-        context, gives ? Severity.NORMAL : Severity.NOTICE, title, describeMeasurement(entry));
-  }
-
-  private static Text describeMeasurement(TraceEntry entry) {
-    if (entry.before() == null) {
-      return Text.of(
-          DegradationMsg.TREATED_FIRST_WHY,
-          HealthField.QUORUM.formatValue(entry.health()),
-          HealthField.LEADER.formatValue(entry.health()));
-    }
-    return entry.fields().isEmpty()
-        ? Text.of(DegradationMsg.TREATED_SAME_WHY)
-        : Text.of(DegradationMsg.TREATED_WHY, DegradationFormatter.differences(entry));
+        context, gives ? Severity.NORMAL : Severity.NOTICE, title, DecisionCause.of(entry));
   }
 
   // Breaker

@@ -2,7 +2,6 @@ package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.DegradeSwitch;
-import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestKind;
@@ -12,7 +11,6 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.DegradationView.Change;
-import io.lifeboat.console.application.state.DegradationView.TraceEntry;
 import io.lifeboat.console.application.text.DegradationMsg;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
@@ -205,16 +203,6 @@ public final class DegradationFormatter {
         ? said
         : Wording.joinSentences(
             said, Text.of(DegradationMsg.BREAKER_PROBE_IN, formatDuration(probe)));
-  }
-
-  /** The differences between two measurements: "quorum yes → no". */
-  public static List<Text> differences(TraceEntry entry) {
-    Health before = entry.before();
-    return before == null
-        ? List.of()
-        : entry.fields().stream()
-            .map(field -> field.describeChange(before, entry.health()))
-            .toList();
   }
 
   /** "all writes → read-only", "critical scans → shed"; classes with equal changes are combined. */

@@ -224,6 +224,7 @@ final class FaultEvents {
           MESSAGE,
           FLAP_LEADER,
           LOAD_BURST,
+          OVERLOAD,
           SLOW_CLIENT,
           HOT_KEY,
           SLOW_DISK,

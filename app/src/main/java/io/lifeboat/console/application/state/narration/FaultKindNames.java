@@ -54,6 +54,7 @@ public final class FaultKindNames {
           new FaultKindNames(FactsMsg.FAULT_SPLIT_VOTE, NemesisMsg.LEDGER_SPLIT_VOTE);
       case FLAP_LEADER -> new FaultKindNames(FactsMsg.FAULT_FLAP, NemesisMsg.TYPE_FLAP);
       case LOAD_BURST -> new FaultKindNames(FactsMsg.FAULT_BURST, NemesisMsg.TYPE_BURST);
+      case OVERLOAD -> new FaultKindNames(FactsMsg.FAULT_OVERLOAD, NemesisMsg.TYPE_OVERLOAD);
       case SLOW_CLIENT ->
           new FaultKindNames(FactsMsg.FAULT_SLOW_CLIENT, NemesisMsg.TYPE_SLOW_CLIENT);
       case HOT_KEY -> new FaultKindNames(FactsMsg.FAULT_HOT_KEY, NemesisMsg.TYPE_HOT_KEY);

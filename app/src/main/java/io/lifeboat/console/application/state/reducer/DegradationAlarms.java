@@ -77,12 +77,12 @@ final class DegradationAlarms {
     long covered = 0;
     long ended = 0;
     long refused = 0;
-    for (GatewaySample period : recent) {
-      if (period.atMicros() > last - WINDOW_MICROS) {
+    for (GatewaySample period : view.gateway().since(last - WINDOW_MICROS)) {
+      if (period.figures().hasLimits()) {
         covered += period.figures().periodMs();
         for (ClassFigures of : period.figures().classes()) {
           refused += of.refused();
-          ended += of.full() + of.stale() + of.refused() + of.failed() + of.notKnown();
+          ended += of.ended();
         }
       }
     }

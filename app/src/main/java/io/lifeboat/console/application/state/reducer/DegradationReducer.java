@@ -5,8 +5,10 @@ import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.DegradationView.Change;
 import io.lifeboat.console.application.state.DegradationView.GatewaySample;
@@ -18,12 +20,16 @@ import io.lifeboat.console.application.state.DegradationView.PolicyFaultView;
 import io.lifeboat.console.application.state.DegradationView.PolicyView;
 import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
-import io.lifeboat.console.application.state.HealthField;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.state.timeline.Chronicle;
+import io.lifeboat.console.application.text.DegradationMsg;
+import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,17 +39,16 @@ final class DegradationReducer {
 
   private DegradationReducer() {}
 
-  /**
-   * Changes the tolerance level. If it disables degradation, the gateway's figures are removed,
-   * because they are no longer reported.
-   */
-  static DegradationView withTolerance(DegradationView before, ToleranceLevel level) {
+  static DegradationView withTolerance(DegradationView before, ToleranceLevel level, long at) {
     return with(
         before,
         draft -> {
+          if (draft.tolerance != null && draft.tolerance != level) {
+            draft.addFlip(at, DegradationMsg.FLIP_TOLERANCE, DegradationFormatter.of(level), true);
+          }
           draft.tolerance = level;
           if (!level.degrades()) {
-            draft.gateway = DegradationView.NONE.gateway();
+            draft.setBreaker(null);
           }
         });
   }
@@ -54,6 +59,17 @@ final class DegradationReducer {
         before,
         draft -> {
           draft.refineEpoch(f.sinceMillis(), at);
+          SwitchView was = draft.switches.get(f.name());
+          boolean isOn = f.on() || f.position() == SwitchPosition.FORCED_ON;
+          if (was != null && was.isTurnedOn() != isOn) {
+            boolean byOperator = was.position() != f.position();
+            Text name = DegradationFormatter.of(f.name());
+            draft.addFlip(
+                at,
+                byOperator ? DegradationMsg.FLIP_BY_HAND : DegradationMsg.FLIP_AUTOMATIC,
+                Text.of(isOn ? DegradationMsg.FLIP_ON : DegradationMsg.FLIP_OFF, name),
+                byOperator);
+          }
           draft.switches.put(
               f.name(),
               new SwitchView(
@@ -75,31 +91,29 @@ final class DegradationReducer {
     long since = was != null && was.level() == f.level() ? was.sinceMicros() : at;
     return with(
         before,
-        draft ->
-            draft.level =
-                new LevelView(
-                    f.level(),
-                    f.cause(),
-                    f.chosen(),
-                    f.local(),
-                    f.by(),
-                    f.reason(),
-                    f.untilMillis(),
-                    draft.toRunMicros(f.untilMillis()),
-                    since));
+        draft -> {
+          if (was != null && was.chosen() != f.chosen()) {
+            draft.addFlip(at, DegradationMsg.FLIP_LEVEL, DegradationFormatter.of(f.level()), true);
+          }
+          draft.level =
+              new LevelView(
+                  f.level(),
+                  f.cause(),
+                  f.chosen(),
+                  f.local(),
+                  f.by(),
+                  f.reason(),
+                  f.untilMillis(),
+                  draft.toRunMicros(f.untilMillis()),
+                  since);
+        });
   }
 
   static DegradationView onHandlingChanged(
       DegradationView before, Fact.TreatmentsChanged f, long sequence, long at) {
-    Health last = before.trace().isEmpty() ? null : before.trace().getLast().health();
     TraceEntry entry =
         new TraceEntry(
-            sequence,
-            at,
-            changes(before, f.classes()),
-            last,
-            f.health(),
-            last == null ? List.of() : HealthField.changedFields(last, f.health()));
+            sequence, at, changes(before, f.classes()), before.trace().isEmpty(), f.basis());
     return with(
         before,
         draft -> {
@@ -111,13 +125,13 @@ final class DegradationReducer {
   private static List<Change> changes(DegradationView before, List<ClassTreatment> classes) {
     List<Change> changes = new ArrayList<>();
     for (ClassTreatment cell : classes) {
-      Treatment from =
-          before
-              .treatment(cell.kind(), cell.priority())
-              .map(ClassTreatment::treatment)
-              .orElse(null);
+      Optional<ClassTreatment> was = before.treatment(cell.kind(), cell.priority());
+      Treatment from = was.map(ClassTreatment::treatment).orElse(null);
       if (from != cell.treatment()) {
-        changes.add(new Change(cell.kind(), cell.priority(), from, cell.treatment(), cell.cause()));
+        TreatmentCause causeBefore = was.orElse(cell).cause();
+        changes.add(
+            new Change(
+                cell.kind(), cell.priority(), from, cell.treatment(), causeBefore, cell.cause()));
       }
     }
     return changes;
@@ -132,7 +146,7 @@ final class DegradationReducer {
   }
 
   static DegradationView withBreaker(DegradationView before, BreakerView breaker) {
-    return with(before, draft -> draft.gateway = new GatewayView(breaker, draft.gateway.recent()));
+    return with(before, draft -> draft.setBreaker(breaker));
   }
 
   static DegradationView onGatewayFigures(DegradationView before, Fact.GatewayFigures f, long at) {
@@ -141,7 +155,9 @@ final class DegradationReducer {
         draft ->
             draft.gateway =
                 new GatewayView(
-                    f.breaker(), draft.gateway.recent().plus(new GatewaySample(at, f))));
+                    f.hasLimits() ? f.breaker() : null,
+                    draft.gateway.recent().plus(new GatewaySample(at, f)),
+                    draft.gateway.flips()));
   }
 
   static DegradationView onPolicyActivated(
@@ -197,6 +213,17 @@ final class DegradationReducer {
       policy = view.policy();
       trace = view.trace();
       epochMicros = view.epochMicros();
+    }
+
+    void setBreaker(@Nullable BreakerView breaker) {
+      gateway = new GatewayView(breaker, gateway.recent(), gateway.flips());
+    }
+
+    void addFlip(long at, DegradationMsg label, Text what, boolean byOperator) {
+      TrafficSummary before = byOperator ? TrafficSummary.of(gateway, at).orElse(null) : null;
+      DegradationView.Flip flip =
+          new DegradationView.Flip(at, Text.of(label, what), byOperator, before);
+      gateway = new GatewayView(gateway.breaker(), gateway.recent(), gateway.flips().plus(flip));
     }
 
     /**

@@ -54,6 +54,8 @@ final class GatewayFiguresMerger {
   }
 
   private static ClassFigures sum(ClassFigures was, ClassFigures now) {
+    Long before = was.arrived();
+    Long after = now.arrived();
     return new ClassFigures(
         now.kind(),
         now.priority(),
@@ -62,7 +64,8 @@ final class GatewayFiguresMerger {
         was.queued() + now.queued(),
         was.refused() + now.refused(),
         was.failed() + now.failed(),
-        was.notKnown() + now.notKnown());
+        was.notKnown() + now.notKnown(),
+        before == null || after == null ? null : Long.valueOf(before + after));
   }
 
   /** The larger percentile is an upper limit for both periods together. */

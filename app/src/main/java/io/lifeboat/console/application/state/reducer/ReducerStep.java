@@ -250,7 +250,8 @@ final class ReducerStep {
       case Fact.PolicyRecovered _ ->
           draft.degradation = DegradationReducer.onPolicyRecovered(draft.degradation);
       case Fact.ToleranceChanged f ->
-          draft.degradation = DegradationReducer.withTolerance(draft.degradation, f.level());
+          draft.degradation =
+              DegradationReducer.withTolerance(draft.degradation, f.level(), draft.at);
       case Fact.WorkloadChanged f -> {
         draft.workload = f.settings();
         draft.run = draft.run.withClientRequests(f.settings().enabled());

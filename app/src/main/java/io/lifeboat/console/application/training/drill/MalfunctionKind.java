@@ -94,7 +94,7 @@ public enum MalfunctionKind {
           case NemesisCommand.DamageFiles _ -> FILE_DAMAGE;
           case NemesisCommand.WipeDisk _ -> DISK_WIPED;
           case NemesisCommand.SlowDisk _ -> DISK_SLOW;
-          case NemesisCommand.LoadBurst _ -> OVERLOAD;
+          case NemesisCommand.LoadBurst _, NemesisCommand.Overload _ -> OVERLOAD;
           case NemesisCommand.SlowClient _ -> SLOW_CLIENT;
           case NemesisCommand.CauseHazard c ->
               switch (c.hazard()) {

@@ -143,6 +143,11 @@ public final class RecordingToDrillConverter {
         step.put("operationsPerSecond", c.operationsPerSecond());
         yield withDuration(step, c.durationMs() == 0 ? 60_000 : c.durationMs());
       }
+      case NemesisCommand.Overload c -> {
+        Map<String, Object> step = createStep("overload");
+        step.put("factor", c.factor());
+        yield withDuration(step, c.durationMs() == 0 ? 60_000 : c.durationMs());
+      }
       case NemesisCommand.SlowClient c -> {
         Map<String, Object> step = createStep("slow-client");
         step.put("delayMs", c.delayMs());

@@ -101,7 +101,7 @@ public final class SentenceCheck {
     return switch (claim) {
       case NORMAL -> leads(first) && (int) part.arguments().get(1) <= truth.answering.size();
       case ELECTED, ELECTED_UNTIMED, LEADS_UNSERVED, CLIENTS_CUT, NOT_READY -> leads(first);
-      case GOES_ON, GOES_ON_DEGRADED -> first.equals(truth.margin());
+      case GOES_ON -> first.equals(truth.margin());
       case GOES_ON_NO_MARGIN -> Objects.equals(truth.margin(), 0);
       case NO_QUORUM -> Objects.requireNonNullElse(truth.margin(), -1) < 0;
       case WRITES_KEPT -> !reducer.state().safety().hasViolation();

@@ -213,6 +213,7 @@ class NarrativeTest {
             new NemesisCommand.SplitVote(0),
             new NemesisCommand.FlapLeader(1_500, 0),
             new NemesisCommand.LoadBurst(2_000, 0),
+            new NemesisCommand.Overload(2, 0),
             new NemesisCommand.SlowClient(200, 50, 0),
             new NemesisCommand.HotKey(90, 0),
             new OperatorCommand.RestartNode(N1, 500),

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BreakerState;
+import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.RequestKind;
@@ -20,8 +23,10 @@ import io.lifeboat.console.application.state.DegradationView.SwitchView;
 import io.lifeboat.console.application.state.DegradationView.TraceEntry;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
-import io.lifeboat.console.application.state.HealthField;
+import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DecisionCause;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -121,7 +126,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void traceListsChangedTreatmentsAndHealthFields() {
+  void traceListsChangedTreatments() {
     Facts facts = Facts.healthy(3);
     facts.add(
         new Fact.TreatmentsChanged(
@@ -131,7 +136,7 @@ class DegradationReducerTest {
             Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 14)));
     List<TraceEntry> trace = of(facts).trace();
     assertThat(trace).hasSize(2);
-    assertThat(trace.getFirst().before()).isNull();
+    assertThat(trace.getFirst().isFirst()).isTrue();
     assertThat(trace.getFirst().changes())
         .hasSize(15)
         .allSatisfy(change -> assertThat(change.from()).isNull());
@@ -140,14 +145,63 @@ class DegradationReducerTest {
     assertThat(last.changes().getFirst().kind()).isEqualTo(RequestKind.WRITE);
     assertThat(last.changes().getFirst().from()).isEqualTo(Treatment.FULL);
     assertThat(last.changes().getFirst().to()).isEqualTo(Treatment.READ_ONLY);
-    assertThat(last.fields())
-        .containsExactly(HealthField.QUORUM, HealthField.LEADER, HealthField.MARGIN);
+  }
+
+  @Test
+  void decisionNamesOnlyItsOwnCause() {
+    Health health = Degradations.health(true, 12);
+    List<ClassTreatment> forced =
+        Degradations.table(ServiceLevel.REDUCED).stream()
+            .map(
+                each ->
+                    each.treatment() == Treatment.FULL
+                        ? each
+                        : new ClassTreatment(
+                            each.kind(), each.priority(), each.treatment(), TreatmentCause.SWITCH))
+            .toList();
+    Facts facts =
+        Facts.healthy(3)
+            .add(table(ServiceLevel.NORMAL))
+            .add(new Fact.TreatmentsChanged(forced, health))
+            .add(table(ServiceLevel.NORMAL))
+            .add(
+                new Fact.TreatmentsChanged(
+                    Degradations.table(ServiceLevel.REDUCED),
+                    health,
+                    new DecisionBasis(health, health, List.of())))
+            .add(table(ServiceLevel.NORMAL));
+
+    assertThat(of(facts).trace())
+        .map(entry -> Messages.strict(Language.ENGLISH).format(DecisionCause.of(entry)))
+        .containsExactly(
+            "This is the first decision.",
+            "A forced switch decides this.",
+            "A forced switch no longer applies.",
+            "The policy decided on several inputs.",
+            "The recording does not say which input decided.");
+  }
+
+  @Test
+  void trafficCoversOnlyTimeSinceFlipAndKeepsEarlierFigures() {
+    Facts facts =
+        Facts.healthy(3).add(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.AUTO));
+    facts.pause(250).add(Degradations.figures(25, 0));
+    facts.add(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON));
+    facts.pause(250).add(Degradations.figures(0, 25));
+
+    assertThat(TrafficSummary.of(facts.state()).orElseThrow().total())
+        .isEqualTo(new RequestRates(100, 0, 0, 100, 0));
+    assertThat(
+            Objects.requireNonNull(of(facts).gateway().lastOperatorFlip().orElseThrow().before())
+                .total())
+        .isEqualTo(new RequestRates(100, 100, 0, 0, 0));
+    assertThat(TrafficSummary.of(facts.pause(2_500).levels(1, 1, 1, 5).state())).isEmpty();
   }
 
   @Test
   void traceIsBounded() {
     Facts facts = Facts.healthy(3);
-    for (int i = 0; i < 130; i++) {
+    for (int i = 0; i < 300; i++) {
       facts.add(
           new Fact.TreatmentsChanged(
               Degradations.table(i % 2 == 0 ? ServiceLevel.NORMAL : ServiceLevel.REDUCED),
@@ -156,8 +210,8 @@ class DegradationReducerTest {
       facts.add(Degradations.figures(5, 0));
     }
     assertThat(of(facts).trace()).hasSize(100);
-    assertThat(of(facts).gateway().recent()).hasSize(24);
-    assertThat(of(facts).health().recent()).hasSize(130);
+    assertThat(of(facts).gateway().recent()).hasSize(260);
+    assertThat(of(facts).health().recent()).hasSize(300);
   }
 
   @Test
@@ -181,7 +235,7 @@ class DegradationReducerTest {
   }
 
   @Test
-  void clearsGatewayStateWhenDegradationIsDisabled() {
+  void clearsBreakerWhenDegradationIsDisabled() {
     Facts facts =
         Facts.healthy(3)
             .add(new Fact.ToleranceChanged(ToleranceLevel.MEDIUM))
@@ -191,7 +245,6 @@ class DegradationReducerTest {
     assertThat(of(facts).gateway().latest()).isPresent();
     facts.add(new Fact.ToleranceChanged(ToleranceLevel.LOW));
     assertThat(of(facts).gateway().breaker()).isNull();
-    assertThat(of(facts).gateway().latest()).isEmpty();
   }
 
   @Test

@@ -78,6 +78,7 @@ class RecordingToDrillConverterTest {
                 new NemesisCommand.DamageFiles(N3, FileDamage.TRUNCATE_TAIL, 0, 1, false),
                 new NemesisCommand.FlapLeader(900, 5_000),
                 new NemesisCommand.LoadBurst(900, 0),
+                new NemesisCommand.Overload(2.5, 0),
                 new NemesisCommand.SlowClient(40, 5, 3_000)));
     assertThat(drill.selectMalfunctions(1))
         .extracting(Malfunction::kind)
@@ -92,6 +93,7 @@ class RecordingToDrillConverterTest {
             MalfunctionKind.SOFTWARE_BUG,
             MalfunctionKind.FILE_DAMAGE,
             MalfunctionKind.LEADER_FLAPPING,
+            MalfunctionKind.OVERLOAD,
             MalfunctionKind.OVERLOAD,
             MalfunctionKind.SLOW_CLIENT);
     assertThat(drill.grade()).isEqualTo(Difficulty.ADVANCED);

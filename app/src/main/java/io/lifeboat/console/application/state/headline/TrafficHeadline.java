@@ -1,0 +1,126 @@
+package io.lifeboat.console.application.state.headline;
+
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.HeadlineMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/** Says which requests are given up and which still work, from what has happened to them. */
+final class TrafficHeadline {
+  /** A smaller share is a straggler, and not worth a sentence. */
+  private static final double MIN_SHARE = 0.03;
+
+  private TrafficHeadline() {}
+
+  /** The headline of an overload, while one is injected and a leader serves. */
+  static Optional<Headline> ofOverload(ConsoleState state) {
+    return state
+        .ledger()
+        .overload()
+        .filter(fault -> isServing(state))
+        .map(
+            fault -> {
+              Text cause =
+                  state
+                      .overloadFactor()
+                      .map(factor -> Text.of(HeadlineMsg.OVERLOAD, factor))
+                      .orElse(Text.of(HeadlineMsg.OVERLOAD_LIMITED));
+              Text sentence = Wording.joinSentences(cause, describe(state));
+              return new Headline(
+                  sentence,
+                  fault.sinceMicros(),
+                  true,
+                  new NemesisCommand.RevertFault(fault.id()),
+                  sentence);
+            });
+  }
+
+  /** The headline of a service that does less than usual, for whatever reason. */
+  static Optional<Headline> ofDegradation(ConsoleState state) {
+    if (!isServing(state) || !state.isDegraded()) {
+      return Optional.empty();
+    }
+    DegradationView.LevelView level = state.degradation().level();
+    Long since = level == null || level.level() == ServiceLevel.NORMAL ? null : level.sinceMicros();
+    Text sentence = describe(state);
+    return Optional.of(new Headline(sentence, since, true, null, sentence));
+  }
+
+  private static boolean isServing(ConsoleState state) {
+    return state.service().leaderReady()
+        && state.service().margin() >= 0
+        && WriteRefusal.of(state).isEmpty();
+  }
+
+  static Text describe(ConsoleState state) {
+    TrafficSummary traffic = TrafficSummary.of(state).orElse(null);
+    if (traffic == null || traffic.total().ended() == 0) {
+      return Text.of(HeadlineMsg.TRAFFIC_NONE);
+    }
+    RequestRates all = traffic.total();
+    List<Text> losses = new ArrayList<>();
+    if (all.refused() > 0 && traffic.sum(each -> each.kind() != RequestKind.SCAN).refused() == 0) {
+      losses.add(Text.of(HeadlineMsg.TRAFFIC_SCANS_REFUSED));
+    } else {
+      describeLoss(traffic, RequestRates::refused, HeadlineMsg.TRAFFIC_REFUSED)
+          .ifPresent(losses::add);
+    }
+    describeLoss(traffic, RequestRates::timedOut, HeadlineMsg.TRAFFIC_TIMED_OUT)
+        .ifPresent(losses::add);
+    if (all.stale() >= MIN_SHARE * all.ended()) {
+      losses.add(Text.of(HeadlineMsg.TRAFFIC_STALE));
+    }
+    if (losses.isEmpty()) {
+      return Text.of(
+          all.offered() > 1.2 * all.ended() || traffic.isCongested()
+              ? HeadlineMsg.TRAFFIC_QUEUED
+              : all.served() == all.ended()
+                  ? HeadlineMsg.TRAFFIC_SERVED
+                  : HeadlineMsg.TRAFFIC_NEARLY_SERVED);
+    }
+    RequestRates critical = traffic.of(RequestPriority.CRITICAL);
+    if (critical.ended() > 0 && critical.refused() + critical.timedOut() == 0) {
+      losses.add(Text.of(HeadlineMsg.TRAFFIC_CRITICAL_ANSWERED));
+    }
+    return losses.stream().reduce(Wording::joinSentences).orElseThrow();
+  }
+
+  /** "Most batch requests are refused." */
+  private static Optional<Text> describeLoss(
+      TrafficSummary traffic, ToDoubleFunction<RequestRates> lost, HeadlineMsg sentence) {
+    List<RequestPriority> affected =
+        Arrays.stream(RequestPriority.values())
+            .filter(
+                each -> lost.applyAsDouble(traffic.of(each)) > MIN_SHARE * traffic.of(each).ended())
+            .toList();
+    if (affected.isEmpty()) {
+      return Optional.empty();
+    }
+    double leastShare =
+        affected.stream()
+            .map(traffic::of)
+            .mapToDouble(rates -> lost.applyAsDouble(rates) / rates.ended())
+            .min()
+            .orElseThrow();
+    HeadlineMsg amount =
+        leastShare == 1
+            ? HeadlineMsg.AMOUNT_ALL
+            : leastShare > 0.67 ? HeadlineMsg.AMOUNT_MOST : HeadlineMsg.AMOUNT_SOME;
+    return Optional.of(
+        Text.of(
+            sentence, Text.of(amount), affected.stream().map(DegradationFormatter::of).toList()));
+  }
+}

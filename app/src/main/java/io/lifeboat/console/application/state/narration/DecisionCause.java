@@ -1,0 +1,112 @@
+package io.lifeboat.console.application.state.narration;
+
+import io.lifeboat.cluster.model.DecisionBasis;
+import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.HealthInput;
+import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.state.DegradationView.Change;
+import io.lifeboat.console.application.state.DegradationView.TraceEntry;
+import io.lifeboat.console.application.text.DegradationMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import java.util.Optional;
+
+/** Says why the handling of requests has changed. */
+public final class DecisionCause {
+  private DecisionCause() {}
+
+  /** One sentence. */
+  public static Text of(TraceEntry entry) {
+    if (entry.isFirst()) {
+      return Text.of(DegradationMsg.WHY_FIRST);
+    }
+    DecisionBasis basis = entry.basis();
+    List<Change> changes = entry.changes();
+    if (changes.stream().anyMatch(change -> change.cause() == TreatmentCause.NO_QUORUM)) {
+      return Text.of(DegradationMsg.WHY_NO_QUORUM);
+    }
+    if (basis != null) {
+      return basis.before() == null
+          ? Text.of(DegradationMsg.WHY_NEW_RULES)
+          : Text.of(DegradationMsg.WHY_POLICY, describeInputs(basis));
+    }
+    return Text.of(
+        changes.stream()
+            .map(DecisionCause::ofOverride)
+            .flatMap(Optional::stream)
+            .findFirst()
+            .orElse(
+                changes.isEmpty()
+                    ? DegradationMsg.WHY_OTHER_RULE
+                    : DegradationMsg.WHY_NOT_RECORDED));
+  }
+
+  private static Optional<DegradationMsg> ofOverride(Change change) {
+    boolean hasEnded = change.cause() == TreatmentCause.POLICY;
+    return Optional.ofNullable(
+        switch (hasEnded ? change.causeBefore() : change.cause()) {
+          case SWITCH -> hasEnded ? DegradationMsg.WHY_SWITCH_ENDED : DegradationMsg.WHY_SWITCH;
+          case LEVEL -> hasEnded ? DegradationMsg.WHY_LEVEL_ENDED : DegradationMsg.WHY_LEVEL;
+          case NO_QUORUM -> DegradationMsg.WHY_QUORUM_BACK;
+          case POLICY, ADMIN -> null;
+        });
+  }
+
+  /** "queue 198 → 231", or "several inputs". */
+  public static List<Text> describeInputs(DecisionBasis basis) {
+    Health before = basis.before();
+    return before == null || basis.inputs().isEmpty()
+        ? List.of(Text.of(DegradationMsg.SEVERAL_INPUTS))
+        : basis.inputs().stream()
+            .map(
+                input ->
+                    Text.of(
+                        name(input),
+                        describeValue(input, before),
+                        describeValue(input, basis.after())))
+            .toList();
+  }
+
+  private static DegradationMsg name(HealthInput input) {
+    return switch (input) {
+      case HAS_QUORUM -> DegradationMsg.HEALTH_QUORUM;
+      case LEADER_KNOWN -> DegradationMsg.HEALTH_LEADER;
+      case QUORUM_MARGIN -> DegradationMsg.HEALTH_MARGIN;
+      case COMMIT_LAG -> DegradationMsg.HEALTH_COMMIT_LAG;
+      case APPLY_LAG -> DegradationMsg.HEALTH_APPLY_LAG;
+      case QUEUE_DEPTH -> DegradationMsg.HEALTH_QUEUE;
+      case CHECKSUM_OK -> DegradationMsg.HEALTH_CHECKSUM;
+      case P99_MILLIS -> DegradationMsg.HEALTH_P99;
+      case ERROR_RATE -> DegradationMsg.HEALTH_ERROR_RATE;
+      case SAMPLES -> DegradationMsg.HEALTH_SAMPLES;
+      case STALE_MILLIS -> DegradationMsg.HEALTH_STALE;
+      case DISK_FREE_RATIO -> DegradationMsg.HEALTH_DISK;
+      case LEVEL -> DegradationMsg.HEALTH_LEVEL;
+      case LEVEL_AGE_MILLIS -> DegradationMsg.HEALTH_LEVEL_AGE;
+    };
+  }
+
+  private static Object describeValue(HealthInput input, Health health) {
+    return switch (input) {
+      case HAS_QUORUM -> yesOrNo(health.hasQuorum());
+      case LEADER_KNOWN -> yesOrNo(health.leaderKnown());
+      case QUORUM_MARGIN -> health.quorumMargin();
+      case COMMIT_LAG -> health.commitLag();
+      case APPLY_LAG -> health.applyLag();
+      case QUEUE_DEPTH -> health.queueDepth();
+      case CHECKSUM_OK ->
+          Text.of(health.checksumOk() ? DegradationMsg.VALUE_SOUND : DegradationMsg.VALUE_WRONG);
+      case P99_MILLIS -> health.p99Millis();
+      case ERROR_RATE -> 100 * health.errorRate();
+      case SAMPLES -> health.samples();
+      case STALE_MILLIS -> health.staleMillis();
+      case DISK_FREE_RATIO -> 100 * health.diskFreeRatio();
+      case LEVEL -> DegradationFormatter.of(health.level());
+      case LEVEL_AGE_MILLIS -> health.levelAgeMillis();
+    };
+  }
+
+  private static Text yesOrNo(boolean value) {
+    return Text.of(value ? DegradationMsg.VALUE_YES : DegradationMsg.VALUE_NO);
+  }
+}

@@ -1,0 +1,62 @@
+package io.lifeboat.console.ui.control;
+
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.css.PseudoClass;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Region;
+
+/** The tabs of a page. Each is created when it is first shown, and only the open one is drawn. */
+public final class TabbedPage {
+  private final TabGroup tabs;
+  private final List<Consumer<ConsoleState>> painters = new ArrayList<>();
+  private final Display display;
+  private final I18n i18n;
+
+  public TabbedPage(String id, Display display, I18n i18n) {
+    this.display = display;
+    this.i18n = i18n;
+    tabs = new TabGroup(id);
+    tabs.setMinSize(0, 0);
+    display
+        .presentingProperty()
+        .subscribe(
+            on -> {
+              Labels.setShown(tabs.getTop(), !on);
+              tabs.pseudoClassStateChanged(PseudoClass.getPseudoClass("presented"), on);
+            });
+    display.selectedProperty().addListener((o, was, is) -> show(display.shown()));
+    i18n.languageProperty().addListener((o, was, is) -> show(display.shown()));
+  }
+
+  public <T extends Region> void add(
+      String id, MessageKey title, Supplier<T> create, BiConsumer<T, ConsoleState> paint) {
+    Lazy<T> view = new Lazy<>(create);
+    BorderPane place = new BorderPane();
+    place.setMinSize(0, 0);
+    painters.add(
+        state -> {
+          if (place.getScene() != null) {
+            place.setCenter(view.get());
+            paint.accept(view.get(), state);
+          }
+        });
+    place.sceneProperty().addListener((o, was, is) -> show(display.shown()));
+    tabs.add(id, i18n.bind(title), place);
+  }
+
+  public TabGroup tabs() {
+    return tabs;
+  }
+
+  public void show(ConsoleState state) {
+    painters.forEach(painter -> painter.accept(state));
+  }
+}

@@ -1,0 +1,57 @@
+package io.lifeboat.console.ui.degradation;
+
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.TabbedPage;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.policy.PolicyPanel;
+import io.lifeboat.console.ui.theme.Appearance;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/** The Degradation page. */
+public final class DegradationPage {
+  private DegradationPage() {}
+
+  /**
+   * Creates the page.
+   *
+   * @param onOpen opens the explanation of the event with this sequence number
+   */
+  public static TabbedPage create(
+      Display display,
+      Actions actions,
+      I18n i18n,
+      Appearance look,
+      Supplier<PolicyPanel> editor,
+      LongConsumer onOpen) {
+    TabbedPage page = new TabbedPage("degradation", display, i18n);
+    for (DegradationTab tab : DegradationTab.values()) {
+      String id = tab.id();
+      switch (tab) {
+        case TRAFFIC ->
+            page.add(
+                id,
+                tab.title(),
+                () -> new TrafficTab(display, actions, i18n, look),
+                TrafficTab::show);
+        case POLICIES ->
+            page.add(id, tab.title(), () -> new PolicyTab(editor.get(), i18n), PolicyTab::show);
+        case DECISIONS ->
+            page.add(id, tab.title(), () -> new DecisionsTab(i18n, onOpen), DecisionsTab::show);
+        case DETAILS ->
+            page.add(id, tab.title(), () -> new DetailsTab(actions, i18n), DetailsTab::show);
+      }
+    }
+    return page;
+  }
+
+  /** How many switches are on, whether the page is on the screen or not. */
+  public static long countActiveSwitches(ConsoleState state) {
+    return state.degradation().switches().values().stream()
+        .filter(DegradationView.SwitchView::isTurnedOn)
+        .count();
+  }
+}

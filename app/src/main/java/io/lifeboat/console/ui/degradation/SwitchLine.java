@@ -1,0 +1,147 @@
+package io.lifeboat.console.ui.degradation;
+
+import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.DecisionBasis;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.command.SwitchForecast;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.DegradationView.SwitchView;
+import io.lifeboat.console.application.state.DegradationView.TraceEntry;
+import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DecisionCause;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The line below a switch: who turned it on and why, or what it would do. */
+final class SwitchLine {
+  private SwitchLine() {}
+
+  static List<Text> of(DegradeSwitch name, ConsoleState state, @Nullable TrafficSummary traffic) {
+    SwitchView now = state.degradation().switches().get(name);
+    if (now == null) {
+      return List.of(Text.of(DegradationPanelMsg.LINE_UNKNOWN));
+    }
+    if (now.isForced()) {
+      return describeOverride(now, state);
+    }
+    return List.of(
+        now.on()
+            ? describeCause(name, state.degradation())
+            : forecast(name, state.degradation(), traffic));
+  }
+
+  private static List<Text> describeOverride(SwitchView now, ConsoleState state) {
+    boolean isForcedOn = now.position() == SwitchPosition.FORCED_ON;
+    List<Text> parts = new ArrayList<>();
+    parts.add(
+        Text.of(
+            isForcedOn ? DegradationPanelMsg.LINE_ON_BY : DegradationPanelMsg.LINE_OFF_BY,
+            DegradationTexts.operator(now.by())));
+    Long since = now.sinceMillis();
+    Long epoch = state.degradation().epochMicros();
+    if (since != null && epoch != null) {
+      long agoMs = (epoch + state.nowMicros()) / 1_000 - since;
+      parts.add(Text.of(DegradationPanelMsg.SINCE, DegradationFormatter.formatDuration(agoMs)));
+    }
+    parts.addAll(DegradationTexts.terms(now.reason(), now.untilMicros(), now.local(), state));
+    if (!isForcedOn && now.on()) {
+      parts.add(Text.of(DegradationPanelMsg.LINE_STAYS_ON));
+    } else if (!isForcedOn && now.computedOn()) {
+      parts.add(Text.of(DegradationPanelMsg.LINE_POLICY_WANTS_ON));
+    } else if (isForcedOn && !now.on()) {
+      parts.add(Text.of(DegradationPanelMsg.LINE_NO_EFFECT));
+    }
+    return parts;
+  }
+
+  private static Text describeCause(DegradeSwitch name, DegradationView view) {
+    TreatmentCause cause =
+        view.treatments().stream()
+            .filter(
+                each ->
+                    SwitchForecast.explains(
+                        name, new RequestClass(each.kind(), each.priority()), each.treatment()))
+            .map(ClassTreatment::cause)
+            .max(Comparator.naturalOrder())
+            .orElse(null);
+    return switch (cause) {
+      case POLICY ->
+          findBasis(name, view)
+              .map(
+                  basis ->
+                      Text.of(
+                          DegradationPanelMsg.LINE_POLICY_BECAUSE,
+                          DecisionCause.describeInputs(basis)))
+              .orElse(Text.of(DegradationPanelMsg.LINE_POLICY));
+      case LEVEL -> Text.of(DegradationPanelMsg.LINE_LEVEL);
+      case NO_QUORUM -> Text.of(DegradationPanelMsg.LINE_NO_QUORUM);
+      case SWITCH -> Text.of(DegradationPanelMsg.LINE_OTHER_SWITCH);
+      case null, default -> Text.of(DegradationPanelMsg.LINE_IMPLIED);
+    };
+  }
+
+  /** The inputs of the last decision that turned this switch on, if the policy's answer changed. */
+  private static Optional<DecisionBasis> findBasis(DegradeSwitch name, DegradationView view) {
+    return view.trace().reversed().stream()
+        .filter(
+            entry ->
+                entry.changes().stream()
+                    .anyMatch(
+                        each ->
+                            SwitchForecast.explains(
+                                name, new RequestClass(each.kind(), each.priority()), each.to())))
+        .findFirst()
+        .map(TraceEntry::basis)
+        .filter(basis -> basis.before() != null);
+  }
+
+  private static Text forecast(
+      DegradeSwitch name, DegradationView view, @Nullable TrafficSummary traffic) {
+    Set<RequestClass> changed = SwitchForecast.afterToggle(name, view).keySet();
+    RequestRates affected = traffic == null ? RequestRates.NONE : traffic.sum(changed::contains);
+    return switch (name) {
+      case STALE_READS ->
+          forecast(
+              DegradationPanelMsg.WOULD_READ_STALE,
+              affected.offered(),
+              DegradationPanelMsg.FOR_READS);
+      case QUEUE_WRITES ->
+          forecast(
+              DegradationPanelMsg.WOULD_QUEUE,
+              affected.offered(),
+              DegradationPanelMsg.FOR_REFUSED_WRITES);
+      case READ_ONLY ->
+          forecast(
+              DegradationPanelMsg.WOULD_REFUSE_WRITES,
+              affected.offered(),
+              DegradationPanelMsg.FOR_WRITES);
+      case PAUSE_SCANS ->
+          forecast(
+              DegradationPanelMsg.WOULD_REFUSE_SCANS,
+              affected.offered(),
+              DegradationPanelMsg.FOR_SCANS);
+      case SHED_BATCH, SHED_NORMAL ->
+          forecast(
+              DegradationPanelMsg.WOULD_REFUSE,
+              affected.offered(),
+              DegradationPanelMsg.FOR_PRIORITY);
+    };
+  }
+
+  private static Text forecast(
+      DegradationPanelMsg effect, double perSecond, DegradationPanelMsg otherwise) {
+    return Math.round(perSecond) > 0 ? Text.of(effect, Math.round(perSecond)) : Text.of(otherwise);
+  }
+}

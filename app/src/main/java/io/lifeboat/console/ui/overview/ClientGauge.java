@@ -1,0 +1,98 @@
+package io.lifeboat.console.ui.overview;
+
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.ui.control.FillBar;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
+import io.lifeboat.console.ui.i18n.I18n;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+
+/** The client's queue and refusals on the ring, and the switches that are on. */
+final class ClientGauge {
+  private final I18n i18n;
+  private final FillBar bar = new FillBar();
+  private final Label waiting = Labels.plain();
+  private final Label lost = Labels.plain("client-lost");
+  private final VBox gauge = new VBox(bar, waiting, lost);
+  private final VBox chips = new VBox();
+  private List<Object> drawnChips = List.of();
+
+  ClientGauge(I18n i18n) {
+    this.i18n = i18n;
+    gauge.getStyleClass().add("client-gauge");
+    gauge.setMouseTransparent(true);
+    gauge.setVisible(false);
+    waiting.setId("client-waiting");
+    lost.setId("client-lost");
+    chips.setId("ring-switches");
+    chips.setMouseTransparent(true);
+  }
+
+  List<Node> nodes() {
+    return List.of(gauge, chips);
+  }
+
+  void show(ConsoleState state) {
+    TrafficSummary traffic =
+        state.run().isStarting() ? null : TrafficSummary.of(state).orElse(null);
+    RequestRates total = traffic == null ? RequestRates.NONE : traffic.total();
+    long refused = Math.round(total.refused());
+    long timedOut = Math.round(total.timedOut());
+    // What is normal says nothing.
+    gauge.setVisible(traffic != null && (refused + timedOut > 0 || traffic.queueShare() > 0.25));
+    if (traffic != null && gauge.isVisible()) {
+      bar.show(traffic.queueShare());
+      Labels.setTroubled(bar, traffic.isCongested());
+      waiting.setText(i18n.text(DegradationPanelMsg.RING_WAITING, traffic.waiting()));
+      List<String> lines = new ArrayList<>();
+      if (refused > 0) {
+        lines.add(i18n.text(DegradationPanelMsg.RING_REFUSED, refused));
+      }
+      if (timedOut > 0) {
+        lines.add(i18n.text(DegradationPanelMsg.RING_TIMED_OUT, timedOut));
+      }
+      lost.setText(String.join("\n", lines));
+      Labels.setShown(lost, !lines.isEmpty());
+    }
+    showChips(state.run().isStarting() ? DegradationView.NONE : state.degradation());
+  }
+
+  private void showChips(DegradationView view) {
+    List<Object> wanted = List.of(view.switches(), i18n.language());
+    if (wanted.equals(drawnChips)) {
+      return;
+    }
+    drawnChips = wanted;
+    chips.getChildren().clear();
+    for (DegradeSwitch name : DegradeSwitch.values()) {
+      view.switchOf(name)
+          .filter(DegradationView.SwitchView::isTurnedOn)
+          .ifPresent(
+              on -> {
+                Label chip = Labels.plain("switch-chip", on.isForced() ? "by-hand" : "automatic");
+                chip.setId("ring-" + DegradationFormatter.of(name).key().key());
+                chip.setText(i18n.text(DegradationFormatter.of(name).capitalised()));
+                chips.getChildren().add(chip);
+              });
+    }
+  }
+
+  /** Puts the gauge below the client, and the chips into the corner below this height. */
+  void place(Bounds client, double top) {
+    gauge.autosize();
+    gauge.relocate(
+        Math.rint(client.getCenterX() - gauge.getWidth() / 2), Math.rint(client.getMaxY() + 2));
+    chips.autosize();
+    chips.relocate(12, top);
+  }
+}

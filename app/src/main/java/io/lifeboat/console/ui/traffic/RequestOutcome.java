@@ -1,0 +1,75 @@
+package io.lifeboat.console.ui.traffic;
+
+import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
+import io.lifeboat.console.ui.theme.Palette;
+import javafx.scene.paint.Color;
+import javafx.scene.paint.CycleMethod;
+import javafx.scene.paint.LinearGradient;
+import javafx.scene.paint.Paint;
+import javafx.scene.paint.Stop;
+
+/** The four ways in which a request ends, in the order of the picture. */
+enum RequestOutcome {
+  SERVED(DegradationPanelMsg.OUTCOME_SERVED),
+  STALE(DegradationPanelMsg.OUTCOME_STALE),
+  REFUSED(DegradationPanelMsg.OUTCOME_REFUSED),
+  TIMED_OUT(DegradationPanelMsg.OUTCOME_TIMED_OUT);
+
+  private final DegradationPanelMsg caption;
+
+  RequestOutcome(DegradationPanelMsg caption) {
+    this.caption = caption;
+  }
+
+  DegradationPanelMsg caption() {
+    return caption;
+  }
+
+  String id() {
+    return caption.key();
+  }
+
+  double of(RequestRates rates) {
+    return switch (this) {
+      case SERVED -> rates.served();
+      case STALE -> rates.stale();
+      case REFUSED -> rates.refused();
+      case TIMED_OUT -> rates.timedOut();
+    };
+  }
+
+  Color colour(Palette palette) {
+    return switch (this) {
+      case SERVED -> palette.muted();
+      case STALE -> palette.risk();
+      case REFUSED, TIMED_OUT -> palette.alarm();
+    };
+  }
+
+  /** The four differ in grey too: each is denser than the one before, and the last is hatched. */
+  Paint fill(Palette palette) {
+    Color colour = colour(palette);
+    return switch (this) {
+      case SERVED -> colour.deriveColor(0, 1, 1, 0.32);
+      case STALE -> colour.deriveColor(0, 1, 1, 0.55);
+      case REFUSED -> colour.deriveColor(0, 1, 1, 0.62);
+      case TIMED_OUT -> {
+        Color pale = colour.deriveColor(0, 1, 1, 0.2);
+        Color dense = colour.deriveColor(0, 1, 1, 0.75);
+        yield new LinearGradient(
+            0,
+            0,
+            6,
+            6,
+            false,
+            CycleMethod.REPEAT,
+            new Stop(0, dense),
+            new Stop(0.35, dense),
+            new Stop(0.45, pale),
+            new Stop(0.9, pale),
+            new Stop(1, dense));
+      }
+    };
+  }
+}

@@ -1,0 +1,191 @@
+package io.lifeboat.console.ui.traffic;
+
+import io.lifeboat.cluster.model.BreakerView;
+import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.console.application.command.SwitchForecast;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationView;
+import io.lifeboat.console.application.state.DegradationView.Flip;
+import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of the picture of the traffic.
+ *
+ * @param now null while the gateway reports nothing
+ * @param lastFlip the operator's last flip, while nothing else has changed since; otherwise null
+ * @param note what the gateway is doing, in one line
+ */
+record TrafficModel(
+    @Nullable TrafficSummary now, @Nullable Flip lastFlip, List<Chip> chips, Text note) {
+  /** Figures are compared only while the offered load differs by less than this. */
+  private static final double SAME_LOAD = 0.25;
+
+  /** The requests of one priority that ended in one way. */
+  record Stream(RequestPriority priority, RequestOutcome outcome) {}
+
+  /**
+   * A switch that is on, or another reason why a stream is diverted.
+   *
+   * @param stream null for a switch that diverts nothing at the moment
+   * @param style "by-hand", "automatic" or "reason"
+   */
+  record Chip(String id, Text label, @Nullable Stream stream, String style) {}
+
+  static TrafficModel of(ConsoleState state) {
+    TrafficSummary now = TrafficSummary.of(state).orElse(null);
+    return new TrafficModel(
+        now,
+        now == null ? null : findComparableFlip(state, now.total().offered()),
+        now == null ? List.of() : findChips(state.degradation(), now),
+        describeGateway(state, now));
+  }
+
+  RequestRates total() {
+    return now == null ? RequestRates.NONE : now.total();
+  }
+
+  RequestRates of(RequestPriority priority) {
+    return now == null ? RequestRates.NONE : now.of(priority);
+  }
+
+  @Nullable TrafficSummary before() {
+    return lastFlip == null ? null : lastFlip.before();
+  }
+
+  /** The sum of the rounded figures of the priorities. */
+  long offered() {
+    return Arrays.stream(RequestPriority.values())
+        .mapToLong(each -> Math.round(of(each).offered()))
+        .sum();
+  }
+
+  /** The offered requests that have not ended, so that the figures on the screen add up. */
+  long queueGrowth() {
+    RequestRates total = total();
+    return offered()
+        - Arrays.stream(RequestOutcome.values())
+            .mapToLong(each -> Math.round(each.of(total)))
+            .sum();
+  }
+
+  private static @Nullable Flip findComparableFlip(ConsoleState state, double offered) {
+    Flip flip = state.degradation().gateway().lastOperatorFlip().orElse(null);
+    TrafficSummary before = flip == null ? null : flip.before();
+    if (flip == null || before == null) {
+      return null;
+    }
+    boolean haveFaultsChanged =
+        state.timeline().faultsWithin(flip.atMicros(), Long.MAX_VALUE).stream()
+            .anyMatch(fault -> fault.fromMicros() > flip.atMicros() || fault.toMicros() != null);
+    return haveFaultsChanged || Math.abs(before.total().offered() - offered) > SAME_LOAD * offered
+        ? null
+        : flip;
+  }
+
+  private static List<Chip> findChips(DegradationView view, TrafficSummary now) {
+    List<Chip> chips = new ArrayList<>();
+    for (DegradeSwitch name : DegradeSwitch.values()) {
+      view.switchOf(name)
+          .filter(DegradationView.SwitchView::isTurnedOn)
+          .ifPresent(
+              turned ->
+                  chips.add(
+                      new Chip(
+                          "chip-" + DegradationFormatter.of(name).key().key(),
+                          DegradationFormatter.of(name).capitalised(),
+                          findDivertedStream(name, view, now),
+                          turned.isForced() ? "by-hand" : "automatic")));
+    }
+    for (RequestPriority priority : RequestPriority.values()) {
+      Stream refused = new Stream(priority, RequestOutcome.REFUSED);
+      RequestRates unexplained =
+          now.sum(each -> each.priority() == priority && treatment(view, each) == Treatment.FULL);
+      boolean isOpen = view.gateway().isBreakerOpen();
+      if (unexplained.refused() > 0.05 * now.of(priority).ended()
+          && (isOpen || now.isCongested())) {
+        Text reason =
+            Text.of(
+                isOpen ? DegradationPanelMsg.CHIP_BREAKER : DegradationPanelMsg.CHIP_QUEUE_FULL);
+        chips.add(new Chip("chip-reason-" + priority.ordinal(), reason, refused, "reason"));
+      }
+    }
+    return chips;
+  }
+
+  /** The stream with most of the requests that this switch has diverted. */
+  private static @Nullable Stream findDivertedStream(
+      DegradeSwitch name, DegradationView view, TrafficSummary now) {
+    List<RequestOutcome> outcomes =
+        switch (name) {
+          case STALE_READS -> List.of(RequestOutcome.STALE);
+          case QUEUE_WRITES -> List.of(RequestOutcome.SERVED, RequestOutcome.REFUSED);
+          case SHED_BATCH, SHED_NORMAL, READ_ONLY, PAUSE_SCANS -> List.of(RequestOutcome.REFUSED);
+        };
+    ToDoubleFunction<Stream> diverted =
+        stream ->
+            stream.outcome.of(
+                now.sum(
+                    each ->
+                        each.priority() == stream.priority
+                            && SwitchForecast.explains(name, each, treatment(view, each))));
+    return Arrays.stream(RequestPriority.values())
+        .flatMap(priority -> outcomes.stream().map(outcome -> new Stream(priority, outcome)))
+        .filter(stream -> diverted.applyAsDouble(stream) > 0)
+        .max(Comparator.comparingDouble(diverted))
+        .orElse(null);
+  }
+
+  private static Treatment treatment(DegradationView view, RequestClass request) {
+    return view.treatment(request.kind(), request.priority())
+        .map(ClassTreatment::treatment)
+        .orElse(Treatment.FULL);
+  }
+
+  private static Text describeGateway(ConsoleState state, @Nullable TrafficSummary now) {
+    if (now == null) {
+      boolean hasRequests =
+          state.client().acknowledgedPerSecond() > 0 || state.client().inFlight() > 0;
+      return Text.of(
+          hasRequests ? DegradationPanelMsg.NOTE_NO_FIGURES : DegradationPanelMsg.NOTE_IDLE);
+    }
+    BreakerView breaker = state.degradation().gateway().breaker();
+    Text means =
+        now.hasLimits()
+            ? Text.of(
+                DegradationPanelMsg.NOTE_LIMITS,
+                now.retriesPerSecond(),
+                Text.of(breakerState(breaker)))
+            : Text.of(DegradationPanelMsg.NOTE_NO_LIMITS);
+    if (state.service().marginKnown() && state.service().margin() < 0) {
+      return Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_QUORUM), means);
+    }
+    return state.service().leaderReady()
+        ? means
+        : Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_LEADER), means);
+  }
+
+  private static DegradationPanelMsg breakerState(@Nullable BreakerView breaker) {
+    return breaker == null
+        ? DegradationPanelMsg.BREAKER_UNKNOWN
+        : switch (breaker.state()) {
+          case CLOSED -> DegradationPanelMsg.BREAKER_CLOSED;
+          case OPEN -> DegradationPanelMsg.BREAKER_OPEN;
+          case HALF_OPEN -> DegradationPanelMsg.BREAKER_HALF_OPEN;
+        };
+  }
+}

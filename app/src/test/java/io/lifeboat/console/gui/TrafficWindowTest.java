@@ -1,0 +1,129 @@
+package io.lifeboat.console.gui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.state.TrafficSummary;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The first tab of the Degradation page, by clicks, on a real cluster. */
+class TrafficWindowTest extends GuiTest {
+  private final EmbeddedCluster cluster =
+      new EmbeddedCluster(
+          ClusterConfig.defaults(49)
+              .withTolerance(ToleranceLevel.MEDIUM)
+              .withSize(3)
+              .withPolicy(BuiltInPolicies.find("conservative").orElseThrow()));
+
+  @BeforeEach
+  void overload() throws Exception {
+    open(cluster, 1_440, 900);
+    await("a leader", () -> state().service().leaderReady());
+    click("quick-overload");
+    await(
+        "refusals on the ring", () -> isThere("ring-switch-shed-batch") && isThere("client-lost"));
+    click("show-degradation");
+    awaitPolicyAlone();
+  }
+
+  private long figure(String id) {
+    String digits = textOf(id).replaceAll("\\D", "");
+    return digits.isEmpty() ? -1 : Long.parseLong(digits);
+  }
+
+  private double refusedScans() {
+    return TrafficSummary.of(state())
+        .map(
+            now ->
+                now.sum(new RequestClass(RequestKind.SCAN, RequestPriority.CRITICAL)::equals)
+                    .refused())
+        .orElse(0.0);
+  }
+
+  private void awaitPolicyAlone() {
+    await(
+        "the policy's handling",
+        () ->
+            textOf("degrade-shed-batch-line").startsWith("On by the policy")
+                && textOf("critical-served").equals("100 %")
+                && figure("outcome-stale") == 0
+                && figure("outcome-refused") > 200);
+  }
+
+  private void flipAndUndo(String name, String effect, BooleanSupplier hasEffect) {
+    click("degrade-" + name);
+    await(name + ": " + effect, () -> isThere("chip-switch-" + name) && hasEffect.getAsBoolean());
+    click("degrade-" + name + "-auto");
+    awaitPolicyAlone();
+  }
+
+  @Test
+  void eachSwitchChangesAFigure() {
+    await(
+        "the band",
+        () ->
+            state().degradation().isDegraded()
+                && textOf("headline").contains("batch requests are refused"));
+    flipAndUndo("stale-reads", "replicas answer", () -> figure("outcome-stale") > 100);
+    flipAndUndo("read-only", "critical writes fail", () -> figure("critical-served") < 80);
+    flipAndUndo(
+        "pause-scans", "scans fail", () -> refusedScans() > 0 && figure("critical-served") < 100);
+    flipAndUndo(
+        "shed-normal",
+        "normal requests fail",
+        () ->
+            TrafficSummary.of(state()).orElseThrow().of(RequestPriority.NORMAL).served() == 0
+                && textOf("critical-latency-before").startsWith("Before"));
+    click("degrade-shed-batch");
+    await("a full queue", () -> isThere("chip-reason-2") && !isThere("chip-switch-shed-batch"));
+
+    cluster.submit(new NemesisCommand.KillNode(NodeId.of(1), 0));
+    cluster.submit(new NemesisCommand.KillNode(NodeId.of(2), 0));
+    await("no quorum", () -> textOf("degrade-read-only-line").equals("On: there is no quorum"));
+    await("an empty queue", () -> textOf("flow-queue").startsWith("Gateway: 0 waiting"));
+    click("degrade-queue-writes");
+    await("held writes", () -> textOf("flow-queue").matches("Gateway: \\d{3} waiting.*"));
+    assertThat(textOf("degrade-queue-writes-line")).contains("on this gateway only");
+    assertThat(textOf("flow-note")).startsWith("There is no quorum");
+  }
+
+  @Test
+  @Tag("slow")
+  void mediumIsShownNextToLow() throws Exception {
+    click("tolerance-low");
+    await("timeouts", () -> figure("outcome-timed-out") > 250 && figure("critical-served") < 70);
+    shot("traffic-low");
+
+    click("tolerance-medium");
+    awaitPolicyAlone();
+
+    assertThat(figure("critical-served-before")).isBetween(1L, 80L);
+    assertThat(textOf("critical-latency-before")).matches("Before: \\d\\.\\d s");
+    shot("traffic-medium");
+    onFx(
+        () -> {
+          find("load-factor").requestFocus();
+          return null;
+        });
+    press(KeyCode.RIGHT);
+    await(
+        "more load",
+        () -> state().overloadFactor().equals(Optional.of(2.5)) && state().faults().size() == 1);
+    press(KeyCode.HOME);
+    await(
+        "the usual load", () -> state().faults().isEmpty() && textOf("status-state").equals("Up"));
+  }
+}
