@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.TrafficSummary;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -76,7 +79,7 @@ class TrafficWindowTest extends GuiTest {
         "the band",
         () ->
             state().degradation().isDegraded()
-                && textOf("headline").contains("batch requests are refused"));
+                && textOf("headline").contains("Refused: most batch requests."));
     flipAndUndo("stale-reads", "replicas answer", () -> figure("outcome-stale") > 100);
     flipAndUndo("read-only", "critical writes fail", () -> figure("critical-served") < 80);
     flipAndUndo(
@@ -98,6 +101,31 @@ class TrafficWindowTest extends GuiTest {
     await("held writes", () -> textOf("flow-queue").matches("Gateway: \\d{3} waiting.*"));
     assertThat(textOf("degrade-queue-writes-line")).contains("on this gateway only");
     assertThat(textOf("flow-note")).startsWith("There is no quorum");
+    assertThat(state().degradation().isOn(DegradeSwitch.READ_ONLY)).isTrue();
+
+    policyForgetsQuorumLossThatEndedAtLow();
+  }
+
+  private void policyForgetsQuorumLossThatEndedAtLow() {
+    click("tolerance-low");
+    await("Low", () -> state().degradation().tolerance() == ToleranceLevel.LOW);
+    click("heal-all");
+    await("health", () -> textOf("status-state").equals("Up") && state().service().margin() == 1);
+    long since = state().nowMicros();
+
+    click("tolerance-medium");
+
+    await(
+        "some decisions",
+        () ->
+            state().degradation().health().recent().stream()
+                    .filter(each -> each.atMicros() > since)
+                    .count()
+                > 2);
+    assertThat(state().degradation().trace())
+        .filteredOn(entry -> entry.atMicros() > since)
+        .flatMap(DegradationView.TraceEntry::changes)
+        .noneMatch(change -> change.to() == Treatment.READ_ONLY);
   }
 
   @Test

@@ -86,7 +86,12 @@ public final class DegradeSwitches {
       boolean all = true;
       for (RequestClass request : RequestClass.values()) {
         if (isApplicable(each, request)) {
-          boolean is = isEffectOf(each, table.treatment(request));
+          // A forced switch queues only writes that are read-only.
+          boolean isHeld =
+              table.decision(request).equals(new Decision(Treatment.QUEUED, TreatmentCause.SWITCH));
+          boolean is =
+              isEffectOf(each, table.treatment(request))
+                  || (each == DegradeSwitch.READ_ONLY && isHeld);
           some |= is;
           all &= is;
         }

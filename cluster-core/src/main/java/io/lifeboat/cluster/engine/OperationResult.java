@@ -53,9 +53,9 @@ public sealed interface OperationResult {
     BREAKER_OPEN,
     /** No running replica that is known to be sound could answer a stale read. */
     NO_SOUND_REPLICA,
-    /** Too many operations were waiting, or all sessions were busy until its deadline. */
+    /** Too many operations were waiting. */
     OVERLOADED,
-    /** It waited in an overloaded cluster until its time limit, and was not carried out. */
+    /** It waited for its turn until its time limit, so nothing was sent. */
     EXPIRED,
     /** The only node that was asked refused the connection. */
     UNREACHABLE,

@@ -308,7 +308,9 @@ final class RequestDispatcher {
       case OperationResult.Ok _, OperationResult.Stale _ -> false;
       case OperationResult.NotKnown _ -> !operation.isWrite();
       case OperationResult.Fail fail ->
-          fail.reason() == Reason.NO_LEADER || fail.reason() == Reason.OVERLOADED;
+          fail.reason() == Reason.NO_LEADER
+              || fail.reason() == Reason.OVERLOADED
+              || fail.reason() == Reason.EXPIRED;
     };
   }
 

@@ -74,7 +74,7 @@ class DegradeSwitchesTest {
   }
 
   @Test
-  void queueWritesOverridesReadOnly() {
+  void queueWritesHoldsWritesWhileReadOnlyStaysOn() {
     DecisionTable table =
         DegradeSwitches.force(
             Tables.level(ServiceLevel.NORMAL),
@@ -85,8 +85,20 @@ class DegradeSwitchesTest {
                 SwitchPosition.FORCED_ON));
     assertThat(table.treatment(NORMAL_WRITE)).isEqualTo(Treatment.QUEUED);
     assertThat(DegradeSwitches.activeSwitches(table))
-        .contains(DegradeSwitch.QUEUE_WRITES)
-        .doesNotContain(DegradeSwitch.READ_ONLY);
+        .containsExactlyInAnyOrder(DegradeSwitch.QUEUE_WRITES, DegradeSwitch.READ_ONLY);
+  }
+
+  @Test
+  void staleReadsApplyToReadsThatWouldWait() {
+    DecisionTable waiting =
+        Tables.level(ServiceLevel.NORMAL)
+            .withTreatments(TreatmentCause.POLICY, (request, now) -> Treatment.QUEUED);
+
+    DecisionTable table =
+        DegradeSwitches.force(waiting, Map.of(DegradeSwitch.STALE_READS, SwitchPosition.FORCED_ON));
+
+    assertThat(table.treatment(BATCH_SCAN)).isEqualTo(Treatment.STALE_READ);
+    assertThat(table.treatment(NORMAL_WRITE)).isEqualTo(Treatment.QUEUED);
   }
 
   @Test

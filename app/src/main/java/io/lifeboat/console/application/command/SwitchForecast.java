@@ -43,8 +43,7 @@ public final class SwitchForecast {
         (request, before) -> {
           Treatment next = after.treatment(request);
           // No switch brings back what needs a quorum.
-          boolean impossible =
-              before.cause() == TreatmentCause.NO_QUORUM && next.compareTo(before.treatment()) < 0;
+          boolean impossible = before.cause() == TreatmentCause.NO_QUORUM && next == Treatment.FULL;
           if (next != before.treatment() && !impossible) {
             changes.put(request, next);
           }

@@ -139,7 +139,7 @@ public record DegradationView(
   }
 
   /**
-   * A change of a switch, of the chosen level or of the tolerance level.
+   * A change of a switch, the policy, the chosen level or the tolerance level.
    *
    * @param before the traffic until then, if an operator made the change
    */

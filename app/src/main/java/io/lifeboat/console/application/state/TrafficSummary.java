@@ -44,11 +44,11 @@ public record TrafficSummary(
   }
 
   /**
-   * The last two seconds, or the time since an operator's last flip, so that its effect shows at
-   * once. Empty while the gateway reports nothing.
+   * The last two seconds, or the time since the last flip, so that its effect shows at once. Empty
+   * while the gateway reports nothing.
    */
   public static Optional<TrafficSummary> of(GatewayView gateway, long nowMicros) {
-    long flipped = gateway.lastOperatorFlip().map(DegradationView.Flip::atMicros).orElse(0L);
+    long flipped = gateway.flips().isEmpty() ? 0 : gateway.flips().getLast().atMicros();
     List<GatewaySample> recent = gateway.since(nowMicros - WINDOW_MICROS);
     List<GatewaySample> sinceFlip =
         recent.stream().filter(sample -> sample.fromMicros() >= flipped).toList();

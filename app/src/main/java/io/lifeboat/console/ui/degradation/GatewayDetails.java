@@ -50,7 +50,7 @@ final class GatewayDetails extends VBox {
   private @Nullable GatewayModel shown;
 
   /** The figures of one priority. */
-  private record Line(Label waiting, FillBar bar, Label answered, Label p99) {}
+  private record Line(Label waiting, FillBar bar, Label p99) {}
 
   GatewayDetails(I18n i18n) {
     this.i18n = i18n;
@@ -99,7 +99,7 @@ final class GatewayDetails extends VBox {
   private GridPane createGrid() {
     GridPane grid = new GridPane();
     grid.getStyleClass().add("queue-grid");
-    for (int column = 0; column < 5; column++) {
+    for (int column = 0; column < 4; column++) {
       ColumnConstraints constraints = new ColumnConstraints();
       if (column == 2) {
         constraints.setHgrow(Priority.ALWAYS);
@@ -111,21 +111,20 @@ final class GatewayDetails extends VBox {
       grid.getColumnConstraints().add(constraints);
     }
     addColumnHeader(grid, 1, DegradationPanelMsg.HEAD_WAITING);
-    addColumnHeader(grid, 3, DegradationPanelMsg.HEAD_ANSWERED);
-    addColumnHeader(grid, 4, DegradationPanelMsg.HEAD_P99);
+    addColumnHeader(grid, 3, DegradationPanelMsg.HEAD_P99);
     for (RequestPriority priority : RequestPriority.values()) {
       String id = priority.name().toLowerCase(Locale.ROOT);
       Label name = new Label();
       name.setId("priority-" + id);
       name.getStyleClass().add("row-label");
-      Line line = new Line(new Label(), new FillBar(), new Label(), new Label());
+      Line line = new Line(new Label(), new FillBar(), new Label());
       line.waiting().setId("waiting-" + id);
       line.p99().setId("p99-" + id);
       lines.put(priority, line);
       HBox bar = new HBox(line.bar());
       bar.setAlignment(javafx.geometry.Pos.CENTER_LEFT);
       HBox.setHgrow(line.bar(), Priority.ALWAYS);
-      Node[] cells = {name, line.waiting(), bar, line.answered(), line.p99()};
+      Node[] cells = {name, line.waiting(), bar, line.p99()};
       name.textProperty()
           .bind(
               javafx.beans.binding.Bindings.createStringBinding(
@@ -208,7 +207,6 @@ final class GatewayDetails extends VBox {
       Double p99 = row.p99Ms();
       line.waiting().setText(i18n.number((double) row.of().waiting(), 0));
       line.bar().show(row.share());
-      line.answered().setText(i18n.number(row.perSecond(), 0));
       line.p99()
           .setText(
               p99 == null

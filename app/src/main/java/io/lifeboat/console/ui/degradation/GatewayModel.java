@@ -28,7 +28,7 @@ record GatewayModel(@Nullable BreakerView breaker, @Nullable Statistics figures)
    * @param share the queue length relative to the longest queue, from 0 to 1
    * @param p99Ms null if no request was answered
    */
-  record Row(PriorityFigures of, double share, double perSecond, @Nullable Double p99Ms) {}
+  record Row(PriorityFigures of, double share, @Nullable Double p99Ms) {}
 
   /** The figures of the latest period, most important priority first. */
   record Statistics(
@@ -62,7 +62,6 @@ record GatewayModel(@Nullable BreakerView breaker, @Nullable Statistics figures)
                     new Row(
                         of,
                         (double) of.waiting() / longest,
-                        of.answered() * perSecond,
                         of.answered() == 0 ? null : (Double) (of.p99Micros() / MICROS_PER_MS)))
             .toList();
     return new Statistics(

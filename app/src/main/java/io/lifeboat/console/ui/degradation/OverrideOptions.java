@@ -52,6 +52,7 @@ final class OverrideOptions extends VBox {
     opener.textProperty().bind(i18n.bind(DegradationPanelMsg.FORM_OPTIONS));
     reason.setId(id + "-reason");
     duration.setId(id + "-duration");
+    duration.getStyleClass().add("override-duration");
     duration.getItems().setAll(DURATIONS_MS);
     duration.setValue(DURATIONS_MS.getFirst());
     i18n.languageProperty()

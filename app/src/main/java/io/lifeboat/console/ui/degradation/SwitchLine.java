@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.command.SwitchForecast;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -21,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The line below a switch: who turned it on and why, or what it would do. */
@@ -34,7 +34,7 @@ final class SwitchLine {
       return List.of(Text.of(DegradationPanelMsg.LINE_UNKNOWN));
     }
     if (now.isForced()) {
-      return describeOverride(now, state);
+      return describeOverride(name, now, state);
     }
     return List.of(
         now.on()
@@ -42,7 +42,8 @@ final class SwitchLine {
             : forecast(name, state.degradation(), traffic));
   }
 
-  private static List<Text> describeOverride(SwitchView now, ConsoleState state) {
+  private static List<Text> describeOverride(
+      DegradeSwitch name, SwitchView now, ConsoleState state) {
     boolean isForcedOn = now.position() == SwitchPosition.FORCED_ON;
     List<Text> parts = new ArrayList<>();
     parts.add(
@@ -61,7 +62,11 @@ final class SwitchLine {
     } else if (!isForcedOn && now.computedOn()) {
       parts.add(Text.of(DegradationPanelMsg.LINE_POLICY_WANTS_ON));
     } else if (isForcedOn && !now.on()) {
-      parts.add(Text.of(DegradationPanelMsg.LINE_NO_EFFECT));
+      parts.add(
+          Text.of(
+              name == DegradeSwitch.STALE_READS
+                  ? DegradationPanelMsg.LINE_READS_REFUSED
+                  : DegradationPanelMsg.LINE_NO_EFFECT));
     }
     return parts;
   }
@@ -98,6 +103,11 @@ final class SwitchLine {
         .filter(
             entry ->
                 entry.changes().stream()
+                    .filter(
+                        each ->
+                            view.treatment(each.kind(), each.priority())
+                                .filter(now -> now.treatment() == each.to())
+                                .isPresent())
                     .anyMatch(
                         each ->
                             SwitchForecast.explains(
@@ -109,39 +119,31 @@ final class SwitchLine {
 
   private static Text forecast(
       DegradeSwitch name, DegradationView view, @Nullable TrafficSummary traffic) {
-    Set<RequestClass> changed = SwitchForecast.afterToggle(name, view).keySet();
-    RequestRates affected = traffic == null ? RequestRates.NONE : traffic.sum(changed::contains);
-    return switch (name) {
-      case STALE_READS ->
-          forecast(
-              DegradationPanelMsg.WOULD_READ_STALE,
-              affected.offered(),
-              DegradationPanelMsg.FOR_READS);
-      case QUEUE_WRITES ->
-          forecast(
-              DegradationPanelMsg.WOULD_QUEUE,
-              affected.offered(),
-              DegradationPanelMsg.FOR_REFUSED_WRITES);
-      case READ_ONLY ->
-          forecast(
-              DegradationPanelMsg.WOULD_REFUSE_WRITES,
-              affected.offered(),
-              DegradationPanelMsg.FOR_WRITES);
-      case PAUSE_SCANS ->
-          forecast(
-              DegradationPanelMsg.WOULD_REFUSE_SCANS,
-              affected.offered(),
-              DegradationPanelMsg.FOR_SCANS);
-      case SHED_BATCH, SHED_NORMAL ->
-          forecast(
-              DegradationPanelMsg.WOULD_REFUSE,
-              affected.offered(),
-              DegradationPanelMsg.FOR_PRIORITY);
-    };
+    long perSecond = traffic == null ? 0 : Math.round(affectedRate(name, view, traffic));
+    return perSecond == 0
+        ? Text.of(
+            name == DegradeSwitch.QUEUE_WRITES
+                ? DegradationPanelMsg.WOULD_QUEUE_NOTHING
+                : DegradationPanelMsg.WOULD_CHANGE_NOTHING)
+        : Text.of(
+            switch (name) {
+              case STALE_READS -> DegradationPanelMsg.WOULD_READ_STALE;
+              case QUEUE_WRITES -> DegradationPanelMsg.WOULD_QUEUE;
+              case READ_ONLY -> DegradationPanelMsg.WOULD_REFUSE_WRITES;
+              case PAUSE_SCANS -> DegradationPanelMsg.WOULD_REFUSE_SCANS;
+              case SHED_BATCH, SHED_NORMAL -> DegradationPanelMsg.WOULD_REFUSE;
+            },
+            perSecond);
   }
 
-  private static Text forecast(
-      DegradationPanelMsg effect, double perSecond, DegradationPanelMsg otherwise) {
-    return Math.round(perSecond) > 0 ? Text.of(effect, Math.round(perSecond)) : Text.of(otherwise);
+  /** A switch that refuses adds only the requests that are not refused yet. */
+  private static double affectedRate(
+      DegradeSwitch name, DegradationView view, TrafficSummary traffic) {
+    if (name == DegradeSwitch.STALE_READS || name == DegradeSwitch.QUEUE_WRITES) {
+      return traffic.sum(SwitchForecast.afterToggle(name, view)::containsKey).offered();
+    }
+    Treatment refusal = name == DegradeSwitch.READ_ONLY ? Treatment.READ_ONLY : Treatment.SHED;
+    RequestRates rates = traffic.sum(each -> SwitchForecast.explains(name, each, refusal));
+    return rates.ended() - rates.refused();
   }
 }

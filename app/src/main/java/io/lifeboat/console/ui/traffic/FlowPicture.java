@@ -93,7 +93,7 @@ final class FlowPicture extends Region {
     for (RequestPriority priority : RequestPriority.values()) {
       Figure figure = sources.get(priority.ordinal());
       double rate = next.of(priority).offered();
-      figure.show(i18n.text(DegradationFormatter.heading(priority)), perSecond(rate));
+      figure.show(i18n.text(DegradationFormatter.of(priority).capitalised()), perSecond(rate));
       figure.pseudoClassStateChanged(EMPTY, Math.round(rate) == 0);
     }
     for (RequestOutcome each : RequestOutcome.values()) {
@@ -187,7 +187,6 @@ final class FlowPicture extends Region {
     Palette palette = look.theme().palette();
     GraphicsContext g = canvas.getGraphicsContext2D();
     double end = canvas.getWidth() - BAR;
-    double middle = (BAR + end) / 2;
     g.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
     g.setFill(palette.faint().deriveColor(0, 1, 1, 0.35));
     g.fillRoundRect(end / 2 - gatewayWidth / 2, 0, gatewayWidth, canvas.getHeight(), 10, 10);
@@ -214,12 +213,6 @@ final class FlowPicture extends Region {
         }
         from += height;
         sinkTops[each.ordinal()] += height;
-      }
-      double piling = rates.offered() - rates.ended();
-      if (piling > 0.15 * rates.offered()) {
-        g.setStroke(palette.muted());
-        g.setLineDashes(4, 4);
-        g.strokeRect(BAR, from, middle - BAR, piling * layout.scale());
       }
     }
     return middles;

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.command.SwitchForecast;
@@ -19,7 +20,10 @@ import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -113,28 +117,69 @@ record TrafficModel(
     }
     for (RequestPriority priority : RequestPriority.values()) {
       Stream refused = new Stream(priority, RequestOutcome.REFUSED);
-      RequestRates unexplained =
-          now.sum(each -> each.priority() == priority && treatment(view, each) == Treatment.FULL);
-      boolean isOpen = view.gateway().isBreakerOpen();
-      if (unexplained.refused() > 0.05 * now.of(priority).ended()
-          && (isOpen || now.isCongested())) {
-        Text reason =
-            Text.of(
-                isOpen ? DegradationPanelMsg.CHIP_BREAKER : DegradationPanelMsg.CHIP_QUEUE_FULL);
-        chips.add(new Chip("chip-reason-" + priority.ordinal(), reason, refused, "reason"));
-      }
+      findMainReason(priority, view, now)
+          .filter(
+              reason ->
+                  chips.stream()
+                      .noneMatch(chip -> refused.equals(chip.stream) && chip.label.equals(reason)))
+          .ifPresent(
+              reason ->
+                  chips.add(
+                      new Chip("chip-reason-" + priority.ordinal(), reason, refused, "reason")));
     }
     return chips;
+  }
+
+  /** Why most of a priority's refused requests were refused, unless there are hardly any. */
+  private static Optional<Text> findMainReason(
+      RequestPriority priority, DegradationView view, TrafficSummary now) {
+    Map<Text, Double> refused = new LinkedHashMap<>();
+    for (RequestKind kind : RequestKind.values()) {
+      RequestClass request = new RequestClass(kind, priority);
+      findReason(request, view, now)
+          .ifPresent(
+              reason -> refused.merge(reason, now.sum(request::equals).refused(), Double::sum));
+    }
+    return refused.entrySet().stream()
+        .filter(each -> each.getValue() > 0.05 * now.of(priority).ended())
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
+  }
+
+  private static Optional<Text> findReason(
+      RequestClass request, DegradationView view, TrafficSummary now) {
+    Treatment treatment = treatment(view, request);
+    if (treatment == Treatment.SHED || treatment == Treatment.READ_ONLY) {
+      return Arrays.stream(DegradeSwitch.values())
+          .filter(name -> view.isOn(name) && SwitchForecast.explains(name, request, treatment))
+          .map(DegradationFormatter::of)
+          .findFirst()
+          .or(
+              () ->
+                  view.treatment(request.kind(), request.priority())
+                      .map(cell -> DegradationFormatter.of(cell.cause())))
+          .map(Text::capitalised);
+    }
+    if (view.gateway().isBreakerOpen()) {
+      return Optional.of(Text.of(DegradationPanelMsg.CHIP_BREAKER));
+    }
+    if (now.isCongested()) {
+      return Optional.of(Text.of(DegradationPanelMsg.CHIP_QUEUE_FULL));
+    }
+    return treatment == Treatment.QUEUED
+        ? Optional.of(Text.of(DegradationPanelMsg.CHIP_WAITED))
+        : Optional.empty();
   }
 
   /** The stream with most of the requests that this switch has diverted. */
   private static @Nullable Stream findDivertedStream(
       DegradeSwitch name, DegradationView view, TrafficSummary now) {
-    List<RequestOutcome> outcomes =
+    RequestOutcome outcome =
         switch (name) {
-          case STALE_READS -> List.of(RequestOutcome.STALE);
-          case QUEUE_WRITES -> List.of(RequestOutcome.SERVED, RequestOutcome.REFUSED);
-          case SHED_BATCH, SHED_NORMAL, READ_ONLY, PAUSE_SCANS -> List.of(RequestOutcome.REFUSED);
+          case STALE_READS -> RequestOutcome.STALE;
+          case QUEUE_WRITES ->
+              view.isOn(DegradeSwitch.READ_ONLY) ? RequestOutcome.REFUSED : RequestOutcome.SERVED;
+          case SHED_BATCH, SHED_NORMAL, READ_ONLY, PAUSE_SCANS -> RequestOutcome.REFUSED;
         };
     ToDoubleFunction<Stream> diverted =
         stream ->
@@ -144,7 +189,7 @@ record TrafficModel(
                         each.priority() == stream.priority
                             && SwitchForecast.explains(name, each, treatment(view, each))));
     return Arrays.stream(RequestPriority.values())
-        .flatMap(priority -> outcomes.stream().map(outcome -> new Stream(priority, outcome)))
+        .map(priority -> new Stream(priority, outcome))
         .filter(stream -> diverted.applyAsDouble(stream) > 0)
         .max(Comparator.comparingDouble(diverted))
         .orElse(null);

@@ -100,7 +100,7 @@ class DegradationModelsTest {
             .add(Degradations.figures(25, 0));
 
     assertThat(line(DegradeSwitch.READ_ONLY, facts)).containsExactly("Would refuse 100 writes / s");
-    assertThat(line(DegradeSwitch.PAUSE_SCANS, facts)).containsExactly("Would affect no scan now");
+    assertThat(line(DegradeSwitch.PAUSE_SCANS, facts)).containsExactly("Would change nothing now");
   }
 
   @Test
@@ -171,7 +171,6 @@ class DegradationModelsTest {
         .extracting(row -> row.of().priority())
         .containsExactly(RequestPriority.CRITICAL, RequestPriority.NORMAL, RequestPriority.BATCH);
     GatewayModel.Row normal = figures.rows().get(1);
-    assertThat(normal.perSecond()).isEqualTo(100);
     assertThat(normal.p99Ms()).isEqualTo(21);
     assertThat(normal.share()).isEqualTo(3 / 16.0);
     assertThat(figures.rows().get(2).p99Ms()).isNull();

@@ -102,6 +102,9 @@ public final class DegradationController implements AutoCloseable {
 
   /** Enables these strategies and disables all others. */
   public void setStrategies(Set<Strategy> strategies) {
+    if (!degrades) {
+      host.forgetAnswers();
+    }
     degrades = strategies.contains(Strategy.DEGRADE);
     steadying = new Hysteresis(CALM_MS);
     gateway.configureLimits(degrades, strategies.contains(Strategy.RETRY));

@@ -145,6 +145,13 @@ public final class PolicyHost implements AutoCloseable {
     }
   }
 
+  /** Discards the policy's answers, after a time in which it was not asked. */
+  void forgetAnswers() {
+    asking = null;
+    lastGood = null;
+    lastBuiltIn = null;
+  }
+
   /** Activates a loaded policy. */
   void activate(Policy next) {
     Policy before = policy;

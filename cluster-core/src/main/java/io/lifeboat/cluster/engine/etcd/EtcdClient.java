@@ -141,7 +141,7 @@ final class EtcdClient implements EngineClient {
     }
     return new OperationResult.Fail(
         leader != null && sentInTerm == IN_FLIGHT
-            ? OperationResult.Reason.OVERLOADED
+            ? OperationResult.Reason.EXPIRED
             : OperationResult.Reason.NO_LEADER);
   }
 

@@ -252,7 +252,7 @@ public final class SessionPool implements EngineClient {
   private void expireUnsent(Request request) {
     request.complete(
         new OperationResult.Fail(
-            leader == null ? OperationResult.Reason.NO_LEADER : OperationResult.Reason.OVERLOADED));
+            leader == null ? OperationResult.Reason.NO_LEADER : OperationResult.Reason.EXPIRED));
   }
 
   private void dispatch() {

@@ -198,7 +198,7 @@ class SessionPoolTest {
   }
 
   @Test
-  void queueTimeoutReportsOverloadedOrNoLeader() throws Exception {
+  void queueTimeoutReportsExpiryOrNoLeader() throws Exception {
     leader.delayMs = LIMIT_MS;
     CompletableFuture<OperationResult> leaderless = write(2 * ATTEMPT_MS);
     assertThat(end(leaderless))
@@ -210,7 +210,7 @@ class SessionPoolTest {
       writes.add(write(LIMIT_MS));
     }
     assertThat(end(write(2 * ATTEMPT_MS)))
-        .isEqualTo(new OperationResult.Fail(OperationResult.Reason.OVERLOADED));
+        .isEqualTo(new OperationResult.Fail(OperationResult.Reason.EXPIRED));
     assertThat(writes).noneMatch(CompletableFuture::isDone);
   }
 
@@ -232,7 +232,7 @@ class SessionPoolTest {
     leader.whenAskedForASession = () -> {};
     goOn.countDown();
 
-    assertThat(end(late)).isEqualTo(new OperationResult.Fail(OperationResult.Reason.OVERLOADED));
+    assertThat(end(late)).isEqualTo(new OperationResult.Fail(OperationResult.Reason.EXPIRED));
     assertThat(end(first)).isInstanceOf(OperationResult.Ok.class);
     assertThat(leader.sessionsOpened).hasValue(1);
   }

@@ -13,7 +13,6 @@ import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -92,35 +91,27 @@ final class TrafficHeadline {
                   : HeadlineMsg.TRAFFIC_NEARLY_SERVED);
     }
     RequestRates critical = traffic.of(RequestPriority.CRITICAL);
-    if (critical.ended() > 0 && critical.refused() + critical.timedOut() == 0) {
+    boolean hasRoom = losses.size() == 1;
+    if (hasRoom && critical.ended() > 0 && critical.refused() + critical.timedOut() == 0) {
       losses.add(Text.of(HeadlineMsg.TRAFFIC_CRITICAL_ANSWERED));
     }
     return losses.stream().reduce(Wording::joinSentences).orElseThrow();
   }
 
-  /** "Most batch requests are refused." */
+  /** "Refused: all batch and some normal requests." */
   private static Optional<Text> describeLoss(
       TrafficSummary traffic, ToDoubleFunction<RequestRates> lost, HeadlineMsg sentence) {
-    List<RequestPriority> affected =
-        Arrays.stream(RequestPriority.values())
-            .filter(
-                each -> lost.applyAsDouble(traffic.of(each)) > MIN_SHARE * traffic.of(each).ended())
-            .toList();
-    if (affected.isEmpty()) {
-      return Optional.empty();
+    List<Text> parts = new ArrayList<>();
+    for (RequestPriority priority : List.of(RequestPriority.values()).reversed()) {
+      double share = lost.applyAsDouble(traffic.of(priority)) / traffic.of(priority).ended();
+      if (share > MIN_SHARE) {
+        HeadlineMsg amount =
+            share == 1
+                ? HeadlineMsg.AMOUNT_ALL
+                : share > 0.67 ? HeadlineMsg.AMOUNT_MOST : HeadlineMsg.AMOUNT_SOME;
+        parts.add(Text.of(amount, DegradationFormatter.of(priority)));
+      }
     }
-    double leastShare =
-        affected.stream()
-            .map(traffic::of)
-            .mapToDouble(rates -> lost.applyAsDouble(rates) / rates.ended())
-            .min()
-            .orElseThrow();
-    HeadlineMsg amount =
-        leastShare == 1
-            ? HeadlineMsg.AMOUNT_ALL
-            : leastShare > 0.67 ? HeadlineMsg.AMOUNT_MOST : HeadlineMsg.AMOUNT_SOME;
-    return Optional.of(
-        Text.of(
-            sentence, Text.of(amount), affected.stream().map(DegradationFormatter::of).toList()));
+    return parts.isEmpty() ? Optional.empty() : Optional.of(Text.of(sentence, parts));
   }
 }

@@ -1,9 +1,11 @@
 package io.lifeboat.console.application.state.headline;
 
 import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -48,13 +50,21 @@ public enum WriteRefusal {
   private static Optional<WriteRefusal> ofGateway(DegradationView view) {
     List<ClassTreatment> writes =
         view.treatments().stream().filter(each -> each.kind() == RequestKind.WRITE).toList();
-    if (writes.isEmpty() || !writes.stream().allMatch(WriteRefusal::isRefused)) {
+    boolean isReadOnly = view.isOn(DegradeSwitch.READ_ONLY); // its writes may be queued first
+    if (writes.isEmpty() || !(isReadOnly || writes.stream().allMatch(WriteRefusal::isRefused))) {
       return Optional.empty();
     }
-    if (writes.stream()
-        .anyMatch(
-            each ->
-                each.cause() == TreatmentCause.SWITCH || each.cause() == TreatmentCause.LEVEL)) {
+    boolean isForced =
+        view.switchOf(DegradeSwitch.READ_ONLY)
+            .filter(it -> it.position() == SwitchPosition.FORCED_ON)
+            .isPresent();
+    if (isForced
+        || writes.stream()
+            .filter(WriteRefusal::isRefused)
+            .anyMatch(
+                each ->
+                    each.cause() == TreatmentCause.SWITCH
+                        || each.cause() == TreatmentCause.LEVEL)) {
       return Optional.of(OPERATOR);
     }
     // For a moment after an election, the table is still the one for a cluster without a leader.

@@ -1,10 +1,12 @@
 package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.model.ClassFigures;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.DegradationView.GatewaySample;
 import io.lifeboat.console.application.state.DegradationView.LevelView;
+import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.alarm.DegradationConditions;
 import io.lifeboat.console.application.state.alarm.DegradationConditions.OverrideExpiry;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
@@ -35,7 +37,8 @@ final class DegradationAlarms {
         level != null
             && level.chosen() == null
             && (level.level() == ServiceLevel.EMERGENCY
-                || level.level() == ServiceLevel.MAINTENANCE);
+                || level.level() == ServiceLevel.MAINTENANCE)
+            && !servesMoreThanCritical(view.gateway());
     return new DegradationConditions(
         low && !emergency,
         emergency,
@@ -43,6 +46,15 @@ final class DegradationAlarms {
         expirations(view),
         refusedUntil(view),
         view.gateway().isBreakerOpen());
+  }
+
+  /** A class that the policy sheds still gets the capacity that is left. */
+  private static boolean servesMoreThanCritical(DegradationView.GatewayView gateway) {
+    return gateway
+        .latest()
+        .flatMap(last -> TrafficSummary.of(gateway, last.atMicros()))
+        .filter(now -> now.sum(each -> each.priority() != RequestPriority.CRITICAL).served() > 0)
+        .isPresent();
   }
 
   private static List<OverrideExpiry> expirations(DegradationView view) {

@@ -66,7 +66,11 @@ final class DegradationReducer {
             Text name = DegradationFormatter.of(f.name());
             draft.addFlip(
                 at,
-                byOperator ? DegradationMsg.FLIP_BY_HAND : DegradationMsg.FLIP_AUTOMATIC,
+                !byOperator
+                    ? DegradationMsg.FLIP_AUTOMATIC
+                    : f.position() == SwitchPosition.AUTO
+                        ? DegradationMsg.FLIP_RELEASED
+                        : DegradationMsg.FLIP_BY_HAND,
                 Text.of(isOn ? DegradationMsg.FLIP_ON : DegradationMsg.FLIP_OFF, name),
                 byOperator);
           }
@@ -166,6 +170,10 @@ final class DegradationReducer {
         before,
         draft -> {
           draft.refineEpoch(f.sinceMillis(), at);
+          if (draft.policy.source() != null) {
+            draft.addFlip(
+                at, DegradationMsg.FLIP_POLICY, DegradationFormatter.of(f.policy()), true);
+          }
           draft.policy = new PolicyView(f.policy(), f.by(), f.sinceMillis(), null);
         });
   }

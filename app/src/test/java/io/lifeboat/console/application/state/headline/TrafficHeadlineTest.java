@@ -47,21 +47,27 @@ class TrafficHeadlineTest {
   @Test
   void saysWhatIsRefusedAndWhatWorks() {
     assertThat(sentenceAfter(new int[] {90, 0, 0}, new int[] {30, 300, 0}))
-        .isEqualTo("Most batch requests are refused. Every critical request is answered.");
+        .isEqualTo("Refused: most batch requests. All critical requests are answered.");
     assertThat(sentenceAfter(new int[] {90, 0, 0}, new int[] {0, 300, 0}))
-        .startsWith("All batch requests are refused.");
+        .startsWith("Refused: all batch requests.");
   }
 
   @Test
   void oneLostCriticalRequestEndsPromise() {
     assertThat(sentenceAfter(new int[] {89, 0, 1}, new int[] {30, 300, 0}))
-        .isEqualTo("Most batch requests are refused.");
+        .isEqualTo("Refused: most batch requests.");
+  }
+
+  @Test
+  void givesEachPriorityItsOwnAmount() {
+    assertThat(sentenceAfter(new int[] {60, 30, 0}, new int[] {0, 300, 0}))
+        .isEqualTo("Refused: all batch and some critical requests.");
   }
 
   @Test
   void namesTimeouts() {
     assertThat(sentenceAfter(new int[] {45, 0, 45}, new int[] {150, 0, 150}))
-        .isEqualTo("Some critical and batch requests time out.");
+        .isEqualTo("Timed out: some batch and some critical requests.");
   }
 
   @Test
