@@ -15,6 +15,8 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.text.DegradationMsg;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javafx.scene.input.KeyCode;
@@ -138,9 +140,23 @@ class TrafficWindowTest extends GuiTest {
     click("tolerance-medium");
     awaitPolicyAlone();
 
+    assertThat(state().events())
+        .noneMatch(event -> event.title().key() == DegradationMsg.BREAKER_OPENS);
     assertThat(figure("critical-served-before")).isBetween(1L, 80L);
     assertThat(textOf("critical-latency-before")).matches("Before: \\d\\.\\d s");
     shot("traffic-medium");
+    press(KeyCode.CONTROL, KeyCode.P);
+    onFx(
+        () -> {
+          console().window().layout().selectPanels(Map.of("centre", "traffic"));
+          return null;
+        });
+    await(
+        "the switches on the stage",
+        () -> isThere("degrade-shed-batch") && !isThere("show-details"));
+    shot("traffic-stage");
+    press(KeyCode.ESCAPE);
+    click("show-degradation");
     onFx(
         () -> {
           find("load-factor").requestFocus();

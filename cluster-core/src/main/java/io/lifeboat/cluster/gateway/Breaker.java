@@ -104,6 +104,12 @@ final class Breaker {
     }
   }
 
+  /** Closes the breaker and forgets all results, also those of requests that are still open. */
+  void reset() {
+    changes.incrementAndGet();
+    breaker.reset();
+  }
+
   /**
    * Reports how an allowed request ended. A request that was sent before the last change of state
    * does not count.

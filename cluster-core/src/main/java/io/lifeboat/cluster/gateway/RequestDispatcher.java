@@ -107,8 +107,18 @@ final class RequestDispatcher {
    * regardless of the breaker.
    */
   void configure(boolean withLimits, boolean withRetries) {
+    if (withLimits != limits) {
+      breaker.reset();
+    }
     limits = withLimits;
     retries = withRetries;
+    if (!withLimits) {
+      List<Job> queued;
+      synchronized (queue) {
+        queued = queue.removeMatching(job -> true);
+      }
+      queued.forEach(this::route);
+    }
   }
 
   private record Job(

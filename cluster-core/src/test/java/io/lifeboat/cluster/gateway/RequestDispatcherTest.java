@@ -426,7 +426,18 @@ class RequestDispatcherTest {
     dispatch.configure(false, false);
     assertThat(write(NORMAL, "w")).isNotDone();
     sessions.answer(OK);
-    assertThat(breaker.view().state()).isEqualTo(BreakerState.OPEN);
+    assertThat(breaker.view().calls()).isZero();
+  }
+
+  @Test
+  void breakerStartsClosedWhenLimitsReturn() {
+    openBreaker();
+
+    dispatch.configure(false, false);
+    dispatch.configure(true, false);
+
+    assertThat(breaker.view().state()).isEqualTo(BreakerState.CLOSED);
+    assertThat(write(NORMAL, "w")).isNotDone();
   }
 
   /** A thread of the library would keep the process alive. */

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Converters;
@@ -28,6 +29,7 @@ final class LoadSlider extends VBox {
   private final Label value = Labels.plain("kit-title");
   private final Tooltip preview = new Tooltip();
   private double inForce;
+  private String ended = "";
 
   /** The slider keeps the user's position until then, or until facts confirm it. */
   private long pendingUntilNanos = System.nanoTime();
@@ -76,17 +78,24 @@ final class LoadSlider extends VBox {
     pendingUntilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
     if (inForce > 0) {
       actions.submit(overload(inForce));
-    } else {
-      display
-          .latest()
-          .ledger()
-          .overload()
-          .ifPresent(fault -> actions.submit(new NemesisCommand.RevertFault(fault.id())));
+    }
+    endOverloadIfUnwanted();
+  }
+
+  /**
+   * The overload of the previous move may be reported only after the slider has gone to the left.
+   */
+  private void endOverloadIfUnwanted() {
+    String active = display.latest().ledger().overload().map(FaultView::id).orElse(ended);
+    if (inForce == 0 && System.nanoTime() - pendingUntilNanos < 0 && !active.equals(ended)) {
+      ended = active;
+      actions.submit(new NemesisCommand.RevertFault(active));
     }
   }
 
   void show(ConsoleState state) {
     Labels.setShown(this, !state.ledger().hidden());
+    endOverloadIfUnwanted();
     if (!slider.isValueChanging() && System.nanoTime() - pendingUntilNanos > 0) {
       inForce = state.ledger().overload().isEmpty() ? 0 : state.overloadFactor().orElse(inForce);
       updating = true;

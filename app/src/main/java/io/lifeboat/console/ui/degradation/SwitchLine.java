@@ -144,6 +144,6 @@ final class SwitchLine {
     }
     Treatment refusal = name == DegradeSwitch.READ_ONLY ? Treatment.READ_ONLY : Treatment.SHED;
     RequestRates rates = traffic.sum(each -> SwitchForecast.explains(name, each, refusal));
-    return rates.ended() - rates.refused();
+    return Math.min(rates.offered(), rates.ended() - rates.refused());
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.nemesis;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.TargetRole;
+import io.lifeboat.console.application.command.RoleTargets;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.nemesis.FaultForm.Direction;
@@ -41,7 +42,11 @@ public enum Preset {
           FaultForm.of(FaultType.ISOLATE).withTargets(TargetChoice.of(TargetRole.LEADER, 0));
       case LEADER_IN_MINORITY -> splitForm(state, voters(state).size() - quorum(state));
       case LEADER_IN_MAJORITY -> splitForm(state, quorum(state));
-      case BRIDGE -> FaultForm.of(FaultType.BRIDGE).withTargets(TargetChoice.of(TargetRole.ONE, 0));
+      // With the leader as the bridge, no message would use the cut links.
+      case BRIDGE -> {
+        NodeId bridge = RoleTargets.findHealthyFollower(state, leader(state)).orElse(leader(state));
+        yield FaultForm.of(FaultType.BRIDGE).withTargets(TargetChoice.named(Set.of(bridge)));
+      }
       case MAJORITIES_RING -> FaultForm.of(FaultType.MAJORITIES_RING);
       case LEADER_DEAF ->
           FaultForm.of(FaultType.CUT).withSides(leader, Set.of()).withDirection(Direction.BACK);

@@ -427,7 +427,11 @@ public final class OverviewView extends Region {
     double h = client.prefHeight(-1);
     client.resizeRelocate(layout.centreX() - w / 2, layout.centreY() - h / 2, w, h);
     taken.add(client.getBoundsInParent());
-    gauge.place(client.getBoundsInParent(), notice.isVisible() ? notice.getHeight() + 14 : 10);
+    // A side of a partition may have its name in the same corner.
+    boolean isSplit = last != null && !last.sides().equals(PartitionSides.NONE);
+    gauge.place(
+        client.getBoundsInParent(),
+        (notice.isVisible() ? notice.getHeight() + 14 : 10) + (isSplit ? h : 0));
     Bounds area = new BoundingBox(0, 0, width, room);
     drawRegions(area, taken);
     electionLayer.setRingLayout(layout, area, taken);

@@ -188,7 +188,7 @@ final class FlowPicture extends Region {
     GraphicsContext g = canvas.getGraphicsContext2D();
     double end = canvas.getWidth() - BAR;
     g.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
-    g.setFill(palette.faint().deriveColor(0, 1, 1, 0.35));
+    g.setFill(palette.text().deriveColor(0, 1, 1, 0.06));
     g.fillRoundRect(end / 2 - gatewayWidth / 2, 0, gatewayWidth, canvas.getHeight(), 10, 10);
     double[] sinkTops = new double[RequestOutcome.values().length];
     for (RequestOutcome each : RequestOutcome.values()) {

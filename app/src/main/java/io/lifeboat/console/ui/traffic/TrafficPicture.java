@@ -36,6 +36,10 @@ public final class TrafficPicture extends VBox {
     Card below = new Card(history);
     setVgrow(history, Priority.ALWAYS);
     below.prefHeightProperty().bind(heightProperty().multiply(0.27));
+    // Above an open dock, the streams need all the room.
+    heightProperty()
+        .subscribe(
+            height -> Labels.setShown(below, height.doubleValue() > 28 * note.getFont().getSize()));
     getChildren().addAll(above, below);
     setMinSize(0, 0);
   }

@@ -109,11 +109,11 @@ public record Headline(
 
   /** A policy may degrade the service for a moment because of this event, which then says more. */
   private boolean yieldsTo(Headline degradation, ConsoleState state) {
-    return !abnormal
-        && (atMicros == null
-            || state.nowMicros() > atMicros + NEWS_MICROS
-            || (degradation.atMicros != null
-                && degradation.atMicros > atMicros + AFTERMATH_MICROS));
+    return atMicros == null
+        || (!abnormal
+            && (state.nowMicros() > atMicros + NEWS_MICROS
+                || (degradation.atMicros != null
+                    && degradation.atMicros > atMicros + AFTERMATH_MICROS)));
   }
 
   private boolean interrupts(Headline problem, ConsoleState state) {

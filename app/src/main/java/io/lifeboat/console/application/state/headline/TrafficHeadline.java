@@ -59,12 +59,14 @@ final class TrafficHeadline {
   }
 
   private static boolean isServing(ConsoleState state) {
-    return state.service().leaderReady()
-        && state.service().margin() >= 0
-        && WriteRefusal.of(state).isEmpty();
+    return state.service().leaderReady() && state.service().margin() >= 0;
   }
 
   static Text describe(ConsoleState state) {
+    Optional<WriteRefusal> refusal = WriteRefusal.of(state);
+    if (refusal.isPresent()) {
+      return Text.of(HeadlineMsg.NO_WRITES, refusal.get().reason());
+    }
     TrafficSummary traffic = TrafficSummary.of(state).orElse(null);
     if (traffic == null || traffic.total().ended() == 0) {
       return Text.of(HeadlineMsg.TRAFFIC_NONE);
