@@ -47,17 +47,15 @@ public record DecidingInputs(
         RequestClass.values().stream()
             .filter(each -> last == null || last.table.treatment(each) != table.treatment(each))
             .toList();
+    Health before = last == null ? health.asIdle() : last.health;
     DecisionBasis basis =
-        last == null
-            ? DecisionBasis.ofNewRules(health)
-            : new DecisionBasis(
-                last.health,
-                health,
-                Arrays.stream(HealthInput.values())
-                    .filter(input -> !input.revert(health, last.health).equals(health))
-                    .filter(
-                        input -> differs(rules, input.revert(health, last.health), table, changed))
-                    .toList());
+        new DecisionBasis(
+            last == null ? null : before,
+            health,
+            Arrays.stream(HealthInput.values())
+                .filter(input -> !input.revert(health, before).equals(health))
+                .filter(input -> differs(rules, input.revert(health, before), table, changed))
+                .toList());
     Map<RequestClass, DecisionBasis> bases = new HashMap<>(last == null ? Map.of() : last.bases);
     changed.forEach(each -> bases.put(each, basis));
     return new DecidingInputs(health, table, bases);

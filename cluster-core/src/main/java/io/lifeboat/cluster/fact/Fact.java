@@ -1080,13 +1080,19 @@ public sealed interface Fact {
    * @param lost how many of them later writes have proved to be lost; null when that is not known,
    *     because a read missed a write or a backup replaced writes
    * @param lastIndex the highest log index of one that no recovery has lost; null if not known
+   * @param rolledBack true if a backup replaced writes; null if not
    */
   @JsonTypeName("writes-counted")
   record WritesCounted(
       long acknowledged,
       @Nullable Long lost,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long lastIndex)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long lastIndex,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean rolledBack)
       implements Level {
+    public WritesCounted(long acknowledged, @Nullable Long lost, @Nullable Long lastIndex) {
+      this(acknowledged, lost, lastIndex, null);
+    }
+
     public WritesCounted(long acknowledged, @Nullable Long lost) {
       this(acknowledged, lost, null);
     }

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before the last measurement with the old answer; null if other rules gave that answer
  * @param inputs those that decide the change: with one of them at its old value, the policy answers
- *     differently. Empty if no single input does
+ *     differently. Without an old answer, the old value is that of an idle, healthy cluster. Empty
+ *     if no single input decides
  */
 public record DecisionBasis(@Nullable Health before, Health after, List<HealthInput> inputs) {
   public DecisionBasis {

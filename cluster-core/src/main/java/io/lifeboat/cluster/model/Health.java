@@ -32,4 +32,23 @@ public record Health(
     long staleMillis,
     double diskFreeRatio,
     ServiceLevel level,
-    long levelAgeMillis) {}
+    long levelAgeMillis) {
+  /** This cluster, if it had a leader and intact replicas, and nothing to do. */
+  public Health asIdle() {
+    return new Health(
+        true,
+        true,
+        Math.max(1, quorumMargin),
+        0,
+        0,
+        0,
+        true,
+        0,
+        0,
+        samples,
+        0,
+        1,
+        level,
+        levelAgeMillis);
+  }
+}

@@ -301,11 +301,13 @@ public final class WriteLedger {
   /** What is known without reading the keys back: a revision that is given twice proves a loss. */
   public synchronized Fact.WritesCounted writeCounts() {
     long lost = Math.max(book.acknowledgedTwice, lostInRecoveries);
-    boolean doubtful = (book.restoredOver > 0 && lostInRecoveries == 0) || (wrong > 0 && lost == 0);
+    boolean isRolledBack = book.restoredOver > 0 && lostInRecoveries == 0;
+    boolean doubtful = isRolledBack || (wrong > 0 && lost == 0);
     return new Fact.WritesCounted(
         book.restoredOver + book.acknowledged + unaudited,
         doubtful ? null : (Long) lost,
-        indices.highest());
+        indices.highest(),
+        isRolledBack ? true : null);
   }
 
   public synchronized ReadAudit readAudit() {

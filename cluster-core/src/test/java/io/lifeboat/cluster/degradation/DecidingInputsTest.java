@@ -81,6 +81,11 @@ class DecidingInputsTest {
   }
 
   @Test
+  void firstAnswerIsComparedWithIdleCluster() throws Exception {
+    assertThat(basisAfter(health(231, 900, 70)).inputs()).containsExactly(HealthInput.QUEUE_DEPTH);
+  }
+
+  @Test
   void eachInputRevertsItsOwnComponent() throws Exception {
     Health before =
         new Health(false, false, -1, 9, 9, 9, false, 9, 1, 9, 9, 1, ServiceLevel.REDUCED, 9);

@@ -230,7 +230,7 @@ class WriteLedgerTest {
     acknowledge("a", 5);
     ledger.onRestoreStarted(Map.of("a", 3L), 3);
     ledger.onRestoreFinished(true);
-    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(5, null, 5L));
+    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(5, null, 5L, true));
   }
 
   @Test

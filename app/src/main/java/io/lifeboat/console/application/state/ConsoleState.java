@@ -269,4 +269,15 @@ public record ConsoleState(
     DetectionView.RepairView repair = detection.repairs().get(node);
     return repair != null && repair.last().phase() == RepairPhase.STARTED;
   }
+
+  /** A node's log. Nodes report at different moments, but none is shown ahead of its leader. */
+  public NodeLog logOf(NodeId node) {
+    NodeLog log = logs.log(node);
+    if (node.equals(service.leader())) {
+      for (NodeLog other : logs.logs().values()) {
+        log = log.includeReplicated(other, service.term());
+      }
+    }
+    return log;
+  }
 }

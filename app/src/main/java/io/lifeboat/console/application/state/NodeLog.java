@@ -34,6 +34,29 @@ public record NodeLog(
     return new NodeLog(node, 0, 0, 0, 0, 0, List.of(), FetchedEntries.NONE);
   }
 
+  /**
+   * The log of the leader of this term, given a later report of another node. An entry of the term
+   * can only have come from its leader (Raft §5.3).
+   */
+  NodeLog includeReplicated(NodeLog other, long term) {
+    boolean isAhead = other.lastIndex > lastIndex || other.commitIndex > commitIndex;
+    return isAhead && endsInTerm(term) && other.endsInTerm(term)
+        ? new NodeLog(
+            node,
+            firstIndex,
+            snapshotIndex,
+            Math.max(lastIndex, other.lastIndex),
+            Math.max(commitIndex, other.commitIndex),
+            appliedIndex,
+            runs,
+            fetched)
+        : this;
+  }
+
+  private boolean endsInTerm(long term) {
+    return termAt(lastIndex).equals(OptionalLong.of(term));
+  }
+
   /** Whether its runs are known. */
   public boolean isShapeKnown() {
     return !runs.isEmpty();

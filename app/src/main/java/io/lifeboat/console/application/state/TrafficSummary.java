@@ -108,6 +108,12 @@ public record TrafficSummary(
     return Math.min(1, (double) waiting / GatewayRules.QUEUE_CAPACITY);
   }
 
+  /** Whether the queue is less than half full and nearly all critical requests are answered. */
+  public boolean isCoping() {
+    RequestRates critical = of(RequestPriority.CRITICAL);
+    return queueShare() < 0.5 && critical.served() + critical.stale() >= 0.95 * critical.ended();
+  }
+
   /** Whether the queue is nearly full. Without limits, it may be much longer. */
   public boolean isCongested() {
     return queueShare() > 0.8;

@@ -113,8 +113,7 @@ final class SwitchLine {
                             SwitchForecast.explains(
                                 name, new RequestClass(each.kind(), each.priority()), each.to())))
         .findFirst()
-        .map(TraceEntry::basis)
-        .filter(basis -> basis.before() != null);
+        .map(TraceEntry::basis);
   }
 
   private static Text forecast(

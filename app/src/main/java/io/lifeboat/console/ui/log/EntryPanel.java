@@ -50,7 +50,7 @@ final class EntryPanel extends VBox {
       setTextOrHide(others, "");
       return;
     }
-    NodeLog log = known.logs().log(node);
+    NodeLog log = known.logOf(node);
     LogEntry entry = log.entry(index).orElse(null);
     setTextOrHide(title, i18n.text(LogMsg.ENTRY_TITLE, index, node));
     if (entry == null) {
@@ -94,7 +94,7 @@ final class EntryPanel extends VBox {
         known.nodes().stream()
             .map(NodeView::node)
             .filter(node -> !node.equals(log.node()))
-            .map(node -> i18n.text(describeComparison(known.logs().log(node), log, index)))
+            .map(node -> i18n.text(describeComparison(known.logOf(node), log, index)))
             .toList();
     return String.join("\n", lines);
   }

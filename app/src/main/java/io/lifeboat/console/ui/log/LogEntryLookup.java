@@ -32,7 +32,7 @@ final class LogEntryLookup {
 
   /** The information available before the entry is read. */
   static Text status(ConsoleState state, NodeId node, long index) {
-    NodeLog log = state.logs().log(node);
+    NodeLog log = state.logOf(node);
     if (index > log.lastIndex()) {
       return Text.of(LogMsg.ENTRY_NOT_THERE, node, log.lastIndex());
     }

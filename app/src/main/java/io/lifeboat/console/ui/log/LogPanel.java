@@ -118,7 +118,7 @@ final class LogPanel extends Sheet {
     }
     display.selectedProperty().set(node);
     if (canvas.selectedIndex() > 0) {
-      LogEntryLookup.of(display.latest().logs().log(node), canvas.selectedIndex())
+      LogEntryLookup.of(display.latest().logOf(node), canvas.selectedIndex())
           .ifPresent(actions::submit);
       if (!entry.isSelected() && !display.presentingProperty().get()) {
         entry.fire();

@@ -115,9 +115,9 @@ record LogTails(List<Row> rows, boolean isBroken) {
           ? Entry.UNCOMMITTED
           : slot(null, node, index, leader != null);
     }
-    OptionalLong term = state.logs().log(node.node()).termAt(index);
+    OptionalLong term = state.logOf(node.node()).termAt(index);
     if (index > node.commitIndex()) {
-      OptionalLong leaders = leader == null ? term : state.logs().log(leader).termAt(index);
+      OptionalLong leaders = leader == null ? term : state.logOf(leader).termAt(index);
       return term.isPresent() && leaders.isPresent() && !term.equals(leaders)
           ? Entry.CONFLICT
           : Entry.UNCOMMITTED;

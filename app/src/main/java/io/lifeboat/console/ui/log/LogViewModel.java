@@ -57,9 +57,9 @@ record LogViewModel(
       return NONE;
     }
     NodeId leader = state.service().leader();
-    boolean leads = leader != null && state.logs().log(leader).isShapeKnown();
+    boolean leads = leader != null && state.logOf(leader).isShapeKnown();
     NodeId reference = leads ? leader : mostUpToDate(state).map(NodeLog::node).orElse(null);
-    NodeLog compared = reference == null ? null : state.logs().log(reference);
+    NodeLog compared = reference == null ? null : state.logOf(reference);
     List<Row> rows = new ArrayList<>();
     for (NodeView node : state.nodes()) {
       rows.add(row(node, state, compared));
@@ -72,7 +72,7 @@ record LogViewModel(
   }
 
   private static Row row(NodeView node, ConsoleState state, @Nullable NodeLog compared) {
-    NodeLog log = state.logs().log(node.node());
+    NodeLog log = state.logOf(node.node());
     boolean same = compared == null || compared.node().equals(node.node());
     return new Row(
         node.node(),
@@ -87,7 +87,7 @@ record LogViewModel(
   /** The log that would win an election against all others (Raft §5.4.1). */
   private static Optional<NodeLog> mostUpToDate(ConsoleState state) {
     return state.nodes().stream()
-        .map(node -> state.logs().log(node.node()))
+        .map(node -> state.logOf(node.node()))
         .filter(NodeLog::isShapeKnown)
         .max(
             Comparator.comparingLong((NodeLog log) -> lastTerm(log).orElse(0))

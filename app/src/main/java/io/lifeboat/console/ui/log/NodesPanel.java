@@ -64,7 +64,7 @@ final class NodesPanel extends VBox {
   }
 
   private List<String> values(NodeView node, ConsoleState state, @Nullable ReplicationView told) {
-    NodeLog log = state.logs().log(node.node());
+    NodeLog log = state.logOf(node.node());
     ReplicationProgress progress = told == null ? null : told.of(node.node()).orElse(null);
     NodeId belief = node.leaderBelief();
     // A node's zeros mean nothing until it first joins.

@@ -159,6 +159,9 @@ record StatusModel(
   }
 
   private static StateLabel writes(WriteCount count) {
+    if (count.isRolledBack()) {
+      return new StateLabel(Tone.NORMAL, FrameMsg.WRITES_ROLLED_BACK, count.written());
+    }
     Long lost = count.lost();
     return lost == null
         ? new StateLabel(Tone.UNKNOWN, FrameMsg.WRITES_LOSS_NOT_KNOWN, count.written())

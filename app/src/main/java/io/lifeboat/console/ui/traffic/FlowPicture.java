@@ -87,7 +87,11 @@ final class FlowPicture extends Region {
     offered.setText(i18n.text(DegradationPanelMsg.FLOW_OFFERED, next.offered()));
     queue.setText(
         i18n.text(
-            DegradationPanelMsg.FLOW_QUEUE, now == null ? 0 : now.waiting(), next.queueGrowth()));
+            DegradationPanelMsg.FLOW_QUEUE,
+            now == null ? 0 : now.waiting(),
+            now == null || now.waiting() == 0
+                ? Math.min(0, next.queueGrowth())
+                : next.queueGrowth()));
     queueBar.show(now == null ? 0 : now.queueShare());
     Labels.setTroubled(queueBar, now != null && now.isCongested());
     for (RequestPriority priority : RequestPriority.values()) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The content of the picture of the traffic.
  *
  * @param now null while the gateway reports nothing
- * @param lastFlip the operator's last flip, while nothing else has changed since; otherwise null
+ * @param lastFlip the operator's last flip, or null if something else has changed since
  * @param note what the gateway is doing, in one line
  */
 record TrafficModel(

@@ -61,6 +61,17 @@ class LogViewModelTest {
   }
 
   @Test
+  void laterReportOfFollowerIsNotAheadOfLeader() {
+    Facts facts = three();
+    levels(facts, 2, 1, 103, 102, 105);
+
+    NodeLog leaders = row(facts.state(), N1).log();
+    assertThat(leaders.lastIndex()).isEqualTo(105);
+    assertThat(leaders.commitIndex()).isEqualTo(103);
+    assertThat(row(facts.state(), N3).log().lastIndex()).isEqualTo(100);
+  }
+
+  @Test
   void usesLeaderLogAsReference() {
     LogViewModel picture = LogViewModel.of(three().state());
 

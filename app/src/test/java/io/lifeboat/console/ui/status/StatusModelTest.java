@@ -95,6 +95,12 @@ class StatusModelTest {
   }
 
   @Test
+  void namesRestoreInPlaceOfLostWrites() {
+    assertThat(writes(serving(5).add(new Fact.WritesCounted(40, null, 90L, true))))
+        .isEqualTo("40 written · backup restored");
+  }
+
+  @Test
   void lossIsUnknownAfterSafetyViolation() {
     Facts twoLeadersOfOneTerm = serving(5).add(new Fact.WritesCounted(10, 0L)).ready(2, 1);
     assertThat(writes(twoLeadersOfOneTerm)).isEqualTo("10 written · lost: not known");

@@ -71,10 +71,11 @@ final class ServiceHeadline {
     if (!service.marginKnown() || service.status() == ServiceStatus.UNKNOWN) {
       return Text.of(HeadlineMsg.ELECTED_UNTIMED, leader);
     }
-    Text margin =
-        service.margin() == 0
-            ? Text.of(HeadlineMsg.GOES_ON_NO_MARGIN)
-            : Text.of(HeadlineMsg.GOES_ON, service.margin());
-    return state.isDegraded() ? TrafficHeadline.describe(state) : margin;
+    if (state.isDegraded()) {
+      return TrafficHeadline.describe(state);
+    }
+    return service.margin() == 0
+        ? Text.of(HeadlineMsg.GOES_ON_NO_MARGIN)
+        : Text.of(HeadlineMsg.GOES_ON, service.margin());
   }
 }

@@ -52,18 +52,22 @@ public final class DecisionCause {
         });
   }
 
-  /** "queue 198 → 231", or "several inputs". */
+  /** "queue 198 → 231", "queue 231" for the first answer of new rules, or "several inputs". */
   public static List<Text> describeInputs(DecisionBasis basis) {
     Health before = basis.before();
-    return before == null || basis.inputs().isEmpty()
+    return basis.inputs().isEmpty()
         ? List.of(Text.of(DegradationMsg.SEVERAL_INPUTS))
         : basis.inputs().stream()
             .map(
-                input ->
-                    Text.of(
-                        name(input),
-                        describeValue(input, before),
-                        describeValue(input, basis.after())))
+                input -> {
+                  Text now = describeValue(input, basis.after());
+                  return Text.of(
+                      name(input),
+                      before == null
+                          ? now
+                          : Text.of(
+                              DegradationMsg.VALUE_CHANGE, describeValue(input, before), now));
+                })
             .toList();
   }
 
@@ -86,23 +90,23 @@ public final class DecisionCause {
     };
   }
 
-  private static Object describeValue(HealthInput input, Health health) {
+  private static Text describeValue(HealthInput input, Health health) {
     return switch (input) {
       case HAS_QUORUM -> yesOrNo(health.hasQuorum());
       case LEADER_KNOWN -> yesOrNo(health.leaderKnown());
-      case QUORUM_MARGIN -> health.quorumMargin();
-      case COMMIT_LAG -> health.commitLag();
-      case APPLY_LAG -> health.applyLag();
-      case QUEUE_DEPTH -> health.queueDepth();
+      case QUORUM_MARGIN -> Text.of(DegradationMsg.VALUE_COUNT, health.quorumMargin());
+      case COMMIT_LAG -> Text.of(DegradationMsg.VALUE_COUNT, health.commitLag());
+      case APPLY_LAG -> Text.of(DegradationMsg.VALUE_COUNT, health.applyLag());
+      case QUEUE_DEPTH -> Text.of(DegradationMsg.VALUE_COUNT, health.queueDepth());
       case CHECKSUM_OK ->
           Text.of(health.checksumOk() ? DegradationMsg.VALUE_SOUND : DegradationMsg.VALUE_WRONG);
-      case P99_MILLIS -> health.p99Millis();
-      case ERROR_RATE -> 100 * health.errorRate();
-      case SAMPLES -> health.samples();
-      case STALE_MILLIS -> health.staleMillis();
-      case DISK_FREE_RATIO -> 100 * health.diskFreeRatio();
+      case P99_MILLIS -> Text.of(DegradationMsg.VALUE_COUNT, health.p99Millis());
+      case ERROR_RATE -> Text.of(DegradationMsg.VALUE_SHARE, 100 * health.errorRate());
+      case SAMPLES -> Text.of(DegradationMsg.VALUE_COUNT, health.samples());
+      case STALE_MILLIS -> Text.of(DegradationMsg.VALUE_COUNT, health.staleMillis());
+      case DISK_FREE_RATIO -> Text.of(DegradationMsg.VALUE_SHARE, 100 * health.diskFreeRatio());
       case LEVEL -> DegradationFormatter.of(health.level());
-      case LEVEL_AGE_MILLIS -> health.levelAgeMillis();
+      case LEVEL_AGE_MILLIS -> Text.of(DegradationMsg.VALUE_COUNT, health.levelAgeMillis());
     };
   }
 

@@ -15,6 +15,7 @@ import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,13 @@ public record Debrief(
 
   /** The maximum number of consequences shown for an action. */
   private static final int CONSEQUENCES = 8;
+
+  private static final Set<MalfunctionKind> DAMAGE =
+      Set.of(
+          MalfunctionKind.SILENT_CHANGE,
+          MalfunctionKind.SOFTWARE_BUG,
+          MalfunctionKind.FILE_DAMAGE,
+          MalfunctionKind.DISK_WIPED);
 
   public Debrief {
     seen = List.copyOf(seen);
@@ -216,7 +224,7 @@ public record Debrief(
     return spans;
   }
 
-  /** The malfunction lasts until the last fault that it started on its nodes has ended. */
+  /** A malfunction lasts until its last fault has ended and the damage to its nodes is repaired. */
   private static long malfunctionEndMicros(
       ConsoleState truth, DrillProgress course, StartedMalfunction broken, long to) {
     long next = to;
@@ -236,6 +244,15 @@ public record Debrief(
       if (here) {
         Long ended = fault.toMicros();
         last = Math.max(last, ended == null ? to : ended);
+      }
+    }
+    for (NodeId node : broken.nodes()) {
+      long repaired =
+          course.copies().lacking().containsKey(node)
+              ? to
+              : course.copies().repairedMicros().getOrDefault(node, Long.MIN_VALUE);
+      if (repaired > broken.atMicros() && DAMAGE.contains(broken.kind())) {
+        last = Math.max(last, repaired);
       }
     }
     return last == Long.MIN_VALUE ? to : Math.min(last, to);

@@ -95,6 +95,8 @@ public final class DrillFormatter {
       case Standard.Act _ -> Text.of(DrillMsg.STANDARD_ACT, within);
       case Standard.ReadValue read ->
           Text.of(DrillMsg.STANDARD_READ_VALUE, read.key(), read.value(), within);
+      case Standard.QueueShort queue ->
+          Text.of(DrillMsg.STANDARD_QUEUE, queue.heldMs() / MS_PER_SECOND, within);
       case Standard.Level _ -> Text.of(DrillMsg.STANDARD_LEVEL, within);
       case Standard.Restore restore ->
           Text.of(DrillMsg.STANDARD_RESTORE, restore.heldMs() / MS_PER_SECOND, within);

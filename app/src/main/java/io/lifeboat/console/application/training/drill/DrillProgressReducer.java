@@ -126,7 +126,7 @@ final class DrillProgressReducer {
 
   private DrillProgress next() {
     Fact fact = moment.record().fact();
-    copies = copies.next(fact);
+    copies = copies.next(fact, moment.at());
     if (was.holds().isHeld()) {
       postpone(was.nowMicros(), nowMicros());
     }

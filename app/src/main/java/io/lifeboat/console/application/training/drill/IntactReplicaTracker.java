@@ -19,9 +19,11 @@ import java.util.Set;
  *
  * @param lacking the other replicas, with the reason
  * @param asked requested damage that has no outcome yet
+ * @param repairedMicros when each replica last became sound again
  */
-record IntactReplicaTracker(Map<NodeId, Defect> lacking, Map<CommandId, Damage> asked) {
-  static final IntactReplicaTracker SOUND = new IntactReplicaTracker(Map.of(), Map.of());
+record IntactReplicaTracker(
+    Map<NodeId, Defect> lacking, Map<CommandId, Damage> asked, Map<NodeId, Long> repairedMicros) {
+  static final IntactReplicaTracker SOUND = new IntactReplicaTracker(Map.of(), Map.of(), Map.of());
 
   /** Why a copy is not sound. */
   enum Defect {
@@ -36,19 +38,21 @@ record IntactReplicaTracker(Map<NodeId, Defect> lacking, Map<CommandId, Damage> 
   IntactReplicaTracker {
     lacking = Map.copyOf(lacking);
     asked = Map.copyOf(asked);
+    repairedMicros = Map.copyOf(repairedMicros);
   }
 
-  IntactReplicaTracker next(Fact fact) {
+  IntactReplicaTracker next(Fact fact, long atMicros) {
     return switch (fact) {
       case Fact.CommandRequested f -> asked(f.id(), f.command());
       case Fact.CommandCompleted f -> onCommandCompleted(f);
-      case Fact.NodeStarting f -> lacking.get(f.node()) == Defect.MEMORY ? without(f.node()) : this;
-      case Fact.NodeRemoved f -> without(f.node());
+      case Fact.NodeStarting f ->
+          lacking.get(f.node()) == Defect.MEMORY ? without(f.node(), atMicros) : this;
+      case Fact.NodeRemoved f -> without(f.node(), atMicros);
       case Fact.RepairChanged f ->
           switch (f.phase()) {
             case STARTED ->
                 f.repair() == RepairKind.REBUILD ? with(f.node(), Defect.TAKEN_AWAY) : this;
-            case COMPLETED -> without(f.node());
+            case COMPLETED -> without(f.node(), atMicros);
             case FAILED -> this;
           };
       default -> this;
@@ -80,7 +84,7 @@ record IntactReplicaTracker(Map<NodeId, Defect> lacking, Map<CommandId, Damage> 
     }
     Map<CommandId, Damage> next = new HashMap<>(asked);
     next.put(id, damage);
-    return new IntactReplicaTracker(lacking, next);
+    return new IntactReplicaTracker(lacking, next, repairedMicros);
   }
 
   private IntactReplicaTracker onCommandCompleted(Fact.CommandCompleted f) {
@@ -90,22 +94,24 @@ record IntactReplicaTracker(Map<NodeId, Defect> lacking, Map<CommandId, Damage> 
     }
     Map<CommandId, Damage> left = new HashMap<>(asked);
     left.remove(f.id());
-    IntactReplicaTracker next = new IntactReplicaTracker(lacking, left);
+    IntactReplicaTracker next = new IntactReplicaTracker(lacking, left, repairedMicros);
     return f.outcome() instanceof Outcome.Fail ? next : next.with(damage.node(), damage.lack());
   }
 
   private IntactReplicaTracker with(NodeId node, Defect lack) {
     Map<NodeId, Defect> next = new HashMap<>(lacking);
     next.merge(node, lack, (was, is) -> was.compareTo(is) > 0 ? was : is);
-    return new IntactReplicaTracker(next, asked);
+    return new IntactReplicaTracker(next, asked, repairedMicros);
   }
 
-  private IntactReplicaTracker without(NodeId node) {
+  private IntactReplicaTracker without(NodeId node, long atMicros) {
     if (!lacking.containsKey(node)) {
       return this;
     }
     Map<NodeId, Defect> next = new HashMap<>(lacking);
     next.remove(node);
-    return new IntactReplicaTracker(next, asked);
+    Map<NodeId, Long> repaired = new HashMap<>(repairedMicros);
+    repaired.put(node, atMicros);
+    return new IntactReplicaTracker(next, asked, repaired);
   }
 }

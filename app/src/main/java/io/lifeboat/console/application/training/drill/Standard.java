@@ -56,6 +56,9 @@ public sealed interface Standard {
     }
   }
 
+  /** During an overload, the queue stays short and critical requests are answered. */
+  record QueueShort(long heldMs) implements Timed {}
+
   /** The service is available for some time. */
   record Restore(long heldMs) implements Timed {}
 

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.ServiceLevel;
@@ -12,6 +13,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationView;
 import io.lifeboat.console.application.state.EtcdView;
 import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
@@ -97,6 +99,7 @@ final class TaskEvaluator {
       case Standard.ReplicasAgree() ->
           areReplicasConsistent(moment, assignedMicros(task)) ? (Long) moment.at() : null;
       case Standard.Level _,
+          Standard.QueueShort _,
           Standard.Restore _,
           Standard.NodesRunning _,
           Standard.Margin _,
@@ -167,6 +170,7 @@ final class TaskEvaluator {
     boolean holds =
         switch (asked) {
           case Standard.Level level -> level.levels().contains(levelOf(moment.after()));
+          case Standard.QueueShort _ -> isOverloadContained(moment.after());
           case Standard.Restore _ -> isServiceAvailable(moment.after());
           case Standard.NodesRunning _ -> areAllMembersRunning(moment.after(), course);
           case Standard.Margin margin ->
@@ -196,6 +200,7 @@ final class TaskEvaluator {
 
   private static long heldMs(Standard.Timed asked) {
     return switch (asked) {
+      case Standard.QueueShort(long held) -> held;
       case Standard.Restore(long held) -> held;
       case Standard.NodesRunning(long held) -> held;
       case Standard.Margin(int _, long held) -> held;
@@ -246,6 +251,11 @@ final class TaskEvaluator {
   private static ServiceLevel levelOf(ConsoleState now) {
     DegradationView.LevelView level = now.degradation().level();
     return level == null ? ServiceLevel.NORMAL : level.level();
+  }
+
+  private static boolean isOverloadContained(ConsoleState now) {
+    return now.ledger().active().stream().anyMatch(fault -> fault.kind() == FaultKind.OVERLOAD)
+        && TrafficSummary.of(now).filter(TrafficSummary::isCoping).isPresent();
   }
 
   private static boolean isServiceAvailable(ConsoleState now) {

@@ -54,6 +54,7 @@ final class TaskReader {
     standards.put("act", List.of("commands", WITHIN));
     standards.put("read-value", List.of("key", "value", WITHIN));
     standards.put("level", List.of("levels", WITHIN));
+    standards.put("queue-short", List.of(HELD, WITHIN));
     standards.put("restore-service", List.of(HELD, WITHIN));
     standards.put("nodes-running", List.of(HELD, WITHIN));
     standards.put("margin", List.of("least", HELD, WITHIN));
@@ -172,6 +173,7 @@ final class TaskReader {
               fields.text("key", FileError.A_KEY.of(), MAX_VALUE_CHARS),
               fields.text("value", FileError.A_VALUE.of(), MAX_VALUE_CHARS));
       case "level" -> new Standard.Level(readConstants(fields, "levels", ServiceLevel.class));
+      case "queue-short" -> new Standard.QueueShort(readHoldMs(fields));
       case "restore-service" -> new Standard.Restore(readHoldMs(fields));
       case "nodes-running" -> new Standard.NodesRunning(readHoldMs(fields));
       case "margin" ->

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.LogbookCommand.TakeHint;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -13,10 +14,18 @@ import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryWriter;
+import io.lifeboat.cluster.model.BreakerState;
+import io.lifeboat.cluster.model.ClassFigures;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.PriorityFigures;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.training.drill.DrillScore.Kind;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
@@ -24,6 +33,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -304,6 +314,63 @@ class DrillReducerTest {
   private static void write(DrillRun run, String key, String value) {
     run.done(
         run.give(new OperatorCommand.ClientWrite(key, value), Actor.OPERATOR), Outcome.Ok.PLAIN);
+  }
+
+  @Test
+  void debriefShowsWrongValueUntilItsRepair() {
+    DrillRun run =
+        DrillRun.begun()
+            .script(new LogbookCommand.BeginMalfunction("silent-change", List.of(N3)))
+            .script(new NemesisCommand.ChangeState(N3, "k", false))
+            .fault(3, FaultPhase.INJECTING)
+            .fault(3, FaultPhase.COMPLETED)
+            .calm(60)
+            .tell(new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null))
+            .calm(10)
+            .end(DrillEnd.DONE);
+
+    Debrief.Span broken = Debrief.of(run.fold(), run.course()).truth().getFirst();
+    assertThat(broken.toMicros() - broken.fromMicros()).isBetween(60_000_000L, 61_000_000L);
+  }
+
+  @Test
+  void overloadTaskNeedsShortQueueAndServedCriticalRequests() {
+    DrillRun run =
+        DrillRun.begun("the-campaign", BuiltInDrills.load("the-campaign").text(), 7).cue("level");
+    assertThat(stageAfterTraffic(run, 0, 0)).as("before the overload").isEqualTo(Stage.OPEN);
+
+    run.tell(
+        new Fact.FaultChanged(
+            "f1", FaultKind.OVERLOAD, List.of(), FaultPhase.INJECTING, null, null));
+    assertThat(stageAfterTraffic(run, 250, 0)).as("a full queue").isEqualTo(Stage.OPEN);
+    assertThat(stageAfterTraffic(run, 0, 60)).as("read-only").isEqualTo(Stage.OPEN);
+    assertThat(stageAfterTraffic(run, 10, 0)).isEqualTo(Stage.MET);
+  }
+
+  private static @Nullable Stage stageAfterTraffic(DrillRun run, int waiting, int criticalRefused) {
+    for (int second = 0; second < 7; second++) {
+      run.pause(1_000)
+          .tell(
+              new Fact.GatewayFigures(
+                  1_000,
+                  List.of(
+                      new ClassFigures(
+                          RequestKind.WRITE,
+                          RequestPriority.CRITICAL,
+                          40,
+                          0,
+                          0,
+                          criticalRefused,
+                          0,
+                          0)),
+                  List.of(new PriorityFigures(RequestPriority.NORMAL, waiting, 100, 9_000)),
+                  Degradations.breaker(BreakerState.CLOSED),
+                  0,
+                  32,
+                  0,
+                  10));
+    }
+    return stages(run).get("level");
   }
 
   @Test

@@ -408,7 +408,7 @@ final class ModelTrainee implements FactListener {
             || isOpen(view, Standard.Margin.class)
             || isOpen(view, Standard.ReplicasAgree.class)
             || isOpen(view, Standard.NothingBroken.class);
-    if (isOpen(view, Standard.Act.class) && said.contains("OVERLOAD []") && once("level", 600)) {
+    if (isOpen(view, Standard.QueueShort.class) && once("level", 600)) {
       give(
           new SwitchCommand.ChooseLevel(ServiceLevel.REDUCED, "model", "overload", 30_000L, false));
     }
