@@ -1,7 +1,5 @@
 package io.lifeboat.cluster.keyvalue;
 
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
@@ -27,17 +25,33 @@ public record ChecksummedEntry(Versioned entry, int checksum) {
 
   static int checksum(String key, Versioned entry) {
     String value = entry.value();
-    ByteBuffer bytes =
-        ByteBuffer.allocate(
-                Integer.BYTES + 2 * Long.BYTES + Character.BYTES * (key.length() + value.length()))
-            .order(ByteOrder.LITTLE_ENDIAN)
-            .putInt(key.length())
-            .putLong(entry.version())
-            .putLong(entry.revision());
-    // Arrays are copied as a block, which matters because the scrub reads all values.
-    bytes.asCharBuffer().put(key.toCharArray()).put(value.toCharArray());
+    byte[] bytes =
+        new byte
+            [Integer.BYTES + 2 * Long.BYTES + Character.BYTES * (key.length() + value.length())];
+    int at = put(bytes, 0, key.length(), Integer.BYTES);
+    at = put(bytes, at, entry.version(), Long.BYTES);
+    at = put(bytes, at, entry.revision(), Long.BYTES);
+    at = put(bytes, at, key);
+    put(bytes, at, value);
     CRC32C crc = new CRC32C();
-    crc.update(bytes.array());
+    crc.update(bytes);
     return (int) crc.getValue();
+  }
+
+  private static int put(byte[] bytes, int at, long number, int length) {
+    for (int i = 0; i < length; i++) {
+      bytes[at + i] = (byte) (number >>> (Byte.SIZE * i));
+    }
+    return at + length;
+  }
+
+  private static int put(byte[] bytes, int from, String text) {
+    int at = from;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      bytes[at++] = (byte) c;
+      bytes[at++] = (byte) (c >>> Byte.SIZE);
+    }
+    return at;
   }
 }

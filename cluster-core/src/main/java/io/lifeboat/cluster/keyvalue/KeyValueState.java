@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * it.
  */
 final class KeyValueState {
-  /** What one step of a scrub verifies at most, in characters: 12,000 usual entries. */
-  static final int SCRUB_BUDGET = 1_536_000;
+  /** What one step of a scrub verifies at most, in characters: 1,000 usual entries. */
+  static final int SCRUB_BUDGET = 128_000;
 
   private static final int ENTRY_COST = 48;
 
@@ -32,7 +32,7 @@ final class KeyValueState {
   private final StateDigest digest = new StateDigest();
   private final Set<String> changed = ConcurrentHashMap.newKeySet();
   private final Consumer<ChangedEntry> whenChanged;
-  private volatile String scrubFrom = "";
+  private final Map<Character, String> scrubCursors = new ConcurrentHashMap<>();
 
   KeyValueState() {
     this(change -> {});
@@ -145,18 +145,41 @@ final class KeyValueState {
     return new Versioned(Long.toString(count), newest, count);
   }
 
-  /** Verifies the next entries in key order, and starts again after the last one. */
+  /**
+   * Verifies the next entries. The keys are grouped by their first character, and each group gets
+   * the same share of the budget, so that a large group does not delay the others.
+   */
   void scrub() {
-    long budget = SCRUB_BUDGET;
-    for (Map.Entry<String, ChecksummedEntry> each : entries.tailMap(scrubFrom, true).entrySet()) {
-      if (budget <= 0) {
-        scrubFrom = each.getKey();
+    List<Character> groups =
+        Stream.iterate(entries.higherKey(""), Objects::nonNull, this::firstKeyOfNextGroup)
+            .map(key -> key.charAt(0))
+            .toList();
+    groups.forEach(group -> scrubGroup(group, SCRUB_BUDGET / groups.size()));
+  }
+
+  private @Nullable String firstKeyOfNextGroup(String key) {
+    char group = key.charAt(0);
+    return group == Character.MAX_VALUE
+        ? null
+        : entries.ceilingKey(String.valueOf((char) (group + 1)));
+  }
+
+  /** Continues in key order, and starts again after the group's last entry. */
+  private void scrubGroup(char group, long budget) {
+    long spent = 0;
+    String from = scrubCursors.getOrDefault(group, String.valueOf(group));
+    for (Map.Entry<String, ChecksummedEntry> each : entries.tailMap(from, true).entrySet()) {
+      if (each.getKey().charAt(0) != group) {
+        break;
+      }
+      if (spent > budget) {
+        scrubCursors.put(group, each.getKey());
         return;
       }
       var _ = isIntact(each.getKey(), each.getValue());
-      budget -= ENTRY_COST + each.getKey().length() + each.getValue().entry().value().length();
+      spent += ENTRY_COST + each.getKey().length() + each.getValue().entry().value().length();
     }
-    scrubFrom = "";
+    scrubCursors.remove(group);
   }
 
   Stream<String> firstKeys(String prefix) {

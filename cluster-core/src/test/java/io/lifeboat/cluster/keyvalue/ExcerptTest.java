@@ -60,15 +60,25 @@ class ExcerptTest {
   }
 
   @Test
-  void lookingFindsNothingButTenStepsOfTheScrubCoverALargeStore() {
+  void lookingFindsNothingButScrubFindsSmallGroupAtOnce() {
     IntStream.range(0, 100_000).forEach(i -> put("key-of-the-load" + i, "v".repeat(64)));
     put("price", "100");
     probe.tamper().changeSilently("price", new Random(1));
     assertThat(excerpt(index, "price").values().get("price").value()).isEqualTo("900");
-    probe.scrub();
-    assertThat(probe.isCorrupted()).as("after a look and one bounded step").isFalse();
+    assertThat(probe.isCorrupted()).as("after a look").isFalse();
 
-    IntStream.range(0, 9).forEach(step -> probe.scrub());
+    probe.scrub();
+    assertThat(probe.isCorrupted()).isTrue();
+  }
+
+  @Test
+  void boundedStepsOfScrubCoverLargeGroup() {
+    IntStream.range(0, 100_000).forEach(i -> put("key-of-the-load" + i, "v".repeat(64)));
+    probe.tamper().changeSilently("key-of-the-load99999", new Random(1));
+
+    IntStream.range(0, 90).forEach(step -> probe.scrub());
+    assertThat(probe.isCorrupted()).isFalse();
+    IntStream.range(0, 20).forEach(step -> probe.scrub());
     assertThat(probe.isCorrupted()).isTrue();
   }
 }
