@@ -108,6 +108,9 @@ public final class Launcher {
               UserDirectories.ofCurrentUser().preferences(),
               userRecordings(options));
       Optional.ofNullable(options.classLine()).ifPresent(console::joinClass);
+      if (options.talk() != null && options.talk().demo() == null) {
+        console.openStageChooser();
+      }
       return console.run();
     }
     return SmokeTestRunner.runIsolated(
@@ -141,7 +144,8 @@ public final class Launcher {
                         UserDirectories.ofCurrentUser().audit())),
             choice == null ? null : choice.drill(),
             choice == null ? 0 : choice.seed(),
-            options.led()),
+            options.led(),
+            options.talk() == null ? null : options.talk().demo()),
         new PreferencesStore(preferences),
         (scenario, config, variant) -> comparison.run(scenario, config, variant, record -> {}),
         recordings,

@@ -81,6 +81,7 @@ public final class ConsoleApplication {
   private volatile Session session;
   private volatile Runnable exit = ToolkitLifecycle::exit;
   private volatile @Nullable String classLine;
+  private volatile boolean opensChooser;
   private volatile @Nullable Classroom classroom;
   private volatile @Nullable Preferences trainees;
   private volatile Preferences chosen = Preferences.defaults(Locale.getDefault());
@@ -97,13 +98,15 @@ public final class ConsoleApplication {
    * @param drill the drill to start with, or null
    * @param seed the seed of that drill
    * @param led whether an instructor leads, with a window for them and one for a trainee
+   * @param demo the demonstration to start with, or null
    */
   public record StartupOptions(
       Function<ClusterConfig, ? extends Cluster> clusters,
       ClusterConfig config,
       @Nullable Drill drill,
       long seed,
-      boolean led) {}
+      boolean led,
+      @Nullable Demo demo) {}
 
   /** The session currently in the window. */
   private record OpenSession(
@@ -134,6 +137,11 @@ public final class ConsoleApplication {
     this.language = language;
     this.theme = theme;
     this.session = sessions.createInitial();
+  }
+
+  /** Makes the console ask what to present when it opens. */
+  public void openStageChooser() {
+    opensChooser = true;
   }
 
   /** Makes the console join a class when it opens. */
@@ -235,6 +243,9 @@ public final class ConsoleApplication {
         room.join(line, desk.name());
         first.console().window().openPage(Page.CLASS);
       }
+      if (opensChooser) {
+        first.console().window().openStageChooser();
+      }
       visitor.onOpened(first.console(), stage, this::quit);
       if (loaded.problem() != null) {
         first
@@ -291,6 +302,10 @@ public final class ConsoleApplication {
     if (selection != null) {
       console.window().select(selection);
     }
+    Demo demo = next.demo();
+    if (demo != null) {
+      console.window().startDemo(demo, this::returnToOwnCluster, () -> demonstrate(demo));
+    }
     if (trainee != null) {
       trainee.show(stage);
       stage.toFront();
@@ -303,10 +318,7 @@ public final class ConsoleApplication {
   }
 
   private void offerOtherClusters(Session next, CompositionRoot console) {
-    Demo demo = next.demo();
-    if (demo != null) {
-      console.setOnStarted(() -> console.window().startDemo(demo, this::returnToOwnCluster));
-    } else if (next.isUserCluster()
+    if (next.isUserCluster()
         && next.visibleCluster().config().access().role() == AccessRole.INSTRUCTOR) {
       console
           .window()
@@ -523,8 +535,8 @@ public final class ConsoleApplication {
             was.stage(),
             chosen,
             after -> {
-              // A demonstration ends in full screen, so keep the earlier window position.
-              save(was.session().demo() == null ? after : after.withWindow(chosen.window()));
+              // A demonstration leaves the user's window, layout and tour as they were.
+              save(was.session().demo() == null ? after : chosen);
               meanwhile.accept(was.session());
             },
             () -> then.accept(was));

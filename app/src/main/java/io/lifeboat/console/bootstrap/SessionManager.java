@@ -54,6 +54,9 @@ final class SessionManager {
   /** The initial session. */
   Session createInitial() {
     Drill drill = beginning.drill();
+    if (beginning.demo() != null) {
+      return ofDemo(beginning.demo());
+    }
     if (beginning.led()) {
       return ofExercise(drill, beginning.seed());
     }
@@ -164,13 +167,13 @@ final class SessionManager {
     closing.join();
   }
 
+  /** A booth is not recorded, because its runs would push out the user's recordings. */
   Session ofDemo(Demo demo) {
-    Drill setting = demo.setting();
-    ClusterConfig config =
-        setting == null
-            ? ClusterConfig.defaults(own.seed()).withAlgorithm(demo.algorithm())
-            : config(setting, own.seed()).withAccess(own.access());
-    return Session.of(beginning.clusters().apply(config), recordings, demo);
+    ClusterConfig config = demo.cluster().apply(own.seed());
+    return Session.of(
+        beginning.clusters().apply(config.withAccess(own.access())),
+        demo.isAuto() ? null : recordings,
+        demo);
   }
 
   /** A drill for one person. */

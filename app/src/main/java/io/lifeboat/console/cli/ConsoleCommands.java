@@ -138,10 +138,11 @@ final class ConsoleCommands extends BaseCommand {
             null,
             null,
             null,
+            null,
             null));
   }
 
-  private ClusterConfig cluster() throws UserErrorException, BadScenarioException {
+  ClusterConfig cluster() throws UserErrorException, BadScenarioException {
     int heartbeat =
         heartbeatMs == null
             ? electionTimeoutMs / TIMEOUT_BY_HEARTBEAT

@@ -59,6 +59,7 @@ final class Subcommands {
     ALL.put("manual", ManualCommand::new);
     ALL.put("bench", BenchCommands::new);
     ALL.put("open", ConsoleCommands.Open::new);
+    ALL.put("present", PresentCommand::new);
     ALL.put("drills", DrillsCommand::new);
     ALL.put("incidents", IncidentsCommand::new);
     ALL.put("drill", DrillCommands.Play::new);

@@ -40,7 +40,8 @@ class SessionManagerTest {
               ClusterConfig.defaults(7).withSize(1).withWorkload(HEAVY),
               null,
               0,
-              false),
+              false,
+              null),
           null);
   private final Session own = sessions.createInitial();
 

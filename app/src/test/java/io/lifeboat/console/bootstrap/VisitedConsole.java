@@ -7,6 +7,7 @@ import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.ui.fx.FxThread;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.stage.Stage;
+import org.jspecify.annotations.Nullable;
 
 /** The whole console as a user has it, on real clusters, in the toolkit that tests share. */
 public final class VisitedConsole {
@@ -56,12 +58,22 @@ public final class VisitedConsole {
   public static VisitedConsole open(
       Function<ClusterConfig, Cluster> clusters, ClusterConfig config, Path folder)
       throws IOException {
+    return open(clusters, config, folder, null);
+  }
+
+  /** Opens it on a demonstration, if one is given. */
+  public static VisitedConsole open(
+      Function<ClusterConfig, Cluster> clusters,
+      ClusterConfig config,
+      Path folder,
+      @Nullable Demo demo)
+      throws IOException {
     PreferencesStore settings = new PreferencesStore(folder.resolve("preferences.json"));
     settings.save(Preferences.defaults(Locale.ENGLISH).withTourSeen(true));
     return new VisitedConsole(
         folder,
         new ConsoleApplication(
-            new ConsoleApplication.StartupOptions(clusters, config, null, 0, false),
+            new ConsoleApplication.StartupOptions(clusters, config, null, 0, false, demo),
             settings,
             (scenario, run, variant) -> {
               throw new IllegalStateException("nothing is compared here");

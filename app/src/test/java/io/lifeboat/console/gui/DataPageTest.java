@@ -10,13 +10,10 @@ import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.command.OperatorCommand.VerifyBackup;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.ui.frame.WindowLayout;
 import io.lifeboat.console.ui.theme.Theme;
 import java.util.List;
@@ -27,8 +24,6 @@ import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Data page in the real window. */
 class DataPageTest extends GuiTest {
@@ -101,32 +96,6 @@ class DataPageTest extends GuiTest {
           .containsEntry("centre", "data")
           .containsEntry("data", name.getValue());
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource({"detection, replicas", "logs, log", "files, files", "backups, backups", "lab, lab"})
-  void demonstrationShowsItsTabWhicheverWasOpen(String name, String tab) throws Exception {
-    assertThat(Demo.PAGES).contains(name);
-    click(tab.equals("lab") ? "show-log" : "show-lab");
-    BilingualText words = new BilingualText("Look.", "请看。");
-    Demo.Part part =
-        new Demo.Part(words, name, List.of(), Demo.Condition.NOTHING, 1_000, 600_000, null);
-
-    onFx(
-        () -> {
-          console()
-              .window()
-              .startDemo(new Demo("own", words, 1, List.of(part), Algorithm.RAFT), () -> {});
-          return null;
-        });
-
-    await("its tab", () -> isThere(tab));
-    await("no buttons", () -> find(tab).lookupAll(".button").stream().noneMatch(GuiTest::isShown));
-    assertThat(onFx(() -> find(tab).isFocusWithin())).isFalse();
-    shot("data-stage-" + tab);
-    press(KeyCode.ESCAPE);
-    click("show-data");
-    await("its buttons", () -> find(tab).lookupAll(".button").stream().anyMatch(GuiTest::isShown));
   }
 
   @Test

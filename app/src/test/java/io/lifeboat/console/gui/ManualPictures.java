@@ -96,19 +96,24 @@ class ManualPictures extends GuiTest {
   }
 
   @Test
-  void recordsFailoverAnimation() throws Exception {
+  void recordsAnimationOfThreeMechanisms() throws Exception {
     openConsole(FIVE);
-    hover("overview");
-    film(2);
-    hover("quick-kill-leader");
-    film(2);
+    hover("quick-damage-data");
+    film(1);
     clickHere();
-    film(3);
-    press(KeyCode.A);
-    film(3);
+    film(4);
     click("heal-all");
     film(4);
-    Path file = IMAGES.resolve("failover.gif");
+    click("show-cluster");
+    hover("quick-kill-leader");
+    film(1);
+    clickHere();
+    film(3);
+    heal();
+    click("quick-overload");
+    click("show-degradation");
+    film(5);
+    Path file = IMAGES.resolve("three-mechanisms.gif");
     animation.write(file);
     assertThat(Files.size(file)).isLessThan(LARGEST_ANIMATION_BYTES);
   }
@@ -156,7 +161,9 @@ class ManualPictures extends GuiTest {
     click("quick-kill-leader");
     letRun(3);
     press(KeyCode.CONTROL, KeyCode.P);
-    await("the hint has gone", () -> isThere("stage-figures") && !isThere("message"));
+    take("chooser");
+    click("present-free");
+    await("the stage", () -> isThere("stage-figures"));
     take("presenting");
   }
 

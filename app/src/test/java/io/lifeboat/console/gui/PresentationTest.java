@@ -3,21 +3,23 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.drill.BilingualText;
+import io.lifeboat.console.application.training.demo.SampleDemo;
 import io.lifeboat.console.ui.theme.Theme;
 import java.util.List;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.shape.Circle;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Presentation mode, by keys and by a clicker. */
 class PresentationTest extends GuiTest {
@@ -85,7 +87,7 @@ class PresentationTest extends GuiTest {
     press(KeyCode.PAGE_DOWN);
     press(KeyCode.PAGE_DOWN);
     await("the last again", () -> textOf("caption-title").equals(last));
-    await("following again", () -> textOf("caption-line").isEmpty());
+    await("following again", () -> textOf("caption-line").startsWith("Tab picture"));
   }
 
   @Test
@@ -150,15 +152,13 @@ class PresentationTest extends GuiTest {
   }
 
   @Test
-  void clickerStepsThroughDemoAndFaultsAreReverted() throws Exception {
+  void clickerStepsThroughDemo() throws Exception {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);
-    press(KeyCode.CONTROL, KeyCode.K);
-    await("the palette", () -> isThere("palette-field"));
-    type("3-minute");
-    press(KeyCode.ENTER);
+    startDemo(SampleDemo.failover().withAuto(true));
     await("the first part", () -> textOf("caption-title").contains("n1, with the crown"));
+
     for (String id : new String[] {"side", "status-band", "rail", "message"}) {
       assertThat(isThere(id)).as(id).isFalse();
     }
@@ -172,10 +172,10 @@ class PresentationTest extends GuiTest {
     press(KeyCode.PAGE_DOWN);
     await("slow motion", () -> textOf("caption-line").contains("times slower"));
     press(KeyCode.PAGE_UP);
-    await("it says so", () -> textOf("caption-line").endsWith("replay"));
+    await("it says so", () -> textOf("caption-line").endsWith("as it was earlier"));
     await("one part back", () -> textOf("caption-title").startsWith("n2 has taken over"));
     press(KeyCode.PAGE_DOWN);
-    await("and on again", () -> textOf("caption-line").contains("4 of 12"));
+    await("and on again", () -> textOf("caption-line").contains("4 of 6"));
     press(KeyCode.SPACE);
     await("held", () -> textOf("caption-line").contains("paused"));
     size(1000, 700);
@@ -187,11 +187,86 @@ class PresentationTest extends GuiTest {
     shot("demo-zh-1000x700");
     press(KeyCode.ESCAPE);
     await("the window as it was", () -> isThere("side") && !isThere("caption-title"));
-    await(
-        "n1 started again",
-        () ->
-            state().nodes().getFirst().status() == NodeStatus.RUNNING
-                && !state().areFaultsLocked());
+  }
+
+  private void startDemo(Demo demo) throws Exception {
+    onFx(
+        () -> {
+          console().window().startDemo(demo, () -> {}, () -> {});
+          return null;
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cluster, stage-logs",
+    "links, stage-logs",
+    "logs, stage-logs",
+    "security, stage-logs",
+    "detection, stage-replicas",
+    "lab, stage-replicas",
+    "degradation, stage-traffic",
+    "details, stage-traffic"
+  })
+  void oldPageNameShowsPictureWhicheverTabWasOpen(String name, String picture) throws Exception {
+    cluster = new ScriptedCluster(5, true);
+    open(cluster, 1440, 900);
+    awaitLeader(N1);
+    click("show-data");
+    click("show-lab");
+
+    startDemo(
+        SampleDemo.parse(
+            "{\"title\": \"T\", \"parts\": [{\"say\": \"Look.\", \"show\": \"" + name + "\"}]}"));
+
+    await("its picture", () -> isThere(picture) && textOf("caption-title").equals("Look."));
+    assertThat(
+            onFx(
+                () ->
+                    stage().getScene().getRoot().lookupAll(".button, .text-field").stream()
+                        .filter(GuiTest::isShown)
+                        .toList()))
+        .isEmpty();
+  }
+
+  @Test
+  void keysCannotFalsifyCaptionOfDemo() throws Exception {
+    cluster = new ScriptedCluster(5, true);
+    open(cluster, 1440, 900);
+    awaitLeader(N1);
+    startDemo(SampleDemo.failover());
+    await("the first part", () -> textOf("caption-title").contains("crown"));
+
+    for (KeyCode key : List.of(KeyCode.K, KeyCode.X, KeyCode.O, KeyCode.H, KeyCode.TAB)) {
+      press(key);
+    }
+
+    await("why not", () -> textOf("message").contains("controls the cluster"));
+    assertThat(cluster.asked()).isEmpty();
+    assertThat(onFx(() -> isThere("stage-logs"))).isTrue();
+  }
+
+  @Test
+  void freeStageHasKeysForPicturesFaultsAndSwitches() throws Exception {
+    present(1280, 640);
+    press(KeyCode.TAB);
+    await("the replicas", () -> isThere("stage-replicas") && !isThere("node-n1"));
+    press(KeyCode.TAB);
+    await("the traffic", () -> isThere("stage-traffic"));
+    press(KeyCode.DIGIT2);
+    press(KeyCode.TAB);
+    await("the ring", () -> isThere("node-n1") && isThere("stage-logs"));
+    for (KeyCode key : List.of(KeyCode.W, KeyCode.D, KeyCode.O, KeyCode.S, KeyCode.X)) {
+      press(key);
+    }
+
+    await("all commands", () -> cluster.asked().size() >= 6);
+    assertThat(cluster.asked())
+        .extracting(each -> each.getClass().getSimpleName())
+        .containsSubsequence(
+            "ForceSwitch", "DisturbLinks", "ChangeState", "Overload", "PartitionNodes", "KillNode");
+    assertThat(((SwitchCommand.ForceSwitch) cluster.asked().getFirst()).name())
+        .isEqualTo(DegradeSwitch.SHED_BATCH);
   }
 
   @Test
@@ -215,16 +290,7 @@ class PresentationTest extends GuiTest {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);
-    BilingualText words = new BilingualText("One part.", "一个部分。");
-    Demo.Part part =
-        new Demo.Part(words, "cluster", List.of(), Demo.Condition.NOTHING, 0, 600_000, null);
-    onFx(
-        () -> {
-          console()
-              .window()
-              .startDemo(new Demo("one", words, 1, List.of(part), Algorithm.RAFT), () -> {});
-          return null;
-        });
+    startDemo(SampleDemo.parse("{\"title\": \"One\", \"parts\": [{\"say\": \"One part.\"}]}"));
     await("its part", () -> textOf("caption-title").equals("One part."));
 
     press(KeyCode.V);
@@ -239,8 +305,9 @@ class PresentationTest extends GuiTest {
         () -> textOf("caption-title").equals("One part.") && describe("n1").contains("Follower"));
 
     press(KeyCode.RIGHT);
-    await("the card", () -> isThere("closing-card") && textOf("closing-failovers").equals("1"));
+    await("the card", () -> isThere("closing-card"));
     assertThat(onFx(() -> textOf("closing-longest"))).endsWith("ms");
+    assertThat(onFx(() -> isThere("closing-found") || isThere("closing-critical"))).isFalse();
     shot("closing-card");
     press(KeyCode.RIGHT);
     assertThat(onFx(() -> isThere("closing-card"))).as("it stays").isTrue();

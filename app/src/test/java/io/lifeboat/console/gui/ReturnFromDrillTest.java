@@ -182,7 +182,7 @@ class ReturnFromDrillTest extends GuiTest {
   }
 
   @Test
-  void clusterReturnsFromDemonstrationOfOtherAlgorithm() throws Exception {
+  void clusterReturnsFromDemonstration() throws Exception {
     openConsole(FIVE);
     click("node-n3");
     press(KeyCode.CONTROL, KeyCode.K);

@@ -2,14 +2,17 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.command.NemesisCommand.KillNode;
-import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.training.demo.SampleDemo;
+import java.util.List;
+import java.util.Objects;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The first steps, as somebody takes them who has never seen the console. */
 class TourTest extends GuiTest {
@@ -45,53 +48,70 @@ class TourTest extends GuiTest {
   }
 
   @Test
-  void endsAfterKillingLeaderAndReadingExplanation() throws Exception {
-    firstStart(1000, 700);
-    shot("tour-1-en");
+  @Timeout(300)
+  void showsThreeMechanismsByUsersOwnClicks() throws Exception {
+    firstStart = true;
+    open(new EmbeddedCluster(SampleDemo.failover().cluster().apply(7)), 1280, 700);
+    await("the first writes", () -> textOf("status-writes").endsWith(" 0 lost"));
+    reach(1, "three ways");
+    double nextX = onFx(this::rightEdgeOfNext);
     click("tour-next");
-    await("the questions", () -> step().startsWith("2 of"));
-    calloutIsWhole("questions");
-    press(KeyCode.DIGIT2);
-    await("n2 is selected", () -> NodeId.of(2).equals(console().display().selected()));
+    reach(2, "Damage data");
+    assertThat(onFx(this::rightEdgeOfNext))
+        .as("Back does not take the place of Next")
+        .isEqualTo(nextX);
+    click("quick-damage-data");
+    reach(3, "has found the damage");
+    String repair =
+        "mend-" + Objects.requireNonNull(state().detection().replicas().damage()).damage().node();
+    await("the button", () -> isThere(repair) && !find(repair).isDisabled());
+    click(repair);
+    reach(4, "the right data again");
     click("tour-next");
-    await("whom to select", () -> textOf("tour-words").contains("press its number, 1"));
-    press(KeyCode.DIGIT3);
-    assertThat(step()).startsWith("3 of");
-    press(KeyCode.DIGIT1);
-    await("kill", () -> step().startsWith("4 of"));
-    calloutIsWhole("kill");
-    shot("tour-4-en");
-    assertThat(cluster.asked()).isEmpty();
-    click("action-kill");
-    assertThat(cluster.asked()).containsExactly(new KillNode(N1, 0));
-    awaitLeader(NodeId.of(2));
-    awaitFrames();
-    assertThat(step()).as("the election is explained until the user continues").startsWith("5 of");
+    reach(5, "Kill leader");
+    click("quick-kill-leader");
+    reach(6, "3 of 5");
     click("tour-next");
-    await("why it went well", () -> step().startsWith("6 of"));
-    assertThat(textOf("tour-words"))
-        .startsWith("n2 is the leader,")
-        .contains(" ms. ")
-        .contains("3 of 5");
-    calloutIsWhole("why");
-    shot("tour-6-en");
-    language(Language.CHINESE);
-    await("the same in Chinese", () -> textOf("tour-words").contains("n2 成为领导者"));
-    calloutIsWhole("why in Chinese");
-    shot("tour-6-zh");
-    language(Language.ENGLISH);
+    reach(7, "Heal all");
+    click("heal-all");
+    reach(8, "Overload");
+    await("the button", () -> !find("quick-overload").isDisabled());
+    click("quick-overload");
+    reach(9, "given up");
+    assertThat(onFx(() -> isThere("traffic"))).isTrue();
+    click("heal-all");
+    reach(10, "That was the tour");
     click("tour-next");
-    await("restore", () -> step().startsWith("7 of"));
-    assertThat(console().display().selected())
-        .as("the tour selects the node that it says to start")
-        .isEqualTo(N1);
-    reveal("action-start");
-    click("action-start");
-    assertThat(cluster.asked()).contains(new StartNode(N1));
-    await("done", () -> step().startsWith("8 of"));
-    click("tour-next");
+
     assertThat(isThere("tour-callout")).isFalse();
     assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
+  }
+
+  private double rightEdgeOfNext() {
+    return find("tour-next").localToScene(find("tour-next").getLayoutBounds()).getMaxX();
+  }
+
+  private void reach(int number, String words) throws Exception {
+    await(
+        "step " + number,
+        () -> step().startsWith(number + " of") && textOf("tour-words").contains(words));
+    for (Language language : List.of(Language.CHINESE, Language.ENGLISH)) {
+      language(language);
+      calloutIsWhole("step " + number + " in " + language);
+    }
+    shot("tour-" + number);
+  }
+
+  @Test
+  void eachMechanismCanBeSkipped() throws Exception {
+    firstStart(1440, 900);
+
+    for (int number : List.of(2, 5, 8, 10)) {
+      click(number == 2 ? "tour-next" : "tour-skip-part");
+      await("step " + number, () -> step().startsWith(number + " of"));
+    }
+
+    assertThat(cluster.asked()).isEmpty();
   }
 
   @Test
@@ -99,10 +119,7 @@ class TourTest extends GuiTest {
     firstStart(1440, 900);
     focus("action-stop");
     press(KeyCode.ENTER);
-    await("the questions", () -> step().startsWith("2 of"));
-    focus("action-stop");
-    press(KeyCode.ENTER);
-    await("whom to select", () -> step().matches("[34] of.*"));
+    await("the first action", () -> step().startsWith("2 of"));
     focus("action-stop");
     press(KeyCode.ENTER);
     awaitFrames();

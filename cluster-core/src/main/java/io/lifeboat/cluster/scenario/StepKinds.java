@@ -376,7 +376,6 @@ public final class StepKinds {
 
   private static StepAction parseOverload(Fields step, Context context)
       throws BadScenarioException {
-    step.value(DURATION, FileError.NUMBER_FOR_BURST.of());
     double factor =
         step.has("factor")
             ? step.number("factor", Overload.MIN_FACTOR, Overload.MAX_FACTOR)

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.classroom.JoinLine;
+import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param file a recording to open instead of a cluster, or null
  * @param drill the drill to start with, or null
  * @param classLine the class to join, or null
+ * @param talk what to present, or null
  * @param led whether an instructor leads, with a window for them and one for a trainee
  */
 public record ConsoleOptions(
@@ -40,12 +42,13 @@ public record ConsoleOptions(
     @Nullable Smoke smoke,
     @Nullable Bench bench,
     JoinedExercise.@Nullable Target joined,
-    @Nullable JoinLine classLine) {
+    @Nullable JoinLine classLine,
+    @Nullable Talk talk) {
 
   /** Options for a recorded, live cluster. */
   public ConsoleOptions(
       ClusterConfig cluster, @Nullable Language language, @Nullable ThemeChoice theme) {
-    this(cluster, language, theme, null, true, null, null, false, null, null, null, null);
+    this(cluster, language, theme, null, true, null, null, false, null, null, null, null, null);
   }
 
   /**
@@ -73,35 +76,35 @@ public record ConsoleOptions(
   public ConsoleOptions withBench(Bench asked) {
     return new ConsoleOptions(
         cluster, language, theme, operator, records, file, drill, led, null, asked, joined,
-        classLine);
+        classLine, talk);
   }
 
   /** A copy that runs the smoke test, which is not recorded. */
   public ConsoleOptions withSmoke(Smoke asked) {
     return new ConsoleOptions(
-        cluster, language, theme, operator, false, file, drill, led, asked, null, joined,
-        classLine);
+        cluster, language, theme, operator, false, file, drill, led, asked, null, joined, classLine,
+        talk);
   }
 
   /** A copy that opens this file. */
   public ConsoleOptions withFile(Path chosen) {
     return new ConsoleOptions(
         cluster, language, theme, operator, records, chosen, drill, led, smoke, bench, joined,
-        classLine);
+        classLine, talk);
   }
 
   /** A copy that starts this drill. */
   public ConsoleOptions withDrill(DrillChoice chosen) {
     return new ConsoleOptions(
         cluster, language, theme, operator, records, file, chosen, led, smoke, bench, joined,
-        classLine);
+        classLine, talk);
   }
 
   /** A copy that starts an exercise. */
   public ConsoleOptions asInstructor() {
     return new ConsoleOptions(
         cluster, language, theme, operator, records, file, drill, true, smoke, bench, joined,
-        classLine);
+        classLine, talk);
   }
 
   /** The values of {@code --theme}. */
@@ -117,18 +120,33 @@ public record ConsoleOptions(
   public ConsoleOptions withJoinTarget(JoinedExercise.Target target) {
     return new ConsoleOptions(
         cluster, language, theme, operator, false, file, drill, led, smoke, bench, target,
-        classLine);
+        classLine, talk);
+  }
+
+  /**
+   * A start on the stage.
+   *
+   * @param demo null to let the speaker choose
+   */
+  public record Talk(@Nullable Demo demo) {}
+
+  public ConsoleOptions withTalk(Talk asked) {
+    return new ConsoleOptions(
+        cluster, language, theme, operator, records, file, drill, led, smoke, bench, joined,
+        classLine, asked);
   }
 
   /** A copy that joins a class. */
   public ConsoleOptions withClassLine(JoinLine line) {
     return new ConsoleOptions(
-        cluster, language, theme, operator, records, file, drill, led, smoke, bench, joined, line);
+        cluster, language, theme, operator, records, file, drill, led, smoke, bench, joined, line,
+        talk);
   }
 
   /** A copy with the user's name; null for none. */
   public ConsoleOptions withOperator(@Nullable String name) {
     return new ConsoleOptions(
-        cluster, language, theme, name, records, file, drill, led, smoke, bench, joined, classLine);
+        cluster, language, theme, name, records, file, drill, led, smoke, bench, joined, classLine,
+        talk);
   }
 }

@@ -32,12 +32,7 @@ public class Sheet extends BorderPane {
   private Consumer<ConsoleState> painter = state -> {};
   private @Nullable ConsoleState shown;
 
-  /**
-   * Creates an empty sheet.
-   *
-   * @param presenting whether it is on the stage, which shows no details
-   */
-  protected Sheet(String id, ObservableValue<Boolean> presenting) {
+  protected Sheet(String id) {
     setId(id);
     setMinSize(0, 0);
     sentence.setId(id + "-sentence");
@@ -50,11 +45,6 @@ public class Sheet extends BorderPane {
     scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     setCenter(scroll);
     open.selectedToggleProperty().subscribe(chosen -> Labels.setShown(details, chosen != null));
-    presenting.subscribe(
-        on -> {
-          open.selectToggle(null);
-          Labels.setShown(openers, !on);
-        });
   }
 
   /** Adds controls next to the sentence. */

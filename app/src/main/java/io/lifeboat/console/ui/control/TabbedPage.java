@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javafx.css.PseudoClass;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 
@@ -25,13 +24,6 @@ public final class TabbedPage {
     this.i18n = i18n;
     tabs = new TabGroup(id);
     tabs.setMinSize(0, 0);
-    display
-        .presentingProperty()
-        .subscribe(
-            on -> {
-              Labels.setShown(tabs.getTop(), !on);
-              tabs.pseudoClassStateChanged(PseudoClass.getPseudoClass("presented"), on);
-            });
     display.selectedProperty().addListener((o, was, is) -> show(display.shown()));
     i18n.languageProperty().addListener((o, was, is) -> show(display.shown()));
   }

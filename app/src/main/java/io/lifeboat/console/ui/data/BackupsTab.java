@@ -41,7 +41,7 @@ final class BackupsTab extends Sheet {
   private record Row(Label facts, ProgressBar bar, CommandButton verify, CommandButton restore) {}
 
   BackupsTab(Display display, Actions actions, I18n i18n) {
-    super("backups", display.presentingProperty());
+    super("backups");
     this.actions = actions;
     this.i18n = i18n;
     backUp = new CommandButton("backups-back-up", actions, i18n, "kit-primary");

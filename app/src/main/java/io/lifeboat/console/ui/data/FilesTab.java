@@ -32,7 +32,7 @@ final class FilesTab extends Sheet {
   private List<FilesCard> cards = List.of();
 
   FilesTab(Display display, Actions actions, I18n i18n) {
-    super("files", display.presentingProperty());
+    super("files");
     this.display = display;
     this.actions = actions;
     this.i18n = i18n;

@@ -32,7 +32,7 @@ final class LabTab extends Sheet {
   private final Tiles tiles = new Tiles();
 
   LabTab(Display display, I18n i18n) {
-    super("lab", display.presentingProperty());
+    super("lab");
     this.i18n = i18n;
     written.setId("lab-written");
     read.setId("lab-read");
@@ -48,7 +48,6 @@ final class LabTab extends Sheet {
                     example(DetectionPanelMsg.LAB_FLIP_TWO, "price=290"),
                     example(DetectionPanelMsg.LAB_SWAP, SWAPPED))));
     form.getStyleClass().addAll("data-form", "lab-texts");
-    form.getChildren().getLast().visibleProperty().bind(display.presentingProperty().not());
     addPicture(form, tiles);
     LabTrials trials = new LabTrials(display, i18n, written::getText);
     addDetail("trials", i18n.bind(DetectionPanelMsg.DETAIL_TRIALS), trials, trials::show)

@@ -78,6 +78,11 @@ final class SwitchRow extends HBox {
     getChildren().addAll(toggle, words);
   }
 
+  /** Does what a click on the toggle does, and reports why if that is not possible. */
+  void flip() {
+    onToggled(!isOn);
+  }
+
   private OverrideOptions.Setting setting(SwitchPosition position) {
     return (by, reason, ms, local) ->
         new SwitchCommand.ForceSwitch(name, position, by, reason, ms, local);

@@ -225,9 +225,10 @@ public final class DrillPanel extends BorderPane {
     }
     shownDiagnoses = view.diagnoses();
     given.getChildren().setAll(shownDiagnoses.stream().map(this::diagnosisLabel).toList());
-    if (!shownDiagnoses.isEmpty()) {
-      diagnosis.showResult(diagnosisLabel(shownDiagnoses.getLast()).getText());
-    }
+    diagnosis.showResult(
+        shownDiagnoses.isEmpty()
+            ? i18n.text(DrillMsg.DIAGNOSIS_NODES)
+            : diagnosisLabel(shownDiagnoses.getLast()).getText());
   }
 
   private Label diagnosisLabel(Diagnosis said) {

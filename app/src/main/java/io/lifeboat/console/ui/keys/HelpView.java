@@ -48,6 +48,8 @@ public final class HelpView extends StackPane {
     addRow("+  −", UiMsg.HELP_ZOOM);
     addRow("End", UiMsg.HELP_END);
     addRow("Page ↑ ↓", PresentMsg.HELP_CLICKER);
+    addRow("Tab", PresentMsg.HELP_PICTURE);
+    addRow("X S W D O H", PresentMsg.HELP_FAULTS);
     addRow("← →", ReplayMsg.HELP_STEP);
     addRow("Shift+← →", ReplayMsg.HELP_FIVE);
     addRow("Home  End", ReplayMsg.HELP_ENDS);

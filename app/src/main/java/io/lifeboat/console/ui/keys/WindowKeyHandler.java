@@ -7,7 +7,6 @@ import io.lifeboat.console.ui.display.Display;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -27,7 +26,7 @@ public final class WindowKeyHandler {
   private final Consumer<ShellCommand> run;
   private final Consumer<Command> fault;
   private final Runnable back;
-  private final IntConsumer turn;
+  private final Predicate<KeyEvent> stageKeys;
 
   /**
    * Creates a router that listens to no scene yet.
@@ -36,7 +35,7 @@ public final class WindowKeyHandler {
    * @param run runs a window command
    * @param fault receives a single-key action on the selected node
    * @param back goes back a step
-   * @param turn moves through a presentation by 1 or -1
+   * @param stageKeys receives keys first and returns whether it consumed them
    */
   public WindowKeyHandler(
       Display display,
@@ -45,14 +44,14 @@ public final class WindowKeyHandler {
       Consumer<ShellCommand> run,
       Consumer<Command> fault,
       Runnable back,
-      IntConsumer turn) {
+      Predicate<KeyEvent> stageKeys) {
     this.display = display;
     this.isPaletteOpen = isPaletteOpen;
     this.enter = enter;
     this.run = run;
     this.fault = fault;
     this.back = back;
-    this.turn = turn;
+    this.stageKeys = stageKeys;
   }
 
   /** Listens to the window, or to a panel in a separate window. */
@@ -78,7 +77,7 @@ public final class WindowKeyHandler {
       e.consume();
     } else if (e.isShortcutDown() && handleTextSizeKey(e)) {
       e.consume();
-    } else if (handleClickerKey(e)) {
+    } else if (!isTyping(scene) && stageKeys.test(e)) {
       e.consume();
     } else if (e.getCode() == KeyCode.ESCAPE) {
       back.run();
@@ -88,21 +87,6 @@ public final class WindowKeyHandler {
       run.accept(ShellCommand.FREEZE);
       e.consume();
     }
-  }
-
-  /** The keys that a presenter's clicker sends. */
-  private boolean handleClickerKey(KeyEvent e) {
-    if (!display.presentingProperty().get() || isTyping((Scene) e.getSource())) {
-      return false;
-    }
-    switch (e.getCode()) {
-      case PAGE_DOWN, RIGHT, DOWN -> turn.accept(1);
-      case PAGE_UP, LEFT, UP -> turn.accept(-1);
-      default -> {
-        return false;
-      }
-    }
-    return true;
   }
 
   private boolean handleTextSizeKey(KeyEvent e) {
@@ -126,6 +110,10 @@ public final class WindowKeyHandler {
     }
     String character = e.getCharacter();
     if (character.equals(" ")) {
+      return;
+    }
+    if (stageKeys.test(e)) {
+      e.consume();
       return;
     }
     ConsoleState state = display.latest();

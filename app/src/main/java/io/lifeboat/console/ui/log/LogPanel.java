@@ -37,7 +37,7 @@ final class LogPanel extends Sheet {
   private final Button difference = new Button();
 
   LogPanel(Display display, Actions actions, I18n i18n, Appearance look) {
-    super("log", display.presentingProperty());
+    super("log");
     this.display = display;
     this.actions = actions;
     this.i18n = i18n;
@@ -45,7 +45,6 @@ final class LogPanel extends Sheet {
     canvas = new LogCanvas(i18n, look, key.fontProperty());
     compact = new CommandButton("log-compact", actions, i18n);
     FlowPane bar = createToolbar();
-    display.presentingProperty().subscribe(on -> Labels.setShown(bar, !on));
     addTools(tool(difference, "log-difference", LogMsg.NEXT_DIFFERENCE, canvas::jumpToDifference));
     addPicture(new Card(canvas, key, bar));
     EntryPanel selected = new EntryPanel(i18n);
@@ -69,7 +68,6 @@ final class LogPanel extends Sheet {
     canvas.setOnSelectionChanged(this::onEntrySelected);
     canvas.selectCell(null, 0);
     display.selectedProperty().addListener((o, was, is) -> highlightNode(is));
-    display.presentingProperty().addListener((o, was, is) -> highlightNode(display.selected()));
     look.themeProperty().addListener((o, was, is) -> canvas.paint());
     highlightNode(display.selected());
   }
@@ -120,7 +118,7 @@ final class LogPanel extends Sheet {
     if (canvas.selectedIndex() > 0) {
       LogEntryLookup.of(display.latest().logOf(node), canvas.selectedIndex())
           .ifPresent(actions::submit);
-      if (!entry.isSelected() && !display.presentingProperty().get()) {
+      if (!entry.isSelected()) {
         entry.fire();
       }
     }
@@ -129,9 +127,7 @@ final class LogPanel extends Sheet {
 
   /** Marks the row of a node that was selected elsewhere, and keeps the selected index. */
   private void highlightNode(@Nullable NodeId node) {
-    if (display.presentingProperty().get()) {
-      canvas.selectCell(null, 0);
-    } else if (node != null && !node.equals(canvas.selectedNode())) {
+    if (node != null && !node.equals(canvas.selectedNode())) {
       canvas.selectCell(node, 0);
     }
   }

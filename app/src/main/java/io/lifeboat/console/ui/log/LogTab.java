@@ -15,7 +15,7 @@ public final class LogTab extends BorderPane {
 
   public LogTab(Display display, Actions actions, I18n i18n, Appearance look) {
     raft = new Lazy<>(() -> new LogPanel(display, actions, i18n, look));
-    paxos = new Lazy<>(() -> new SlotsPanel(display, i18n));
+    paxos = new Lazy<>(() -> new SlotsPanel(i18n));
     show(display.shown());
   }
 

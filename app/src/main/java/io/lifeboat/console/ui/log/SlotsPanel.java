@@ -12,7 +12,6 @@ import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.ui.control.Card;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.control.Sheet;
-import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +24,7 @@ import javafx.scene.layout.FlowPane;
  * The logs of a Paxos cluster: the latest slots with their holes, and how the last new leader
  * filled them.
  */
-final class SlotsPanel extends Sheet {
+public final class SlotsPanel extends Sheet {
 
   private final I18n i18n;
   private final SlotGrid live;
@@ -33,8 +32,8 @@ final class SlotsPanel extends Sheet {
   private final Label result = Labels.wrapping();
   private final Card takeover;
 
-  SlotsPanel(Display display, I18n i18n) {
-    super("slots", display.presentingProperty());
+  public SlotsPanel(I18n i18n) {
+    super("slots");
     this.i18n = i18n;
     live = new SlotGrid("slots-live", i18n);
     reported = new SlotGrid("slots-reported", i18n);
@@ -58,7 +57,7 @@ final class SlotsPanel extends Sheet {
     return label;
   }
 
-  void show(ConsoleState state) {
+  public void show(ConsoleState state) {
     SlotsView slots = state.logs().slots();
     List<NodeId> holed =
         slots.rows().values().stream()

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The faults of the strip below the picture. Each finds its own target. */
-enum QuickFault {
+public enum QuickFault {
   KILL_LEADER(FrameMsg.KILL_LEADER, FrameMsg.NEEDS_LEADER),
   SPLIT_NETWORK(FrameMsg.SPLIT_NETWORK, FrameMsg.NEEDS_MINORITY),
   SLOW_LINK(FrameMsg.SLOW_LINK, FrameMsg.NEEDS_FOLLOWER),
@@ -49,12 +49,12 @@ enum QuickFault {
   }
 
   /** Why it has no command in this state. */
-  Text unavailableReason(ConsoleState state) {
+  public Text unavailableReason(ConsoleState state) {
     return Text.of(state.service().leader() == null ? FrameMsg.NEEDS_LEADER : missing);
   }
 
   /** Its command; empty if the cluster has no target for it. */
-  Optional<Command> command(ConsoleState state, long durationMs) {
+  public Optional<Command> command(ConsoleState state, long durationMs) {
     NodeId leader = state.service().leader();
     if (leader == null) {
       return Optional.empty();

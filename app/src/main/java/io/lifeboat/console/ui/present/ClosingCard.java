@@ -1,13 +1,17 @@
 package io.lifeboat.console.ui.present;
 
-import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoMetrics;
+import io.lifeboat.console.application.training.demo.DemoTally;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import javafx.scene.control.Label;
-import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
 /** The figures of a demonstration that has run to its end. It stays until the speaker leaves. */
 final class ClosingCard extends VBox {
@@ -19,26 +23,51 @@ final class ClosingCard extends VBox {
     setVisible(false);
   }
 
-  void show(Demo demo, DemoMetrics figures) {
-    Label title = new Label(demo.title().in(i18n.language()));
+  /** Shows one figure for each mechanism that the demonstration has used. */
+  void show(Demo demo, DemoMetrics figures, DemoTally tally) {
+    Label title = Labels.wrapping();
+    title.setText(demo.title().in(i18n.language()));
     title.setId("closing-title");
-    title.setWrapText(true);
-    StageFigure failovers = new StageFigure("closing-failovers", i18n);
-    failovers.showCount(
-        figures.failovers(), Text.of(PresentMsg.FIGURE_FAILOVERS, figures.failovers()));
-    StageFigure longest = new StageFigure("closing-longest", i18n);
-    longest.showTime(figures.longestMicros(), PresentMsg.FIGURE_LONGEST);
-    StageFigure written = new StageFigure("closing-written", i18n);
-    written.showWritten(figures.writes());
-    StageFigure lost = new StageFigure("closing-lost", i18n);
-    lost.showLost(figures.writes());
-    GridPane grid = new GridPane();
-    grid.getStyleClass().add("closing-figures");
-    grid.addRow(0, failovers, longest);
-    grid.addRow(1, written, lost);
-    Label line = new Label(i18n.text(PresentMsg.CLOSING_LINE));
-    line.getStyleClass().add("muted");
-    getChildren().setAll(title, grid, line);
+    HBox mechanisms = new HBox();
+    Long found = tally.foundAfterMicros();
+    if (found != null) {
+      add(mechanisms, "closing-found", PresentMsg.SELF_DETECTION)
+          .showTime(found, PresentMsg.FIGURE_FOUND);
+    }
+    if (figures.longestMicros() != null) {
+      add(mechanisms, "closing-longest", PresentMsg.FAILOVER)
+          .showTime(figures.longestMicros(), PresentMsg.FIGURE_LONGEST);
+    }
+    Double share = tally.criticalShare();
+    if (share != null) {
+      // Rounded down, so that 100 % means all.
+      add(mechanisms, "closing-critical", PresentMsg.DEGRADATION)
+          .show(
+              i18n.text(DegradationPanelMsg.PERCENT, Math.floor(100 * share)),
+              i18n.text(PresentMsg.FIGURE_CRITICAL));
+    }
+    mechanisms.getStyleClass().add("closing-figures");
+    Label writes = Labels.of(describe(figures.writes()));
+    writes.setId("closing-writes");
+    Label line =
+        Labels.of(
+            i18n.text(demo.isAuto() ? PresentMsg.CLOSING_AUTO : PresentMsg.CLOSING_LINE), "muted");
+    getChildren().setAll(title, mechanisms, writes, line);
     setVisible(true);
+  }
+
+  private StageFigure add(HBox row, String id, PresentMsg mechanism) {
+    StageFigure figure = new StageFigure(id, i18n);
+    row.getChildren().add(new VBox(Labels.of(i18n.text(mechanism), "closing-mechanism"), figure));
+    return figure;
+  }
+
+  private String describe(@Nullable WriteCount writes) {
+    if (writes == null) {
+      return "";
+    }
+    return writes.lost() == null
+        ? i18n.text(PresentMsg.CLOSING_WRITES_UNKNOWN, writes.written())
+        : i18n.text(PresentMsg.CLOSING_WRITES, writes.written(), writes.lost());
   }
 }

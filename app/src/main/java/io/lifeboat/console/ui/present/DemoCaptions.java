@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.present;
 
+import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoPresenter;
 import io.lifeboat.console.application.training.demo.DemoRun;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -17,17 +18,21 @@ final class DemoCaptions {
 
   /** The place in the demonstration, and whether the picture is a replay. */
   static String statusLine(DemoRun run, DemoPresenter pictures, I18n i18n) {
+    Demo demo = run.demo();
     String place =
-        run.number() <= 1
-            ? i18n.text(PresentMsg.DEMO_KEYS)
+        run.number() == 0
+            ? demo.title().in(i18n.language())
             : i18n.text(
                 PresentMsg.DEMO_PLACE,
-                run.demo().title().in(i18n.language()),
+                demo.title().in(i18n.language()),
                 run.number(),
-                run.demo().parts().size());
+                demo.parts().size());
     return place
         + describePlayback(run, pictures, i18n)
-        + (run.isPaused() ? i18n.text(PresentMsg.DEMO_PAUSED) : "");
+        + (run.isPaused() && demo.isAuto() ? i18n.text(PresentMsg.DEMO_PAUSED) : "")
+        + (run.number() == 1
+            ? i18n.text(demo.isAuto() ? PresentMsg.DEMO_KEYS_AUTO : PresentMsg.DEMO_KEYS)
+            : "");
   }
 
   private static String describePlayback(DemoRun run, DemoPresenter pictures, I18n i18n) {
@@ -39,6 +44,9 @@ final class DemoCaptions {
     }
     if (run.hasTimedOut()) {
       return i18n.text(PresentMsg.DEMO_MISSED);
+    }
+    if (run.isNextRequested()) {
+      return i18n.text(PresentMsg.DEMO_NEXT_FOLLOWS);
     }
     return run.isWaiting() ? i18n.text(PresentMsg.DEMO_WAITING) : "";
   }

@@ -9,34 +9,31 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoMetrics;
 import io.lifeboat.console.application.training.demo.DemoPresenter;
 import io.lifeboat.console.application.training.demo.DemoRun;
-import io.lifeboat.console.application.training.drill.DrillController;
-import io.lifeboat.console.ui.control.Lazy;
+import io.lifeboat.console.application.training.demo.StagePicture;
+import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
-import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.theme.Appearance;
-import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stage: full screen with large figures, one caption, a pointer and automatic demonstrations.
- * Leaving it restores the window.
+ * The stage: full screen with large figures, one caption, a pointer and demonstrations. Leaving it
+ * restores the window.
  */
 public final class Presentation {
-  private static final String CLUSTER = "cluster";
+  /** How long the closing card stays before a demonstration starts over. */
+  private static final long CARD_NANOS = 15_000_000_000L;
 
   private final Display display;
   private final I18n i18n;
@@ -44,30 +41,27 @@ public final class Presentation {
   private final PresentationHost host;
   private final Consumer<Command> submit;
   private final Consumer<String> say;
-  private final Runnable heal;
   private final CaptionBar caption = new CaptionBar();
   private final CaptionNavigator events = new CaptionNavigator();
-  private final Lazy<FigureColumn> figures;
+  private final StagePictures pictures;
   private final ClosingCard card;
   private final LaserPointer laser;
   private final SlowReplay replay;
   private RecentFacts facts = new RecentFacts();
   private @Nullable ActiveDemo demo;
-  private @Nullable Consumer<Demo> onOtherAlgorithm;
-  private String page = CLUSTER;
+  private Runnable startOver = () -> {};
+  private @Nullable Long endedNanos;
   private boolean asksAudience;
 
   /** The node that the audience had killed during a demonstration, which waits meanwhile. */
   private @Nullable NodeId victim;
 
-  private record ActiveDemo(DemoRun run, DemoPresenter pictures) {}
+  private record ActiveDemo(DemoRun run, DemoPresenter presenter) {}
 
   /**
    * Creates the mode, switched off.
    *
    * @param scene the window's scene, over which the pointer is drawn
-   * @param submit submits a demonstration's commands
-   * @param heal repairs the cluster when a demonstration is stopped early
    */
   public Presentation(
       Scene scene,
@@ -75,17 +69,15 @@ public final class Presentation {
       I18n i18n,
       Appearance look,
       PresentationHost host,
-      Consumer<Command> submit,
-      Consumer<String> say,
-      Runnable heal) {
+      Actions actions,
+      Consumer<String> say) {
     this.display = display;
     this.i18n = i18n;
     this.look = look;
     this.host = host;
-    this.submit = submit;
+    this.submit = actions::submit;
     this.say = say;
-    this.heal = heal;
-    figures = new Lazy<>(() -> new FigureColumn(i18n, look));
+    pictures = new StagePictures(host, actions, i18n, look);
     card = new ClosingCard(i18n);
     laser = new LaserPointer(scene);
     replay = new SlowReplay(display);
@@ -109,8 +101,22 @@ public final class Presentation {
     facts = recent;
   }
 
-  public void setOnOtherAlgorithm(Consumer<Demo> open) {
-    onOtherAlgorithm = open;
+  StagePictures pictures() {
+    return pictures;
+  }
+
+  /** Whether the stage is shown, and no form covers it. */
+  boolean acceptsKeys() {
+    return isActive() && !host.stage().isDisabled();
+  }
+
+  /** Whether the speaker may act. If a demonstration controls the cluster, says so. */
+  public boolean requireFreeStage() {
+    boolean isFree = demo == null || victim != null;
+    if (!isFree) {
+      say.accept(i18n.text(PresentMsg.DEMO_IN_CONTROL));
+    }
+    return isFree;
   }
 
   private boolean isActive() {
@@ -125,22 +131,13 @@ public final class Presentation {
     card.setVisible(false);
     host.stage().setBottom(on ? caption : null);
     if (on) {
-      showPage(CLUSTER);
+      pictures.select(StagePicture.RING);
       events.returnToLive();
-      if (demo == null) {
-        say.accept(i18n.text(PresentMsg.KEYS));
-      }
     } else {
-      stopDemo();
+      demo = null;
+      display.overrideShownState(null);
       host.stage().setRight(null);
     }
-  }
-
-  /** The other pages need the whole width. */
-  private void showPage(String id) {
-    page = id;
-    host.showPage(id);
-    host.stage().setRight(id.equals(CLUSTER) ? figures.get() : null);
   }
 
   public void toggleLaser() {
@@ -158,20 +155,26 @@ public final class Presentation {
     }
     if (demo == null) {
       events.step(display.shown(), by);
-    } else if (by > 0) {
+      return;
+    }
+    display.frozenProperty().set(false);
+    if (by > 0) {
       demo.run.skipToNext();
     } else {
       demo.run.goBack();
     }
   }
 
-  /** Pauses or resumes the demonstration. Returns false if there is none. */
+  /** Pauses or resumes a demonstration that advances by itself. Returns false if there is none. */
   public boolean togglePause() {
     ActiveDemo running = demo;
-    if (running != null && !asksAudience && !resume()) {
+    if (running == null || !running.run.demo().isAuto()) {
+      return false;
+    }
+    if (!asksAudience && !resume()) {
       running.run.setPaused(!running.run.isPaused());
     }
-    return running != null;
+    return true;
   }
 
   /** Ends a replay or the question to the audience. Returns false if there was neither. */
@@ -192,13 +195,12 @@ public final class Presentation {
   public void askAudience() {
     if (!isActive()) {
       say.accept(i18n.text(PresentMsg.AUDIENCE_OFF));
-    } else if (demo != null && !demo.run.canInterrupt(display.latest())) {
+    } else if (card.isVisible() || (demo != null && !demo.run.canInterrupt(display.latest()))) {
       say.accept(i18n.text(PresentMsg.AUDIENCE_LATER));
     } else {
       replay.stop();
-      card.setVisible(false);
       events.returnToLive();
-      showPage(CLUSTER);
+      pictures.select(StagePicture.RING);
       asksAudience = true;
       if (demo != null) {
         demo.run.setPaused(true);
@@ -235,14 +237,21 @@ public final class Presentation {
 
   /** Shows the last election in slow motion. A demonstration has its own replays. */
   public void replayInSlowMotion() {
-    if (demo != null && victim == null) {
+    if (!requireFreeStage()) {
       return;
     }
     if (replay.start(facts)) {
-      card.setVisible(false);
-      host.showPage(CLUSTER);
+      showRing();
     } else {
       say.accept(i18n.text(FrameMsg.REPLAY_NONE));
+    }
+  }
+
+  private void showRing() {
+    if (isActive()) {
+      pictures.select(StagePicture.RING);
+    } else {
+      host.showPicture(null);
     }
   }
 
@@ -253,14 +262,14 @@ public final class Presentation {
 
   /** Whether a slow-motion replay is running. */
   public boolean isReplaying() {
-    return replay.isRunning() || (demo != null && demo.pictures.slowdownFactor() > 0);
+    return replay.isRunning() || (demo != null && demo.presenter.slowdownFactor() > 0);
   }
 
   /** The playback speed of the displayed state. */
   public double playbackSpeed() {
     return demo == null || replay.isRunning()
         ? replay.playbackSpeed()
-        : demo.pictures.playbackSpeed();
+        : demo.presenter.playbackSpeed();
   }
 
   /** Whether the pointer's tail moves. */
@@ -274,7 +283,7 @@ public final class Presentation {
     if (replay.isRunning()) {
       replay.onFrame(nowNanos);
     } else if (demo != null) {
-      display.overrideShownState(demo.pictures.stateAt(display.latest(), nowNanos));
+      display.overrideShownState(demo.presenter.stateAt(display.latest(), nowNanos));
     }
   }
 
@@ -285,14 +294,15 @@ public final class Presentation {
       return;
     }
     ActiveDemo scripted = asksAudience || victim != null ? null : demo;
-    figures
-        .get()
-        .show(scripted == null ? DemoMetrics.of(shown, 0) : scripted.pictures.figures(), shown);
+    pictures.setInteractive(scripted == null);
+    pictures.show(shown);
     ClusterEvent held = events.pinnedEvent();
     if (scripted != null) {
       caption.show(
-          DemoCaptions.caption(scripted.run, scripted.pictures, i18n),
-          DemoCaptions.statusLine(scripted.run, scripted.pictures, i18n));
+          DemoCaptions.caption(scripted.run, scripted.presenter, i18n),
+          display.frozenProperty().get()
+              ? statusLine()
+              : DemoCaptions.statusLine(scripted.run, scripted.presenter, i18n));
     } else if (asksAudience) {
       caption.show(i18n.text(PresentMsg.AUDIENCE_ASKS), i18n.text(PresentMsg.AUDIENCE_HOW));
     } else if (held != null) {
@@ -315,72 +325,49 @@ public final class Presentation {
     if (display.frozenProperty().get()) {
       return i18n.text(UiMsg.FROZEN_MARK, display.lagMicros() / 1_000_000L);
     }
-    return victim == null ? "" : i18n.text(PresentMsg.AUDIENCE_RESUME, victim);
+    return victim == null
+        ? i18n.text(PresentMsg.KEYS)
+        : i18n.text(PresentMsg.AUDIENCE_RESUME, victim);
   }
 
   // Demonstrations
 
-  /** Starts a demonstration on the current cluster. */
-  public void startDemo(Demo wanted, long seed) {
-    stopDemo();
-    replay.stop();
-    card.setVisible(false);
+  /**
+   * Starts a demonstration on this window's cluster, which it leaves as its last part does.
+   *
+   * @param again called some time after the end of a demonstration that advances by itself
+   */
+  public void startDemo(Demo wanted, long seed, Runnable again) {
     DemoRun run = new DemoRun(wanted, seed);
     demo = new ActiveDemo(run, new DemoPresenter(run, facts));
-    display.frozenProperty().set(false);
+    startOver = again;
     display.presentingProperty().set(true);
-  }
-
-  /**
-   * Restores the settings that the demonstration changed. If it stopped early, also repairs the
-   * cluster.
-   */
-  private void stopDemo() {
-    ActiveDemo running = demo;
-    if (running == null) {
-      return;
-    }
-    boolean early = !running.run.isOver();
-    running.run.undoCommands(display.latest()).forEach(submit);
-    demo = null;
-    victim = null;
-    display.overrideShownState(null);
-    if (early) {
-      heal.run();
-      say.accept(i18n.text(PresentMsg.DEMO_OVER));
-    } else {
-      showPage(CLUSTER);
-      card.show(running.run.demo(), running.pictures.figures());
-    }
   }
 
   /** Runs the demonstration's next step when due, even while the window is hidden. */
   public void advanceDemo(long now) {
-    if (demo == null) {
+    ActiveDemo running = demo;
+    if (running == null) {
       return;
     }
-    DemoRun run = demo.run;
+    DemoRun run = running.run;
     run.next(display.latest(), now).forEach(submit);
+    running.presenter.observe(display.latest());
     if (run.isOver()) {
-      stopDemo();
-    } else if (!asksAudience && victim == null && !run.part().show().equals(page)) {
-      showPage(run.part().show());
+      showEnd(running, now);
+    } else if (!asksAudience && victim == null && run.part().show() != pictures.picture()) {
+      pictures.select(run.part().show());
     }
   }
 
-  public List<PaletteEntry> paletteEntries() {
-    return BuiltInDemos.NAMES.stream().map(BuiltInDemos::load).map(this::entry).toList();
-  }
-
-  private PaletteEntry entry(Demo each) {
-    String name =
-        i18n.text(PresentMsg.DEMO_BEGIN, each.title().in(i18n.language()), each.minutes());
-    Consumer<Demo> elsewhere = onOtherAlgorithm;
-    if (each.algorithm() != display.latest().run().algorithm()) {
-      return new PaletteEntry(
-          name, "", "", elsewhere != null, () -> Objects.requireNonNull(elsewhere).accept(each));
+  private void showEnd(ActiveDemo ended, long now) {
+    Demo played = ended.run.demo();
+    if (endedNanos == null) {
+      endedNanos = now;
+      card.show(played, DemoMetrics.of(display.latest()), ended.presenter.tally());
+    } else if (played.isAuto() && !ended.run.isPaused() && now - endedNanos > CARD_NANOS) {
+      demo = null;
+      startOver.run();
     }
-    return new PaletteEntry(
-        name, "", "", true, () -> startDemo(each, DrillController.randomSeed()));
   }
 }

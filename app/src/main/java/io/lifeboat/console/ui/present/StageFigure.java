@@ -25,7 +25,7 @@ final class StageFigure extends Figure {
     show(micros == null ? NONE : DurationFormatter.of(micros, i18n), Text.of(name));
   }
 
-  void showCount(long count, Text name) {
+  private void showCount(long count, Text name) {
     show(i18n.number((double) count, 0), name);
   }
 

@@ -44,7 +44,7 @@ final class ReplicaColumn extends Card {
   private final List<Label> cells = new ArrayList<>();
   private Supplier<ActionItem> action;
 
-  ReplicaColumn(NodeId node, Actions actions, I18n i18n) {
+  ReplicaColumn(NodeId node, int rows, Actions actions, I18n i18n) {
     this.node = node;
     this.actions = actions;
     this.i18n = i18n;
@@ -63,7 +63,7 @@ final class ReplicaColumn extends Card {
     getChildren()
         .addAll(
             title, row("checksum-row", checksum), row("files-row", files), row("action-row", mend));
-    for (int i = 0; i < KeyRows.MAX_ROWS; i++) {
+    for (int i = 0; i < rows; i++) {
       cells.add(cell("value-" + node + "-" + i));
     }
     getChildren().addAll(cells);

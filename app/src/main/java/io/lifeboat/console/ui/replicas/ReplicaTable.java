@@ -41,7 +41,8 @@ final class ReplicaTable extends VBox {
   private List<ReplicaColumn> columns = List.of();
   private @Nullable KeyRows shownRows;
 
-  ReplicaTable(Actions actions, I18n i18n, Runnable redraw, Consumer<String> onKeyClicked) {
+  ReplicaTable(
+      int rows, Actions actions, I18n i18n, Runnable redraw, Consumer<String> onKeyClicked) {
     this.actions = actions;
     this.i18n = i18n;
     search.setId("find-key");
@@ -62,7 +63,7 @@ final class ReplicaTable extends VBox {
             ReplicaColumn.row("checksum-row", checksum),
             ReplicaColumn.row("files-row", Labels.bound(i18n.bind(ReplicasMsg.FILES), "kit-title")),
             ReplicaColumn.row("action-row", search));
-    for (int i = 0; i < KeyRows.MAX_ROWS; i++) {
+    for (int i = 0; i < rows; i++) {
       Label key = ReplicaColumn.cell("key-" + i);
       key.setOnMouseClicked(e -> onKeyClicked.accept(key.getText()));
       keys.add(key);
@@ -78,7 +79,8 @@ final class ReplicaTable extends VBox {
   void show(ConsoleState state, List<ColumnHead> heads) {
     List<NodeId> nodes = heads.stream().map(ColumnHead::node).toList();
     if (!nodes.equals(columns.stream().map(ReplicaColumn::node).toList())) {
-      columns = nodes.stream().map(node -> new ReplicaColumn(node, actions, i18n)).toList();
+      columns =
+          nodes.stream().map(node -> new ReplicaColumn(node, keys.size(), actions, i18n)).toList();
       table.getChildren().setAll(columns);
       table.getChildren().addFirst(names);
       shownRows = null;

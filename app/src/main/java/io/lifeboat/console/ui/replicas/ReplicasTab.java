@@ -17,24 +17,21 @@ import javafx.scene.layout.Priority;
  * The picture of self-detection: the replicas side by side, and the means to try and to break them.
  */
 public final class ReplicasTab extends BorderPane {
-  private final Display display;
   private final ReplicaTable table;
   private final TryCard tryIt;
   private final BreakCard breakIt;
-  private final HBox cards;
 
   public ReplicasTab(Display display, Actions actions, I18n i18n) {
-    this.display = display;
     setId("replicas");
     Runnable redraw = () -> show(display.shown());
 
     tryIt = new TryCard(actions, i18n, redraw);
-    table = new ReplicaTable(actions, i18n, redraw, tryIt::setKey);
+    table = new ReplicaTable(KeyRows.MAX_ROWS, actions, i18n, redraw, tryIt::setKey);
     breakIt = new BreakCard(display, actions, i18n);
     ScrollPane scroll = new LiveScrollPane(table);
     scroll.setFitToWidth(true);
     scroll.setFitToHeight(true);
-    cards = new HBox(tryIt, breakIt);
+    HBox cards = new HBox(tryIt, breakIt);
     cards.getStyleClass().add("replica-cards");
     cards.getChildren().forEach(card -> HBox.setHgrow(card, Priority.ALWAYS));
     setCenter(scroll);
@@ -47,7 +44,6 @@ public final class ReplicasTab extends BorderPane {
     List<ColumnHead> heads = ColumnHead.all(state);
     List<NodeId> members = heads.stream().map(ColumnHead::node).toList();
     table.show(state, heads);
-    Labels.setShown(cards, !display.presentingProperty().get());
     Labels.setShown(breakIt, !state.ledger().hidden());
     tryIt.show(state, members);
     breakIt.show(state, members);

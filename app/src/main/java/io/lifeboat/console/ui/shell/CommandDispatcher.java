@@ -14,6 +14,7 @@ import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.keys.ShellCommand;
 import io.lifeboat.console.ui.keys.WindowKeyHandler;
 import io.lifeboat.console.ui.present.Presentation;
+import io.lifeboat.console.ui.present.StageKeys;
 import io.lifeboat.console.ui.status.HealingController;
 import io.lifeboat.console.ui.theme.Appearance;
 import java.util.Set;
@@ -44,6 +45,7 @@ final class CommandDispatcher {
       HealingController healing,
       ReplayCoordinator replay,
       Presentation presentation,
+      StageMenu stageMenu,
       WindowRoleController user) {}
 
   /** Listens to the keys of the window. */
@@ -57,7 +59,12 @@ final class CommandDispatcher {
             this::run,
             this::injectByKey,
             this::handleEscape,
-            parts.presentation::step);
+            new StageKeys(
+                parts.presentation,
+                parts.display,
+                parts.actions::submit,
+                text -> showMessage(parts.i18n.text(text)),
+                () -> run(ShellCommand.HEAL_ALL)));
     keys.listenTo(parts.scene);
     parts.panels.registry().setOnDetach(keys::listenTo);
   }
@@ -90,8 +97,12 @@ final class CommandDispatcher {
       case GLOSSARY -> parts.overlays.toggleGlossary();
       case TOUR -> startTour();
       case PALETTE -> parts.overlays.palette().open();
-      case HEAL_ALL -> parts.healing.start("");
-      case PRESENTATION -> toggle(parts.display.presentingProperty());
+      case HEAL_ALL -> {
+        if (parts.presentation.requireFreeStage()) {
+          parts.healing.start("");
+        }
+      }
+      case PRESENTATION -> parts.stageMenu.toggle();
       case LASER -> parts.presentation.toggleLaser();
       case AUDIENCE -> parts.presentation.askAudience();
       case REPLAY_SLOWLY -> parts.presentation.replayInSlowMotion();
@@ -119,10 +130,10 @@ final class CommandDispatcher {
 
   /** Injects the fault bound to a single key, if the user has enabled such keys. */
   void injectByKey(Command command) {
-    if (parts.display.presentingProperty().get()) {
-      parts.actions.submit(command);
-    } else {
+    if (!parts.display.presentingProperty().get()) {
       showMessage(parts.i18n.text(UiMsg.SINGLE_KEY_OFF, Actions.name(command)));
+    } else if (parts.presentation.requireFreeStage()) {
+      parts.actions.submit(command);
     }
   }
 

@@ -82,6 +82,7 @@ public final class ConsoleWindow {
   private final WorkspaceLayout arrangement;
   private final WindowRoleController user;
   private final Overlays overlays;
+  private final StageMenu stageMenu;
   private final CommandDispatcher commands;
   private final FrameLoop frames;
   private final StackPane root = new StackPane();
@@ -157,16 +158,7 @@ public final class ConsoleWindow {
             all,
             display,
             look);
-    presentation =
-        new Presentation(
-            scene,
-            display,
-            i18n,
-            look,
-            body,
-            actions::submit,
-            this::showMessage,
-            () -> healing.start(""));
+    presentation = new Presentation(scene, display, i18n, look, body, actions, this::showMessage);
     user =
         new WindowRoleController(
             i18n, look, panels, side, status, display, body::showAbovePage, this::showMessage);
@@ -179,6 +171,7 @@ public final class ConsoleWindow {
             panels.registry()::describe,
             paletteEntries(alarmActions)::entries,
             this::openForTour);
+    stageMenu = new StageMenu(display, overlays, i18n, files);
     actions.setOnDataLoss(this::askBeforeDataLoss);
     panels.events().setOnGlossaryLookup(overlays.glossary()::open);
     commands =
@@ -197,6 +190,7 @@ public final class ConsoleWindow {
                 healing,
                 replay,
                 presentation,
+                stageMenu,
                 user));
     frames =
         new FrameLoop(
@@ -234,7 +228,7 @@ public final class ConsoleWindow {
             panels.registry()::paletteEntries,
             () -> user.role().canInjectFaults() ? faults.entries() : List.of(),
             panels::pageEntries,
-            () -> user.role().canRunDemos() ? presentation.paletteEntries() : List.of(),
+            () -> stageMenu.entries(),
             this::clusterEntries,
             replay::entries,
             user::entries,
@@ -331,7 +325,7 @@ public final class ConsoleWindow {
   /**
    * Lets the user put another cluster into this window.
    *
-   * @param demonstrate opens a separate cluster for a demonstration of the other algorithm
+   * @param demonstrate opens a separate cluster for a demonstration
    */
   public void enableClusterSwitching(
       Consumer<NewClusterSettings> start, Consumer<Demo> demonstrate) {
@@ -352,7 +346,7 @@ public final class ConsoleWindow {
           form.focus();
         };
     footer.addNewClusterLink(newCluster);
-    presentation.setOnOtherAlgorithm(demonstrate);
+    stageMenu.setOnDemonstrate(demonstrate);
   }
 
   private List<PaletteEntry> clusterEntries() {
@@ -365,10 +359,16 @@ public final class ConsoleWindow {
    * Starts a demonstration.
    *
    * @param afterwards called when the user leaves the presentation mode
+   * @param again starts it over, if it advances by itself
    */
-  public void startDemo(Demo demo, Runnable afterwards) {
-    presentation.startDemo(demo, DrillController.randomSeed());
+  public void startDemo(Demo demo, Runnable afterwards, Runnable again) {
+    presentation.startDemo(demo, DrillController.randomSeed(), again);
     display.presentingProperty().addListener((o, was, is) -> afterwards.run());
+  }
+
+  /** Asks what to show on the stage. */
+  public void openStageChooser() {
+    stageMenu.toggle();
   }
 
   /** Adds the page of recordings, which is created when it is first shown. */
@@ -518,7 +518,7 @@ public final class ConsoleWindow {
     status.show(shown, headline, presentation.replayIndicator(), now);
     presentation.show(shown, headline, now);
     footer.show(shown);
-    overlays.tour().show(display.latest(), display.selected());
+    overlays.tour().show(display.latest());
     side.show(shown);
     user.show();
     panels.show(shown, now, frames.hasRecentEvent(now), frames.shouldSkipCostlyPanels());
@@ -547,16 +547,10 @@ public final class ConsoleWindow {
   /** Opens the panel that a tour step describes. */
   private void openForTour(Tour now) {
     switch (now.step()) {
-      case WELCOME, QUESTIONS, DONE -> {}
-      case SELECT_LEADER -> open(ConsolePanels.CLUSTER);
-      case KILL -> open(SideTabs.NODE);
-      case RESTORE -> {
-        if (now.killed() != null) {
-          display.selectedProperty().set(now.killed());
-        }
-        open(SideTabs.NODE);
-      }
-      case WATCH, WHY -> open(ConsolePanels.CLUSTER);
+      case DAMAGE, KILL, ELECTED, RESTART, OVERLOAD -> open(ConsolePanels.CLUSTER);
+      case REPAIR -> open("replicas");
+      case SHED -> open("traffic");
+      case WELCOME, REPAIRED, DONE -> {}
     }
   }
 

@@ -17,6 +17,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
+import org.jspecify.annotations.Nullable;
 
 /** Lays out a window: the rail, the status band, the page with its panels, and the footer. */
 final class WindowBody extends BorderPane implements PresentationHost {
@@ -28,11 +29,11 @@ final class WindowBody extends BorderPane implements PresentationHost {
 
   private static final PseudoClass WIDE = PseudoClass.getPseudoClass("wide");
   private static final PseudoClass FROZEN = PseudoClass.getPseudoClass("frozen");
-  private static final PseudoClass PRESENTED = PseudoClass.getPseudoClass("presented");
 
   private final Panels panels;
   private final WorkspaceLayout arrangement;
   private final VBox head;
+  private final StackPane page;
   private final BorderPane stage;
   private final List<Node> chrome;
 
@@ -56,7 +57,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
     setId("console");
     getStyleClass().add("console");
     head = new VBox(parts.band);
-    StackPane page = new StackPane(arrangement.pane(), parts.advice);
+    page = new StackPane(arrangement.pane(), parts.advice);
     page.setMinSize(0, 0);
     stage = new BorderPane(page);
     stage.setMinSize(0, 0);
@@ -87,7 +88,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
   @Override
   public void setPresenting(boolean on) {
     arrangement.setPresenting(on);
-    arrangement.pane().pseudoClassStateChanged(PRESENTED, on);
+    stage.setCenter(page);
     for (Node part : chrome) {
       Labels.setShown(part, !on);
     }
@@ -97,10 +98,10 @@ final class WindowBody extends BorderPane implements PresentationHost {
   }
 
   @Override
-  public void showPage(String id) {
-    panels.select(id);
-    if (!id.equals(ConsolePanels.CLUSTER)) {
-      // Otherwise the first control of the page would get the focus, and with it the keys.
+  public void showPicture(@Nullable Node picture) {
+    panels.select(ConsolePanels.CLUSTER);
+    stage.setCenter(picture == null ? page : picture);
+    if (picture != null) {
       stage.requestFocus();
     }
   }

@@ -1,9 +1,9 @@
 package io.lifeboat.console.ui.tour;
 
 import io.lifeboat.cluster.model.Failover;
-import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.tour.Tour;
 import io.lifeboat.console.application.training.tour.Tour.Step;
@@ -11,6 +11,7 @@ import io.lifeboat.console.ui.control.DurationFormatter;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.TourMsg;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.geometry.Bounds;
 import javafx.geometry.Pos;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TourView extends Pane {
   private static final double GAP = 30;
-  private static final double WIDTH = 520;
+  private static final double WIDTH = 440;
   private static final double MARGIN = 4;
 
   private final I18n i18n;
@@ -42,10 +43,12 @@ public final class TourView extends Pane {
   private final Button back = new Button();
   private final Button next = new Button();
   private final Button skip = new Button();
+  private final Button skipPart = new Button();
   private final VBox callout;
   private @Nullable Runnable drill;
   private @Nullable Tour tour;
   private @Nullable String target;
+  private ConsoleState latest = ConsoleState.BLANK;
 
   /**
    * Creates a tour that has not started.
@@ -76,9 +79,13 @@ public final class TourView extends Pane {
     skip.setId("tour-skip");
     skip.getStyleClass().addAll("flat", "small");
     skip.setOnAction(e -> stop());
+    skipPart.setId("tour-skip-part");
+    skipPart.getStyleClass().addAll("flat", "small");
+    skipPart.textProperty().bind(i18n.bind(TourMsg.SKIP_PART));
+    skipPart.setOnAction(e -> advance());
     Region gap = new Region();
     HBox.setHgrow(gap, javafx.scene.layout.Priority.ALWAYS);
-    HBox buttons = new HBox(6, skip, gap, back, next);
+    HBox buttons = new HBox(6, skip, skipPart, gap, back, next);
     buttons.setAlignment(Pos.CENTER_LEFT);
     callout = new VBox(8, title, words, buttons);
     callout.setId("tour-callout");
@@ -96,6 +103,7 @@ public final class TourView extends Pane {
 
   /** Starts from the first step. */
   public void start(ConsoleState state) {
+    latest = state;
     setVisible(true);
     goToStep(Tour.start(state));
   }
@@ -121,7 +129,7 @@ public final class TourView extends Pane {
         drill.run();
       }
     } else {
-      goToStep(now.markRead());
+      goToStep(now.skip(latest));
     }
   }
 
@@ -134,34 +142,31 @@ public final class TourView extends Pane {
   }
 
   /** Advances the tour and tracks its target. Called ten times a second. */
-  public void show(ConsoleState state, @Nullable NodeId selected) {
+  public void show(ConsoleState state) {
+    latest = state;
     Tour now = tour;
     if (now == null) {
       return;
     }
-    goToStep(now.next(state, selected));
+    goToStep(now.next(state));
     now = tour == null ? now : tour;
     Step step = now.step();
     // The first card names the number of nodes.
     callout.setVisible(!state.nodes().isEmpty());
     title.setText(i18n.text(TourMsg.TITLE, step.ordinal() + 1, Step.values().length));
     words.setText(i18n.text(text(now, state)));
-    next.setText(
-        i18n.text(
-            switch (step) {
-              case DONE -> drill == null ? TourMsg.CLOSE : TourMsg.DRILL;
-              case WHY -> TourMsg.READ;
-              default -> TourMsg.NEXT;
-            }));
+    TourMsg last = drill == null ? TourMsg.CLOSE : TourMsg.DRILL;
+    next.setText(i18n.text(step == Step.DONE ? last : TourMsg.NEXT));
     if (!step.isReadingStep() && next.isFocused()) {
-      // Hiding a focused button would move the focus to a node.
+      // Disabling a focused button would move the focus to a node.
       callout.requestFocus();
     }
-    Labels.setShown(next, step.isReadingStep());
-    Labels.setShown(back, step != Step.WELCOME && step.ordinal() <= Step.KILL.ordinal());
+    next.setDisable(!step.isReadingStep());
+    skipPart.setVisible(!step.isReadingStep());
+    back.setVisible(!now.back().equals(now));
     skip.setText(i18n.text(step == Step.DONE ? TourMsg.CLOSE : TourMsg.SKIP));
     skip.setVisible(step != Step.DONE || drill != null);
-    target = targetId(now, state, selected);
+    target = targetId(now, state);
     positionCallout(target);
   }
 
@@ -174,7 +179,7 @@ public final class TourView extends Pane {
    */
   public boolean handleEnterKey(@Nullable Node focused) {
     Tour now = tour;
-    if (now == null || back.isFocused() || skip.isFocused()) {
+    if (now == null || back.isFocused() || skip.isFocused() || skipPart.isFocused()) {
       return false;
     }
     if (now.step().isReadingStep()) {
@@ -193,30 +198,38 @@ public final class TourView extends Pane {
     return false;
   }
 
-  private Text text(Tour now, ConsoleState state) {
-    Object killed = now.killed() == null ? "?" : now.killed();
-    NodeId leader = state.service().leader();
+  private static Text text(Tour now, ConsoleState state) {
+    Optional<DamageProgress> damage = now.damage(state);
+    Object damaged = damage.<Object>map(each -> each.damage().node()).orElse("?");
+    Optional<Failover> failover = now.failover(state);
+    Object killed = failover.<Object>map(Failover::lost).orElse("?");
     return switch (now.step()) {
       case WELCOME -> Text.of(TourMsg.WELCOME, memberCount(state));
-      case QUESTIONS -> Text.of(TourMsg.QUESTIONS);
-      case SELECT_LEADER ->
-          leader == null
-              ? Text.of(TourMsg.SELECT_NO_LEADER)
-              : Text.of(TourMsg.SELECT_LEADER, leader.number());
-      case KILL ->
-          leader == null ? Text.of(TourMsg.SELECT_NO_LEADER) : Text.of(TourMsg.KILL, leader);
-      case WATCH -> watchStepText(killed, state);
-      case WHY ->
-          now.failover(state)
-              .map(failover -> explanationText(failover, state))
-              .orElseGet(() -> watchStepText(killed, state));
-      case RESTORE -> Text.of(TourMsg.RESTORE, killed);
+      case DAMAGE -> Text.of(TourMsg.DAMAGE);
+      case REPAIR ->
+          Text.of(
+              damage.map(DamageProgress::foundMicros).isPresent()
+                  ? TourMsg.REPAIR
+                  : TourMsg.SEARCHING,
+              damaged);
+      case REPAIRED -> Text.of(TourMsg.REPAIRED, damaged);
+      case KILL -> Text.of(TourMsg.KILL);
+      case ELECTED ->
+          failover
+              .filter(each -> each.firstClientSuccessMs() != null)
+              .map(each -> explanationText(each, state))
+              .orElseGet(
+                  () ->
+                      Text.of(
+                          TourMsg.WATCH,
+                          killed,
+                          Quorum.of(memberCount(state)),
+                          memberCount(state)));
+      case RESTART -> Text.of(TourMsg.RESTORE, killed);
+      case OVERLOAD -> Text.of(TourMsg.OVERLOAD);
+      case SHED -> Text.of(TourMsg.SHED);
       case DONE -> Text.of(TourMsg.DONE);
     };
-  }
-
-  private static Text watchStepText(Object killed, ConsoleState state) {
-    return Text.of(TourMsg.WATCH, killed, Quorum.of(memberCount(state)), memberCount(state));
   }
 
   /** At least 1, because no nodes are known before the first fact. */
@@ -238,21 +251,16 @@ public final class TourView extends Pane {
   }
 
   /** The id of the step's target, or null for the whole window. */
-  private static @Nullable String targetId(
-      Tour now, ConsoleState state, @Nullable NodeId selected) {
-    NodeId leader = state.service().leader();
+  private static @Nullable String targetId(Tour now, ConsoleState state) {
     return switch (now.step()) {
-      case WELCOME, DONE -> null;
-      case QUESTIONS -> "status-band";
-      case SELECT_LEADER -> leader == null ? "status-leader" : "node-" + leader;
-      case KILL -> "action-kill";
-      case WATCH -> "overview";
-      case WHY -> "status-sentence";
-      // The button starts the selected node, so point to the killed node until it is selected.
-      case RESTORE ->
-          now.killed() == null || now.killed().equals(selected)
-              ? "action-start"
-              : "node-" + now.killed();
+      case WELCOME -> "status-band";
+      case DAMAGE -> "quick-damage-data";
+      case REPAIR -> now.damage(state).map(each -> "mend-" + each.damage().node()).orElse(null);
+      case KILL -> "quick-kill-leader";
+      case ELECTED -> "status-sentence";
+      case OVERLOAD -> "quick-overload";
+      case RESTART, SHED -> "heal-all";
+      case REPAIRED, DONE -> null;
     };
   }
 
@@ -265,9 +273,9 @@ public final class TourView extends Pane {
     frame.setVisible(target != null);
     double width = Math.min(WIDTH * scale(), getWidth() - 2 * GAP);
     double height = callout.prefHeight(width);
-    // In this corner it covers neither the ring, the logs nor a node's actions, and Next never
-    // moves.
-    callout.resizeRelocate(GAP, Math.max(0, getHeight() - height - GAP), width, height);
+    // In this corner it covers neither the ring nor the strip of faults, and Next never moves.
+    callout.resizeRelocate(
+        getWidth() - width - GAP, Math.max(0, getHeight() - height - GAP), width, height);
     if (target == null) {
       return;
     }

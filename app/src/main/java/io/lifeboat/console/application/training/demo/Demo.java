@@ -1,72 +1,60 @@
 package io.lifeboat.console.application.training.demo;
 
-import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.training.drill.BilingualText;
-import io.lifeboat.console.application.training.drill.Drill;
 import java.util.List;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A demonstration: a sequence of captions, actions and conditions.
+ * A demonstration: a sequence of captions, steps and conditions.
  *
- * @param minutes the approximate duration if Continue is never pressed
- * @param setting the drill whose cluster it needs, or null
+ * @param minutes the approximate duration if it advances by itself
+ * @param cluster creates the configuration of its cluster from a seed
+ * @param isAuto whether it advances by itself and starts over, instead of waiting for the clicker
  */
 public record Demo(
     String id,
     BilingualText title,
     int minutes,
     List<Part> parts,
-    Algorithm algorithm,
-    @Nullable Drill setting) {
-  /** The pages and tabs that a part can show. The last two are the names in older files. */
-  public static final List<String> PAGES =
-      List.of(
-          "cluster",
-          "replicas",
-          "files",
-          "log",
-          "backups",
-          "lab",
-          "links",
-          "traffic",
-          "decisions",
-          "details",
-          "degradation",
-          "security",
-          "detection",
-          "logs");
-
-  /** A demonstration for any cluster of this algorithm. */
-  public Demo(String id, BilingualText title, int minutes, List<Part> parts, Algorithm algorithm) {
-    this(id, title, minutes, parts, algorithm, null);
-  }
+    LongFunction<ClusterConfig> cluster,
+    boolean isAuto) {
 
   public Demo {
     parts = List.copyOf(parts);
   }
 
+  public Demo withAuto(boolean auto) {
+    return new Demo(id, title, minutes, parts, cluster, auto);
+  }
+
   /**
-   * One caption with its actions.
+   * One caption with its steps.
    *
-   * @param show the panel that is brought up
-   * @param actions what is done when it starts
-   * @param until the condition to wait for after the actions, before the pause starts
-   * @param atMostMs the timeout for the condition, after which the audience is notified
-   * @param restMs how long it stays before the next part starts automatically
+   * @param steps with their times counted from the start of the part
+   * @param until the condition to wait for after the steps
+   * @param atMostMs the timeout after the last step's time, after which the audience is notified
+   * @param restMs how long it then stays if the demonstration advances by itself
    * @param again which moment of the last failover is replayed instead of the live view, or null
+   * @param inRealTime whether a timed fault ends it after {@code restMs}, whatever the speaker does
    */
   public record Part(
       BilingualText say,
-      String show,
-      List<StepAction> actions,
+      StagePicture show,
+      List<Step> steps,
       Condition until,
       long atMostMs,
       long restMs,
-      @Nullable ReplayPoint again) {
+      @Nullable ReplayPoint again,
+      boolean inRealTime) {
     public Part {
-      actions = List.copyOf(actions);
+      steps = List.copyOf(steps);
+    }
+
+    public long lastStepMs() {
+      return steps.isEmpty() ? 0 : steps.getLast().atMs();
     }
   }
 

@@ -8,7 +8,7 @@ import io.lifeboat.cluster.command.SwitchCommand.SetTolerance;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.CommandService;
@@ -17,9 +17,7 @@ import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.training.drill.StepExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 
 /**
@@ -28,9 +26,8 @@ import java.util.Queue;
  */
 final class DemoActions {
   private final long seed;
-  private final Queue<StepAction> due = new ArrayDeque<>();
+  private final Queue<Step> due = new ArrayDeque<>();
   private final List<PendingCommand> given = new ArrayList<>();
-  private final Map<Object, Command> undoing = new LinkedHashMap<>();
   private StepExecutor.ResolvedRoles memory = new StepExecutor.ResolvedRoles(List.of());
   private int part;
 
@@ -50,16 +47,11 @@ final class DemoActions {
     }
   }
 
-  /** Appends a part's actions to the queue. */
-  void enqueue(int number, List<StepAction> actions) {
+  /** Appends a part's steps to the queue. */
+  void enqueue(int number, List<Step> steps) {
     part = number;
     memory = new StepExecutor.ResolvedRoles(List.of());
-    due.addAll(actions);
-  }
-
-  /** Whether all commands have been submitted. */
-  boolean areAllSubmitted() {
-    return due.isEmpty();
+    due.addAll(steps);
   }
 
   /** Whether all commands have finished. */
@@ -74,15 +66,16 @@ final class DemoActions {
   }
 
   /** The commands to submit now; empty while one is running. */
-  List<Command> next(ConsoleState state) {
+  List<Command> next(ConsoleState state, long passedMs) {
     given.removeIf(each -> each.hasEnded(state));
     List<Command> now = new ArrayList<>();
     while (given.isEmpty() && now.isEmpty() && !due.isEmpty()) {
-      StepExecutor doer = createExecutor(state);
-      if (!doer.isReady(due.element())) {
+      StepExecutor executor = createExecutor(state);
+      StepAction action = due.element().action();
+      if (passedMs < due.element().atMs() || !executor.isReady(action)) {
         break;
       }
-      List<Command> commands = doer.commandsFor(due.element(), memory).commands();
+      List<Command> commands = executor.commandsFor(action, memory).commands();
       if (state.areFaultsLocked()
           && commands.stream().anyMatch(NemesisCommand.Inject.class::isInstance)) {
         break;
@@ -95,7 +88,6 @@ final class DemoActions {
     }
     for (Command command : now) {
       given.add(new PendingCommand(command, state.nowMicros()));
-      recordUndo(command, state);
     }
     return now;
   }
@@ -112,63 +104,33 @@ final class DemoActions {
     };
   }
 
-  private void recordUndo(Command command, ConsoleState state) {
-    switch (command) {
-      case SetWorkload _ -> undoing.putIfAbsent("load", new SetWorkload(state.workload()));
-      case SetSwitch c -> undoing.putIfAbsent(c.name(), new SetSwitch(c.name(), !c.on()));
-      case SetTolerance _ -> {
-        ToleranceLevel was = state.degradation().tolerance();
-        if (was != null) {
-          undoing.putIfAbsent("tolerance", new SetTolerance(was));
-        }
-      }
-      default -> {
-        // The parts revert their own faults.
-      }
-    }
-  }
-
-  /**
-   * The commands that restore load, switches and tolerance. While a command is running the state
-   * may be stale, so all are returned.
-   */
-  List<Command> undoCommands(ConsoleState state) {
-    List<Command> all =
-        new ArrayList<>(
-            undoing.values().stream()
-                .filter(each -> !given.isEmpty() || !isNoOp(each, state))
-                .toList());
-    undoing.clear();
-    return List.copyOf(all.reversed());
-  }
-
   /** Resolves roles from this state. */
   private StepExecutor createExecutor(ConsoleState state) {
-    StepExecutor doer = new StepExecutor(seed + part);
+    StepExecutor executor = new StepExecutor(seed + part);
     List<NodeId> nodes = state.nodes().stream().map(NodeView::node).toList();
     feed(
-        doer,
+        executor,
         new Fact.ClusterStarting(
             nodes, state.electionTimeoutMs(), state.heartbeatMs(), state.flushOnCommit(), seed));
     for (NodeView node : state.nodes()) {
       switch (node.status()) {
-        case RUNNING -> feed(doer, new Fact.NodeStarted(node.node(), 0, 0));
-        case FROZEN -> feed(doer, new Fact.NodeFrozen(node.node()));
-        case KILLED -> feed(doer, new Fact.NodeKilled(node.node()));
-        case STOPPED -> feed(doer, new Fact.NodeStopped(node.node()));
-        case QUARANTINED -> feed(doer, new Fact.NodeQuarantined(node.node(), Phrase.EMPTY));
+        case RUNNING -> feed(executor, new Fact.NodeStarted(node.node(), 0, 0));
+        case FROZEN -> feed(executor, new Fact.NodeFrozen(node.node()));
+        case KILLED -> feed(executor, new Fact.NodeKilled(node.node()));
+        case STOPPED -> feed(executor, new Fact.NodeStopped(node.node()));
+        case QUARANTINED -> feed(executor, new Fact.NodeQuarantined(node.node(), Phrase.EMPTY));
         case NEW, STARTING, REMOVED -> {}
       }
     }
     NodeId leader = state.service().leader();
     if (leader != null) {
-      feed(doer, new Fact.LeaderElected(leader, state.service().term()));
-      feed(doer, new Fact.LeaderReady(leader, state.service().term(), 1));
+      feed(executor, new Fact.LeaderElected(leader, state.service().term()));
+      feed(executor, new Fact.LeaderReady(leader, state.service().term(), 1));
     }
-    return doer;
+    return executor;
   }
 
-  private static void feed(StepExecutor doer, Fact fact) {
-    doer.accept(new FactRecord(1, 0, FactRecord.CONDUCTOR, null, fact));
+  private static void feed(StepExecutor executor, Fact fact) {
+    executor.accept(new FactRecord(1, 0, FactRecord.CONDUCTOR, null, fact));
   }
 }

@@ -16,15 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param writes null before the first write
  */
 public record DemoMetrics(
-    @Nullable Long leaderlessMicros,
-    @Nullable Long longestMicros,
-    int failovers,
-    @Nullable WriteCount writes) {
+    @Nullable Long leaderlessMicros, @Nullable Long longestMicros, @Nullable WriteCount writes) {
 
-  /** The figures of this state, with the failovers from this time on. */
-  public static DemoMetrics of(ConsoleState state, long sinceMicros) {
-    List<Failover> all =
-        state.failovers().stream().filter(each -> each.startedAtMicros() >= sinceMicros).toList();
+  public static DemoMetrics of(ConsoleState state) {
+    List<Failover> all = state.failovers();
     List<Long> lengths = new ArrayList<>();
     for (Failover each : all) {
       Double elected = each.electedMs();
@@ -37,7 +32,6 @@ public record DemoMetrics(
     return new DemoMetrics(
         lengths.isEmpty() ? null : lengths.getLast(),
         lengths.stream().max(Long::compare).orElse(null),
-        all.size(),
         WriteCount.of(state).orElse(null));
   }
 }

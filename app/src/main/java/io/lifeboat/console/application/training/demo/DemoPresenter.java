@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.text.Language;
 import java.util.HashMap;
@@ -22,13 +23,12 @@ public final class DemoPresenter {
 
   private final DemoRun run;
   private final RecentFacts facts;
+  private final DemoTally tally = new DemoTally();
   private final Map<Integer, ConsoleState> left = new HashMap<>();
   private final Map<Integer, SlowMotion> again = new HashMap<>();
   private ConsoleState latest = ConsoleState.BLANK;
-  private ConsoleState shown = ConsoleState.BLANK;
   private int number = -1;
   private long sinceNanos;
-  private long sinceMicros = -1;
   private double pace = 1;
 
   /** Creates an instance that shows nothing yet. */
@@ -37,20 +37,22 @@ public final class DemoPresenter {
     this.facts = facts;
   }
 
+  /** Notes the state after each step of the run, whether or not the window is visible. */
+  public void observe(ConsoleState live) {
+    left.put(run.liveNumber(), live);
+    tally.observe(live);
+  }
+
   /** The state to show instead of the live one, or null to show the live one. */
   public @Nullable ConsoleState stateAt(ConsoleState live, long nowNanos) {
-    if (sinceMicros < 0) {
-      sinceMicros = live.nowMicros();
-    }
     if (run.number() != number) {
       number = run.number();
       sinceNanos = nowNanos;
     }
     latest = run.isShowingEarlierPart() ? left.getOrDefault(number, live) : live;
-    left.put(number, latest);
     SlowMotion motion = slowMotion(live);
     long ran = (nowNanos - sinceNanos) / NANOS_PER_MICRO;
-    shown = motion == null ? latest : motion.stateAt(ran);
+    ConsoleState shown = motion == null ? latest : motion.stateAt(ran);
     pace = motion != null ? motion.playbackSpeed(ran) : run.isShowingEarlierPart() ? 0 : 1;
     return motion != null || run.isShowingEarlierPart() ? shown : null;
   }
@@ -77,12 +79,14 @@ public final class DemoPresenter {
 
   /** The sentence of the part. */
   public String caption(Language language) {
-    Failover last = failover(latest);
+    Failover last = latest.failovers().isEmpty() ? null : latest.failovers().getLast();
+    DamageProgress damage = latest.detection().replicas().damage();
     return run.part()
         .say()
         .in(language)
         .replace("{leader}", name(latest.service().leader()))
         .replace("{lost}", name(last == null ? null : last.lost()))
+        .replace("{damaged}", name(damage == null ? null : damage.damage().node()))
         .replace("{term}", String.valueOf(latest.service().term()));
   }
 
@@ -90,14 +94,7 @@ public final class DemoPresenter {
     return node == null ? NOT_KNOWN : node.toString();
   }
 
-  /** The figures of the displayed state, since the demonstration started. */
-  public DemoMetrics figures() {
-    return DemoMetrics.of(shown, sinceMicros);
-  }
-
-  /** The last failover since the demonstration started. */
-  private @Nullable Failover failover(ConsoleState state) {
-    Failover last = state.failovers().isEmpty() ? null : state.failovers().getLast();
-    return last == null || last.startedAtMicros() < sinceMicros ? null : last;
+  public DemoTally tally() {
+    return tally;
   }
 }

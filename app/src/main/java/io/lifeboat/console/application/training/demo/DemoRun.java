@@ -1,25 +1,24 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.NemesisCommand.HealAll;
-import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
-import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
-import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.cluster.scenario.StepAction;
-import io.lifeboat.cluster.scenario.Target;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.demo.Demo.Part;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a demonstration. It receives the time and state ten times a second and returns
- * the commands that are due. It pauses while an earlier part is shown.
+ * The progress of a demonstration on its own cluster. It receives the time and state ten times a
+ * second and returns the commands that are due. A part stays until the speaker asks for the next.
  */
 public final class DemoRun {
   private static final long NANOS_PER_MS = 1_000_000;
-  private static final long MENDING_MS = 30_000;
+  private static final long START_LIMIT_MS = 120_000;
+
+  /** A timed fault may end this long before its part does. */
+  private static final long ENDING_NANOS = 2_000 * NANOS_PER_MS;
+
+  /** How long an earlier part stays if the demonstration advances by itself. */
+  private static final long EARLIER_NANOS = 15_000 * NANOS_PER_MS;
 
   private final Demo demo;
   private final DemoActions actions;
@@ -28,9 +27,10 @@ public final class DemoRun {
   private boolean begun;
   private long sinceNanos;
   private long restNanos;
+  private long earlierNanos;
   private long lastNanos;
 
-  /** Null during the initial healing, and after an interruption. */
+  /** Null while the cluster starts, and after an interruption. */
   private @Nullable WaitCondition awaited;
 
   private boolean seen;
@@ -53,12 +53,12 @@ public final class DemoRun {
     return demo;
   }
 
-  /** The displayed part, or the first during the initial healing. */
+  /** The displayed part, or the first while the cluster starts. */
   public Part part() {
     return demo.parts().get(Math.max(0, at - back));
   }
 
-  /** The displayed part's number, from 1; 0 during the initial healing. */
+  /** The displayed part's number, from 1; 0 while the cluster starts. */
   public int number() {
     return at + 1 - back;
   }
@@ -112,22 +112,33 @@ public final class DemoRun {
     paused = on;
   }
 
+  /** Whether the speaker has asked for the next part, and this one has not finished yet. */
+  public boolean isNextRequested() {
+    return asked;
+  }
+
+  /** The number of the part whose caption describes the cluster as it is now, or 0. */
+  int liveNumber() {
+    return current().inRealTime() && restNanos < ENDING_NANOS ? 0 : at + 1;
+  }
+
   /**
-   * Skips to the next part once this one's actions have started, because later parts depend on
-   * them. From an earlier part, moves forward by one.
+   * Goes on as soon as this part has had its effect, because the next caption depends on it. From
+   * an earlier part, moves forward by one.
    */
   public void skipToNext() {
+    earlierNanos = 0;
     if (back > 0) {
       back--;
     } else {
-      asked = true;
-      paused = false;
+      asked = at >= 0;
     }
   }
 
-  /** Shows the previous part without repeating its actions. */
+  /** Shows the previous part without repeating its steps. */
   public void goBack() {
     back = Math.clamp(back + 1, 0, Math.max(0, at));
+    earlierNanos = 0;
     asked = false;
   }
 
@@ -140,73 +151,67 @@ public final class DemoRun {
       begun = true;
       sinceNanos = nowNanos;
       lastNanos = nowNanos;
-      actions.enqueue(0, healingActions(state));
-      return actions.next(state);
     }
-    List<Command> commands = actions.next(state);
+    List<Command> commands = actions.next(state, passedMs(nowNanos));
     checkProgress(state, nowNanos);
-    return back == 0 && commands.isEmpty() && canAdvance()
-        ? startNextPart(state, nowNanos)
-        : commands;
+    return commands.isEmpty() && canAdvance() ? startNextPart(state, nowNanos) : commands;
+  }
+
+  private long passedMs(long nowNanos) {
+    return (nowNanos - sinceNanos) / NANOS_PER_MS;
+  }
+
+  private boolean advancesByItself() {
+    return demo.isAuto() && !paused;
   }
 
   private boolean canAdvance() {
-    return isWaiting() ? asked && actions.areAllSubmitted() : asked || restNanos <= 0;
+    if (isWaiting() || at < 0) {
+      return !isWaiting();
+    }
+    return current().inRealTime()
+        ? restNanos <= 0
+        : back == 0 && (asked || (advancesByItself() && restNanos <= 0));
   }
 
   private void checkProgress(ConsoleState state, long nowNanos) {
+    long passedNanos = nowNanos - lastNanos;
+    lastNanos = nowNanos;
     if (isWaiting()) {
-      long passedMs = (nowNanos - sinceNanos) / NANOS_PER_MS;
+      long limitMs = at < 0 ? START_LIMIT_MS : current().lastStepMs() + current().atMostMs();
       seen =
           actions.isDone()
               && (awaited == null ? WaitCondition.isHealthy(state) : awaited.isMet(state));
-      missed = !seen && passedMs > (at < 0 ? MENDING_MS : current().atMostMs());
+      missed = !seen && passedMs(nowNanos) > limitMs;
       if (missed) {
         actions.abort();
       }
-    } else if (!paused && back == 0) {
-      restNanos -= nowNanos - lastNanos;
+    } else if (current().inRealTime() || (advancesByItself() && back == 0)) {
+      restNanos -= passedNanos;
     }
-    lastNanos = nowNanos;
+    earlierNanos += advancesByItself() && back > 0 ? passedNanos : 0;
+    if (earlierNanos > EARLIER_NANOS) {
+      skipToNext();
+    }
   }
 
   private List<Command> startNextPart(ConsoleState state, long nowNanos) {
-    asked = false;
     if (at + 1 >= demo.parts().size()) {
       over = true;
-      return actions.undoCommands(state);
+      return List.of();
     }
+    if (at >= 0 && (back > 0 || !(asked || advancesByItself()))) {
+      back++; // A timed fault has ended, but the speaker is still talking about it.
+    }
+    asked = false;
     at++;
     sinceNanos = nowNanos;
     restNanos = current().restMs() * NANOS_PER_MS;
     missed = false;
     awaited = WaitCondition.from(state, current().until());
-    actions.enqueue(at + 1, current().actions());
-    List<Command> commands = actions.next(state);
+    actions.enqueue(at + 1, current().steps());
+    List<Command> commands = actions.next(state, 0);
     seen = actions.isDone() && current().until() == Demo.Condition.NOTHING;
     return commands;
-  }
-
-  /**
-   * The commands that restore load, switches and tolerance after an early stop. At the regular end,
-   * {@link #next} returns them.
-   */
-  public List<Command> undoCommands(ConsoleState state) {
-    over = true;
-    return actions.undoCommands(state);
-  }
-
-  /** The actions that heal the cluster first, because the user may have left faults active. */
-  private static List<StepAction> healingActions(ConsoleState state) {
-    List<StepAction> actions = new ArrayList<>();
-    actions.add(new StepAction.Fixed(new HealAll("demonstration")));
-    actions.add(new StepAction.Fixed(new RearmFaults()));
-    actions.add(
-        new StepAction.OnNodes(
-            StepAction.Verb.START, new Target(List.of(Target.ByRole.ALL_STOPPED)), 0));
-    if (!state.workload().enabled()) {
-      actions.add(new StepAction.Fixed(new SetWorkload(WorkloadSettings.DEFAULT)));
-    }
-    return actions;
   }
 }

@@ -47,6 +47,7 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
       case ALL_RUNNING -> areAllNodesRunning(state);
       case CAUGHT_UP ->
           areAllNodesRunning(state)
+              && hasReadyLeader(state)
               && state.nodes().stream().allMatch(node -> node.commitIndex() >= committed);
       case DIFFERENT -> state.detection().difference() != null;
       case REPAIRED -> areAllNodesRunning(state) && isIntact(state);

@@ -10,12 +10,18 @@ import io.lifeboat.cluster.command.LogbookCommand.BeginDrill;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SafetyView;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.Pauses;
+import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.training.drill.DrillReducer.Acknowledgement;
 import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.DrillReducer.Transition;
@@ -24,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -149,6 +156,7 @@ final class DrillProgressReducer {
         // This fact only matters through the states of the cluster.
       }
     }
+    countRefusedWrites();
     flagRiskyAction();
     updateDataRisk();
     DrillProgress so = course();
@@ -290,7 +298,7 @@ final class DrillProgressReducer {
     if (command instanceof NemesisCommand.HealAll) {
       return Rating.SAFETY_LEVER;
     }
-    if (was.drill().isDataDestroyedBy(command)) {
+    if (was.drill().isDataDestroyedBy(command) || (isAboutOverload() && stopsWrites(command))) {
       return Rating.UNNECESSARY;
     }
     if (!CommandNames.isMutating(command)) {
@@ -310,6 +318,38 @@ final class DrillProgressReducer {
                 .anyMatch(
                     each -> each.anywhere() || targets.isEmpty() || broken.containsAll(targets));
     return needed ? Rating.NEEDED : Rating.UNNECESSARY;
+  }
+
+  private boolean isAboutOverload() {
+    return tasks.stream().anyMatch(task -> task.task().standard() instanceof Standard.QueueShort);
+  }
+
+  private static boolean stopsWrites(Command command) {
+    return switch (command) {
+      case SwitchCommand.ForceSwitch c ->
+          c.name() == DegradeSwitch.READ_ONLY && c.position() == SwitchPosition.FORCED_ON;
+      case SwitchCommand.ChooseLevel c ->
+          c.level() != null && c.level().compareTo(ServiceLevel.READ_ONLY) >= 0;
+      default -> false;
+    };
+  }
+
+  /** Refusing all writes empties any queue, so in a drill about overload it is an outage. */
+  private void countRefusedWrites() {
+    if (!isAboutOverload()) {
+      return;
+    }
+    if (refusesWrites(moment.after())) {
+      unservedSinceMicros = Objects.requireNonNullElse(unservedSinceMicros, moment.at());
+    } else if (refusesWrites(moment.before())
+        && moment.after().service().downSinceMicros() == null) {
+      unservedMicros = was.unservedMicros(moment.at());
+      unservedSinceMicros = null;
+    }
+  }
+
+  private static boolean refusesWrites(ConsoleState state) {
+    return WriteRefusal.of(state).equals(Optional.of(WriteRefusal.OPERATOR));
   }
 
   private void onCommandCompleted(Fact.CommandCompleted f) {

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.training.drill.DrillScore.Line;
 import io.lifeboat.console.application.training.drill.TaskState.Stage;
 import io.lifeboat.console.application.training.drill.TraineeAction.Rating;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -174,8 +175,8 @@ public final class ScoreCalculator {
             ? null
             : course.acknowledged().stream()
                 .filter(each -> each.raisedMicros() >= broke)
+                .min(Comparator.comparingLong(DrillReducer.Acknowledgement::raisedMicros))
                 .map(each -> course.holds().elapsedMicros(each.raisedMicros(), each.atMicros()))
-                .findFirst()
                 .orElse(null);
     Long diagnosed = first == null ? null : first.diagnosedMicros();
     return new DrillScore.Times(

@@ -2,19 +2,17 @@ package io.lifeboat.console.application.training.incident;
 
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.Step;
-import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillCluster;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.Objects;
-import java.util.TreeSet;
 
 /**
- * Turns an incident's scenario into a demonstration. The steps keep their order and at least their
- * distances, and the captions share the rest of two minutes. The lesson comes last.
+ * Turns an incident's scenario into a demonstration. Each caption is a part with the steps of its
+ * time. The captions share the rest of two minutes. The lesson comes last.
  */
 final class IncidentDemo {
   private static final int MINUTES = 2;
@@ -29,47 +27,56 @@ final class IncidentDemo {
    * @param atMs on the scenario's clock
    * @param inRealTime whether it gets no extra time, because a timed fault is running
    */
-  record Caption(long atMs, BilingualText words, String page, boolean inRealTime) {}
+  record Caption(long atMs, BilingualText words, StagePicture picture, boolean inRealTime) {}
 
   static Demo of(Drill drill, Scenario scenario, List<Caption> captions) {
-    NavigableSet<Long> moments = new TreeSet<>(List.of(scenario.durationMs()));
-    scenario.steps().forEach(step -> moments.add(step.atMs()));
-    captions.forEach(caption -> moments.add(caption.atMs()));
+    long endMs = Math.max(scenario.durationMs(), captions.getLast().atMs()) + 1;
     long spareMs =
-        Math.max(0, MINUTES * 60_000 - LESSON_MS - moments.last())
+        Math.max(0, MINUTES * 60_000 - LESSON_MS - endMs)
             / Math.max(1, captions.stream().filter(each -> !each.inRealTime()).count());
-
     List<Demo.Part> parts = new ArrayList<>();
-    for (long from : moments.headSet(moments.last())) {
-      long to = Objects.requireNonNull(moments.higher(from));
-      Caption caption = captions.stream().filter(each -> each.atMs() <= from).toList().getLast();
-      boolean endsCaption =
-          to == moments.last() || captions.stream().anyMatch(each -> each.atMs() == to);
-      parts.add(
-          part(
-              caption,
-              scenario.steps().stream()
-                  .filter(step -> step.atMs() == from)
-                  .map(Step::action)
-                  .toList(),
-              to - from + (endsCaption && !caption.inRealTime() ? spareMs : 0)));
+    for (int i = 0; i < captions.size(); i++) {
+      Caption caption = captions.get(i);
+      long toMs = i + 1 < captions.size() ? captions.get(i + 1).atMs() : endMs;
+      List<Step> steps =
+          scenario.steps().stream()
+              .filter(step -> step.atMs() >= caption.atMs() && step.atMs() < toMs)
+              .map(
+                  step ->
+                      new Step(
+                          step.atMs() - caption.atMs(),
+                          step.word(),
+                          step.action(),
+                          step.expect(),
+                          step.expectValue(),
+                          step.when()))
+              .toList();
+      long restMs = toMs - caption.atMs() - (steps.isEmpty() ? 0 : steps.getLast().atMs());
+      parts.add(part(caption, steps, restMs + (caption.inRealTime() ? 0 : spareMs)));
     }
     parts.add(
-        part(
-            new Caption(0, drill.rule().words(), Demo.PAGES.getFirst(), false),
-            List.of(),
-            LESSON_MS));
-    return new Demo(drill.id(), drill.title(), MINUTES, parts, scenario.algorithm(), drill);
+        part(new Caption(0, drill.rule().words(), StagePicture.RING, false), List.of(), LESSON_MS));
+    return new Demo(
+        drill.id(),
+        drill.title(),
+        MINUTES,
+        parts,
+        seed ->
+            DrillCluster.config(drill, seed)
+                .orElseThrow(
+                    () -> new IllegalArgumentException("no policy " + drill.beginning().policy())),
+        false);
   }
 
-  private static Demo.Part part(Caption caption, List<StepAction> actions, long restMs) {
+  private static Demo.Part part(Caption caption, List<Step> steps, long restMs) {
     return new Demo.Part(
         caption.words(),
-        caption.page(),
-        actions,
+        caption.picture(),
+        steps,
         Demo.Condition.NOTHING,
         COMMAND_LIMIT_MS,
         restMs,
-        null);
+        null,
+        caption.inRealTime());
   }
 }

@@ -9,6 +9,8 @@ import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.demo.DemoParser;
+import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillParser;
@@ -88,6 +90,18 @@ public final class IncidentParser {
         : ScenarioParser.parse(file, document);
   }
 
+  /** Reads a file that is either a demonstration or an incident. */
+  public static Demo loadDemo(Path path) throws IOException, BadScenarioException {
+    String file = path.toString();
+    try (InputStream in = Files.newInputStream(path)) {
+      String text = JsonText.read(file, in, DemoParser.MAX_KIB);
+      return Located.parse(file, text) instanceof Located.Obj object
+              && object.fields().containsKey(SECTION)
+          ? parse(file, DrillParser.parse(file, text)).orElseThrow().demo()
+          : DemoParser.parse(file, text);
+    }
+  }
+
   private static LocalDate date(Fields incident) throws BadScenarioException {
     try {
       return LocalDate.parse(incident.text("date", FileError.A_DATE.of(), MOST_CHARS).strip());
@@ -129,7 +143,7 @@ public final class IncidentParser {
           new IncidentDemo.Caption(
               captions.isEmpty() ? 0 : startMs + atMs,
               BilingualText.read(caption, MOST_CHARS),
-              caption.has("show") ? caption.word("show", Demo.PAGES) : Demo.PAGES.getFirst(),
+              StagePicture.read(caption),
               caption.yesOrNo("inRealTime", false)));
     }
     return captions;

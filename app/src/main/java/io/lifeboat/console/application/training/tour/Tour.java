@@ -2,114 +2,100 @@ package io.lifeboat.console.application.training.tour;
 
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FailoverCause;
-import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.NodeView;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of the tour. Immutable. It continues when the cluster or the user has done what a
- * step waits for, and never skips a text that the user must read.
+ * The progress of the tour through the three mechanisms. Immutable. A step either is read or waits
+ * for what the user does to the cluster.
  *
- * @param killed the leader that was killed, or null
- * @param sinceMicros when the tour started, on the fact clock
+ * @param sinceMicros when the current mechanism's first step started, on the fact clock
  */
-public record Tour(Step step, @Nullable NodeId killed, long sinceMicros) {
+public record Tour(Step step, long sinceMicros) {
 
   /** The steps of the tour. */
   public enum Step {
-    WELCOME(true),
-    QUESTIONS(true),
-    SELECT_LEADER(false),
-    KILL(false),
-    WATCH(true),
-    WHY(true),
-    RESTORE(false),
-    DONE(true);
-
-    private final boolean read;
-
-    Step(boolean read) {
-      this.read = read;
-    }
+    WELCOME,
+    DAMAGE,
+    REPAIR,
+    REPAIRED,
+    KILL,
+    ELECTED,
+    RESTART,
+    OVERLOAD,
+    SHED,
+    DONE;
 
     /** Whether the step ends when the user has read it. All others end after an action. */
     public boolean isReadingStep() {
-      return read;
+      return this == WELCOME || this == REPAIRED || this == ELECTED || this == DONE;
     }
   }
 
-  /** The state before the first step. */
   public static Tour start(ConsoleState state) {
-    return new Tour(Step.WELCOME, null, state.nowMicros());
+    return new Tour(Step.WELCOME, state.nowMicros());
   }
 
-  /** The next step, after the user has read the text. */
-  public Tour markRead() {
-    return step.isReadingStep() && step != Step.DONE
-        ? withStep(Step.values()[step.ordinal() + 1])
-        : this;
+  /** The step after a text that was read. From an action, skips to the next mechanism. */
+  public Tour skip(ConsoleState state) {
+    return switch (step) {
+      case WELCOME -> new Tour(Step.DAMAGE, state.nowMicros());
+      case DAMAGE, REPAIR, REPAIRED -> new Tour(Step.KILL, state.nowMicros());
+      case ELECTED -> withStep(Step.RESTART);
+      case KILL, RESTART -> new Tour(Step.OVERLOAD, state.nowMicros());
+      case OVERLOAD, SHED, DONE -> withStep(Step.DONE);
+    };
   }
 
-  /** The previous step, so that the user can read it again. */
+  /** The previous step, if it is a text that the user can read again. */
   public Tour back() {
     return switch (step) {
-      case WELCOME, QUESTIONS -> withStep(Step.WELCOME);
-      case SELECT_LEADER, KILL -> withStep(Step.QUESTIONS);
-      case WATCH, WHY, RESTORE, DONE -> this;
+      case DAMAGE -> withStep(Step.WELCOME);
+      case RESTART -> withStep(Step.ELECTED);
+      default -> this;
     };
   }
 
-  /**
-   * The state after a check of the cluster.
-   *
-   * @param selected the node that is selected
-   */
-  public Tour next(ConsoleState state, @Nullable NodeId selected) {
-    NodeId leader = state.service().leader();
+  /** The step after a look at the cluster. */
+  public Tour next(ConsoleState state) {
+    boolean isOverloaded = state.ledger().overload().isPresent();
     return switch (step) {
-      case WELCOME, QUESTIONS, WATCH, WHY, DONE -> this;
-      case SELECT_LEADER ->
-          leader != null && leader.equals(selected)
-              ? withStep(Step.KILL)
-              : advanceIfLeaderKilled(state);
-      case KILL -> {
-        if (leader != null && !leader.equals(selected)) {
-          yield withStep(Step.SELECT_LEADER);
-        }
-        yield advanceIfLeaderKilled(state);
-      }
-
-      case RESTORE -> areAllNodesActive(state) ? withStep(Step.DONE) : this;
+      case DAMAGE -> damage(state).isPresent() ? withStep(Step.REPAIR) : this;
+      case REPAIR ->
+          damage(state)
+                  .filter(
+                      each ->
+                          each.repairedMicros() == null
+                              && (state.isUnderRepair(each.damage().node())
+                                  || state.topology().suspects().contains(each.damage().node())))
+                  .isPresent()
+              ? this
+              : withStep(Step.REPAIRED);
+      case KILL -> failover(state).isPresent() ? withStep(Step.ELECTED) : this;
+      case RESTART ->
+          state.nodes().stream().allMatch(NodeView::canParticipate) ? skip(state) : this;
+      case OVERLOAD -> isOverloaded ? withStep(Step.SHED) : this;
+      case SHED -> isOverloaded ? this : withStep(Step.DONE);
+      case WELCOME, REPAIRED, ELECTED, DONE -> this;
     };
   }
 
-  /** Continues when the leader has been killed, in whatever way. */
-  private Tour advanceIfLeaderKilled(ConsoleState state) {
-    return state.failovers().reversed().stream()
-        .filter(failover -> failover.startedAtMicros() > sinceMicros)
-        .filter(failover -> failover.cause() == FailoverCause.KILL)
-        .findFirst()
-        .map(failover -> new Tour(Step.WATCH, failover.lost(), sinceMicros))
-        .orElse(this);
+  /** The damage that the user has done in this tour. */
+  public Optional<DamageProgress> damage(ConsoleState state) {
+    return Optional.ofNullable(state.detection().replicas().damage())
+        .filter(each -> each.damage().atMicros() > sinceMicros);
   }
 
-  /** The failover that the user caused, once a client's write succeeded after it. */
+  /** The failover after the user has killed the leader. */
   public Optional<Failover> failover(ConsoleState state) {
-    return state.failovers().reversed().stream()
-        .filter(failover -> failover.startedAtMicros() > sinceMicros)
-        .filter(failover -> failover.lost().equals(killed))
-        .filter(failover -> failover.firstClientSuccessMs() != null)
+    return state.failovers().stream()
+        .filter(each -> each.startedAtMicros() > sinceMicros && each.cause() == FailoverCause.KILL)
         .findFirst();
   }
 
-  /** Whether every node takes part again. */
-  private static boolean areAllNodesActive(ConsoleState state) {
-    return state.nodes().stream().allMatch(NodeView::canParticipate);
-  }
-
   private Tour withStep(Step next) {
-    return new Tour(next, killed, sinceMicros);
+    return new Tour(next, sinceMicros);
   }
 }

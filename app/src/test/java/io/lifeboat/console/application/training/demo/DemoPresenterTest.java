@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.state.reducer.RecentFactsFixture;
 import io.lifeboat.console.application.text.Language;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class DemoPresenterTest {
   private static final long SECOND = 1_000_000_000L;
   private static final long SILENCE_MS = 500;
 
-  private final DemoRun run = new DemoRun(BuiltInDemos.load("a-leader-dies"), 7);
+  private final DemoRun run = new DemoRun(SampleDemo.failover(), 7);
   private final RecentFactsFixture recent = new RecentFactsFixture();
   private final DemoPresenter pictures = new DemoPresenter(run, recent.facts());
   private long now = SECOND;
@@ -37,6 +38,7 @@ class DemoPresenterTest {
   private @Nullable ConsoleState look(ConsoleState state, double seconds) {
     now += (long) (seconds * SECOND);
     assertThat(run.next(state, now)).isNotNull();
+    pictures.observe(state);
     return pictures.stateAt(state, now);
   }
 
@@ -68,10 +70,9 @@ class DemoPresenterTest {
     ConsoleState after = recent.fold(killed(facts)).state();
     goTo(4, after);
     assertThat(run.part().again()).isEqualTo(Demo.ReplayPoint.SILENCE);
-    assertThat(first(pictures.stateAt(after, now)))
-        .as("the caption says that it is dead")
-        .isEqualTo(NodeStatus.KILLED);
-    assertThat(pictures.figures().leaderlessMicros()).isZero();
+    ConsoleState silent = Objects.requireNonNull(pictures.stateAt(after, now));
+    assertThat(first(silent)).as("the caption says that it is dead").isEqualTo(NodeStatus.KILLED);
+    assertThat(DemoMetrics.of(silent).leaderlessMicros()).isZero();
     ConsoleState later = look(after, 4.5);
     assertThat(first(later)).isEqualTo(NodeStatus.KILLED);
     assertThat(pictures.slowdownFactor()).isGreaterThanOrEqualTo(4);
@@ -82,7 +83,7 @@ class DemoPresenterTest {
     ConsoleState won = look(after, 12);
     assertThat(won).isNotNull();
     assertThat(won.service().leader()).isEqualTo(NodeId.of(2));
-    assertThat(pictures.figures().leaderlessMicros()).isBetween(600_000L, 620_000L);
+    assertThat(DemoMetrics.of(won).leaderlessMicros()).isBetween(600_000L, 620_000L);
     assertThat(pictures.playbackSpeed()).as("it stays at its end").isZero();
 
     run.goBack();

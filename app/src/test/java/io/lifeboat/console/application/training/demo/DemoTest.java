@@ -4,20 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
-import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
-import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.FaultKind;
-import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,36 +39,68 @@ class DemoTest {
   void shippedDemosMatchDeclaredDuration() {
     List<Integer> minutes =
         BuiltInDemos.NAMES.stream().map(BuiltInDemos::load).map(Demo::minutes).toList();
-    assertThat(minutes).containsExactly(3, 5, 5, 5);
+    assertThat(minutes).containsExactly(5, 3, 4, 3, 5);
     for (String name : BuiltInDemos.NAMES) {
       Demo demo = BuiltInDemos.load(name);
       long restMs = demo.parts().stream().mapToLong(Demo.Part::restMs).sum();
-      assertThat(restMs / 60_000.0).as(name).isBetween(demo.minutes() * 0.9, demo.minutes() * 1.05);
+      assertThat(restMs / 60_000.0).as(name).isBetween(demo.minutes() - 0.6, demo.minutes() + 0.0);
       assertThat(demo.id()).isEqualTo(name);
     }
   }
 
   @Test
-  void killsLeaderWithinFifteenSecondsAndReplaysKill() {
-    for (String name : BuiltInDemos.NAMES) {
-      List<Demo.Part> parts = BuiltInDemos.load(name).parts();
-      int kill = 0;
-      long beforeMs = 0;
-      while (parts.get(kill).actions().isEmpty()) {
-        beforeMs += parts.get(kill).restMs();
-        kill++;
-      }
-      assertThat(beforeMs).as(name).isLessThan(15_000);
-      assertThat(parts.get(kill).until()).isEqualTo(Demo.Condition.NEW_LEADER);
-      assertThat(parts.subList(kill, kill + 5).stream().map(Demo.Part::again))
-          .containsSequence(
-              Demo.ReplayPoint.SILENCE, Demo.ReplayPoint.VOTES, Demo.ReplayPoint.AFTERMATH);
+  void shippedDemosStartDifferently() {
+    assertThat(BuiltInDemos.all())
+        .extracting(demo -> demo.parts().getFirst().say())
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void partWaitsForClickerHoweverLong() {
+    DemoRun run = new DemoRun(SampleDemo.failover(), 7);
+    ConsoleState healthy = picture(Facts.healthy(5));
+    after(run, healthy, 0);
+
+    assertThat(after(run, healthy, 7_200)).isEmpty();
+    assertThat(after(run, healthy, 7_200)).isEmpty();
+    assertThat(run.number()).isEqualTo(1);
+  }
+
+  @Test
+  void clickerDoesNotCancelPause() {
+    DemoRun run = new DemoRun(SampleDemo.failover().withAuto(true), 7);
+    ConsoleState healthy = picture(Facts.healthy(5));
+    after(run, healthy, 0);
+    run.setPaused(true);
+
+    run.skipToNext();
+    after(run, healthy, 0.1);
+
+    assertThat(run.number()).isEqualTo(2);
+    assertThat(run.isShowingEarlierPart()).isFalse();
+    assertThat(run.isPaused()).isTrue();
+  }
+
+  @Test
+  void timedFaultEndsBehindThePartThatTheSpeakerIsStillOn() {
+    DemoRun run = new DemoRun(BuiltInIncidents.load("forty-three-seconds").demo(), 7);
+    Facts facts = Facts.healthy(5);
+    while (run.number() < 2) {
+      run.skipToNext();
+      after(run, picture(facts), 1).forEach(command -> carriedOut(facts, command));
     }
+    for (int second = 0; second < 120; second++) {
+      after(run, picture(facts), 1).forEach(command -> carriedOut(facts, command));
+    }
+
+    assertThat(run.number()).isEqualTo(2);
+    assertThat(run.isShowingEarlierPart()).isTrue();
+    assertThat(run.liveNumber()).as("the first part after the fault").isEqualTo(4);
   }
 
   @Test
   void goingBackOnePartRepeatsNoActions() {
-    DemoRun run = new DemoRun(BuiltInDemos.load("a-leader-dies"), 7);
+    DemoRun run = new DemoRun(SampleDemo.failover(), 7);
     ConsoleState healthy = picture(Facts.healthy(5));
     after(run, healthy, 0);
     after(run, healthy, 0.1);
@@ -93,7 +122,7 @@ class DemoTest {
 
   @Test
   void autoAdvancesWaitsForFactsAndReportsTimeouts() {
-    DemoRun run = new DemoRun(BuiltInDemos.load("a-leader-dies"), 7);
+    DemoRun run = new DemoRun(SampleDemo.failover().withAuto(true), 7);
     ConsoleState healthy = picture(Facts.healthy(5));
     assertThat(after(run, healthy, 0)).isEmpty();
     after(run, healthy, 0.1);
@@ -130,54 +159,33 @@ class DemoTest {
   }
 
   @Test
-  void resolvesRolesAtPartStartAndRunsActionsInOrder() {
-    DemoRun run = new DemoRun(BuiltInDemos.load("a-leader-dies"), 7);
-    Facts facts = Facts.healthy(5).killed(1).pause(300).ready(2, 2);
-    assertThat(after(run, picture(facts), 0)).containsExactly(new StartNode(N1));
-    carriedOut(facts, new StartNode(N1)).add(new Fact.NodeStarted(N1, 1, 0));
-    after(run, picture(facts), 0.1);
-    assertThat(run.number()).isEqualTo(1);
+  void earlyClickWaitsForTheEffectAndStepsKeepTheirTimes() {
+    DemoRun run = new DemoRun(SampleDemo.failover(), 7);
+    Facts facts = Facts.healthy(5).pause(300).ready(2, 2);
+    after(run, picture(facts), 0);
     run.skipToNext();
-    assertThat(after(run, picture(facts), 0.1)).containsExactly(new KillNode(NodeId.of(2), 0));
-    for (int part = 3; part <= 7; part++) {
+    KillNode kill = new KillNode(NodeId.of(2), 0);
+    assertThat(after(run, picture(facts), 0.1)).containsExactly(kill);
+
+    run.skipToNext();
+    after(run, picture(facts), 1);
+    assertThat(run.number()).as("no node has taken over yet").isEqualTo(2);
+    assertThat(run.isNextRequested()).isTrue();
+
+    carriedOut(facts.killed(2), kill).pause(300).ready(3, 3);
+    after(run, picture(facts), 0.1);
+    assertThat(run.number()).isEqualTo(3);
+    while (run.number() < 6) {
       run.skipToNext();
-      assertThat(after(run, picture(facts), 0.1)).as("the kill is under way").isEmpty();
+      assertThat(after(run, picture(facts), 0.1)).isEmpty();
     }
-    assertThat(run.number()).isEqualTo(7);
-    run.skipToNext();
-    after(run, picture(facts), 0.1);
-    assertThat(run.number()).as("the start is not given yet").isEqualTo(7);
-
-    facts.killed(2);
-    carriedOut(facts, new KillNode(NodeId.of(2), 0)).pause(300).ready(3, 3);
-    assertThat(after(run, picture(facts), 0.1)).containsExactly(new StartNode(NodeId.of(2)));
-    after(run, picture(facts), 0.1);
-    assertThat(run.number()).isEqualTo(8);
-  }
-
-  @Test
-  void rearmsFaultsOnlyAfterBlockIsConfirmed() {
-    DemoRun run = new DemoRun(BuiltInDemos.load("a-leader-dies"), 7);
-    Facts facts = Facts.healthy(5).killed(1).pause(300).ready(2, 2);
-    facts.add(
-        new Fact.FaultChanged("f1", FaultKind.KILL, List.of(N1), FaultPhase.RUNNING, null, null));
-    HealAll heals = new HealAll("demonstration");
-    assertThat(after(run, picture(facts), 0)).containsExactly(heals);
-    assertThat(after(run, picture(facts), 0.1)).isEmpty();
-    facts.add(new Fact.FaultsBlocked("demonstration"));
-    assertThat(after(run, picture(facts), 0.1)).as("it still heals").isEmpty();
-    carriedOut(facts, heals).add(new Fact.NodeStarted(N1, 1, 0));
-    assertThat(after(run, picture(facts), 0.1)).containsExactly(new RearmFaults());
-    assertThat(run.number()).as("not while they are blocked").isZero();
-    facts.add(new Fact.FaultsRearmed());
-    carriedOut(facts, new RearmFaults());
-    after(run, picture(facts), 0.1);
-    assertThat(run.number()).isEqualTo(1);
+    assertThat(after(run, picture(facts), 1.5)).isEmpty();
+    assertThat(after(run, picture(facts), 1)).containsExactly(new StartNode(NodeId.of(2)));
   }
 
   @Test
   void detectsLeaderChangeBetweenPolls() {
-    DemoRun run = new DemoRun(BuiltInDemos.load("a-leader-dies"), 7);
+    DemoRun run = new DemoRun(SampleDemo.failover(), 7);
     Facts facts = Facts.healthy(5);
     after(run, picture(facts), 0);
     while (run.number() < 2) {
@@ -192,27 +200,14 @@ class DemoTest {
   }
 
   @Test
-  void restoresUserSettingsOnFinishOrExit() {
-    Demo demo = BuiltInDemos.load("doing-less-on-purpose");
-    DemoRun run = new DemoRun(demo, 7);
-    Facts facts = Facts.healthy(5);
-    ConsoleState before = picture(facts);
-    after(run, before, 0);
-    SetWorkload set = null;
-    while (run.number() < 8) {
-      run.skipToNext();
-      for (Command command : after(run, picture(facts), 0.1)) {
-        if (command instanceof SetWorkload load) {
-          set = load;
-          facts.add(new Fact.WorkloadChanged(load.settings()));
-        }
-        carriedOut(facts, command);
-      }
-    }
-    assertThat(set).isNotNull();
-    assertThat(run.undoCommands(picture(facts))).contains(new SetWorkload(before.workload()));
-    assertThat(run.isOver()).isTrue();
-    assertThat(run.undoCommands(picture(facts))).as("once").isEmpty();
+  void exampleInManualIsValid() throws IOException {
+    String manual = Files.readString(Path.of("../docs/presenting.md"));
+    int start = manual.indexOf("```json") + "```json".length();
+
+    Demo demo = SampleDemo.parse(manual.substring(start, manual.indexOf("```", start)));
+
+    assertThat(demo.cluster().apply(1).size()).isEqualTo(3);
+    assertThat(demo.parts()).extracting(Demo.Part::show).contains(StagePicture.REPLICAS);
   }
 
   @Test

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every demonstration that ships runs to its end on a real cluster, and all that its captions speak
@@ -40,9 +39,8 @@ class EveryDemoPlayedTest {
   @FieldSource("NAMES")
   @Timeout(1_800)
   void playsEveryPartToCompletion(String name) throws Exception {
-    Demo demo = BuiltInDemos.load(name);
+    Demo demo = BuiltInDemos.load(name).withAuto(NATURAL);
     try (PlayedDemo played = PlayedDemo.on(demo, SEED)) {
-      ConsoleState before = played.state();
       played.play(LIMIT, run -> !NATURAL && run.number() > 0 && !run.isWaiting());
       assertThat(played.parts())
           .extracting(Played::number)
@@ -50,24 +48,23 @@ class EveryDemoPlayedTest {
               IntStream.rangeClosed(1, demo.parts().size()).boxed().toList());
       assertThat(played.parts()).as("what was waited for has come").noneMatch(Played::missed);
       assertEverythingWasDone(played);
-      assertAllIsAsBefore(played, before);
+      assertEndsHealthy(played);
       if (NATURAL) {
         double minutes = played.parts().stream().mapToLong(Played::tookMs).sum() / 60_000.0;
-        assertThat(minutes).isBetween(demo.minutes() * 0.9, demo.minutes() * LONGEST);
+        assertThat(minutes).isBetween(demo.minutes() - 0.5, demo.minutes() * LONGEST);
       }
     }
   }
 
   /** A presenter who cannot wait leaves nothing broken behind. */
   @ParameterizedTest(name = "{0}, seed " + SEED)
-  @ValueSource(strings = {"a-leader-dies", "a-network-breaks"})
+  @FieldSource("NAMES")
   @Timeout(600)
   void repeatedContinueSkipsNoActions(String name) throws Exception {
     try (PlayedDemo played = PlayedDemo.on(BuiltInDemos.load(name), SEED)) {
-      ConsoleState before = played.state();
       played.play(LIMIT, run -> run.number() > 0);
       assertEverythingWasDone(played);
-      assertAllIsAsBefore(played, before);
+      assertEndsHealthy(played);
     }
   }
 
@@ -90,7 +87,7 @@ class EveryDemoPlayedTest {
         .isEqualTo(played.breaking());
   }
 
-  private static void assertAllIsAsBefore(PlayedDemo played, ConsoleState before) {
+  private static void assertEndsHealthy(PlayedDemo played) {
     played.await(
         "all nodes run, and one leads",
         CALM,
@@ -109,8 +106,5 @@ class EveryDemoPlayedTest {
     assertThat(after.areFaultsLocked()).isFalse();
     assertThat(after.cutLinks()).isEmpty();
     assertThat(after.nodes()).noneMatch(node -> after.detection().isDamaged(node.node()));
-    assertThat(after.workload()).isEqualTo(before.workload());
-    assertThat(after.switchesOn()).isEqualTo(before.switchesOn());
-    assertThat(after.degradation().tolerance()).isEqualTo(before.degradation().tolerance());
   }
 }

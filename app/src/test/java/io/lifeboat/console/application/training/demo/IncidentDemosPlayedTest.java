@@ -28,7 +28,10 @@ class IncidentDemosPlayedTest {
     Map<String, Future<?>> plays = new TreeMap<>();
     try (ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE)) {
       BuiltInIncidents.all()
-          .forEach(incident -> plays.put(incident.id(), pool.submit(() -> play(incident.demo()))));
+          .forEach(
+              incident ->
+                  plays.put(
+                      incident.id(), pool.submit(() -> play(incident.demo().withAuto(true)))));
     }
     SoftAssertions softly = new SoftAssertions();
     plays.forEach(

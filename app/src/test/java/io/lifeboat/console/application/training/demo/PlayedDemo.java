@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.training.demo;
 
-import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
@@ -11,16 +10,12 @@ import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.PolicyLanguage;
-import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.console.application.command.CommandService;
-import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,20 +83,9 @@ final class PlayedDemo implements AutoCloseable {
         });
   }
 
-  /** On the demonstration's own cluster, or on one such as a console begins with. */
   static PlayedDemo on(Demo demo, long seed) throws Exception {
-    Drill setting = demo.setting();
-    ClusterConfig usual =
-        ClusterConfig.defaults(seed)
-            .withAlgorithm(demo.algorithm())
-            .withTolerance(ToleranceLevel.MEDIUM)
-            .withPolicy(
-                BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA));
     EmbeddedCluster cluster =
-        new EmbeddedCluster(
-            setting == null
-                ? usual
-                : DrillCluster.config(setting, seed).orElseThrow().withAccess(Access.FULL));
+        new EmbeddedCluster(demo.cluster().apply(seed).withAccess(Access.FULL));
     PlayedDemo played = new PlayedDemo(new DemoRun(demo, seed), cluster);
     cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
     played.await("a leader", Duration.ofMinutes(1), state -> state.service().leaderReady());
@@ -170,7 +154,9 @@ final class PlayedDemo implements AutoCloseable {
   List<Integer> breaking() {
     List<Demo.Part> all = run.demo().parts();
     return IntStream.rangeClosed(1, all.size())
-        .filter(each -> all.get(each - 1).actions().stream().anyMatch(PlayedDemo::isFault))
+        .filter(
+            each ->
+                all.get(each - 1).steps().stream().map(Step::action).anyMatch(PlayedDemo::isFault))
         .boxed()
         .toList();
   }

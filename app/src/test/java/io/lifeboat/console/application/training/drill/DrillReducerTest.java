@@ -11,11 +11,13 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.ClassFigures;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
@@ -25,6 +27,8 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.training.drill.DrillScore.Kind;
@@ -345,6 +349,30 @@ class DrillReducerTest {
     assertThat(stageAfterTraffic(run, 250, 0)).as("a full queue").isEqualTo(Stage.OPEN);
     assertThat(stageAfterTraffic(run, 0, 60)).as("read-only").isEqualTo(Stage.OPEN);
     assertThat(stageAfterTraffic(run, 10, 0)).isEqualTo(Stage.MET);
+  }
+
+  @Test
+  void refusingAllWritesUnderOverloadIsUnneededAndAnOutage() {
+    DrillRun run =
+        DrillRun.begun("the-campaign", BuiltInDrills.load("the-campaign").text(), 7)
+            .cue("serve")
+            .script(new LogbookCommand.BeginMalfunction("overload", List.of()))
+            .trainee(
+                new SwitchCommand.ForceSwitch(
+                    DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON, "a", "", null, false))
+            .tell(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON))
+            .tell(
+                new Fact.TreatmentsChanged(
+                    Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(true, 5), null))
+            .pause(11_000)
+            .tell(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.AUTO))
+            .tell(
+                new Fact.TreatmentsChanged(
+                    Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 5), null));
+
+    assertThat(Debrief.isBeneficial(run.course().actions().getFirst())).isFalse();
+    assertThat(stages(run)).containsEntry("serve", Stage.MISSED);
+    assertThat(run.course().unservedSinceMicros()).isNull();
   }
 
   private static @Nullable Stage stageAfterTraffic(DrillRun run, int waiting, int criticalRefused) {

@@ -50,9 +50,14 @@ class BuiltInIncidentsTest {
     assertThat(incident.scenario().checks())
         .extracting(Check::name)
         .containsAnyOf("alarm-raised", "leader-changes");
-    assertThat(incident.demo().parts().stream().flatMap(part -> part.actions().stream()))
+    assertThat(
+            incident.demo().parts().stream()
+                .flatMap(part -> part.steps().stream().map(Step::action)))
         .containsExactlyElementsOf(incident.scenario().steps().stream().map(Step::action).toList());
-    assertThat(incident.demo().parts().stream().mapToLong(Demo.Part::restMs).sum())
+    assertThat(
+            incident.demo().parts().stream()
+                .mapToLong(part -> part.lastStepMs() + part.restMs())
+                .sum())
         .isBetween(119_000L, 120_000L);
     assertThat(Files.readString(Path.of("../docs/incidents.md"))).contains("`" + name + "`");
   }

@@ -1,0 +1,47 @@
+package io.lifeboat.console.application.training.demo;
+
+import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DamageProgress;
+import io.lifeboat.console.application.state.DegradationView.GatewaySample;
+import io.lifeboat.console.application.state.RequestRates;
+import org.jspecify.annotations.Nullable;
+
+/** What a demonstration has measured of self-detection and of degradation, for its closing card. */
+public final class DemoTally {
+  private @Nullable Long foundAfterMicros;
+  private RequestRates critical = RequestRates.NONE;
+  private long countedMicros;
+
+  void observe(ConsoleState state) {
+    DamageProgress progress = state.detection().replicas().damage();
+    if (progress != null && progress.foundMicros() != null) {
+      foundAfterMicros = progress.foundMicros() - progress.damage().atMicros();
+    }
+    for (GatewaySample sample : state.degradation().gateway().since(countedMicros)) {
+      countedMicros = sample.atMicros();
+      if (state
+          .ledger()
+          .overload()
+          .filter(fault -> fault.sinceMicros() <= sample.fromMicros())
+          .isPresent()) {
+        sample.figures().classes().stream()
+            .filter(
+                each ->
+                    each.priority() == RequestPriority.CRITICAL && each.kind() != RequestKind.ADMIN)
+            .forEach(each -> critical = critical.plus(RequestRates.of(each, 1)));
+      }
+    }
+  }
+
+  /** How long the cluster took to find the last damage; null if it found none. */
+  public @Nullable Long foundAfterMicros() {
+    return foundAfterMicros;
+  }
+
+  /** The share of critical requests that were served in full during overloads; null without any. */
+  public @Nullable Double criticalShare() {
+    return critical.ended() == 0 ? null : critical.served() / critical.ended();
+  }
+}

@@ -1,0 +1,124 @@
+package io.lifeboat.console.cli;
+
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.training.demo.BuiltInDemos;
+import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.incident.BuiltInIncidents;
+import io.lifeboat.console.application.training.incident.Incident;
+import io.lifeboat.console.application.training.incident.IncidentParser;
+import io.lifeboat.console.cli.common.BaseCommand;
+import io.lifeboat.console.cli.common.CliMsg;
+import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.ConsoleOptions;
+import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
+import io.lifeboat.console.cli.common.ExitCode;
+import io.lifeboat.console.cli.common.Logging;
+import io.lifeboat.console.cli.common.PathArgument;
+import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Opens the console on the stage, or lists what it can show there. */
+@Command(
+    description = "${cli.present-about}",
+    exitCodeList = {
+      "0:${cli.exit-ended}",
+      "2:${cli.exit-usage}",
+      "3:${cli.exit-not-started}",
+      "4:${cli.exit-unexpected}"
+    })
+final class PresentCommand extends BaseCommand {
+  @Parameters(paramLabel = "NAME|FILE", arity = "0..1", description = "${cli.parameter-present}")
+  private String asked = "";
+
+  @Option(names = "--list", arity = "0", description = "${cli.option-present-list}")
+  private boolean list;
+
+  @Option(names = "--auto", arity = "0", description = "${cli.option-present-auto}")
+  private boolean auto;
+
+  @Option(names = "--theme", paramLabel = "THEME", description = "${cli.option-theme}")
+  private @Nullable ThemeChoice theme;
+
+  @Option(names = "--verbose", arity = "0", description = "${cli.option-verbose}")
+  private boolean verbose;
+
+  PresentCommand(CommandContext context) {
+    super(context);
+  }
+
+  @Override
+  protected int run() throws UserErrorException, BadScenarioException {
+    Logging.applyVerbosity(verbose);
+    if (list) {
+      print(asked.isEmpty() ? shipped() : List.of(find()));
+      return ExitCode.HOLDS;
+    }
+    Demo demo = null;
+    if (auto || !asked.isEmpty()) {
+      demo = (asked.isEmpty() ? shipped().getFirst() : find()).withAuto(auto);
+    }
+    return open(
+        new ConsoleOptions(new ConsoleCommands(context).cluster(), language, theme)
+            .withTalk(new ConsoleOptions.Talk(demo)));
+  }
+
+  private static List<Demo> shipped() {
+    return Stream.concat(
+            BuiltInDemos.all().stream(), BuiltInIncidents.all().stream().map(Incident::demo))
+        .toList();
+  }
+
+  private void print(List<Demo> demos) {
+    List<List<String>> rows =
+        demos.stream()
+            .map(
+                demo ->
+                    List.of(
+                        PlainLine.of(demo.id()),
+                        messages.get(CliMsg.PRESENT_MINUTES, demo.minutes()),
+                        PlainLine.of(demo.title().in(messages.language()))))
+            .toList();
+    Columns.formatTable(rows, column -> false).forEach(terminal.out()::println);
+  }
+
+  /** Looks in the file system first, then among the shipped demonstrations and incidents. */
+  private Demo find() throws UserErrorException, BadScenarioException {
+    Optional<Path> file = PathArgument.find(asked, List.of(".json"));
+    if (file.isPresent()) {
+      return load(file.get());
+    }
+    List<Demo> demos = shipped();
+    List<String> names = demos.stream().map(Demo::id).toList();
+    Optional<String> name = KeywordMatcher.find(asked.strip(), names);
+    if (name.isPresent()) {
+      return demos.get(names.indexOf(name.get()));
+    }
+    Optional<String> near = PathArgument.suggestSimilar(asked, names);
+    throw near.isPresent()
+        ? new UserErrorException(CliMsg.MISTAKE_NEAREST_DEMO, asked, near.get())
+        : new UserErrorException(CliMsg.MISTAKE_NO_SUCH_DEMO, asked);
+  }
+
+  private Demo load(Path file) throws UserErrorException, BadScenarioException {
+    try {
+      return IncidentParser.loadDemo(file);
+    } catch (IOException e) {
+      UserErrorException mistake =
+          new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, UserErrorPrinter.reason(e));
+      mistake.initCause(e);
+      throw mistake;
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package io.lifeboat.console.ui.present;
+
+import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.console.application.files.FileErrorText;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.demo.BuiltInDemos;
+import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.incident.BuiltInIncidents;
+import io.lifeboat.console.application.training.incident.IncidentParser;
+import io.lifeboat.console.ui.control.Labels;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.PresentMsg;
+import io.lifeboat.console.ui.i18n.UiMsg;
+import io.lifeboat.console.ui.policy.FilePicker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/** Asks what to put on the stage: the user's cluster, a demonstration, an incident or a file. */
+public final class StageChooser extends StackPane {
+  private final I18n i18n;
+  private final Consumer<Demo> demonstrate;
+  private final CheckBox auto = new CheckBox();
+  private final Label problem = Labels.wrapping("trouble");
+  private final Button free;
+
+  public StageChooser(
+      I18n i18n,
+      FilePicker files,
+      Runnable freeStage,
+      Consumer<Demo> demonstrate,
+      Runnable cancel) {
+    this.i18n = i18n;
+    this.demonstrate = demonstrate;
+    setId("stage-chooser");
+    getStyleClass().add("overlay");
+    free =
+        choice(
+            "present-free",
+            i18n.text(PresentMsg.FREE_STAGE),
+            i18n.text(PresentMsg.FREE_STAGE_MEANS),
+            freeStage);
+    VBox own = column(PresentMsg.OWN_CLUSTER, List.of(free));
+    VBox demos =
+        column(PresentMsg.DEMONSTRATIONS, BuiltInDemos.all().stream().map(this::choice).toList());
+    demos
+        .getChildren()
+        .add(choice("present-file", i18n.text(PresentMsg.OPEN_FILE), "", () -> openFile(files)));
+    VBox incidents =
+        column(
+            PresentMsg.INCIDENTS,
+            BuiltInIncidents.all().stream().map(each -> choice(each.demo())).toList());
+    HBox columns = new HBox(20, new VBox(12, own, demos), incidents);
+    columns.getChildren().forEach(column -> HBox.setHgrow(column, Priority.ALWAYS));
+    auto.setId("present-auto");
+    auto.setText(i18n.text(PresentMsg.AUTO));
+    auto.setMaxWidth(Double.MAX_VALUE);
+    HBox.setHgrow(auto, Priority.ALWAYS);
+    Button close = new Button(i18n.text(UiMsg.NEW_CLUSTER_CANCEL));
+    close.setId("present-cancel");
+    close.setOnAction(e -> cancel.run());
+    HBox last = new HBox(auto, close);
+    last.setAlignment(Pos.CENTER_LEFT);
+    problem.setId("present-problem");
+    Labels.setTroubled(problem, true);
+    Labels.setShown(problem, false);
+    Label note = Labels.wrapping("muted");
+    note.setText(i18n.text(PresentMsg.CHOOSER_NOTE));
+    ScrollPane scroll = new ScrollPane(columns);
+    scroll.setFitToWidth(true);
+    VBox box =
+        new VBox(
+            10,
+            Labels.of(i18n.text(PresentMsg.CHOOSER_TITLE), "overlay-title"),
+            scroll,
+            note,
+            problem,
+            last);
+    box.getStyleClass().add("overlay-box");
+    box.setMaxHeight(USE_PREF_SIZE);
+    box.setMinHeight(0);
+    getChildren().add(box);
+  }
+
+  public void focus() {
+    applyCss();
+    free.requestFocus();
+  }
+
+  private VBox column(PresentMsg heading, List<Button> choices) {
+    VBox column = new VBox(3, Labels.of(i18n.text(heading), "panel-heading"));
+    column.getChildren().addAll(choices);
+    return column;
+  }
+
+  private Button choice(Demo demo) {
+    return choice(
+        "present-" + demo.id(),
+        demo.title().in(i18n.language()),
+        i18n.text(PresentMsg.MINUTES, demo.minutes()),
+        () -> start(demo));
+  }
+
+  private static Button choice(String id, String name, String detail, Runnable action) {
+    Button button = new Button(name, Labels.of(detail, "stage-length"));
+    button.setId(id);
+    button.setAccessibleHelp(detail);
+    button.getStyleClass().add("stage-choice");
+    button.setMaxWidth(Double.MAX_VALUE);
+    button.setOnAction(e -> action.run());
+    return button;
+  }
+
+  private void start(Demo demo) {
+    demonstrate.accept(demo.withAuto(auto.isSelected()));
+  }
+
+  private void openFile(FilePicker files) {
+    files
+        .openWithExtension(getScene().getWindow(), i18n.text(PresentMsg.DEMONSTRATIONS), ".json")
+        .ifPresent(this::start);
+  }
+
+  private void start(Path file) {
+    try {
+      start(IncidentParser.loadDemo(file));
+    } catch (BadScenarioException e) {
+      showProblem(
+          Text.of(
+              PresentMsg.FILE_MISTAKE,
+              String.valueOf(file.getFileName()),
+              e.line(),
+              Phrases.toText(e.phrase())));
+    } catch (IOException e) {
+      showProblem(
+          Text.of(
+              PresentMsg.FILE_UNREADABLE, String.valueOf(file.getFileName()), FileErrorText.of(e)));
+    }
+  }
+
+  private void showProblem(Text text) {
+    problem.setText(i18n.text(text));
+    Labels.setShown(problem, true);
+  }
+}

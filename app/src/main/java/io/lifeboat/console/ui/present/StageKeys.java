@@ -1,0 +1,109 @@
+package io.lifeboat.console.ui.present;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.demo.StagePicture;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.nemesis.QuickFault;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javafx.scene.input.KeyEvent;
+
+/** The keys that act only on the stage. During a demonstration, no key may change the cluster. */
+public final class StageKeys implements Predicate<KeyEvent> {
+  private static final Map<String, QuickFault> FAULTS =
+      Map.of(
+          "x",
+          QuickFault.KILL_LEADER,
+          "s",
+          QuickFault.SPLIT_NETWORK,
+          "w",
+          QuickFault.SLOW_LINK,
+          "d",
+          QuickFault.DAMAGE_DATA,
+          "o",
+          QuickFault.OVERLOAD);
+  private static final String HEAL = "h";
+
+  private final Presentation presentation;
+  private final Display display;
+  private final Consumer<Command> submit;
+  private final Consumer<Text> say;
+  private final Runnable heal;
+
+  public StageKeys(
+      Presentation presentation,
+      Display display,
+      Consumer<Command> submit,
+      Consumer<Text> say,
+      Runnable heal) {
+    this.presentation = presentation;
+    this.display = display;
+    this.submit = submit;
+    this.say = say;
+    this.heal = heal;
+  }
+
+  /** Handles a key, and returns whether it was one of the stage's. */
+  @Override
+  public boolean test(KeyEvent key) {
+    if (!presentation.acceptsKeys()) {
+      return false;
+    }
+    return key.getEventType() == KeyEvent.KEY_TYPED
+        ? onTyped(key.getCharacter().toLowerCase(Locale.ROOT))
+        : onPressed(key);
+  }
+
+  private boolean onPressed(KeyEvent key) {
+    switch (key.getCode()) {
+      case PAGE_DOWN, RIGHT, DOWN -> presentation.step(1);
+      case PAGE_UP, LEFT, UP -> presentation.step(-1);
+      case TAB -> {
+        if (!key.isAltDown() && presentation.requireFreeStage()) {
+          StagePicture next = presentation.pictures().picture().next();
+          presentation.pictures().select(key.isShiftDown() ? next.next() : next);
+        }
+      }
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean onTyped(String character) {
+    StagePictures pictures = presentation.pictures();
+    QuickFault fault = FAULTS.get(character);
+    boolean isSwitch = character.matches("[1-9]") && pictures.picture() == StagePicture.TRAFFIC;
+    if (fault == null && !isSwitch && !character.equals(HEAL)) {
+      return false;
+    }
+    if (!presentation.requireFreeStage()) {
+      return true;
+    }
+    if (fault != null) {
+      inject(fault, pictures);
+    } else if (isSwitch) {
+      pictures.flipSwitch(Integer.parseInt(character));
+    } else {
+      heal.run();
+    }
+    return true;
+  }
+
+  private void inject(QuickFault fault, StagePictures pictures) {
+    ConsoleState state = display.latest();
+    fault
+        .command(state, display.faultDurationMsProperty().get())
+        .ifPresentOrElse(submit, () -> say.accept(fault.unavailableReason(state)));
+    if (fault == QuickFault.DAMAGE_DATA) {
+      pictures.select(StagePicture.REPLICAS);
+    } else if (fault == QuickFault.OVERLOAD) {
+      pictures.select(StagePicture.TRAFFIC);
+    }
+  }
+}

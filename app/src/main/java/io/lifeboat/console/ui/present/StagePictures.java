@@ -1,0 +1,100 @@
+package io.lifeboat.console.ui.present;
+
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.training.demo.DemoMetrics;
+import io.lifeboat.console.application.training.demo.StagePicture;
+import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Lazy;
+import io.lifeboat.console.ui.degradation.SwitchedTraffic;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.log.SlotsPanel;
+import io.lifeboat.console.ui.replicas.ReplicasPicture;
+import io.lifeboat.console.ui.theme.Appearance;
+import javafx.css.PseudoClass;
+import javafx.scene.layout.Region;
+
+/** Puts one of the stage's pictures into the window, and draws it. */
+final class StagePictures {
+  /** The pictures fill a stage of this size, in units of their text size. */
+  private static final double WIDTH_EMS = 84;
+
+  private static final double HEIGHT_EMS = 37;
+
+  private final PresentationHost host;
+  private final Lazy<FigureColumn> figures;
+  private final Lazy<SlotsPanel> slots;
+  private final Lazy<ReplicasPicture> replicas;
+  private final Lazy<SwitchedTraffic> traffic;
+  private StagePicture picture = StagePicture.RING;
+
+  StagePictures(PresentationHost host, Actions actions, I18n i18n, Appearance look) {
+    this.host = host;
+    figures = new Lazy<>(() -> new FigureColumn(i18n, look));
+    slots = new Lazy<>(() -> nextToRing(new SlotsPanel(i18n)));
+    replicas = new Lazy<>(() -> fitText(new ReplicasPicture(actions, i18n)));
+    traffic = new Lazy<>(() -> fitText(new SwitchedTraffic(actions, i18n, look)));
+  }
+
+  private SlotsPanel nextToRing(SlotsPanel panel) {
+    panel.getStyleClass().add("stage-slots");
+    panel.prefWidthProperty().bind(host.stage().widthProperty().multiply(0.6));
+    return fitText(panel);
+  }
+
+  /** A projector has few pixels or many, and the audience sits equally far from it. */
+  private <T extends Region> T fitText(T view) {
+    Runnable fit =
+        () -> {
+          double px = Math.min(host.stage().getWidth() / WIDTH_EMS, view.getHeight() / HEIGHT_EMS);
+          view.setStyle("-fx-font-size: " + Math.max(11, Math.round(px)) + "px;");
+        };
+    view.heightProperty().subscribe(fit);
+    host.stage().widthProperty().subscribe(fit);
+    return view;
+  }
+
+  StagePicture picture() {
+    return picture;
+  }
+
+  void select(StagePicture next) {
+    picture = next;
+    host.showPicture(
+        switch (next) {
+          case RING, LOG -> null;
+          case REPLICAS -> replicas.get();
+          case TRAFFIC -> traffic.get();
+        });
+    host.stage().setRight(null);
+  }
+
+  /** In a demonstration, the switches only show their state. */
+  void setInteractive(boolean on) {
+    traffic
+        .ifCreated()
+        .ifPresent(
+            view -> {
+              view.pseudoClassStateChanged(PseudoClass.getPseudoClass("scripted"), !on);
+              view.setMouseTransparent(!on);
+            });
+  }
+
+  void flipSwitch(int number) {
+    traffic.get().flip(number);
+  }
+
+  void show(ConsoleState state) {
+    if (picture == StagePicture.REPLICAS) {
+      replicas.get().show(state);
+    } else if (picture == StagePicture.TRAFFIC) {
+      traffic.get().show(state);
+    } else if (picture == StagePicture.LOG && state.run().algorithm() == Algorithm.PAXOS) {
+      host.stage().setRight(slots.get());
+      slots.get().show(state);
+    } else {
+      host.stage().setRight(figures.get());
+      figures.get().show(DemoMetrics.of(state), state);
+    }
+  }
+}

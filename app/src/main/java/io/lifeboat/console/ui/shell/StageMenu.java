@@ -1,0 +1,72 @@
+package io.lifeboat.console.ui.shell;
+
+import io.lifeboat.console.application.training.demo.BuiltInDemos;
+import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.i18n.PresentMsg;
+import io.lifeboat.console.ui.palette.PaletteEntry;
+import io.lifeboat.console.ui.policy.FilePicker;
+import io.lifeboat.console.ui.present.StageChooser;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The ways onto the stage: the chooser, and the demonstrations in the palette. */
+final class StageMenu {
+  private final Display display;
+  private final Overlays overlays;
+  private final I18n i18n;
+  private final FilePicker files;
+  private @Nullable Consumer<Demo> demonstrate;
+
+  StageMenu(Display display, Overlays overlays, I18n i18n, FilePicker files) {
+    this.display = display;
+    this.overlays = overlays;
+    this.i18n = i18n;
+    this.files = files;
+  }
+
+  /** Offers demonstrations. Each needs a separate cluster, which not every window can open. */
+  void setOnDemonstrate(Consumer<Demo> open) {
+    demonstrate = open;
+  }
+
+  /** Leaves the stage, or asks what to show on it if there is a choice. */
+  void toggle() {
+    Consumer<Demo> open = demonstrate;
+    if (display.presentingProperty().get() || open == null) {
+      display.presentingProperty().set(!display.presentingProperty().get());
+      return;
+    }
+    overlays.tour().stop();
+    StageChooser chooser =
+        new StageChooser(i18n, files, this::openFreeStage, open, overlays::close);
+    overlays.showForm(chooser);
+    chooser.focus();
+  }
+
+  private void openFreeStage() {
+    overlays.close();
+    display.presentingProperty().set(true);
+  }
+
+  List<PaletteEntry> entries() {
+    Consumer<Demo> open = demonstrate;
+    return open == null
+        ? List.of()
+        : BuiltInDemos.all().stream()
+            .map(
+                demo ->
+                    new PaletteEntry(
+                        i18n.text(
+                            PresentMsg.DEMO_BEGIN,
+                            demo.title().in(i18n.language()),
+                            demo.minutes()),
+                        "",
+                        "",
+                        true,
+                        () -> open.accept(demo)))
+            .toList();
+  }
+}
