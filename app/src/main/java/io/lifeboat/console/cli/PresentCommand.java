@@ -90,7 +90,8 @@ final class PresentCommand extends BaseCommand {
                         messages.get(CliMsg.PRESENT_MINUTES, demo.minutes()),
                         PlainLine.of(demo.title().in(messages.language()))))
             .toList();
-    Columns.formatTable(rows, column -> false).forEach(terminal.out()::println);
+    Columns.formatTable(rows, column -> false)
+        .forEach(line -> terminal.out().println(line.strip()));
   }
 
   /** Looks in the file system first, then among the shipped demonstrations and incidents. */

@@ -74,7 +74,7 @@ class TalkTest extends GuiTest {
             .withAlgorithm(random.nextBoolean() ? Algorithm.RAFT : Algorithm.PAXOS);
     console = VisitedConsole.open(this::create, own, folder);
     adopt(console.stage());
-    size(1440, 900);
+    size(1920, 1080);
     clusters.getFirst().start().toCompletableFuture().get(2, TimeUnit.MINUTES);
     await("the first writes", () -> textOf("status-writes").endsWith(" 0 lost"));
     click(
@@ -144,7 +144,6 @@ class TalkTest extends GuiTest {
     shot("chooser");
     click("present-" + name);
     await("the stage", () -> clusters.size() == 2 && isThere("caption-line"));
-    size(1920, 1080);
     List<Demo.Part> parts = BuiltInDemos.load(name).parts();
     List<Predicate<ConsoleState>> claims = Objects.requireNonNull(CaptionClaims.ALL.get(name));
     assertThat(claims).hasSameSizeAs(parts);

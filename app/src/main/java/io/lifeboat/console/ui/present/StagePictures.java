@@ -17,7 +17,7 @@ import javafx.scene.layout.Region;
 /** Puts one of the stage's pictures into the window, and draws it. */
 final class StagePictures {
   /** The pictures fill a stage of this size, in units of their text size. */
-  private static final double WIDTH_EMS = 84;
+  private static final double WIDTH_EMS = 85;
 
   private static final double HEIGHT_EMS = 37;
 
@@ -47,7 +47,7 @@ final class StagePictures {
     Runnable fit =
         () -> {
           double px = Math.min(host.stage().getWidth() / WIDTH_EMS, view.getHeight() / HEIGHT_EMS);
-          view.setStyle("-fx-font-size: " + Math.max(11, Math.round(px)) + "px;");
+          view.setStyle("-fx-font-size: " + Math.max(11, (int) px) + "px;");
         };
     view.heightProperty().subscribe(fit);
     host.stage().widthProperty().subscribe(fit);

@@ -111,12 +111,10 @@ record StatusModel(
       return new StateLabel(Tone.UNKNOWN, FrameMsg.STATE_PAUSED);
     }
     Long since = state.service().downSinceMicros();
-    return since == null
+    return since == null || state.nowMicros() - since < MICROS_PER_SECOND
         ? new StateLabel(Tone.DOWN, FrameMsg.STATE_DOWN)
         : new StateLabel(
-            Tone.DOWN,
-            FrameMsg.STATE_DOWN_FOR,
-            Math.max(0, (state.nowMicros() - since) / MICROS_PER_SECOND));
+            Tone.DOWN, FrameMsg.STATE_DOWN_FOR, (state.nowMicros() - since) / MICROS_PER_SECOND);
   }
 
   private static StateLabel servingLabel(ConsoleState state) {
