@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What each caption of the shipped demonstrations says about the cluster, as a check of facts. */
+@SuppressWarnings("UnnecessaryLambda") // The claims are composed with "and".
 final class CaptionClaims {
   private static final Predicate<ConsoleState> LED = state -> state.service().leaderReady();
   private static final Predicate<ConsoleState> WHOLE =

@@ -1,0 +1,101 @@
+package io.lifeboat.console.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.cli.common.ConsoleOptions;
+import io.lifeboat.console.cli.common.Terminal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PresentCommandTest {
+  private static final String OWN =
+      "{\"title\": \"我的\\u001b[2J talk\", \"nodes\": 3,\n\"parts\": [{\"say\": \"Hello\"}]}";
+
+  @TempDir Path directory;
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+  private final List<ConsoleOptions> opened = new ArrayList<>();
+
+  private int execute(String... arguments) {
+    return new LifeboatCommand(
+            options -> {
+              opened.add(options);
+              return 0;
+            },
+            EmbeddedCluster::new,
+            RunLimits.DEFAULT,
+            new Terminal(new PrintWriter(out, true), new PrintWriter(err, true)))
+        .execute(List.of(arguments));
+  }
+
+  private Demo present(String... arguments) {
+    assertThat(execute(arguments)).as(err.toString()).isZero();
+    return Objects.requireNonNull(Objects.requireNonNull(opened.getLast().talk()).demo());
+  }
+
+  @Test
+  void withoutNameOpensChooser() {
+    assertThat(execute("present")).isZero();
+    assertThat(opened.getLast().talk()).isEqualTo(new ConsoleOptions.Talk(null));
+  }
+
+  @Test
+  void nameStartsDemonstrationOrIncidentAtSpeakersPace() {
+    assertThat(present("present", "Paxos").cluster().apply(1).algorithm())
+        .isEqualTo(Algorithm.PAXOS);
+    assertThat(present("present", "empty-disk"))
+        .extracting(Demo::id, Demo::isAuto)
+        .containsExactly("empty-disk", false);
+  }
+
+  @Test
+  void autoPlaysFirstDemonstration() {
+    assertThat(present("present", "--auto"))
+        .extracting(Demo::id, Demo::isAuto)
+        .containsExactly("three-mechanisms", true);
+  }
+
+  @Test
+  void listNamesEachWithItsLength() {
+    assertThat(execute("present", "--list", "--lang", "en")).isZero();
+    assertThat(out.toString().lines())
+        .hasSize(15)
+        .allMatch(line -> line.matches("[a-z-]+ +\\d min +\\S.*"));
+    assertThat(opened).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16"})
+  void speakersFileGetsItsOwnCluster(String charset) throws IOException {
+    Path file = Files.writeString(directory.resolve("my talk.json"), OWN, Charset.forName(charset));
+
+    assertThat(present("present", file.toString()).cluster().apply(1).size()).isEqualTo(3);
+    assertThat(execute("present", "--list", file.toString())).isZero();
+    assertThat(out.toString()).contains("我的").doesNotContain("\u001b");
+  }
+
+  @Test
+  void mistakesOpenNoWindow() throws IOException {
+    Path file = Files.writeString(directory.resolve("talk.json"), OWN.replace("say", "says"));
+
+    assertThat(execute("present", file.toString(), "--lang", "en")).isEqualTo(2);
+    assertThat(execute("present", "a-leder-dies", "--lang", "en")).isEqualTo(2);
+    assertThat(err.toString()).contains("talk.json:2:", "Did you mean a-leader-dies?");
+    assertThat(opened).isEmpty();
+  }
+}
