@@ -61,7 +61,7 @@ exit /b %ERRORLEVEL%
 :window
 rem Errorlevel 0 if the first argument is an option or a subcommand that opens windows.
 if "%~1"=="" exit /b 0
-for %%w in (open drill instruct join smoke bench gallery) do if /i "%~1"=="%%w" exit /b 0
+for %%w in (open present drill instruct join smoke bench gallery) do if /i "%~1"=="%%w" exit /b 0
 if /i "%~x1"==".lifeboat" exit /b 0
 for %%w in (-h --help -V --version) do if "%~1"=="%%w" exit /b 1
 set "FIRST=%~1"

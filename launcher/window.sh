@@ -4,7 +4,7 @@
 wants_window() { # ARGUMENTS...: no subcommand, or one that opens windows; and not only asking for help
   for argument in "$@"; do
     case $argument in
-      -h | --help | -V | --version) return 1 ;;
+      -h | --help | -V | --version | --list) return 1 ;;
     esac
   done
   while [ $# -gt 0 ]; do
@@ -12,7 +12,7 @@ wants_window() { # ARGUMENTS...: no subcommand, or one that opens windows; and n
       --verbose | --processes | --flush-on-commit | --no-recording | --*=*) shift ;;
       -*) shift && [ $# -gt 0 ] && shift || return 0 ;; # an option and its value
       drill) [ "${2:-}" != check ] && return 0 || return 1 ;;
-      open | instruct | join | smoke | bench | gallery) return 0 ;;
+      open | present | instruct | join | smoke | bench | gallery) return 0 ;;
       *.lifeboat | *.drill.json) return 0 ;; # dropped on the launcher
       *) return 1 ;;
     esac

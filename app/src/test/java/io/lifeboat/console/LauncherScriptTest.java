@@ -93,7 +93,15 @@ class LauncherScriptTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "open x.lifeboat", "instruct", "smoke", "drill the-storm", "--seed 3"})
+      strings = {
+        "",
+        "open x.lifeboat",
+        "instruct",
+        "present --auto",
+        "smoke",
+        "drill the-storm",
+        "--seed 3"
+      })
   void windowCommandsReportMissingDisplay(String line) throws Exception {
     Ended ended = run(Map.of(), line.isEmpty() ? new String[0] : line.split(" "));
     assertThat(ended.code()).isEqualTo(69);
@@ -101,7 +109,14 @@ class LauncherScriptTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--lang zh scenarios", "drill check x.json", "run x", "smoke --help"})
+  @ValueSource(
+      strings = {
+        "--lang zh scenarios",
+        "drill check x.json",
+        "run x",
+        "present --list",
+        "smoke --help"
+      })
   void headlessCommandsRunWithoutDisplay(String line) throws Exception {
     Ended ended = run(Map.of(), line.split(" "));
     assertThat(ended.code()).isZero();

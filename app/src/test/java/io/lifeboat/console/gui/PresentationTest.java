@@ -306,7 +306,7 @@ class PresentationTest extends GuiTest {
 
     press(KeyCode.RIGHT);
     await("the card", () -> isThere("closing-card"));
-    assertThat(onFx(() -> textOf("closing-longest"))).endsWith("ms");
+    assertThat(onFx(() -> textOf("closing-elected"))).endsWith("ms");
     assertThat(onFx(() -> isThere("closing-found") || isThere("closing-critical"))).isFalse();
     shot("closing-card");
     press(KeyCode.RIGHT);

@@ -92,7 +92,7 @@ class TalkTest extends GuiTest {
     give(NAMES.getFirst(), false);
 
     assertThat(onFx(() -> textOf("closing-found"))).endsWith("s");
-    assertThat(onFx(() -> textOf("closing-longest"))).endsWith("s");
+    assertThat(onFx(() -> textOf("closing-elected"))).endsWith("s");
     assertThat(onFx(() -> textOf("closing-critical"))).endsWith("%");
     leave();
   }

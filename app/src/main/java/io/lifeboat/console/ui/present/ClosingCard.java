@@ -2,7 +2,6 @@ package io.lifeboat.console.ui.present;
 
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.demo.DemoMetrics;
 import io.lifeboat.console.application.training.demo.DemoTally;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
@@ -24,7 +23,7 @@ final class ClosingCard extends VBox {
   }
 
   /** Shows one figure for each mechanism that the demonstration has used. */
-  void show(Demo demo, DemoMetrics figures, DemoTally tally) {
+  void show(Demo demo, @Nullable WriteCount count, DemoTally tally) {
     Label title = Labels.wrapping();
     title.setText(demo.title().in(i18n.language()));
     title.setId("closing-title");
@@ -34,9 +33,9 @@ final class ClosingCard extends VBox {
       add(mechanisms, "closing-found", PresentMsg.SELF_DETECTION)
           .showTime(found, PresentMsg.FIGURE_FOUND);
     }
-    if (figures.longestMicros() != null) {
-      add(mechanisms, "closing-longest", PresentMsg.FAILOVER)
-          .showTime(figures.longestMicros(), PresentMsg.FIGURE_LONGEST);
+    if (tally.electedAfterMicros() != null) {
+      add(mechanisms, "closing-elected", PresentMsg.FAILOVER)
+          .showTime(tally.electedAfterMicros(), PresentMsg.FIGURE_ELECTED);
     }
     Double share = tally.criticalShare();
     if (share != null) {
@@ -47,7 +46,7 @@ final class ClosingCard extends VBox {
               i18n.text(PresentMsg.FIGURE_CRITICAL));
     }
     mechanisms.getStyleClass().add("closing-figures");
-    Label writes = Labels.of(describe(figures.writes()));
+    Label writes = Labels.of(describe(count));
     writes.setId("closing-writes");
     Label line =
         Labels.of(

@@ -7,10 +7,10 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.demo.DemoMetrics;
 import io.lifeboat.console.application.training.demo.DemoPresenter;
 import io.lifeboat.console.application.training.demo.DemoRun;
 import io.lifeboat.console.application.training.demo.StagePicture;
@@ -364,7 +364,7 @@ public final class Presentation {
     Demo played = ended.run.demo();
     if (endedNanos == null) {
       endedNanos = now;
-      card.show(played, DemoMetrics.of(display.latest()), ended.presenter.tally());
+      card.show(played, WriteCount.of(display.latest()).orElse(null), ended.presenter.tally());
     } else if (played.isAuto() && !ended.run.isPaused() && now - endedNanos > CARD_NANOS) {
       demo = null;
       startOver.run();

@@ -6,11 +6,14 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.DegradationView.GatewaySample;
 import io.lifeboat.console.application.state.RequestRates;
+import io.lifeboat.console.application.state.reducer.RecentFacts;
 import org.jspecify.annotations.Nullable;
 
-/** What a demonstration has measured of self-detection and of degradation, for its closing card. */
+/** What a demonstration has measured of each mechanism, for its closing card. */
 public final class DemoTally {
   private @Nullable Long foundAfterMicros;
+  private @Nullable Long electedAfterMicros;
+  private long noQuorumMicros;
   private RequestRates critical = RequestRates.NONE;
   private long countedMicros;
 
@@ -18,6 +21,16 @@ public final class DemoTally {
     DamageProgress progress = state.detection().replicas().damage();
     if (progress != null && progress.foundMicros() != null) {
       foundAfterMicros = progress.foundMicros() - progress.damage().atMicros();
+    }
+    if (state.service().marginKnown() && state.service().margin() < 0) {
+      noQuorumMicros = state.nowMicros();
+    }
+    if (electedAfterMicros == null) {
+      RecentFacts.lastElection(state)
+          .filter(each -> each.startedAtMicros() > noQuorumMicros)
+          .ifPresent(
+              each ->
+                  electedAfterMicros = RecentFacts.electedMicros(each) - each.startedAtMicros());
     }
     for (GatewaySample sample : state.degradation().gateway().since(countedMicros)) {
       countedMicros = sample.atMicros();
@@ -38,6 +51,11 @@ public final class DemoTally {
   /** How long the cluster took to find the last damage; null if it found none. */
   public @Nullable Long foundAfterMicros() {
     return foundAfterMicros;
+  }
+
+  /** The length of the first failover with a quorum. Without one, it lasts as long as the talk. */
+  public @Nullable Long electedAfterMicros() {
+    return electedAfterMicros;
   }
 
   /** The share of critical requests that were served in full during overloads; null without any. */

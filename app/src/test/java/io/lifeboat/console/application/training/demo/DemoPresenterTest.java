@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -96,6 +97,18 @@ class DemoPresenterTest {
     assertThat(first(pictures.stateAt(after, now)))
         .as("the first part as it was")
         .isEqualTo(NodeStatus.RUNNING);
+  }
+
+  @Test
+  void closingCardTimesOnlyFailoverWithQuorum() {
+    Facts stopped = Facts.healthy(5).killed(1).killed(2).killed(3).pause(60_000);
+    pictures.observe(stopped.state());
+    pictures.observe(stopped.add(new Fact.NodeStarted(NodeId.of(3), 1, 0)).ready(4, 2).state());
+    assertThat(pictures.tally().electedAfterMicros()).isNull();
+
+    DemoPresenter other = new DemoPresenter(run, recent.facts());
+    other.observe(killed(Facts.healthy(5)).state());
+    assertThat(other.tally().electedAfterMicros()).isBetween(600_000L, 620_000L);
   }
 
   @Test
