@@ -43,6 +43,7 @@ final class Classroom implements AutoCloseable {
         new RecordingWindows(
             new Recordings(folder),
             files,
+            () -> console == null ? null : console.stage(),
             (file, e) ->
                 withConsole(
                     now -> now.showError(Failure.OPEN_RECORDING, String.valueOf(e.getMessage()))),
@@ -66,8 +67,8 @@ final class Classroom implements AutoCloseable {
             FxThread::later);
   }
 
-  private void view(Path recording) {
-    withConsole(now -> consoles.follow(recording, now.currentPreferences(preferences)));
+  private void view(Path recording, String trainee) {
+    withConsole(now -> consoles.follow(recording, trainee, now.currentPreferences(preferences)));
   }
 
   private void withConsole(Consumer<CompositionRoot> action) {

@@ -148,10 +148,16 @@ public final class CompositionRoot {
         new RecordingWindows(
             folder,
             files,
+            this::stage,
             (file, e) -> showError(Failure.OPEN_RECORDING, String.valueOf(e.getMessage())),
             () -> {});
     window.setRecordings(() -> windows.createListView(i18n, () -> currentPreferences(preferences)));
     return windows;
+  }
+
+  /** The window that shows this console; null before it opens. */
+  @Nullable Stage stage() {
+    return window.scene().getWindow() instanceof Stage stage ? stage : null;
   }
 
   /** Other windows start in the language and the theme of this one. */

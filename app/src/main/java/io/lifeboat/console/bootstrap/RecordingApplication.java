@@ -78,6 +78,7 @@ public final class RecordingApplication {
         new RecordingWindows(
             recordings,
             new NativeFilePicker(),
+            () -> null,
             (path, e) -> showOpenError(preferences, e),
             () -> exit(true));
     UncaughtErrorLogger errors =

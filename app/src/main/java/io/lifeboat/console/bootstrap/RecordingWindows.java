@@ -16,6 +16,7 @@ import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
+import io.lifeboat.console.ui.replay.RecordingOrigin;
 import io.lifeboat.console.ui.replay.RecordingReplay;
 import io.lifeboat.console.ui.replay.RecordingsView;
 import io.lifeboat.console.ui.shell.ConsoleWindow;
@@ -26,7 +27,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import javafx.geometry.Rectangle2D;
+import javafx.stage.Screen;
 import javafx.stage.Stage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,10 +40,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class RecordingWindows implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RecordingWindows.class);
-  private static final double OFFSET = 40;
+  private static final double OFFSET = 56;
 
   private final Recordings recordings;
   private final FilePicker files;
+  private final Supplier<@Nullable Stage> live;
   private final BiConsumer<Path, IOException> refused;
   private final Runnable whenLastClosed;
   private final List<OpenWindow> opened = new ArrayList<>();
@@ -55,34 +60,38 @@ public final class RecordingWindows implements AutoCloseable {
 
   /**
    * @param recordings the recordings to list
+   * @param live the live console's window, or null if there is none
    * @param refused notified when a file cannot be opened
    * @param whenLastClosed called when the last recording window has closed
    */
   public RecordingWindows(
       Recordings recordings,
       FilePicker files,
+      Supplier<@Nullable Stage> live,
       BiConsumer<Path, IOException> refused,
       Runnable whenLastClosed) {
     this.recordings = recordings;
     this.files = files;
+    this.live = live;
     this.refused = refused;
     this.whenLastClosed = whenLastClosed;
   }
 
   /** Opens a recording asynchronously in a separate window. */
   public void open(Path file, Preferences preferences) {
-    open(file, preferences, false);
+    open(file, preferences, null);
   }
 
-  /** Opens a recording that is still growing, and stays at its end. */
-  void follow(Path file, Preferences preferences) {
+  /** Opens a trainee's recording that is still growing, and stays at its end. */
+  void follow(Path file, String trainee, Preferences preferences) {
     opened.stream()
         .filter(each -> each.player().file().equals(file))
         .findFirst()
-        .ifPresentOrElse(each -> each.stage().toFront(), () -> open(file, preferences, true));
+        .ifPresentOrElse(each -> each.stage().toFront(), () -> open(file, preferences, trainee));
   }
 
-  private void open(Path file, Preferences preferences, boolean follows) {
+  private void open(Path file, Preferences preferences, @Nullable String trainee) {
+    boolean follows = trainee != null;
     Thread.ofVirtual()
         .name("open-recording")
         .start(
@@ -99,7 +108,7 @@ public final class RecordingWindows implements AutoCloseable {
                 } else {
                   player.seekToFirstLeader();
                 }
-                FxThread.later(() -> show(player, preferences));
+                FxThread.later(() -> show(player, preferences, trainee));
               } catch (IOException e) {
                 log.warn("{} cannot be opened", file.getFileName(), e);
                 FxThread.later(() -> refused.accept(file, e));
@@ -122,7 +131,7 @@ public final class RecordingWindows implements AutoCloseable {
         i18n, createController(), files, file -> open(file, preferences.get()));
   }
 
-  private void show(ReplayPlayer player, Preferences preferences) {
+  private void show(ReplayPlayer player, Preferences preferences, @Nullable String trainee) {
     I18n i18n = new I18n(preferences.language());
     Appearance look =
         new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
@@ -152,17 +161,19 @@ public final class RecordingWindows implements AutoCloseable {
             files,
             comparisons);
     Stage stage = new Stage();
-    String name = String.valueOf(player.file().getFileName());
+    Stage console = live.get();
+    String name = trainee == null ? String.valueOf(player.file().getFileName()) : trainee;
     RecordingsController reports = createController();
     reports.setOnChange(() -> window.showMessage(i18n.text(reports.message())));
     window.setRecording(
         new RecordingReplay(
             player, format -> exportReport(reports, player.file(), format, stage, i18n)),
-        name);
+        new RecordingOrigin(
+            name, trainee != null, console == null ? null : () -> backToLive(stage, console)));
     window.setRecordings(() -> createListView(i18n, () -> preferences));
     stage.getIcons().setAll(WindowIcons.load());
     new WindowPreferences(i18n, look, display, window).restorePosition(stage, preferences);
-    stage.setX(Math.max(0, stage.getX()) + OFFSET * opened.size());
+    Stage below = opened.isEmpty() ? console : opened.getLast().stage();
     OpenWindow one =
         new OpenWindow(
             stage,
@@ -178,8 +189,42 @@ public final class RecordingWindows implements AutoCloseable {
             });
     opened.add(one);
     stage.setOnCloseRequest(e -> close(one));
+    if (below != null) {
+      stage.setMaximized(false);
+    }
     window.show(stage);
+    if (below != null) {
+      cascade(stage, below);
+    }
     player.index().resume();
+  }
+
+  /** Leaves the top and the left edge of another window in sight, as far as the screen allows. */
+  private static void cascade(Stage stage, Stage below) {
+    Rectangle2D screen =
+        Screen.getScreensForRectangle(
+                below.getX(), below.getY(), below.getWidth(), below.getHeight())
+            .stream()
+            .findFirst()
+            .orElse(Screen.getPrimary())
+            .getVisualBounds();
+    stage.setWidth(Math.max(stage.getMinWidth(), below.getWidth() - OFFSET));
+    stage.setHeight(Math.max(stage.getMinHeight(), below.getHeight() - OFFSET));
+    stage.setX(
+        Math.max(
+            screen.getMinX(),
+            Math.min(below.getX() + OFFSET, screen.getMaxX() - stage.getWidth())));
+    stage.setY(
+        Math.max(
+            screen.getMinY(),
+            Math.min(below.getY() + OFFSET, screen.getMaxY() - stage.getHeight())));
+  }
+
+  private void backToLive(Stage from, Stage console) {
+    openWindows().stream().filter(one -> one.stage.equals(from)).forEach(this::close);
+    console.setIconified(false);
+    console.toFront();
+    console.requestFocus();
   }
 
   private void exportReport(

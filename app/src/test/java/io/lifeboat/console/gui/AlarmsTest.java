@@ -48,7 +48,7 @@ class AlarmsTest extends GuiTest {
     assertThat(isThere("alarm-banner")).isFalse();
     loseTwo();
     await("the banner", () -> isThere("alarm-banner"));
-    await("its words", () -> textOf("banner-title").equals("No further node may fail"));
+    await("its words", () -> textOf("banner-title").equals("No further failure tolerated"));
     assertThat(textOf("banner-priority")).isEqualTo("High");
 
     click("banner-acknowledge");

@@ -375,6 +375,7 @@ class ConsoleWindowTest extends GuiTest {
     click("show-files");
     perform("files-inspect-n2", AccessibleAction.FIRE);
     assertThat(console().display().selected()).isEqualTo(NodeId.of(2));
+    click("show-cluster");
     click("show-links");
     perform("cell-n1-n2", AccessibleAction.FIRE);
     assertThat(
@@ -438,7 +439,19 @@ class ConsoleWindowTest extends GuiTest {
           return null;
         });
     assertThat(console().window().layout().selectedPanels())
-        .containsEntry("centre", "links")
+        .containsEntry("centre", "cluster")
+        .containsEntry("dock", "links");
+
+    onFx(
+        () -> {
+          console()
+              .window()
+              .layout()
+              .selectPanels(Map.of("centre", "data", "bottom-right", "safety"));
+          return null;
+        });
+    assertThat(console().window().layout().selectedPanels())
+        .containsEntry("centre", "data")
         .containsEntry("dock", "safety");
   }
 

@@ -161,7 +161,7 @@ class LedExerciseTest extends GuiTest {
     look(trainee());
     assertThat(describe(follower)).doesNotContain("Frozen");
     until("the silence counts", () -> describe(follower).endsWith("not responding"));
-    until("no margin", () -> textOf("status-quorum").equals("0 more may fail"));
+    until("no margin", () -> textOf("status-quorum").equals("tolerates no failure"));
     assertThat(isThere("fault-strip")).as("a trainee breaks nothing").isFalse();
     assertThat(isThere("heal-all")).isFalse();
     shot("trainee-no-answer");

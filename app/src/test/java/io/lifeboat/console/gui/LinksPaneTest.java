@@ -16,7 +16,12 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import java.util.Set;
+import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
+import javafx.scene.AccessibleAttribute;
+import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseButton;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +40,35 @@ class LinksPaneTest extends GuiTest {
     await("the deck", () -> isThere("show-links"));
     click("show-links");
     await("the matrix", () -> isThere("cell-n1-n2"));
+  }
+
+  @Test
+  void opensFromLinkOnRing() throws Exception {
+    click("show-timeline");
+    await("no matrix", () -> !isThere("link-matrix"));
+    awaitFrames();
+    Point2D middle = onFx(() -> centreOf("node-n1").midpoint(centreOf("node-n2")));
+
+    clickAt(middle, MouseButton.PRIMARY);
+
+    await(
+        "both directions",
+        () ->
+            isThere("link-facts")
+                && find("link-facts").lookup(".link-fact") instanceof Label fact
+                && fact.getText().startsWith("2 directions"));
+    assertThat(
+            onFx(() -> find("cell-n2-n1").queryAccessibleAttribute(AccessibleAttribute.SELECTED)))
+        .isEqualTo(true);
+    assertThat(console().window().layout().selectedPanels())
+        .containsEntry("centre", "cluster")
+        .containsEntry("dock", "links");
+    assertThat(console().window().layout().pageNames()).doesNotContainKey("links");
+  }
+
+  private Point2D centreOf(String id) {
+    Bounds bounds = find(id).localToScreen(find(id).getLayoutBounds());
+    return new Point2D(bounds.getCenterX(), bounds.getCenterY());
   }
 
   @Test

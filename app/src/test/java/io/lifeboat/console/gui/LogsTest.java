@@ -199,7 +199,7 @@ class LogsTest extends GuiTest {
   @Test
   void paletteOpensLogsPanel() throws Exception {
     openOnLogs(1440, 900);
-    click("show-links");
+    click("show-cluster");
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("show data log");

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.bootstrap.VisitedConsole;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
@@ -55,6 +56,37 @@ class NewClusterTest extends GuiTest {
           });
       click("action-start-with-flags");
       await("its flags", () -> textOf("column-flags-of-n1").equals("n1 --pre-vote=false"));
+    } finally {
+      console.quit();
+      Thread.setDefaultUncaughtExceptionHandler(before);
+    }
+  }
+
+  @Test
+  void hostsPageStartsProcessesWithChosenTimeout() throws Exception {
+    FxToolkit.registerPrimaryStage();
+    Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
+    VisitedConsole console = VisitedConsole.open(ClusterConfig.defaults(7).withSize(1), folder);
+    try {
+      adopt(console.stage());
+      size(1440, 900);
+      await("a leader", () -> textOf("status-leader").startsWith("n1 leads"));
+      click("show-hosts");
+      click("hosts-turn-on");
+      onFx(
+          () -> {
+            ((ComboBox<?>) find("new-cluster-timeout")).getSelectionModel().selectNext();
+            return null;
+          });
+      assertThat(onFx(() -> textOf("new-cluster-pace"))).contains("for 1 to 2 s");
+      click("new-cluster-start");
+
+      await(
+          "the new timeouts",
+          () -> textOf("run-facts").contains("timeout 1000 ms · heartbeat 200 ms"));
+      await(
+          "the page in use",
+          () -> isThere("hosts-summary") && textOf("hosts-summary").contains("separate process"));
     } finally {
       console.quit();
       Thread.setDefaultUncaughtExceptionHandler(before);

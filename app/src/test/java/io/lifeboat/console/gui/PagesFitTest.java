@@ -55,6 +55,7 @@ class PagesFitTest extends GuiTest {
           "failovers",
           "alarms",
           "safety",
+          "links",
           "timeline");
 
   /** The control of each page that must be in sight without scrolling. */
@@ -62,10 +63,9 @@ class PagesFitTest extends GuiTest {
       Map.ofEntries(
           Map.entry(Page.CLUSTER, "quick-custom"),
           Map.entry(Page.DATA, "show-lab"),
-          Map.entry(Page.LINKS, "catch-drop"),
           Map.entry(Page.DEGRADATION, "tolerance-medium"),
-          Map.entry(Page.SECURITY, "security"),
-          Map.entry(Page.HOSTS, "hosts"),
+          Map.entry(Page.SECURITY, "security-turn-on"),
+          Map.entry(Page.HOSTS, "hosts-turn-on"),
           Map.entry(Page.DRILLS, "drill-start-the-leader-dies"),
           Map.entry(Page.INCIDENTS, "incident-play"),
           Map.entry(Page.CLASS, "class-join"),
@@ -190,7 +190,7 @@ class PagesFitTest extends GuiTest {
 
   private void addClassPage(DrillController drills) {
     InstructorClassController teaching =
-        new InstructorClassController(folder, file -> {}, Runnable::run, Runnable::run);
+        new InstructorClassController(folder, (file, name) -> {}, Runnable::run, Runnable::run);
     TraineeClassController attending =
         new TraineeClassController(
             folder,

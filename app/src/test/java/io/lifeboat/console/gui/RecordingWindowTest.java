@@ -14,12 +14,19 @@ import io.lifeboat.console.application.training.drill.DrillRecordings;
 import io.lifeboat.console.bootstrap.RecordingWindows;
 import io.lifeboat.console.bootstrap.RecordingWindows.OpenWindow;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Pane;
+import javafx.stage.Stage;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +36,7 @@ import org.testfx.api.FxToolkit;
 class RecordingWindowTest extends GuiTest {
   private RecordingWindows windows;
   private OpenWindow opened;
+  private @Nullable Stage live;
   private Path file;
   private long end;
 
@@ -46,6 +54,7 @@ class RecordingWindowTest extends GuiTest {
               new RecordingWindows(
                   new Recordings(folder),
                   files,
+                  () -> live,
                   (path, e) -> said.add("refused " + e.getMessage()),
                   () -> said.add("all closed"));
           windows.open(file, preferences);
@@ -81,8 +90,11 @@ class RecordingWindowTest extends GuiTest {
   }
 
   @Test
-  void labelsRecordingAndDisablesCommands() {
-    assertThat(textOf("recording-mark")).isEqualTo("Recording");
+  void labelsRecordingAndDisablesCommands() throws Exception {
+    assertThat(textOf("not-live-name")).isEqualTo("Recording night-shift.lifeboat");
+    assertThat(isThere("back-to-live")).as("there is no live console").isFalse();
+    assertThat(onFx(() -> ((Label) find("rail").lookup(".rail-section")).getText()))
+        .isEqualTo("RECORDED");
     assertThat(opened.stage().getTitle()).isEqualTo("night-shift.lifeboat – recording – Lifeboat");
     press(KeyCode.END);
     at(end);
@@ -93,6 +105,63 @@ class RecordingWindowTest extends GuiTest {
     await("why", () -> textOf("face-preview").startsWith("This is a recording"));
     press(KeyCode.A);
     await("why alarms stay", () -> textOf("message").startsWith("This is a recording"));
+  }
+
+  @Test
+  void unusedPagesSayWhyTheyCannotBeTurnedOn() throws Exception {
+    for (String page : List.of("security", "hosts")) {
+      click("show-" + page);
+      await("why", () -> isThere(page + "-note") && textOf(page + "-note").contains("a recording"));
+      assertThat(onFx(() -> find(page + "-turn-on").isDisabled())).isTrue();
+    }
+  }
+
+  @Test
+  void leavesLiveConsoleInSightAndReturnsToIt() throws Exception {
+    Stage console =
+        onFx(
+            () -> {
+              Stage stage = new Stage();
+              stage.setScene(new Scene(new Pane()));
+              stage.setX(0);
+              stage.setY(0);
+              stage.setWidth(1440);
+              stage.setHeight(900);
+              stage.show();
+              live = stage;
+              windows.close();
+              said.clear();
+              windows.open(file, Preferences.defaults(Locale.ENGLISH));
+              return stage;
+            });
+    try {
+      await("the window", () -> !windows.openWindows().isEmpty());
+      Stage recording = windows.openWindows().getFirst().stage();
+      assertThat(
+              onFx(
+                  () ->
+                      new BoundingBox(
+                          recording.getX(),
+                          recording.getY(),
+                          recording.getWidth(),
+                          recording.getHeight())))
+          .isEqualTo(new BoundingBox(56, 56, 1384, 844));
+
+      onFx(
+          () -> {
+            ((Button) recording.getScene().lookup("#back-to-live")).fire();
+            return null;
+          });
+
+      assertThat(onFx(recording::isShowing)).isFalse();
+      await("the live console", console::isFocused);
+    } finally {
+      onFx(
+          () -> {
+            console.hide();
+            return null;
+          });
+    }
   }
 
   @Test

@@ -12,6 +12,22 @@ import org.junit.jupiter.api.Test;
 
 class SecurityPanelTest extends GuiTest {
   @Test
+  void oneButtonTurnsEncryptionOn() throws Exception {
+    open(new EmbeddedCluster(ClusterConfig.defaults(7).withSize(1)), 1_440, 900);
+    awaitLeader(NodeId.of(1));
+    click("show-security");
+    await("the offer", () -> isThere("security-turn-on"));
+    assertThat(isThere("action-renew-certificates")).isFalse();
+
+    click("security-turn-on");
+
+    await(
+        "a certificate",
+        () -> isThere("connections-of-n1") && textOf("connections-of-n1").equals("accepted"));
+    assertThat(isThere("security-turn-on")).isFalse();
+  }
+
+  @Test
   void operatorCanRenewButNotBreakCertificates() throws Exception {
     open(
         new EmbeddedCluster(

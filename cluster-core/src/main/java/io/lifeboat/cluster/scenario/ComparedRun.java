@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lifeboat.cluster.checker.ClientSummary;
 import io.lifeboat.cluster.model.PriorityFigures;
 import io.lifeboat.cluster.model.RequestPriority;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,16 +15,32 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodes the changes of all nodes; null unless algorithms are compared
  * @param connectionsRefused null in older reports
+ * @param stepTimesMs when each step was carried out, by its number; null in older reports, whose
+ *     other times count from the first acknowledged write
  */
 public record ComparedRun(
     Variant variant,
     ScenarioReport report,
     List<ServiceMoment> service,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<RingMoment> nodes,
-    @Nullable Long connectionsRefused) {
+    @Nullable Long connectionsRefused,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<Integer, Long> stepTimesMs) {
   public ComparedRun {
     service = List.copyOf(service);
     nodes = nodes == null ? null : List.copyOf(nodes);
+    if (stepTimesMs != null) {
+      stepTimesMs = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(stepTimesMs)));
+    }
+  }
+
+  /** A result without the times of the steps. */
+  public ComparedRun(
+      Variant variant,
+      ScenarioReport report,
+      List<ServiceMoment> service,
+      @Nullable List<RingMoment> nodes,
+      @Nullable Long connectionsRefused) {
+    this(variant, report, service, nodes, connectionsRefused, null);
   }
 
   /** A result without the changes of the nodes. */

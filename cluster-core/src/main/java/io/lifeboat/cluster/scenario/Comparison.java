@@ -6,7 +6,8 @@ import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Runs a scenario with several clusters of different tolerance, one after the other. */
 public final class Comparison {
@@ -29,46 +30,57 @@ public final class Comparison {
   public ComparedRun run(
       Scenario scenario, ClusterConfig config, Variant variant, FactListener also)
       throws InterruptedException {
-    ServiceTimeline service = new ServiceTimeline();
-    AtomicLong refused = new AtomicLong();
-    NodeStateTimeline nodes = new NodeStateTimeline();
-    ScenarioReport report =
-        runner.run(
-            variant.of(scenario),
-            variant.of(config),
-            record -> {
-              service.accept(record);
-              nodes.accept(record);
-              if (record.fact() instanceof Fact.ConnectionRefused) {
-                refused.incrementAndGet();
-              }
-              also.onFact(record);
-            });
-    return new ComparedRun(
-        variant,
-        report,
-        service.moments(),
-        variant.algorithm() == null ? null : nodes.all(),
-        refused.get());
+    Timelines seen = new Timelines(also);
+    ScenarioReport report = runner.run(variant.of(scenario), variant.of(config), seen);
+    return seen.result(variant, report);
   }
 
-  /** How client requests ended, period by period, from the first acknowledged write on. */
-  private static final class ServiceTimeline {
+  /**
+   * What happened to requests, nodes and steps, all in the time since the scenario's clock started.
+   */
+  private static final class Timelines implements RunListener {
     private static final long MICROS_PER_MS = 1_000;
 
-    private final List<ServiceMoment> moments = new ArrayList<>();
+    private final FactListener also;
+    private final List<ServiceMoment> service = new ArrayList<>();
+    private final NodeStateTimeline nodes = new NodeStateTimeline();
+    private final Map<Integer, Long> steps = new TreeMap<>();
+    private long refused;
     private long beganMicros = -1;
 
-    synchronized void accept(FactRecord record) {
-      if (record.fact() instanceof Fact.FirstWriteAcknowledged && beganMicros < 0) {
-        beganMicros = record.atMicros();
+    Timelines(FactListener also) {
+      this.also = also;
+    }
+
+    @Override
+    public synchronized void clockStarted(long atMicros) {
+      beganMicros = atMicros;
+    }
+
+    @Override
+    public synchronized void stepStarted(int step, long atMs) {
+      steps.put(step, atMs);
+    }
+
+    @Override
+    public void onFact(FactRecord record) {
+      add(record);
+      also.onFact(record);
+    }
+
+    private synchronized void add(FactRecord record) {
+      long atMs =
+          beganMicros < 0 ? 0 : Math.max(0, record.atMicros() - beganMicros) / MICROS_PER_MS;
+      nodes.accept(record.fact(), atMs);
+      if (record.fact() instanceof Fact.ConnectionRefused) {
+        refused++;
       }
       if (record.fact() instanceof Fact.ClientOperations period
-          && beganMicros >= 0
-          && moments.size() < MOST_MOMENTS) {
-        moments.add(
+          && atMs > 0
+          && service.size() < MOST_MOMENTS) {
+        service.add(
             new ServiceMoment(
-                (record.atMicros() - beganMicros) / MICROS_PER_MS,
+                atMs,
                 period.periodMs(),
                 period.acknowledgedReads() + period.acknowledgedWrites(),
                 period.refused(),
@@ -76,8 +88,14 @@ public final class Comparison {
       }
     }
 
-    synchronized List<ServiceMoment> moments() {
-      return List.copyOf(moments);
+    synchronized ComparedRun result(Variant variant, ScenarioReport report) {
+      return new ComparedRun(
+          variant,
+          report,
+          service,
+          variant.algorithm() == null ? null : nodes.all(),
+          refused,
+          steps);
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
@@ -17,7 +16,6 @@ import java.util.function.Consumer;
 final class NodeStateTimeline {
   private final List<RingMoment> moments = new ArrayList<>();
   private final Map<NodeId, State> nodes = new HashMap<>();
-  private long beganMicros = -1;
 
   private static final class State {
     NodeStatus status = NodeStatus.STARTING;
@@ -28,10 +26,8 @@ final class NodeStateTimeline {
     final Set<NodeId> cutFrom = new HashSet<>();
   }
 
-  synchronized void accept(FactRecord record) {
-    long at = beganMicros < 0 ? 0 : Math.max(0, record.atMicros() - beganMicros) / 1_000;
-    switch (record.fact()) {
-      case Fact.FirstWriteAcknowledged _ when beganMicros < 0 -> beganMicros = record.atMicros();
+  void accept(Fact fact, long at) {
+    switch (fact) {
       case Fact.NodeStarting f ->
           change(
               at,
@@ -101,7 +97,7 @@ final class NodeStateTimeline {
         node.behind);
   }
 
-  synchronized List<RingMoment> all() {
+  List<RingMoment> all() {
     return List.copyOf(moments);
   }
 }

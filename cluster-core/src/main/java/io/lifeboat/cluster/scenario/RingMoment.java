@@ -7,7 +7,7 @@ import io.lifeboat.cluster.model.Role;
 /**
  * The state of a node in a compared run, from a given moment onwards.
  *
- * @param atMs after the first acknowledged write; 0 for the state before it
+ * @param atMs after the start of the scenario's clock; 0 for the state before it
  * @param term its term or ballot
  * @param ready whether it leads and can serve clients
  * @param cutOff whether its links to all other nodes are cut

@@ -10,4 +10,12 @@ public interface RunListener extends FactListener {
    * @param atMicros on the clock of the facts
    */
   void clockStarted(long atMicros);
+
+  /**
+   * A step is carried out. That is later than planned if it or an earlier step had to wait.
+   *
+   * @param step its position in the file, counted from 1
+   * @param atMs the time since the clock started
+   */
+  default void stepStarted(int step, long atMs) {}
 }

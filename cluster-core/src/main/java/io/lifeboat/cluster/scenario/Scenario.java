@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param description one sentence for each language ("en", "zh"); may be empty
  * @param tolerance the tolerance level of the cluster
  * @param policy the file name of the degradation policy, or null for the built-in one
- * @param durationMs from the first acknowledged write to the end of the load
+ * @param durationMs from the start of the clock to the end of the load
  * @param settleMs how long replicas may then take to agree
  * @param steps sorted by time
  */

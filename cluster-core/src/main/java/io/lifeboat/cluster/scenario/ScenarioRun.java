@@ -26,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ final class ScenarioRun {
   private final RunLimits limits;
   private final AuditedCluster cluster;
   private final boolean untilBroken;
-  private final LongConsumer onClock;
+  private final @Nullable RunListener listener;
   private final AlarmWatch alarms;
   private final RunState state;
   private final List<StepRun> steps = new ArrayList<>();
@@ -79,7 +78,7 @@ final class ScenarioRun {
    * A run that has not started.
    *
    * @param untilBroken whether the run ends as soon as a check is certain to be broken
-   * @param onClock called when the clock of the scenario starts
+   * @param listener receives the start of the clock and of each step
    */
   ScenarioRun(
       Scenario scenario,
@@ -88,10 +87,10 @@ final class ScenarioRun {
       AuditedCluster cluster,
       AlarmWatch alarms,
       boolean untilBroken,
-      LongConsumer onClock) {
+      @Nullable RunListener listener) {
     this.alarms = alarms;
     this.untilBroken = untilBroken;
-    this.onClock = onClock;
+    this.listener = listener;
     this.scenario = scenario;
     this.seed = seed;
     this.limits = limits;
@@ -185,7 +184,9 @@ final class ScenarioRun {
   private void executeSteps() throws InterruptedException {
     beganMicros = state.lastAtMicros();
     long earlierElections = state.elections();
-    onClock.accept(beganMicros);
+    if (listener != null) {
+      listener.clockStarted(beganMicros);
+    }
     beganNanos = System.nanoTime();
     eventsAfter = state.lastSequence();
     scheduleStep(0);
@@ -342,6 +343,9 @@ final class ScenarioRun {
     if (isWaiting(step, TimeUnit.NANOSECONDS.toMillis(now - dueNanos))) {
       schedule(now + RETRY_NANOS, () -> executeStep(index, dueNanos));
       return;
+    }
+    if (listener != null) {
+      listener.stepStarted(index + 1, millisSince(beganNanos));
     }
     if (step.action() instanceof StepAction.AwaitRecovery(long limitMs)) {
       paused = true;

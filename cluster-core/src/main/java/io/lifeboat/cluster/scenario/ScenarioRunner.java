@@ -80,11 +80,7 @@ public final class ScenarioRunner {
               cluster,
               scenario.checkedAlarms().isEmpty() ? AlarmWatch.NONE : alarms.get(),
               untilBroken,
-              atMicros -> {
-                if (also instanceof RunListener listener) {
-                  listener.clockStarted(atMicros);
-                }
-              });
+              also instanceof RunListener listener ? listener : null);
       cluster.subscribe(
           record -> {
             run.onFact(record);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An action at a point in time.
  *
- * @param atMs after the first acknowledged write
+ * @param atMs on the scenario's clock, which starts when the cluster serves steadily
  * @param word its name in the file, such as "kill"
  * @param expectValue the value that a read should return, or null for any
  * @param when the event that it waits for from {@code atMs} on, or null

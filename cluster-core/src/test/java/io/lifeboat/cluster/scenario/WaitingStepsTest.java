@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -80,6 +81,49 @@ class WaitingStepsTest {
 
     assertThat(cluster.asked()).endsWith(new NemesisCommand.KillNode(N3, 0));
     assertThat(report.durationMs()).isGreaterThanOrEqualTo(600);
+  }
+
+  @Test
+  void comparisonPutsStepsRequestsAndNodesOnScenarioClock() throws Exception {
+    Scenario scenario =
+        ScenarioParserTest.scenario(
+            3,
+            100,
+"""
+{"atMs": 0, "do": "step-down"},
+{"when": "snapshot-sent", "withinMs": 60000, "do": "kill", "target": "event-peer"}\
+""");
+    Fact snapshot = new Fact.MessageSent(NodeId.of(1), N3, MessageKind.INSTALL, 1);
+    Fact warmUp = new Fact.ClientOperations(10, 777, 0, 0, 0, 0, 0, 900, 1_000, 1_100);
+    ScenarioRunner runner =
+        new ScenarioRunner(
+            config -> {
+              cluster = new ScriptedCluster(config);
+              onStepDown(
+                  cluster,
+                  () ->
+                      CompletableFuture.delayedExecutor(600, TimeUnit.MILLISECONDS)
+                          .execute(() -> cluster.tell(snapshot)));
+              return cluster;
+            },
+            LIMITS);
+
+    ComparedRun run =
+        new Comparison(runner)
+            .run(
+                scenario,
+                scenario.config(42),
+                Variant.of(Algorithm.RAFT, ToleranceLevel.LOW),
+                record -> {
+                  if (record.fact() instanceof Fact.FirstWriteAcknowledged) {
+                    cluster.tell(warmUp);
+                  }
+                });
+
+    assertThat(run.service()).extracting(ServiceMoment::acknowledged).doesNotContain(777L);
+    assertThat(run.report().steps().getLast().atMs()).isZero();
+    assertThat(run.stepTimesMs())
+        .hasEntrySatisfying(2, ms -> assertThat(ms).isGreaterThanOrEqualTo(600));
   }
 
   @Test

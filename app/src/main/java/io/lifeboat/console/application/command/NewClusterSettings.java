@@ -9,10 +9,17 @@ import io.lifeboat.console.application.text.Text;
 import java.util.Optional;
 
 /** The user's settings for a new cluster. All other settings stay as they are. */
-public record NewClusterSettings(EngineKind engine, int nodes, boolean processes) {
+public record NewClusterSettings(
+    EngineKind engine, int nodes, boolean processes, int electionTimeoutMs) {
+  private static final int HEARTBEATS_PER_TIMEOUT = 5;
+
   /** The configuration of the new cluster, with a temporary directory. */
   public ClusterConfig applyTo(ClusterConfig before) {
     Hosting separate = before.hosting().hosts().isEmpty() ? Hosting.PROCESSES : before.hosting();
+    int heartbeatMs =
+        electionTimeoutMs == before.electionTimeoutMs()
+            ? before.heartbeatMs()
+            : electionTimeoutMs / HEARTBEATS_PER_TIMEOUT;
     // etcd runs neither on other hosts nor with TLS.
     boolean isExternal = engine.isExternal();
     return (isExternal && before.tolerance().isSecure()
@@ -21,6 +28,7 @@ public record NewClusterSettings(EngineKind engine, int nodes, boolean processes
         .withEngine(engine)
         .withHosting(processes && !isExternal ? separate : Hosting.THREADS)
         .withSize(nodes)
+        .withTimeouts(electionTimeoutMs, heartbeatMs)
         .withDataDirectory(null);
   }
 

@@ -111,8 +111,10 @@ public record DetectionView(
    * A backup.
    *
    * @param damage the problem with it, or null when it was sound at the last verification
+   * @param beforeRestore whether a restore wrote it, to save the data that it replaced
    */
-  public record BackupView(BackupInfo backup, long writtenMicros, @Nullable String damage) {}
+  public record BackupView(
+      BackupInfo backup, long writtenMicros, @Nullable String damage, boolean beforeRestore) {}
 
   /** The results of scans for a node; empty before the first one. */
   public FilesView filesOf(NodeId node) {

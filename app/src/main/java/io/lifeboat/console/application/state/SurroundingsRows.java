@@ -101,14 +101,11 @@ public final class SurroundingsRows {
     return row;
   }
 
-  /** Where the nodes run, and whether the quorum depends on one host. */
+  /** Where the processes run, and whether the quorum depends on one host. */
   public static Text placement(ConsoleState state) {
     SurroundingsView around = state.run().surroundings();
     if (around.placement() != Placement.HOSTS) {
-      return Text.of(
-          around.placement() == Placement.THREADS
-              ? SurroundingsMsg.IN_THREADS
-              : SurroundingsMsg.IN_PROCESSES);
+      return Text.of(SurroundingsMsg.IN_PROCESSES);
     }
     Topology now = state.topology();
     List<String> needed =

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.comparison;
 
+import io.lifeboat.console.application.scenario.comparison.ComparisonSummary;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
 import io.lifeboat.console.application.text.ComparisonMsg;
@@ -22,6 +23,8 @@ final class ResultView extends VBox {
   private final I18n i18n;
   private final Appearance look;
   private final Label title = Labels.wrapping();
+  private final Label summary = Labels.wrapping("kit-sentence");
+  private final Label planned = Labels.wrapping("muted");
   private final FigureTable table;
   private final RingsView rings;
   private final VBox charts = new VBox();
@@ -36,6 +39,9 @@ final class ResultView extends VBox {
     getStyleClass().add("compare-result");
     title.setId("compare-title");
     title.getStyleClass().add("panel-heading");
+    summary.setId("compare-summary");
+    planned.setId("compare-planned");
+    planned.textProperty().bind(i18n.bind(ComparisonMsg.PLANNED_MARKS));
     table = new FigureTable(i18n);
     rings = new RingsView(i18n);
     ScrollPane wide = new ScrollPane(table);
@@ -53,7 +59,14 @@ final class ResultView extends VBox {
     legend.getStyleClass().add("muted");
     obstacles.setId("compare-obstacles");
     getChildren()
-        .addAll(title, obstacles, rings, new SideBySidePane(wide, right, LEAST_CHARTS), legend);
+        .addAll(
+            title,
+            summary,
+            obstacles,
+            rings,
+            new SideBySidePane(wide, right, LEAST_CHARTS),
+            planned,
+            legend);
     look.themeProperty().addListener((o, was, is) -> paint());
     look.textScaleProperty().addListener((o, was, is) -> render());
     i18n.languageProperty().addListener((o, was, is) -> render());
@@ -78,6 +91,9 @@ final class ResultView extends VBox {
         policy == null
             ? i18n.text(ComparisonMsg.TITLE, view.scenario(), seed)
             : i18n.text(ComparisonMsg.TITLE_POLICY, view.scenario(), seed, policy));
+    summary.setText(ComparisonSummary.of(view).map(i18n::text).orElse(""));
+    Labels.setShown(summary, !summary.getText().isEmpty());
+    Labels.setShown(planned, view.hasPlannedMarks());
     table.show(view);
     rings.show(view);
     obstacles.getChildren().setAll(view.columns().stream().flatMap(this::errorLabel).toList());

@@ -119,10 +119,12 @@ final class BackupsTab extends Sheet {
     BackupInfo backup = view.backup();
     String damage = view.damage();
     String size = FileSizeFormatter.format(backup.bytes(), i18n);
-    row.facts.setText(
+    String facts =
         damage == null
             ? i18n.text(DetectionPanelMsg.BACKUP_FACTS, backup.index(), backup.keys(), size)
-            : i18n.text(DetectionPanelMsg.BACKUP_DAMAGED, damage));
+            : i18n.text(DetectionPanelMsg.BACKUP_DAMAGED, damage);
+    row.facts.setText(
+        view.beforeRestore() ? i18n.text(DetectionPanelMsg.BACKUP_BEFORE_RESTORE, facts) : facts);
     row.bar.setProgress(Math.min(1, (double) backup.index() / Math.max(1, end)));
     Labels.setTroubled(row.bar, damage != null);
     row.verify.show(

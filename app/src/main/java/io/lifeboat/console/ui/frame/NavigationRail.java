@@ -52,6 +52,7 @@ public final class NavigationRail extends VBox {
   private final I18n i18n;
   private final Consumer<ShellCommand> run;
   private final VBox entries = new VBox();
+  private FrameMsg clusterSection = FrameMsg.SECTION_LIVE;
 
   public NavigationRail(Deck pages, I18n i18n, Consumer<ShellCommand> run) {
     this.pages = pages;
@@ -93,6 +94,12 @@ public final class NavigationRail extends VBox {
     pseudoClassStateChanged(NARROW, narrow);
   }
 
+  /** Replaces the heading of the cluster's pages, in a window that is not live. */
+  public void setClusterSection(FrameMsg heading) {
+    clusterSection = heading;
+    rebuildEntries();
+  }
+
   private void rebuildEntries() {
     entries.getChildren().clear();
     FrameMsg section = null;
@@ -102,7 +109,9 @@ public final class NavigationRail extends VBox {
       if (entry.isPresent()) {
         if (page.section() != section) {
           section = page.section();
-          entries.getChildren().add(heading(section));
+          entries
+              .getChildren()
+              .add(heading(section == FrameMsg.SECTION_LIVE ? clusterSection : section));
         }
         entries.getChildren().add(entry(page, entry.get()));
       }

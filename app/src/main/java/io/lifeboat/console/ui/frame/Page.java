@@ -15,7 +15,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 public enum Page {
   CLUSTER(FrameMsg.SECTION_LIVE, MaterialDesignL.LAN),
   DATA(FrameMsg.SECTION_LIVE, MaterialDesignD.DATABASE_OUTLINE),
-  LINKS(FrameMsg.SECTION_LIVE, MaterialDesignS.SWAP_HORIZONTAL),
+
   DEGRADATION(FrameMsg.SECTION_LIVE, MaterialDesignT.TUNE),
   SECURITY(FrameMsg.SECTION_LIVE, MaterialDesignS.SHIELD_LOCK_OUTLINE),
   HOSTS(FrameMsg.SECTION_LIVE, MaterialDesignS.SERVER),

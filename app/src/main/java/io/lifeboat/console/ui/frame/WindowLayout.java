@@ -10,6 +10,9 @@ public final class WindowLayout {
   public static final String SIDE = "side";
   public static final String DOCK = "dock";
 
+  /** A tab of the dock. Older versions saved it as a page. */
+  public static final String LINKS = "links";
+
   /** Older versions had two tab groups in the place of the dock. This was the larger one. */
   private static final String OLD_DOCK = "bottom-right";
 
@@ -61,6 +64,9 @@ public final class WindowLayout {
       panels.restoreSelection(Map.of(DOCK, chosen.get(OLD_DOCK)));
     }
     panels.restoreSelection(chosen);
+    if (LINKS.equals(chosen.get(PAGES))) {
+      panels.restoreSelection(Map.of(DOCK, LINKS));
+    }
     if (chosen.containsKey(MORE_ACTIONS)) {
       moreActions.set(SHOWN.equals(chosen.get(MORE_ACTIONS)));
     }

@@ -17,6 +17,9 @@ public final class WorkspaceLayout {
   private static final Set<String> WITH_FAULTS =
       Set.of(Page.CLUSTER.id(), Page.SECURITY.id(), Page.HOSTS.id());
 
+  /** The link matrix of five nodes, and a few messages in flight. */
+  private static final double LINKS_HEIGHT = 384;
+
   private final Deck pages;
   private final Region side;
   private final Region dock;
@@ -26,7 +29,7 @@ public final class WorkspaceLayout {
   private final Set<String> pagesWithDock = new HashSet<>(WITH_FAULTS);
   private boolean presenting;
 
-  public WorkspaceLayout(Deck pages, Region side, Region dock) {
+  public WorkspaceLayout(Deck pages, Region side, Deck dock) {
     this.pages = pages;
     this.side = side;
     this.dock = dock;
@@ -37,6 +40,9 @@ public final class WorkspaceLayout {
     withSide.setMinSize(0, 0);
     dock.setMinSize(0, 0);
     pages.selectedProperty().subscribe(this::arrange);
+    dock.selectedProperty()
+        .subscribe(
+            tab -> withDock.setSecondNeeds(tab.equals(WindowLayout.LINKS) ? LINKS_HEIGHT : 0));
   }
 
   /** By default the side is as wide as its buttons need, and the page gets the rest. */

@@ -28,7 +28,6 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -227,8 +226,8 @@ final class LinkMatrixView extends GridPane {
         });
   }
 
-  /** A cell with the mark and the round-trip time, above the numbers of sent and lost messages. */
-  private final class CellView extends VBox {
+  /** A cell with the mark, the round-trip time and the numbers of sent and lost messages. */
+  private final class CellView extends HBox {
     private final Link link;
     private final Label marks = new Label();
     private final Label figure = new Label();
@@ -244,11 +243,10 @@ final class LinkMatrixView extends GridPane {
       figure.getStyleClass().add("cell-figure");
       counts.getStyleClass().add("cell-counts");
       figure.setMaxWidth(Double.MAX_VALUE);
-      counts.setMaxWidth(Double.MAX_VALUE);
+
       HBox.setHgrow(figure, Priority.ALWAYS);
-      HBox upper = new HBox(marks, figure);
-      upper.setAlignment(Pos.CENTER_LEFT);
-      getChildren().addAll(upper, counts);
+      setAlignment(Pos.CENTER_LEFT);
+      getChildren().addAll(marks, figure, counts);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -19,7 +20,9 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** The Links panel: the matrix, the selection and the messages in flight. */
-public final class LinksPane extends VBox {
+public final class LinksPane extends BorderPane {
+  private static final double UPPER_HEIGHT = 196;
+
   private final Display display;
   private final I18n i18n;
   private final LinkMatrixView matrix;
@@ -48,7 +51,9 @@ public final class LinksPane extends VBox {
     legend.textProperty().bind(i18n.bind(NemesisMsg.LINKS_LEGEND));
     legend.getStyleClass().add("caption");
     legend.setWrapText(true);
-    VBox left = new VBox(matrix, legend);
+    legend.setMinHeight(Region.USE_PREF_SIZE);
+    selection.getChildren().add(legend);
+    VBox left = new VBox(matrix);
     left.getStyleClass().add("matrix-box");
     ScrollPane matrixScroll = wrapInScrollPane(left);
     matrixScroll.setFitToHeight(false);
@@ -56,10 +61,12 @@ public final class LinksPane extends VBox {
     selectionScroll.setFitToWidth(true);
     selectionScroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     selectionScroll.setMinWidth(196);
-    selectionScroll.setPrefWidth(250);
+    selectionScroll.setPrefWidth(270);
     HBox.setHgrow(matrixScroll, Priority.ALWAYS);
     HBox upper = new HBox(matrixScroll, selectionScroll);
-    upper.setMinHeight(120);
+    upper.setMinHeight(UPPER_HEIGHT);
+    upper.setPrefHeight(UPPER_HEIGHT);
+    VBox.setVgrow(upper, Priority.ALWAYS);
     flightsHead.setId("flights-head");
     flightsHead.getStyleClass().add("panel-heading");
     VBox lower = new VBox(flightsHead, flights, catchBar);
@@ -67,9 +74,15 @@ public final class LinksPane extends VBox {
     flights.setMinHeight(64);
     flights.setPrefHeight(64);
     VBox.setVgrow(flights, Priority.ALWAYS);
-    VBox.setVgrow(lower, Priority.ALWAYS);
+    VBox.setVgrow(lower, Priority.SOMETIMES);
     lower.setMinHeight(Region.USE_COMPUTED_SIZE);
-    getChildren().addAll(upper, lower);
+    // In a low dock, the messages are below the matrix and out of sight.
+    ScrollPane all = wrapInScrollPane(new VBox(upper, lower));
+    all.setFitToWidth(true);
+    all.setFitToHeight(true);
+    all.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    setCenter(all);
+    setMinSize(0, 0);
     i18n.languageProperty().addListener((o, was, is) -> refresh());
   }
 
@@ -77,6 +90,13 @@ public final class LinksPane extends VBox {
     ScrollPane scroll = new LiveScrollPane(content);
     scroll.getStyleClass().add("links-scroll");
     return scroll;
+  }
+
+  /** Selects these links and gives the matrix the keyboard. */
+  public void select(Set<Link> links) {
+    show(display.shown());
+    matrix.select(links);
+    matrix.requestFocus();
   }
 
   private void onSelectionChanged(Set<Link> links) {

@@ -26,7 +26,7 @@ record LogTails(List<Row> rows, boolean isBroken) {
   /** What one node has at one index. */
   enum Entry {
     NONE,
-    /** Committed in the term of the present leader. */
+    /** Committed in the term of the present leader, on a node that is running. */
     CURRENT,
     /** Committed in an earlier term. Neighbouring terms alternate between the two. */
     EARLIER,
@@ -123,7 +123,7 @@ record LogTails(List<Row> rows, boolean isBroken) {
           : Entry.UNCOMMITTED;
     }
     long age = state.service().term() - term.orElse(0);
-    if (age == 0 && leader != null) {
+    if (age == 0 && leader != null && node.canParticipate()) {
       return Entry.CURRENT;
     }
     return term.isEmpty() || age == 0 || age % 2 == 1 ? Entry.EARLIER : Entry.EARLIER_STILL;

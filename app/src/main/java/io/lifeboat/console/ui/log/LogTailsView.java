@@ -22,6 +22,7 @@ import javafx.scene.text.TextAlignment;
 /** Draws the {@link LogTails}: a row for each node, with its checksum. */
 public final class LogTailsView extends Region {
   private static final int COLUMNS = 14;
+  private static final double DOWN_OPACITY = 0.35;
   private static final double NAME_EMS = 2.2;
   private static final double CHECKSUM_EMS = 6.6;
 
@@ -87,11 +88,14 @@ public final class LogTailsView extends Region {
       return;
     }
     double width = Math.floor((getWidth() - (NAME_EMS + CHECKSUM_EMS) * em) / (COLUMNS + 1));
+    // The log of a node that is down is only its last report.
+    g.setGlobalAlpha(row.runs() ? 1 : DOWN_OPACITY);
     for (int i = 0; i < COLUMNS; i++) {
       boolean right = shown.isBroken() && i >= COLUMNS / 2;
       double x = Math.round(NAME_EMS * em) + (right ? i + 1 : i) * width;
       paint(g, row.entries().get(i), new BoundingBox(x, y + 2, width - 2, step - 4), row.differs());
     }
+    g.setGlobalAlpha(1);
     if (shown.isBroken()) {
       g.setFill(palette.muted());
       g.setTextAlign(TextAlignment.CENTER);

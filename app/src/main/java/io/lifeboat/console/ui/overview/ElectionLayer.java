@@ -29,6 +29,7 @@ final class ElectionLayer extends Group {
   /** Heartbeats and reports alone make up less than this part of an election timeout. */
   private static final double SILENCE = 0.65;
 
+  private static final int REPORT_MS = 250;
   private static final int STEPS = 36;
   private static final long REMEMBERED_MICROS = 3_000_000;
 
@@ -46,10 +47,13 @@ final class ElectionLayer extends Group {
     static final Scene NOTHING = new Scene(List.of(), List.of());
 
     static Scene of(ConsoleState state) {
+      // With a long timeout, two missed heartbeats are a silence long before it runs out.
+      double silence =
+          Math.min(SILENCE, (2.0 * state.heartbeatMs() + REPORT_MS) / state.electionTimeoutMs());
       List<Timer> timers = new ArrayList<>();
       for (NodeView node : state.nodes()) {
         TimerEstimate.of(node, state.elections(), state.electionTimeoutMs(), state.nowMicros())
-            .filter(timer -> timer.timeouts() >= SILENCE)
+            .filter(timer -> timer.timeouts() >= silence)
             .map(t -> new Timer(node.node(), (int) Math.round(t.fraction() * STEPS), t.mayFire()))
             .ifPresent(timers::add);
       }

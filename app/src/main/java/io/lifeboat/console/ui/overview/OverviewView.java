@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.overview;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import javafx.event.EventTarget;
 import javafx.geometry.BoundingBox;
@@ -170,6 +172,20 @@ public final class OverviewView extends Region {
           }
         });
     setOnMouseExited(e -> hover.hide());
+    setOnMouseClicked(
+        e -> {
+          if (e.getButton() == MouseButton.PRIMARY
+              && e.isStillSincePress()
+              && !isOverNodeOrElection(e.getTarget())
+              && !display.presentingProperty().get()) {
+            LinkHit.at(layout, edges, e.getX(), e.getY())
+                .ifPresent(
+                    pick -> {
+                      hover.hide();
+                      menus.openLinks(pick.edge());
+                    });
+          }
+        });
     setOnContextMenuRequested(
         e ->
             LinkHit.at(layout, edges, e.getX(), e.getY())
@@ -193,6 +209,11 @@ public final class OverviewView extends Region {
   /** Sets the handler that opens the fault form. */
   public void setOnOpenFaultForm(Consumer<FaultForm> listener) {
     menus.setOnOpenFaultForm(listener);
+  }
+
+  /** Sets the handler that shows links in the matrix. */
+  public void setOnOpenLinks(Consumer<Set<Link>> listener) {
+    menus.setOnOpenLinks(listener);
   }
 
   /** Forgets a partition that is being drawn; returns whether there was one. */
@@ -220,7 +241,7 @@ public final class OverviewView extends Region {
 
   private void updateTraffic(ConsoleState state) {
     if (field.clearIfDiscontinuous(state)) {
-      hasNewMarks = true;
+      particleLayer.draw(field, layout, palette);
     }
     if (!resting && !display.reduceMotionProperty().get() && !display.frozenProperty().get()) {
       field.addTraffic(state.traffic());
@@ -410,8 +431,9 @@ public final class OverviewView extends Region {
     hover.resizeRelocate(0, 0, width, height);
     if (!next.equals(layout)) {
       layout = next;
+      // A frozen display has no next frame that would move the marks to their links.
       particleLayer.resizeToRing(layout);
-      hasNewMarks = true;
+      particleLayer.draw(field, layout, palette);
       edgeLayer.draw(edges, layout);
     }
     List<Bounds> taken = new ArrayList<>();

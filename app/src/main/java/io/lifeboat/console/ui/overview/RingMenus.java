@@ -40,6 +40,7 @@ final class RingMenus {
   private final Actions actions;
   private final I18n i18n;
   private Consumer<FaultForm> onSetUp = form -> {};
+  private Consumer<Set<Link>> onOpenLinks = links -> {};
 
   RingMenus(Display display, Actions actions, I18n i18n) {
     this.display = display;
@@ -51,11 +52,21 @@ final class RingMenus {
     onSetUp = listener;
   }
 
+  void setOnOpenLinks(Consumer<Set<Link>> listener) {
+    onOpenLinks = listener;
+  }
+
+  /** Shows both directions of a link in the matrix. */
+  void openLinks(Edge edge) {
+    onOpenLinks.accept(Set.of(new Link(edge.a(), edge.b()), new Link(edge.b(), edge.a())));
+  }
+
   /** A node's actions, grouped by family to fit the smallest window. */
   void fill(ContextMenu menu, NodeId node) {
     List<ActionItem> all = actions.forNode(node, duration());
     Menu links = familyMenu("menu-links", NemesisMsg.FAMILY_LINKS, filterByIds(LINKS, all));
     addFaults(links.getItems(), linksOf(node), "");
+    addLinksItem(links.getItems(), linksOf(node));
     Menu data = familyMenu("menu-data", NemesisMsg.FAMILY_DATA, filterByIds(DATA, all));
     actions.dataFaults(node).forEach(item -> data.getItems().add(entry(item, "")));
     menu.getItems()
@@ -104,6 +115,7 @@ final class RingMenus {
     }
     menu.getItems()
         .add(faultFormItem(FaultForm.of(FaultType.DELAY).withSelectedLinks(Set.of(there, back))));
+    addLinksItem(menu.getItems(), Set.of(there, back));
     List<ActionItem> reverts = LinkActions.reverts(actions, Set.of(there, back), display.latest());
     if (!reverts.isEmpty()) {
       menu.getItems().add(new SeparatorMenuItem());
@@ -113,6 +125,16 @@ final class RingMenus {
 
   private void addFaults(List<MenuItem> items, Set<Link> links, String suffix) {
     LinkActions.faults(actions, links, duration()).forEach(item -> items.add(entry(item, suffix)));
+  }
+
+  /** The stage has no dock to show the matrix in. */
+  private void addLinksItem(List<MenuItem> items, Set<Link> links) {
+    if (!display.presentingProperty().get()) {
+      MenuItem item = new MenuItem(i18n.text(NemesisMsg.MENU_SHOW_LINKS));
+      item.setId("menu-show-links");
+      item.setOnAction(e -> onOpenLinks.accept(links));
+      items.add(item);
+    }
   }
 
   private long duration() {

@@ -12,6 +12,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.alarm.AlarmOperator;
 import io.lifeboat.console.ui.data.DataTab;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.frame.WindowLayout;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.palette.PaletteEntry;
@@ -73,7 +74,7 @@ final class AlarmActions implements AlarmOperator {
         switch (helpful) {
           case OVERVIEW -> "cluster";
           case NODE -> SideTabs.NODE;
-          case LINKS -> "links";
+          case LINKS -> WindowLayout.LINKS;
           case LOGS -> DataTab.LOG.id();
           case TIMELINE -> "timeline";
           case FAULTS -> SideTabs.FAULTS;

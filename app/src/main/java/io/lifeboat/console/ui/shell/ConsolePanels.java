@@ -39,6 +39,7 @@ import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.policy.PolicyPanel;
 import io.lifeboat.console.ui.safety.SafetyPanel;
 import io.lifeboat.console.ui.surroundings.HostsPage;
+import io.lifeboat.console.ui.surroundings.ProcessesOffer;
 import io.lifeboat.console.ui.surroundings.SurroundingsPanel;
 import io.lifeboat.console.ui.theme.Appearance;
 import io.lifeboat.console.ui.timeline.TimelineChart;
@@ -46,6 +47,7 @@ import io.lifeboat.console.ui.trend.TrendChart;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The registry of the window's panels, with their tab groups and renderers. Most are created when
@@ -57,7 +59,7 @@ final class ConsolePanels {
   private static final String DATA = "data";
 
   /** The panels in which most of the picture changes with every drawing. */
-  private static final Set<String> COSTLY = Set.of(DATA, "links", "timeline");
+  private static final Set<String> COSTLY = Set.of(DATA, WindowLayout.LINKS, "timeline");
 
   private static final String DEGRADATION = "degradation";
   private static final String TIMELINE = "timeline";
@@ -76,6 +78,7 @@ final class ConsolePanels {
   private final Lazy<AlarmListView> alarmList;
   private final PolicyController policyDesk;
   private final PageEntries pages;
+  private ProcessesOffer processes = new ProcessesOffer(SurroundingsMsg.HOSTS_NOT_YOURS, null);
 
   /**
    * Registers all panels.
@@ -124,7 +127,7 @@ final class ConsolePanels {
         new Lazy<>(() -> new ComparisonPanel(comparisonDesk, i18n, look, files));
     panels.add(centre, CLUSTER, UiMsg.PANEL_CLUSTER, cluster, (s, now) -> cluster.show(s));
     panels.add(centre, DATA, DetectionPanelMsg.PANEL, dataTabs, (s, now) -> data.show(s));
-    panels.add(centre, "links", UiMsg.PANEL_LINKS, links, (s, now) -> links.get().show(s));
+
     panels.add(
         centre,
         DEGRADATION,
@@ -133,11 +136,14 @@ final class ConsolePanels {
         (s, now) -> degradation.show(s));
     panels.add(
         centre, "comparison", ComparisonMsg.PANEL, comparison, (s, now) -> comparison.get().show());
-    Lazy<HostsPage> hosts = new Lazy<>(() -> new HostsPage(display, actions, i18n));
+    Lazy<HostsPage> hosts =
+        new Lazy<>(() -> new HostsPage(display, actions, i18n, () -> processes));
     panels.add(centre, "hosts", SurroundingsMsg.HOSTS, hosts, (s, now) -> hosts.get().show(s));
     Lazy<SurroundingsPanel> security =
         new Lazy<>(
-            () -> new SurroundingsPanel(SurroundingsPanel.Topic.SECURITY, display, actions, i18n));
+            () ->
+                new SurroundingsPanel(
+                    SurroundingsPanel.Topic.SECURITY, display, actions, i18n, () -> processes));
     panels.add(
         centre, "security", SurroundingsMsg.SECURITY, security, (s, now) -> security.get().show(s));
 
@@ -163,6 +169,14 @@ final class ConsolePanels {
         alarmList,
         (s, now) -> alarmList.get().show(display.latest(), now));
     panels.add(dock, "safety", SafetyPanelMsg.PANEL, safety, (s, now) -> safety.get().show(s));
+    panels.add(dock, WindowLayout.LINKS, UiMsg.PANEL_LINKS, links, (s, now) -> links.get().show(s));
+    // The matrix explains the ring, so it opens below it.
+    panels.addPlace(WindowLayout.LINKS, WindowLayout.LINKS, () -> centre.select(CLUSTER));
+    overview.setOnOpenLinks(
+        chosen -> {
+          panels.select(WindowLayout.LINKS);
+          links.get().select(chosen);
+        });
     dock.setBadge(AlarmActions.LIST, "");
     pages = new PageEntries(panels, i18n, policies, comparison);
   }
@@ -171,6 +185,11 @@ final class ConsolePanels {
   void removePolicyTab() {
     degradationTabs.remove(DegradationTab.POLICIES.id());
     panels.remove(DegradationTab.POLICIES.id());
+  }
+
+  /** Sets what the Hosts page offers while the nodes are threads. */
+  void setProcessesOffer(SurroundingsMsg note, @Nullable Runnable open) {
+    processes = new ProcessesOffer(note, open);
   }
 
   /** The registry, for operations common to all panels. */

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
+import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
@@ -40,6 +41,7 @@ import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.policy.FilePicker;
 import io.lifeboat.console.ui.present.Presentation;
 import io.lifeboat.console.ui.replay.LiveReplay;
+import io.lifeboat.console.ui.replay.RecordingOrigin;
 import io.lifeboat.console.ui.replay.RecordingReplay;
 import io.lifeboat.console.ui.replay.RecordingsView;
 import io.lifeboat.console.ui.status.HealingController;
@@ -161,7 +163,7 @@ public final class ConsoleWindow {
     presentation = new Presentation(scene, display, i18n, look, body, actions, this::showMessage);
     user =
         new WindowRoleController(
-            i18n, look, panels, side, status, display, body::showAbovePage, this::showMessage);
+            i18n, look, panels, side, status, display, body, this::showMessage);
     overlays =
         new Overlays(
             scene,
@@ -282,10 +284,9 @@ public final class ConsoleWindow {
    * Turns this window permanently into the player of a recording.
    *
    * @param controller plays the recording
-   * @param name the recording's name, for the title
    */
-  public void setRecording(RecordingReplay controller, String name) {
-    user.setRecording(name);
+  public void setRecording(RecordingReplay controller, RecordingOrigin origin) {
+    user.setRecording(origin);
     replay.setRecording(controller);
   }
 
@@ -329,24 +330,29 @@ public final class ConsoleWindow {
    */
   public void enableClusterSwitching(
       Consumer<NewClusterSettings> start, Consumer<Demo> demonstrate) {
-    newCluster =
-        () -> {
-          ConsoleState now = display.latest();
-          NewClusterView form =
-              new NewClusterView(
-                  i18n,
-                  new NewClusterSettings(
-                      now.run().engine(),
-                      now.members().voters().size(),
-                      now.run().surroundings().placement() != Placement.THREADS
-                          && !now.run().engine().isExternal()),
-                  start,
-                  overlays::close);
-          overlays.showForm(form);
-          form.focus();
-        };
+    newCluster = () -> askForNewCluster(start, false);
+    panels.setProcessesOffer(
+        SurroundingsMsg.HOSTS_TURN_ON_MEANS, () -> askForNewCluster(start, true));
     footer.addNewClusterLink(newCluster);
     stageMenu.setOnDemonstrate(demonstrate);
+  }
+
+  private void askForNewCluster(Consumer<NewClusterSettings> start, boolean processes) {
+    ConsoleState now = display.latest();
+    NewClusterView form =
+        new NewClusterView(
+            i18n,
+            new NewClusterSettings(
+                now.run().engine(),
+                now.members().voters().size(),
+                processes
+                    || (now.run().surroundings().placement() != Placement.THREADS
+                        && !now.run().engine().isExternal()),
+                now.electionTimeoutMs()),
+            start,
+            overlays::close);
+    overlays.showForm(form);
+    form.focus();
   }
 
   private List<PaletteEntry> clusterEntries() {

@@ -1,16 +1,21 @@
 package io.lifeboat.console.ui.shell;
 
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PaxosMsg;
 import io.lifeboat.console.application.text.SurroundingsMsg;
+import io.lifeboat.console.ui.control.Converters;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -24,11 +29,14 @@ import javafx.scene.layout.VBox;
 /** The form for a new cluster, shown as an overlay. */
 final class NewClusterView extends StackPane {
   private static final int MOST_NODES = 9;
+  private static final List<Integer> TIMEOUTS_MS =
+      List.of(250, ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS, 1_000, 2_000, 5_000);
 
   private final I18n i18n;
   private final CheckBox processes = new CheckBox();
   private final ToggleGroup engines = new ToggleGroup();
   private final ComboBox<Integer> nodes = new ComboBox<>();
+  private final ComboBox<Integer> timeout = new ComboBox<>();
 
   NewClusterView(
       I18n i18n, NewClusterSettings now, Consumer<NewClusterSettings> start, Runnable cancel) {
@@ -44,6 +52,9 @@ final class NewClusterView extends StackPane {
     nodes.setValue(Math.clamp(now.nodes(), 1, MOST_NODES));
     Label count = label(UiMsg.NEW_CLUSTER_NODES, "panel-heading");
     count.setLabelFor(nodes);
+    Label wait = label(UiMsg.NEW_CLUSTER_TIMEOUT, "panel-heading");
+    wait.setLabelFor(timeout);
+    Label pace = offerTimeouts(now.electionTimeoutMs());
     RadioButton etcd = option(EngineKind.ETCD, EtcdMsg.NEW_CLUSTER, current);
     NewClusterSettings.unavailableReason(EngineKind.ETCD)
         .ifPresent(
@@ -65,14 +76,35 @@ final class NewClusterView extends StackPane {
             option(EngineKind.ATOMIX, PaxosMsg.RAFT_LEADS, current),
             option(EngineKind.PAXOS, PaxosMsg.PAXOS_LEADS, current),
             etcd,
-            count,
-            nodes,
+            new HBox(24, new VBox(6, count, nodes), new VBox(6, wait, timeout)),
+            pace,
             processes,
             label(UiMsg.NEW_CLUSTER_WARNING, "muted"),
             buttons);
     box.getStyleClass().add("overlay-box");
     box.setMaxSize(560, USE_PREF_SIZE);
     getChildren().add(box);
+  }
+
+  /** Fills the list of timeouts, and returns the line that explains the chosen one. */
+  private Label offerTimeouts(int reportedMs) {
+    // A cluster that has not started yet has reported no timeout.
+    int currentMs = reportedMs > 0 ? reportedMs : ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS;
+    timeout.setId("new-cluster-timeout");
+    timeout
+        .getItems()
+        .setAll(
+            Stream.concat(TIMEOUTS_MS.stream(), Stream.of(currentMs)).distinct().sorted().toList());
+    timeout.setConverter(Converters.of(ms -> i18n.text(UiMsg.NEW_CLUSTER_SECONDS, ms / 1e3)));
+    timeout.setValue(currentMs);
+    Label pace =
+        Labels.bound(
+            timeout
+                .valueProperty()
+                .map(ms -> i18n.text(UiMsg.NEW_CLUSTER_PACE, ms / 1e3, 2 * ms / 1e3)),
+            "muted");
+    pace.setId("new-cluster-pace");
+    return pace;
   }
 
   void focus() {
@@ -83,7 +115,8 @@ final class NewClusterView extends StackPane {
     return new NewClusterSettings(
         (EngineKind) engines.getSelectedToggle().getUserData(),
         nodes.getValue(),
-        processes.isSelected());
+        processes.isSelected(),
+        timeout.getValue());
   }
 
   private RadioButton option(EngineKind engine, MessageKey text, EngineKind current) {

@@ -6,6 +6,7 @@ import io.lifeboat.console.ui.frame.FooterView;
 import io.lifeboat.console.ui.frame.NavigationRail;
 import io.lifeboat.console.ui.frame.Panels;
 import io.lifeboat.console.ui.frame.WorkspaceLayout;
+import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.present.PresentationHost;
 import io.lifeboat.console.ui.status.StatusBand;
 import io.lifeboat.console.ui.theme.Appearance;
@@ -32,6 +33,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
 
   private final Panels panels;
   private final WorkspaceLayout arrangement;
+  private final NavigationRail rail;
   private final VBox head;
   private final StackPane page;
   private final BorderPane stage;
@@ -54,6 +56,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
   WindowBody(Parts parts, Panels panels, Display display, Appearance look) {
     this.panels = panels;
     arrangement = parts.arrangement;
+    rail = parts.rail;
     setId("console");
     getStyleClass().add("console");
     head = new VBox(parts.band);
@@ -78,6 +81,17 @@ final class WindowBody extends BorderPane implements PresentationHost {
     widthProperty().subscribe(fit);
     look.textScaleProperty().subscribe(fit);
     display.frozenProperty().subscribe(frozen -> pseudoClassStateChanged(FROZEN, frozen));
+  }
+
+  /**
+   * Frames the window, with a banner at its top.
+   *
+   * @param section the rail's heading for the pages of the cluster
+   */
+  void markNotLive(Node banner, FrameMsg section) {
+    setTop(banner);
+    rail.setClusterSection(section);
+    pseudoClassStateChanged(PseudoClass.getPseudoClass("not-live"), true);
   }
 
   /** Shows a control below the status band, on every page. */

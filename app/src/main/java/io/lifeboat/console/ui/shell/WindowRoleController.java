@@ -6,6 +6,7 @@ import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.Drill;
 import io.lifeboat.console.application.training.drill.DrillController;
@@ -21,13 +22,14 @@ import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.incident.IncidentsPage;
 import io.lifeboat.console.ui.palette.PaletteEntry;
+import io.lifeboat.console.ui.replay.NotLiveBanner;
+import io.lifeboat.console.ui.replay.RecordingOrigin;
 import io.lifeboat.console.ui.replay.RecordingsView;
 import io.lifeboat.console.ui.status.StatusBand;
 import io.lifeboat.console.ui.theme.Appearance;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
@@ -42,18 +44,18 @@ final class WindowRoleController {
   private final SideTabs side;
   private final StatusBand status;
   private final Display display;
-  private final Consumer<Node> showAbovePage;
+  private final WindowBody body;
   private final Consumer<String> say;
   private WindowRole role = WindowRole.OPERATOR;
   private Supplier<String> title = () -> "Lifeboat";
   private MessageKey withoutRecordings = ReplayMsg.NOT_RECORDED;
   private @Nullable DrillUiCoordinator drills;
   private @Nullable ClassBanner banner;
+  private @Nullable Runnable backToLive;
 
   /**
    * Starts in the operator's role.
    *
-   * @param showAbovePage shows a control on every page
    * @param say shows a line
    */
   WindowRoleController(
@@ -63,7 +65,7 @@ final class WindowRoleController {
       SideTabs side,
       StatusBand status,
       Display display,
-      Consumer<Node> showAbovePage,
+      WindowBody body,
       Consumer<String> say) {
     this.i18n = i18n;
     this.look = look;
@@ -71,7 +73,7 @@ final class WindowRoleController {
     this.side = side;
     this.status = status;
     this.display = display;
-    this.showAbovePage = showAbovePage;
+    this.body = body;
     this.say = say;
   }
 
@@ -110,7 +112,7 @@ final class WindowRoleController {
         .registry()
         .add(panels.centre(), Page.CLASS.id(), ClassMsg.PAGE, view, (s, now) -> view.get().show());
     banner = messages;
-    showAbovePage.accept(messages);
+    body.showAbovePage(messages);
   }
 
   void openRecordings() {
@@ -121,13 +123,20 @@ final class WindowRoleController {
     }
   }
 
-  /** Switches to viewing the named recording. */
-  void setRecording(String name) {
+  /** Switches to viewing a recording. */
+  void setRecording(RecordingOrigin origin) {
     role = WindowRole.RECORDING;
-    title = () -> i18n.text(ReplayMsg.TITLE, name);
+    title =
+        () ->
+            i18n.text(origin.trainee() ? ReplayMsg.TITLE_TRAINEE : ReplayMsg.TITLE, origin.name());
+    backToLive = origin.backToLive();
+    body.markNotLive(
+        new NotLiveBanner(origin, i18n),
+        origin.trainee() ? FrameMsg.SECTION_TRAINEE : FrameMsg.SECTION_RECORDED);
+    panels.setProcessesOffer(SurroundingsMsg.HOSTS_RECORDED, null);
     panels.removePolicyTab();
     panels.registry().remove("comparison");
-    status.markRecording();
+    status.hideFreeze();
     panels.cluster().hideStrip();
     panels.cluster().hideReplay();
   }
@@ -142,8 +151,11 @@ final class WindowRoleController {
     DrillUiCoordinator place =
         new DrillUiCoordinator(desk, panels.registry(), panels.centre(), i18n, look, who);
     drills = place;
+    if (who != WindowRole.OPERATOR) {
+      panels.setProcessesOffer(SurroundingsMsg.HOSTS_IN_DRILL, null);
+    }
     if (who == WindowRole.TRAINEE || who == WindowRole.LED) {
-      showAbovePage.accept(place.addTasks(side.tabs(), display));
+      body.showAbovePage(place.addTasks(side.tabs(), display));
       panels.cluster().hideStrip();
       panels.registry().remove(SideTabs.FAULTS);
       panels.registry().remove(Page.RECORDINGS.id());
@@ -186,6 +198,9 @@ final class WindowRoleController {
   }
 
   List<PaletteEntry> entries() {
+    if (backToLive != null) {
+      return List.of(new PaletteEntry(i18n.text(ReplayMsg.TO_LIVE), "", "", true, backToLive));
+    }
     return drills == null ? List.of() : drills.entries();
   }
 }

@@ -12,7 +12,6 @@ import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
@@ -36,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
@@ -147,9 +145,8 @@ public final class StatusBand extends VBox {
     marks.getChildren().addFirst(mark);
   }
 
-  /** Marks the window as a recording and removes the freeze control. */
-  public void markRecording() {
-    showRoleBadge("recording-mark", ReplayMsg.MARK_RECORDING, MaterialDesignF.FILMSTRIP);
+  /** Removes the freeze control, because a recording has a pause button. */
+  public void hideFreeze() {
     freeze.setVisible(false);
   }
 

@@ -5,6 +5,7 @@ import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
+import java.util.function.Supplier;
 import javafx.scene.layout.BorderPane;
 
 /** Shows where the nodes run, in the way that suits the cluster's engine. */
@@ -12,10 +13,13 @@ public final class HostsPage extends BorderPane {
   private final Lazy<SurroundingsPanel> hosts;
   private final Lazy<EtcdPanel> etcd;
 
-  public HostsPage(Display display, Actions actions, I18n i18n) {
+  public HostsPage(
+      Display display, Actions actions, I18n i18n, Supplier<ProcessesOffer> processes) {
     hosts =
         new Lazy<>(
-            () -> new SurroundingsPanel(SurroundingsPanel.Topic.HOSTS, display, actions, i18n));
+            () ->
+                new SurroundingsPanel(
+                    SurroundingsPanel.Topic.HOSTS, display, actions, i18n, processes));
     etcd = new Lazy<>(() -> new EtcdPanel(display, actions, i18n));
     show(display.shown());
   }

@@ -1,10 +1,15 @@
 package io.lifeboat.console.ui.surroundings;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.SurroundingsRows;
+import io.lifeboat.console.application.state.SurroundingsView;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SurroundingsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -17,14 +22,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
  * The panel for hosts or security: buttons for the selected node, a summary, and a table of all
- * nodes.
+ * nodes. While the cluster does not use the subject, it offers to turn it on.
  */
 public final class SurroundingsPanel extends ScrollPane {
   private static final List<MessageKey> COLUMNS =
@@ -39,6 +47,7 @@ public final class SurroundingsPanel extends ScrollPane {
           SurroundingsMsg.CONNECTIONS);
 
   private static final String EXPIRE_ALL = "expire-all";
+  private static final Command ENCRYPT = new SwitchCommand.SetTolerance(ToleranceLevel.HIGH);
   private final Topic topic;
   private final Display display;
   private final Actions actions;
@@ -48,6 +57,9 @@ public final class SurroundingsPanel extends ScrollPane {
   private final Label summary = new Label();
   private final Label role = new Label();
   private final NodeTable table;
+  private final VBox body;
+  private final FeatureOffer offer;
+  private final Supplier<ProcessesOffer> processes;
 
   /** The subject of the panel. */
   public enum Topic {
@@ -55,8 +67,14 @@ public final class SurroundingsPanel extends ScrollPane {
     SECURITY
   }
 
-  public SurroundingsPanel(Topic topic, Display display, Actions actions, I18n i18n) {
+  public SurroundingsPanel(
+      Topic topic,
+      Display display,
+      Actions actions,
+      I18n i18n,
+      Supplier<ProcessesOffer> processes) {
     this.topic = topic;
+    this.processes = processes;
     this.display = display;
     this.actions = actions;
     this.i18n = i18n;
@@ -72,14 +90,60 @@ public final class SurroundingsPanel extends ScrollPane {
       label.setMinHeight(USE_PREF_SIZE);
     }
 
-    VBox body = new VBox(10, summary, grid, preview, table, role);
+    offer =
+        new FeatureOffer(
+            getId(),
+            topic == Topic.HOSTS ? MaterialDesignS.SERVER : MaterialDesignS.SHIELD_LOCK_OUTLINE,
+            this::turnOn);
+    body = new VBox(10, summary, grid, preview, table, role);
     body.getStyleClass().add("surroundings");
     getStyleClass().add("detection-scroll");
-    setContent(body);
+
     setFitToWidth(true);
   }
 
   public void show(ConsoleState state) {
+    SurroundingsView around = state.run().surroundings();
+    boolean inUse =
+        topic == Topic.HOSTS ? around.placement() != Placement.THREADS : around.isSecure();
+    setContent(inUse ? body : offer);
+    setFitToHeight(!inUse);
+    if (inUse) {
+      showNodes(state);
+    } else {
+      showOffer();
+    }
+  }
+
+  private void showOffer() {
+    if (topic == Topic.HOSTS) {
+      ProcessesOffer way = processes.get();
+      offer.show(
+          i18n.text(SurroundingsMsg.IN_THREADS),
+          i18n.text(SurroundingsMsg.HOSTS_TURN_ON),
+          i18n.text(way.note()),
+          way.open() != null);
+    } else {
+      Text refusal = actions.item("encrypt", ENCRYPT).refusal();
+      offer.show(
+          i18n.text(SurroundingsMsg.NOT_SECURE),
+          i18n.text(SurroundingsMsg.SECURITY_TURN_ON),
+          i18n.text(refusal == null ? Text.of(SurroundingsMsg.SECURITY_TURN_ON_MEANS) : refusal),
+          refusal == null);
+    }
+  }
+
+  private void turnOn() {
+    if (topic == Topic.HOSTS) {
+      Optional.ofNullable(processes.get().open()).ifPresent(Runnable::run);
+    } else {
+      // Otherwise the focus would move to a button that changes certificates.
+      requestFocus();
+      actions.submit(ENCRYPT);
+    }
+  }
+
+  private void showNodes(ConsoleState state) {
     Map<NodeId, Map<SurroundingsMsg, Text>> rows = new LinkedHashMap<>();
     state.members().all().stream()
         .sorted()
@@ -94,11 +158,7 @@ public final class SurroundingsPanel extends ScrollPane {
       summary.setText(i18n.text(SurroundingsRows.placement(state)));
     } else {
       rows.put(NodeId.CLIENT, SurroundingsRows.identity(state, NodeId.CLIENT));
-      summary.setText(
-          i18n.text(
-              state.run().surroundings().isSecure()
-                  ? SurroundingsMsg.SECURE
-                  : SurroundingsMsg.NOT_SECURE));
+      summary.setText(i18n.text(SurroundingsMsg.SECURE));
       role.setText(i18n.text(SurroundingsMsg.ROLE_COURTESY, roleName()));
     }
     table.show(rows);

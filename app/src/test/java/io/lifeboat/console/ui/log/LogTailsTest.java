@@ -30,6 +30,20 @@ class LogTailsTest {
   }
 
   @Test
+  void logOfDeadNodeIsNotCurrent() {
+    Facts facts = Facts.healthy(3).ready(2, 2);
+    log(facts, 1, 10, 20, 20);
+    log(facts, 2, 10, 20, 20);
+    log(facts, 3, 10, 20, 20);
+
+    LogTails ends = LogTails.of(facts.killed(1).state(), COLUMNS);
+
+    assertThat(ends.rows().get(0).runs()).isFalse();
+    assertThat(ends.rows().get(0).entries()).containsOnly(EARLIER);
+    assertThat(ends.rows().get(1).entries()).containsOnly(CURRENT);
+  }
+
+  @Test
   void marksOldLeaderDivergentEntriesAsConflicts() {
     Facts facts = Facts.healthy(3).isolated(1, 3).ready(2, 2);
     log(facts, 1, 12, 10, 12);

@@ -58,9 +58,9 @@ class StatusModelTest {
   @Test
   void stateLabelFollowsQuorum() {
     Facts facts = serving(5);
-    assertThat(row(facts)).isEqualTo("Up | n1 leads · term 1 | 2 more may fail");
+    assertThat(row(facts)).isEqualTo("Up | n1 leads · term 1 | tolerates 2 failures");
     assertThat(row(facts.killed(2).killed(3)))
-        .isEqualTo("At risk | n1 leads · term 1 | 0 more may fail");
+        .isEqualTo("At risk | n1 leads · term 1 | tolerates no failure");
     assertThat(row(facts.killed(1))).isEqualTo("Down | No leader · term 1 | 1 more needed");
     assertThat(StatusModel.of(facts.state()).pips()).isEqualTo(new StatusModel.Pips(5, 3, 2));
   }

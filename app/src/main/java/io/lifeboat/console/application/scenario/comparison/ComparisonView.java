@@ -61,7 +61,7 @@ public record ComparisonView(
   }
 
   /**
-   * How client requests ended between two times, in seconds after the first acknowledged write.
+   * How client requests ended between two times, in seconds after the start of the scenario.
    *
    * @param acknowledged per second, like the others
    * @param inVain failed or not answered
@@ -69,8 +69,12 @@ public record ComparisonView(
   public record RequestSample(
       double from, double to, double acknowledged, double refused, double inVain) {}
 
-  /** A step, and its time in seconds after the first acknowledged write. */
-  public record Mark(double at, String word) {}
+  /**
+   * A step, and its time in seconds after the start of the scenario.
+   *
+   * @param planned whether the report has only the planned time, which can be too early
+   */
+  public record Mark(double at, String word, boolean planned) {}
 
   /** Converts a report. */
   public static ComparisonView of(ComparisonReport report) {
@@ -101,7 +105,7 @@ public record ComparisonView(
         run.report().obstacle(),
         run.report().durationMs() / MS_PER_SECOND,
         moments(run),
-        run.report().steps().stream().map(ComparisonView::mark).toList());
+        marks(run));
   }
 
   /** Covers only the load phase, because requests do not matter while the replicas catch up. */
@@ -123,8 +127,22 @@ public record ComparisonView(
     return moments;
   }
 
-  private static Mark mark(StepReport step) {
-    return new Mark(step.atMs() / MS_PER_SECOND, step.word());
+  /** A step that was never carried out has no mark. */
+  private static List<Mark> marks(ComparedRun run) {
+    Map<Integer, Long> times = run.stepTimesMs();
+    List<Mark> marks = new ArrayList<>();
+    for (StepReport step : run.report().steps()) {
+      Long atMs = times == null ? Long.valueOf(step.atMs()) : times.get(step.step());
+      if (atMs != null) {
+        marks.add(new Mark(atMs / MS_PER_SECOND, step.word(), times == null));
+      }
+    }
+    return marks;
+  }
+
+  /** Whether any mark has only its planned time. */
+  public boolean hasPlannedMarks() {
+    return columns.stream().flatMap(column -> column.steps().stream()).anyMatch(Mark::planned);
   }
 
   /** The length of the longest run in seconds; at least one, for the axis. */

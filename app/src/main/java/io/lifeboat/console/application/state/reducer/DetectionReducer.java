@@ -188,9 +188,10 @@ final class DetectionReducer {
     return with(v, draft -> draft.waits = NodeMap.empty());
   }
 
-  static DetectionView onBackupWritten(DetectionView v, Fact.BackupWritten f, long at) {
+  static DetectionView onBackupWritten(
+      DetectionView v, Fact.BackupWritten f, long at, boolean beforeRestore) {
     List<BackupView> backups = new ArrayList<>(v.backups());
-    backups.add(new BackupView(f.backup(), at, null));
+    backups.add(new BackupView(f.backup(), at, null, beforeRestore));
     return with(
         v,
         draft ->
@@ -203,7 +204,8 @@ final class DetectionReducer {
             .map(
                 view ->
                     view.backup().name().equals(f.name())
-                        ? new BackupView(view.backup(), view.writtenMicros(), f.damage())
+                        ? new BackupView(
+                            view.backup(), view.writtenMicros(), f.damage(), view.beforeRestore())
                         : view)
             .toList();
     return with(v, draft -> draft.backups = backups);

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FailoverTracker;
@@ -61,6 +62,14 @@ final class ReducerStep {
         || fact instanceof Fact.ClientOperations
         || fact instanceof Fact.LogShape
         || fact instanceof Fact.Suspicions;
+  }
+
+  private boolean isCausedByRestore() {
+    return draft.commands.stream()
+        .anyMatch(
+            each ->
+                each.id().equals(draft.cause)
+                    && each.command() instanceof OperatorCommand.RestoreBackup);
   }
 
   void add(FactRecord record) {
@@ -208,7 +217,8 @@ final class ReducerStep {
         draft.addMark(TimelineMark.Kind.REPAIR, f.node());
       }
       case Fact.BackupWritten f ->
-          draft.detection = DetectionReducer.onBackupWritten(draft.detection, f, draft.at);
+          draft.detection =
+              DetectionReducer.onBackupWritten(draft.detection, f, draft.at, isCausedByRestore());
       case Fact.BackupChecked f ->
           draft.detection = DetectionReducer.onBackupChecked(draft.detection, f);
       case Fact.BackupRestored _ -> {}

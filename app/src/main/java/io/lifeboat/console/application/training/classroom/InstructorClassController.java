@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +26,7 @@ public final class InstructorClassController implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(InstructorClassController.class);
 
   private final Path folder;
-  private final Consumer<Path> viewer;
+  private final BiConsumer<Path, String> viewer;
   private final Executor work;
   private final Executor home;
 
@@ -37,12 +37,12 @@ public final class InstructorClassController implements AutoCloseable {
 
   /**
    * @param folder gets a folder of recordings for each class
-   * @param viewer shows a recording while it grows
+   * @param viewer shows a recording while it grows, under the trainee's name
    * @param work runs tasks that take time
    * @param home runs tasks on the window's thread
    */
   public InstructorClassController(
-      Path folder, Consumer<Path> viewer, Executor work, Executor home) {
+      Path folder, BiConsumer<Path, String> viewer, Executor work, Executor home) {
     this.folder = folder;
     this.viewer = viewer;
     this.work = work;
@@ -109,7 +109,7 @@ public final class InstructorClassController implements AutoCloseable {
 
   /** Opens a trainee's latest recording. */
   public void watch(ClassRow row) {
-    Optional.ofNullable(row.recording()).ifPresent(viewer);
+    Optional.ofNullable(row.recording()).ifPresent(file -> viewer.accept(file, row.name()));
   }
 
   /** Copies the recordings into a folder within this one, and adds the table of scores. */

@@ -33,19 +33,19 @@ class CausesAndAlarmsTest {
 
   /** The rows of the table: what happens to a cluster, and what an operator sees of it. */
   enum Row {
-    LEADER_OF_FIVE("The leader of five nodes is killed", "n1 is down, 1 more may fail") {
+    LEADER_OF_FIVE("The leader of five nodes is killed", "n1 is down, 1 more failure tolerated") {
       @Override
       Facts happen() {
         return served(Facts.healthy(5).pause(5_000).killed(1).pause(600).ready(2, 2));
       }
     },
-    ONE_OF_THREE("One of three nodes is killed", "n3 is down, no further node may fail") {
+    ONE_OF_THREE("One of three nodes is killed", "n3 is down, no further failure tolerated") {
       @Override
       Facts happen() {
         return Facts.healthy(3).pause(5_000).killed(3);
       }
     },
-    TWO_OF_FIVE("Two of five nodes are killed", "No further node may fail") {
+    TWO_OF_FIVE("Two of five nodes are killed", "No further failure tolerated") {
       @Override
       Facts happen() {
         return Facts.healthy(5).pause(5_000).killed(4).pause(3_000).killed(5);
@@ -58,15 +58,14 @@ class CausesAndAlarmsTest {
         return emergency(unserved(facts));
       }
     },
-    PARTITION("Two of five nodes are cut off", "All links between n4 and n5 and the other nodes") {
+    PARTITION("Two of five nodes are cut off", "n4 and n5 are cut off from the other nodes") {
       @Override
       Facts happen() {
         return cutOff(Facts.healthy(5).pause(5_000), 4, 5);
       }
     },
     PARTITION_WITH_LEADER(
-        "The leader and another node are cut off",
-        "All links between n1 and n2 and the other nodes") {
+        "The leader and another node are cut off", "n1 and n2 are cut off from the other nodes") {
       @Override
       Facts happen() {
         Facts facts = unserved(cutOff(Facts.healthy(5).pause(5_000), 1, 2));
@@ -332,6 +331,7 @@ class CausesAndAlarmsTest {
   void resolvesAlarmIdToTitle() {
     assertThat(Stream.of("quorum-margin-zero/cluster", "link-degraded/n1-n2", "node-down/n3"))
         .map(id -> Messages.strict(Language.ENGLISH).format(AlarmNames.title(id).orElseThrow()))
-        .containsExactly("No further node may fail", "The link n1–n2 is degraded", "n3 is down");
+        .containsExactly(
+            "No further failure tolerated", "The link n1–n2 is degraded", "n3 is down");
   }
 }

@@ -240,7 +240,7 @@ class HeadlineTest {
 
     assertThat(said(facts))
         .isEqualTo(
-            "n2 is not responding. The cluster keeps working, but no further node may fail.");
+            "n2 is not responding. The cluster keeps working, but tolerates no further failure.");
     assertThat(QuorumForecast.of(new KillNode(NodeId.of(3), 0), facts.state()).hasQuorum())
         .isFalse();
     assertThat(facts.add(new Fact.NodeAnswering(N2, true)).state().service().margin()).isOne();

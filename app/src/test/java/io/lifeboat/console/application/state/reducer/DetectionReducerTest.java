@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state.reducer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.FilePart;
@@ -150,6 +151,24 @@ class DetectionReducerTest {
 
     assertThat(view.backups()).hasSize(1);
     assertThat(view.backups().getFirst().damage()).contains("SHA-256");
+  }
+
+  @Test
+  void marksOnlyBackupThatRestoreWrote() {
+    BackupInfo asked = new BackupInfo("b1", 600, 214, 18_912, "2026-07-01T10:00:00Z");
+    BackupInfo saved = new BackupInfo("b2", 900, 214, 18_912, "2026-07-01T10:01:00Z");
+
+    Facts facts =
+        Facts.healthy(3)
+            .requested("c1", new OperatorCommand.BackUp())
+            .add(new Fact.BackupWritten(asked, 1), "c1")
+            .requested("c2", new OperatorCommand.RestoreBackup("b1", true))
+            .add(new Fact.BackupWritten(saved, 1), "c2")
+            .add(new Fact.BackupChecked("b2", null));
+
+    assertThat(facts.state().detection().backups())
+        .extracting(DetectionView.BackupView::beforeRestore)
+        .containsExactly(false, true);
   }
 
   @Test

@@ -1,0 +1,80 @@
+package io.lifeboat.console.application.scenario.comparison;
+
+import static io.lifeboat.console.application.scenario.comparison.ComparisonMetric.LOST;
+import static io.lifeboat.console.application.scenario.comparison.ComparisonMetric.P99;
+import static io.lifeboat.console.application.scenario.comparison.ComparisonMetric.UNAVAILABLE;
+import static io.lifeboat.console.application.text.ComparisonMsg.VERDICT_BROKEN;
+import static io.lifeboat.console.application.text.ComparisonMsg.VERDICT_HOLDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.scenario.ComparedRun;
+import io.lifeboat.cluster.scenario.ComparisonReader;
+import io.lifeboat.cluster.scenario.ComparisonReport;
+import io.lifeboat.cluster.scenario.Variant;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.Column;
+import io.lifeboat.console.application.scenario.comparison.ComparisonView.Mark;
+import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ComparisonSummaryTest {
+  private static Column column(
+      String name, ComparisonMsg verdict, Map<ComparisonMetric, Number> figures) {
+    return new Column(name, figures, verdict, null, 15, List.of(), List.of());
+  }
+
+  private static String summary(Column... columns) {
+    return ComparisonSummary.of(
+            new ComparisonView("leader-loss", 7, null, List.of(columns), List.of()))
+        .map(Messages.strict(Language.ENGLISH)::format)
+        .orElse("");
+  }
+
+  @Test
+  void namesWorstAndBestClusterInTwoMostSeriousFigures() {
+    assertThat(
+            summary(
+                column("low", VERDICT_HOLDS, Map.of(LOST, 1, UNAVAILABLE, 2_000, P99, 900)),
+                column("none", VERDICT_BROKEN, Map.of(UNAVAILABLE, 8_972, P99, 4_849.7)),
+                column("medium", VERDICT_HOLDS, Map.of(LOST, 0, UNAVAILABLE, 1_451, P99, 737.3))))
+        .isEqualTo(
+            "“low” lost one acknowledged write, and “medium” lost 0. “none” was unavailable for 9.0"
+                + " s, and “medium” for 1.5 s. The scenario’s checks were broken only on “none”.");
+  }
+
+  @Test
+  void noiseIsNoDifference() {
+    assertThat(
+            summary(
+                column("low", VERDICT_HOLDS, Map.of(UNAVAILABLE, 1_100, P99, 2)),
+                column("medium", VERDICT_HOLDS, Map.of(UNAVAILABLE, 1_451, P99, 9))))
+        .startsWith("No clear difference");
+  }
+
+  @Test
+  void runThatDidNotTakePlaceIsNotCompared() {
+    Column failed =
+        new Column(
+            "etcd", Map.of(UNAVAILABLE, 0), VERDICT_HOLDS, "No etcd.", 0, List.of(), List.of());
+
+    assertThat(summary(column("low", VERDICT_HOLDS, Map.of(UNAVAILABLE, 9_000)), failed)).isEmpty();
+  }
+
+  @Test
+  void marksStandWhereStepsWereCarriedOut() throws Exception {
+    ComparedRun old = ComparedRuns.run("leader-loss", 7, Variant.of(ToleranceLevel.LOW));
+    ComparedRun timed =
+        new ComparedRun(old.variant(), old.report(), old.service(), null, 0L, Map.of(1, 2_750L));
+    String json = new ComparisonReport("leader-loss", 7, null, List.of(timed, old)).toJson();
+
+    List<Column> columns = ComparisonView.of(ComparisonReader.parse(json)).columns();
+
+    assertThat(columns.get(0).steps()).containsExactly(new Mark(2.75, "kill", false));
+    assertThat(columns.get(1).steps())
+        .containsExactly(new Mark(2, "kill", true), new Mark(9, "start", true));
+  }
+}
