@@ -41,7 +41,7 @@ class RoleTargetsTest {
           2 | 0 | MINORITY  | A cluster of 2 voters has no minority.
           1 | 1 | ONE       | No node matches.
           1 | 1 | ALL       | No node matches.
-          2 | 2 | MAJORITY  | 2 voters are needed, but only 1 match.
+          2 | 2 | MAJORITY  | 2 voters are needed, but only 1 matches.
           """)
   void resolvesNodesOrExplainsEmptyResult(int size, int killed, TargetRole role, String expected) {
     Facts facts = Facts.healthy(size);

@@ -81,7 +81,7 @@ class BenchCommandsTest {
             "minimised | 9.0 % | 0.0 % | 0.0 % | 0.0 % | 0.0 % | 0.0 % | 0.0 | not known",
             "",
             "First frame after 1.9 s; processor time in the next 30 s: 12.3 s.",
-            "With no faults injected: 1 elections after the first one, 3 alarms.",
+            "With no faults injected: 1 election after the first one, 3 alarms.",
             "System load at the end: 0.4.");
   }
 

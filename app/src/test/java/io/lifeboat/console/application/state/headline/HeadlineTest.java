@@ -128,7 +128,8 @@ class HeadlineTest {
             .fault("f1", FaultKind.KILL, 1, FaultPhase.COMPLETED, null)
             .add(new Fact.NodeStarting(NodeId.of(1)))
             .add(new Fact.NodeStarted(NodeId.of(1), 2, 10));
-    assertThat(said(back)).startsWith("n1 is back up. The cluster keeps working; ");
+    assertThat(said(back))
+        .isEqualTo("n1 is back up. The cluster keeps working and tolerates 2 more failures.");
   }
 
   @Test
