@@ -119,8 +119,8 @@ class PagesFitTest extends GuiTest {
     for (String panel : PANELS) {
       click("show-" + panel);
       problems.addAll(cutShort(panel));
-shot(name + panel);
-}
+      shot(name + panel);
+    }
     for (Page page : Page.values()) {
       click("show-" + page.id());
       await("its main control", () -> page != Page.DRILLS || isThere(MAIN.get(page)));

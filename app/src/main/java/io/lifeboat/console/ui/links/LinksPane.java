@@ -65,8 +65,7 @@ public final class LinksPane extends BorderPane {
     HBox.setHgrow(matrixScroll, Priority.ALWAYS);
     HBox upper = new HBox(matrixScroll, selectionScroll);
     upper.setMinHeight(UPPER_HEIGHT);
-    upper.setPrefHeight(UPPER_HEIGHT);
-    VBox.setVgrow(upper, Priority.ALWAYS);
+    upper.prefHeightProperty().bind(left.heightProperty().add(2));
     flightsHead.setId("flights-head");
     flightsHead.getStyleClass().add("panel-heading");
     VBox lower = new VBox(flightsHead, flights, catchBar);
@@ -74,7 +73,7 @@ public final class LinksPane extends BorderPane {
     flights.setMinHeight(64);
     flights.setPrefHeight(64);
     VBox.setVgrow(flights, Priority.ALWAYS);
-    VBox.setVgrow(lower, Priority.SOMETIMES);
+    VBox.setVgrow(lower, Priority.ALWAYS);
     lower.setMinHeight(Region.USE_COMPUTED_SIZE);
     // In a low dock, the messages are below the matrix and out of sight.
     ScrollPane all = wrapInScrollPane(new VBox(upper, lower));

@@ -84,9 +84,11 @@ record LogViewModel(
         same ? List.of() : LogDifference.of(log, Objects.requireNonNull(compared)));
   }
 
-  /** The log that would win an election against all others (Raft §5.4.1). */
+  /** The log that would win an election against all others that can take part (Raft §5.4.1). */
   private static Optional<NodeLog> mostUpToDate(ConsoleState state) {
+    boolean anyRuns = state.nodes().stream().anyMatch(NodeView::canParticipate);
     return state.nodes().stream()
+        .filter(node -> node.canParticipate() || !anyRuns)
         .map(node -> state.logOf(node.node()))
         .filter(NodeLog::isShapeKnown)
         .max(

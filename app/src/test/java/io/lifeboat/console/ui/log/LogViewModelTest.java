@@ -97,6 +97,16 @@ class LogViewModelTest {
   }
 
   @Test
+  void deadLeadersLogIsNotTheReference() {
+    Facts facts = Facts.healthy(3);
+    shape(facts, 1, 1, 120, 0, new TermRun(1, 1));
+    shape(facts, 2, 1, 118, 0, new TermRun(1, 1));
+    shape(facts, 3, 1, 117, 0, new TermRun(1, 1));
+
+    assertThat(LogViewModel.of(facts.killed(1).state()).reference()).isEqualTo(N2);
+  }
+
+  @Test
   void detectsTermMismatchAtSameIndex() {
     Facts facts = three();
     shape(facts, 3, 1, 103, 0, new TermRun(1, 1), new TermRun(99, 2));
