@@ -83,7 +83,7 @@ public final class RecordingWindows implements AutoCloseable {
   }
 
   /** Opens a trainee's recording that is still growing, and stays at its end. */
-  void follow(Path file, String trainee, Preferences preferences) {
+  public void follow(Path file, String trainee, Preferences preferences) {
     opened.stream()
         .filter(each -> each.player().file().equals(file))
         .findFirst()

@@ -16,6 +16,7 @@ import io.lifeboat.console.bootstrap.RecordingWindows.OpenWindow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.scene.Scene;
@@ -114,6 +115,28 @@ class RecordingWindowTest extends GuiTest {
       await("why", () -> isThere(page + "-note") && textOf(page + "-note").contains("a recording"));
       assertThat(onFx(() -> find(page + "-turn-on").isDisabled())).isTrue();
     }
+  }
+
+  @Test
+  void traineesConsoleNamesTrainee() throws Exception {
+    onFx(
+        () -> {
+          windows.close();
+          said.clear();
+          windows.follow(file, "Ada", Preferences.defaults(Locale.ENGLISH));
+          return null;
+        });
+    await("the window", () -> !windows.openWindows().isEmpty());
+    Stage stage = windows.openWindows().getFirst().stage();
+
+    assertThat(stage.getTitle()).isEqualTo("Ada – trainee’s cluster – Lifeboat");
+    assertThat(
+            onFx(
+                () ->
+                    Stream.of("#not-live-name", ".rail-section")
+                        .map(place -> ((Label) stage.getScene().lookup(place)).getText())
+                        .toList()))
+        .containsExactly("Trainee Ada", "TRAINEE");
   }
 
   @Test
