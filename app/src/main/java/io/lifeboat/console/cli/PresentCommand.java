@@ -7,8 +7,8 @@ import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
+import io.lifeboat.console.application.training.incident.DemoFiles;
 import io.lifeboat.console.application.training.incident.Incident;
-import io.lifeboat.console.application.training.incident.IncidentParser;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -114,7 +114,7 @@ final class PresentCommand extends BaseCommand {
 
   private Demo load(Path file) throws UserErrorException, BadScenarioException {
     try {
-      return IncidentParser.loadDemo(file);
+      return DemoFiles.load(file);
     } catch (IOException e) {
       UserErrorException mistake =
           new UserErrorException(CliMsg.MISTAKE_CANNOT_BE_READ, asked, UserErrorPrinter.reason(e));

@@ -3,6 +3,7 @@ package io.lifeboat.console.cli.run;
 import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.ComparisonReport;
 import io.lifeboat.console.application.scenario.comparison.ComparisonMetric;
+import io.lifeboat.console.application.scenario.comparison.ComparisonSummary;
 import io.lifeboat.console.application.scenario.comparison.ComparisonView;
 import io.lifeboat.console.application.scenario.comparison.RingTimeline;
 import io.lifeboat.console.application.text.Columns;
@@ -42,6 +43,7 @@ final class ComparisonTable {
             run -> messages.get(RunTable.label(run.report().verdict()))));
     Columns.formatTable(rows).forEach(out::println);
     out.println();
+    ComparisonSummary.of(view).map(messages::format).ifPresent(out::println);
     view.rings().stream()
         .map(RingTimeline::eligibilityRule)
         .distinct()

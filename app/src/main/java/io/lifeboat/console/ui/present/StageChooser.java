@@ -1,20 +1,15 @@
 package io.lifeboat.console.ui.present;
 
-import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.console.application.files.FileErrorText;
-import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
-import io.lifeboat.console.application.training.incident.IncidentParser;
+import io.lifeboat.console.application.training.incident.DemoFiles;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.PresentMsg;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.policy.FilePicker;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
@@ -32,7 +27,7 @@ public final class StageChooser extends StackPane {
   private final I18n i18n;
   private final Consumer<Demo> demonstrate;
   private final CheckBox auto = new CheckBox();
-  private final Label problem = Labels.wrapping("trouble");
+  private final Label problem = Labels.wrapping("kit-sentence");
   private final Button free;
 
   public StageChooser(
@@ -129,24 +124,7 @@ public final class StageChooser extends StackPane {
   private void openFile(FilePicker files) {
     files
         .openWithExtension(getScene().getWindow(), i18n.text(PresentMsg.DEMONSTRATIONS), ".json")
-        .ifPresent(this::start);
-  }
-
-  private void start(Path file) {
-    try {
-      start(IncidentParser.loadDemo(file));
-    } catch (BadScenarioException e) {
-      showProblem(
-          Text.of(
-              PresentMsg.FILE_MISTAKE,
-              String.valueOf(file.getFileName()),
-              e.line(),
-              Phrases.toText(e.phrase())));
-    } catch (IOException e) {
-      showProblem(
-          Text.of(
-              PresentMsg.FILE_UNREADABLE, String.valueOf(file.getFileName()), FileErrorText.of(e)));
-    }
+        .ifPresent(file -> DemoFiles.open(file, this::start, this::showProblem));
   }
 
   private void showProblem(Text text) {

@@ -8,8 +8,6 @@ import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.Phrase;
-import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.demo.DemoParser;
 import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.application.training.drill.BilingualText;
 import io.lifeboat.console.application.training.drill.Drill;
@@ -28,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the section {@code incident} of a drill's file. */
 public final class IncidentParser {
-  private static final String SECTION = "incident";
+  static final String SECTION = "incident";
   private static final List<String> FIELDS =
       List.of(
           "system",
@@ -88,18 +86,6 @@ public final class IncidentParser {
     return document instanceof Located.Obj object && object.fields().containsKey(SECTION)
         ? parse(file, DrillParser.parse(file, text)).orElseThrow().scenario()
         : ScenarioParser.parse(file, document);
-  }
-
-  /** Reads a file that is either a demonstration or an incident. */
-  public static Demo loadDemo(Path path) throws IOException, BadScenarioException {
-    String file = path.toString();
-    try (InputStream in = Files.newInputStream(path)) {
-      String text = JsonText.read(file, in, DemoParser.MAX_KIB);
-      return Located.parse(file, text) instanceof Located.Obj object
-              && object.fields().containsKey(SECTION)
-          ? parse(file, DrillParser.parse(file, text)).orElseThrow().demo()
-          : DemoParser.parse(file, text);
-    }
   }
 
   private static LocalDate date(Fields incident) throws BadScenarioException {
