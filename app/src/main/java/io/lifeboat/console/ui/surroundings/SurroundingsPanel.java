@@ -137,7 +137,7 @@ public final class SurroundingsPanel extends ScrollPane {
     if (topic == Topic.HOSTS) {
       Optional.ofNullable(processes.get().open()).ifPresent(Runnable::run);
     } else {
-      // Otherwise the focus would move to a button that changes certificates.
+      // This keeps the focus from moving to a button that changes certificates.
       requestFocus();
       actions.submit(ENCRYPT);
     }

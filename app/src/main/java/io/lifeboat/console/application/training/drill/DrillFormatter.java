@@ -68,12 +68,14 @@ public final class DrillFormatter {
     }
   }
 
-  /** The durations, one line for each. */
-  public static List<Text> times(DrillScore.Times times) {
+  /** The durations, one line for each. The time to recovery needs a task that asks for it. */
+  public static List<Text> times(Drill drill, DrillScore.Times times) {
     List<Text> lines = new ArrayList<>();
     lines.add(time(DrillMsg.TIME_ACKNOWLEDGE, times.acknowledgeMicros()));
     lines.add(time(DrillMsg.TIME_DIAGNOSE, times.diagnoseMicros()));
-    lines.add(time(DrillMsg.TIME_RESTORE, times.restoreMicros()));
+    if (drill.tasks().stream().anyMatch(task -> task.standard().isRecovery())) {
+      lines.add(time(DrillMsg.TIME_RESTORE, times.restoreMicros()));
+    }
     lines.add(Text.of(DrillMsg.TIME_UNSERVED, times.unservedMicros() / MICROS_PER_SECOND));
     return lines;
   }

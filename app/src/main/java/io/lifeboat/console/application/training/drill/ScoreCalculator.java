@@ -196,7 +196,7 @@ public final class ScoreCalculator {
   private static @Nullable Long restoredMicros(DrillProgress course, long brokeMicros) {
     return course.tasks().stream()
         .filter(task -> task.stage() == Stage.MET || task.stage() == Stage.LATE)
-        .filter(task -> isRestoring(task.task().standard()))
+        .filter(task -> task.task().standard().isRecovery())
         .flatMap(task -> Stream.ofNullable(restoredMicros(task, brokeMicros)))
         .map(Objects::requireNonNull)
         .max(Long::compare)
@@ -207,13 +207,5 @@ public final class ScoreCalculator {
   private static @Nullable Long restoredMicros(TaskState task, long brokeMicros) {
     Long since = task.heldSinceMicros();
     return since != null && since > brokeMicros ? since : task.endedMicros();
-  }
-
-  private static boolean isRestoring(Standard standard) {
-    return standard instanceof Standard.Restore
-        || standard instanceof Standard.NodesRunning
-        || standard instanceof Standard.Margin
-        || standard instanceof Standard.ReplicasAgree
-        || standard instanceof Standard.NothingBroken;
   }
 }

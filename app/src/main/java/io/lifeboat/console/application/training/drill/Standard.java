@@ -11,6 +11,15 @@ import org.jspecify.annotations.Nullable;
 /** The requirement of a task, which facts alone can verify. */
 public sealed interface Standard {
 
+  /** Whether meeting it counts for the time to full recovery. */
+  default boolean isRecovery() {
+    return this instanceof Restore
+        || this instanceof NodesRunning
+        || this instanceof Margin
+        || this instanceof ReplicasAgree
+        || this instanceof NothingBroken;
+  }
+
   /** A requirement that must be met within a time limit. */
   sealed interface Timed extends Standard {}
 

@@ -21,7 +21,7 @@ public final class OriginalTimes {
 
   /** The times of a score, followed by a line for each time that an incident's source gives. */
   public static List<Text> withComparison(Drill drill, DrillScore.Times times) {
-    List<Text> lines = new ArrayList<>(DrillFormatter.times(times));
+    List<Text> lines = new ArrayList<>(DrillFormatter.times(drill, times));
     try {
       IncidentParser.parse(drill.id(), drill)
           .ifPresent(

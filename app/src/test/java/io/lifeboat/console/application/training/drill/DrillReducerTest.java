@@ -349,6 +349,9 @@ class DrillReducerTest {
     assertThat(stageAfterTraffic(run, 250, 0)).as("a full queue").isEqualTo(Stage.OPEN);
     assertThat(stageAfterTraffic(run, 0, 60)).as("read-only").isEqualTo(Stage.OPEN);
     assertThat(stageAfterTraffic(run, 10, 0)).isEqualTo(Stage.MET);
+    assertThat(DrillFormatter.times(run.course().drill(), run.score().times()))
+        .as("the drill asks for no recovery")
+        .noneMatch(line -> line.key() == DrillMsg.TIME_RESTORE);
   }
 
   @Test

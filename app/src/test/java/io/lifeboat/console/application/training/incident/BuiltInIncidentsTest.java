@@ -114,6 +114,6 @@ class BuiltInIncidentsTest {
             "In the original incident, the cause was found after 10 min. Your time: 14 s",
             "In the original incident, recovery took 24 h 11 min. Your time: not reached");
     assertThat(OriginalTimes.withComparison(BuiltInIncidents.load("fourth-member").drill(), own))
-        .isEqualTo(DrillFormatter.times(own));
+        .isEqualTo(DrillFormatter.times(BuiltInIncidents.load("fourth-member").drill(), own));
   }
 }
