@@ -5,6 +5,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
+import io.lifeboat.console.ui.frame.Screens;
 import io.lifeboat.console.ui.fx.FxThread;
 import io.lifeboat.console.ui.policy.NativeFilePicker;
 import io.lifeboat.console.ui.shell.StageDialogs;
@@ -107,6 +108,7 @@ final class TraineeWindow {
       stage.setX(beside.getX() + STEP);
       stage.setY(beside.getY() + STEP);
     }
+    Screens.fit(stage);
   }
 
   /** Closes the window permanently. */

@@ -114,6 +114,22 @@ class ConsoleWindowTest extends GuiTest {
   }
 
   @Test
+  void frozenBandDoesNotReportLaterHealing() throws Exception {
+    cluster.submit(new KillNode(N2, 0));
+    await("the fault", () -> describe("n2").contains("Killed"));
+    click("freeze-display");
+    cluster.calm(2);
+    await("a later moment", () -> console().display().lagMicros() > 0);
+    String frozen = onFx(() -> textOf("headline"));
+
+    click("heal-all");
+
+    await("the progress", () -> textOf("message").matches("(Healing|Back to normal).*"));
+    awaitFrames();
+    assertThat(onFx(() -> textOf("headline"))).isEqualTo(frozen);
+  }
+
+  @Test
   void paletteResolvesCurrentLeader() {
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));

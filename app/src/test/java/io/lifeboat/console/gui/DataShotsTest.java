@@ -56,11 +56,6 @@ class DataShotsTest extends GuiTest {
     }
     click("show-data");
     capture(engine + "-1440", Language.ENGLISH, Theme.DARK);
-    onFx(
-        () -> {
-          stage().setMinHeight(0);
-          return null;
-        });
     size(1280, 640);
     capture(engine + "-1280", Language.ENGLISH, Theme.LIGHT);
     size(1920, 1080);

@@ -29,6 +29,7 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Cell;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.Pane;
@@ -237,20 +238,21 @@ abstract class GuiTest {
   void reveal(String id) throws Exception {
     onFx(
         () -> {
-          Node node = find(id);
-          Node at = node;
-          while (at != null && !(at instanceof javafx.scene.control.ScrollPane)) {
-            at = at.getParent();
-          }
-          if (at instanceof javafx.scene.control.ScrollPane pane) {
-            Bounds all = pane.getContent().getBoundsInLocal();
-            double y = pane.getContent().sceneToLocal(node.localToScene(0, 0)).getY();
-            double hidden = all.getHeight() - pane.getViewportBounds().getHeight();
-            pane.setVvalue(hidden <= 0 ? 0 : Math.clamp((y - 20) / hidden, 0, 1));
-            pane.layout();
-          }
+          scrollTo(find(id));
           return null;
         });
+  }
+
+  static void scrollTo(Node node) {
+    for (Node at = node; at != null; at = at.getParent()) {
+      if (at instanceof ScrollPane pane) {
+        Bounds all = pane.getContent().getBoundsInLocal();
+        double y = pane.getContent().sceneToLocal(node.localToScene(0, 0)).getY();
+        double hidden = all.getHeight() - pane.getViewportBounds().getHeight();
+        pane.setVvalue(hidden <= 0 ? 0 : Math.clamp((y - 20) / hidden, 0, 1));
+        pane.layout();
+      }
+    }
   }
 
   void size(int width, int height) throws Exception {

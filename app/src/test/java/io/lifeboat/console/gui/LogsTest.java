@@ -202,7 +202,7 @@ class LogsTest extends GuiTest {
     click("show-cluster");
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
-    type("show data log");
+    type("log");
     press(KeyCode.ENTER);
 
     await("the logs", () -> isThere("log-canvas"));

@@ -8,31 +8,19 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.training.classroom.InstructorClassController;
-import io.lifeboat.console.application.training.classroom.TraineeClassController;
 import io.lifeboat.console.application.training.drill.BuiltInDrills;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillController;
-import io.lifeboat.console.application.training.drill.DrillFiles;
-import io.lifeboat.console.application.training.drill.DrillHistory;
-import io.lifeboat.console.bootstrap.RunRecording;
-import io.lifeboat.console.ui.classroom.ClassBanner;
-import io.lifeboat.console.ui.classroom.ClassPage;
 import io.lifeboat.console.ui.frame.Page;
-import io.lifeboat.console.ui.fx.FxThread;
-import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Theme;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
-import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.text.Text;
-import org.junit.jupiter.api.Test;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,22 +29,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Every page, in trouble: its words are whole in both languages, and its main action is in sight.
  * Lines of lists and tables may be cut.
  */
-class PagesFitTest extends GuiTest {
+class PagesFitTest extends WholeWindowTest {
   private static final NodeId N1 = NodeId.of(1);
   private static final NodeId N2 = NodeId.of(2);
-
-  private static final List<String> PANELS =
-      List.of(
-          "faults",
-          "load",
-          "node",
-          "trends",
-          "occurrences",
-          "failovers",
-          "alarms",
-          "safety",
-          "links",
-          "timeline");
 
   /** The control of each page that must be in sight without scrolling. */
   private static final Map<Page, String> MAIN =
@@ -72,23 +47,11 @@ class PagesFitTest extends GuiTest {
           Map.entry(Page.RECORDINGS, "recording-open"),
           Map.entry(Page.COMPARISON, "compare-run"));
 
-  private static final List<String> PARTS_OF_DATA =
-      List.of(
-          "show-files",
-          "open-journal",
-          "open-automatic",
-          "open-repairs",
-          "show-log",
-          "open-indices",
-          "open-votes",
-          "show-backups",
-          "show-lab",
-          "open-trials");
-  private static final String ELLIPSIS = "...";
-
   @ParameterizedTest
   @CsvSource({
-    "1000, 700, 5, ENGLISH, LIGHT",
+    "1280, 640, 5, ENGLISH, LIGHT",
+    "1280, 640, 9, CHINESE, LIGHT",
+    "1000, 640, 5, ENGLISH, LIGHT",
     "1000, 700, 9, CHINESE, DARK",
     "1000, 700, 9, ENGLISH, DARK",
     "1440, 900, 1, ENGLISH, DARK",
@@ -116,36 +79,29 @@ class PagesFitTest extends GuiTest {
 
     String name = "fit-%d-%d-%s-".formatted(width, nodes, language);
     TreeSet<String> problems = new TreeSet<>();
-    for (String panel : PANELS) {
-      click("show-" + panel);
-      problems.addAll(cutShort(panel));
-      shot(name + panel);
-    }
-    for (Page page : Page.values()) {
-      click("show-" + page.id());
-      await("its main control", () -> page != Page.DRILLS || isThere(MAIN.get(page)));
-      problems.addAll(cutShort(page.id()));
-      problems.addAll(pushedOut(page.id()));
-      if (!onFx(() -> isInSight(MAIN.get(page)))) {
-        problems.add(page.id() + ": " + MAIN.get(page) + " is out of sight");
-      }
-      shot(name + page.id());
-    }
-    click("show-degradation");
-    for (String tab : List.of("decisions", "details", "policies")) {
-      click("show-" + tab);
-      problems.addAll(cutShort(tab));
-      problems.addAll(pushedOut(tab));
-      shot(name + tab);
-    }
-    assertThat(onFx(() -> isInSight("policy-activate"))).isTrue();
-    click("show-data");
-    for (String part : PARTS_OF_DATA) {
-      reveal(part);
-      click(part);
-      problems.addAll(cutShort(part));
-      problems.addAll(pushedOut(part));
-      shot(name + part);
+    Set<String> visited = new HashSet<>();
+    Visitor fits =
+        view -> {
+          awaitFrames();
+          onFx(() -> Clipping.in(stage().getScene())).forEach(it -> problems.add(view + ": " + it));
+          for (Page page : Page.values()) {
+            if (view.equals("show-" + page.id()) && !onFx(() -> isInSight(MAIN.get(page)))) {
+              problems.add(view + ": " + MAIN.get(page) + " is out of sight");
+            }
+          }
+          if (view.equals("show-policies") && !onFx(() -> isInSight("policy-activate"))) {
+            problems.add(view + ": policy-activate is out of sight");
+          }
+          visited.add(view);
+          shot(name + view);
+        };
+    visitEveryView(fits);
+    assertThat(visited)
+        .contains("show-safety", "open-votes", "open-trials", "policy-page-versions");
+    for (String overlay : List.of("Ctrl+K", "?", "F1", "new cluster", "present", "first steps")) {
+      openOverlay(overlay);
+      fits.visit(overlay.replaceAll("\\W", "_"));
+      press(KeyCode.ESCAPE);
     }
     assertThat(problems).isEmpty();
   }
@@ -169,49 +125,17 @@ class PagesFitTest extends GuiTest {
         .isEmpty();
   }
 
-  private void openWithAllPages(ScriptedCluster cluster, int width, int height) throws Exception {
-    recording = RunRecording.start(new Recordings(folder.resolve("recordings")), cluster);
-    open(cluster, width, height);
-    awaitLeader(N1);
-    DrillController desk =
-        DrillController.of(
-            (drill, seed) -> {},
-            new DrillFiles(folder.resolve("drills")),
-            new DrillHistory(folder.resolve("history")),
-            FxThread::later);
-    desk.setOnLead(() -> {});
-    onFx(
-        () -> {
-          console().window().setDrills(desk, false);
-          console().window().setIncidents(drill -> {}, demo -> {});
-          addClassPage(desk);
-          return null;
-        });
-  }
-
-  private void addClassPage(DrillController drills) {
-    InstructorClassController teaching =
-        new InstructorClassController(folder, (file, name) -> {}, Runnable::run, Runnable::run);
-    TraineeClassController attending =
-        new TraineeClassController(
-            folder,
-            new TraineeClassController.WindowControl() {
-              @Override
-              public boolean openDrill(Drill drill, long seed) {
-                return false;
-              }
-
-              @Override
-              public void setBlocked(boolean on) {}
-            },
-            Runnable::run,
-            Runnable::run);
-    I18n i18n = console().i18n();
-    console()
-        .window()
-        .setClassroom(
-            () -> new ClassPage(teaching, attending, drills, new ScriptedFiles(), i18n),
-            new ClassBanner(attending, i18n));
+  private void openOverlay(String how) {
+    switch (how) {
+      case "?" -> type(how);
+      case "F1" -> press(KeyCode.F1);
+      case "Ctrl+K" -> press(KeyCode.CONTROL, KeyCode.K);
+      default -> {
+        press(KeyCode.CONTROL, KeyCode.K);
+        type(how);
+        press(KeyCode.ENTER);
+      }
+    }
   }
 
   /** Whether it lies inside the window and inside every scroll pane around it. */
@@ -228,72 +152,5 @@ class PagesFitTest extends GuiTest {
       }
     }
     return isInside(node);
-  }
-
-  /** The search above finds what it looks for. */
-  @Test
-  void canary() throws Exception {
-    open(new ScriptedCluster(5, true), 1000, 700);
-    awaitLeader(NodeId.of(1));
-    assertThat(cutShort("before")).isEmpty();
-    String button = "quick-overload";
-    onFx(
-        () -> {
-          Labeled squeezed = (Labeled) find(button);
-          squeezed.setMinWidth(60);
-          squeezed.setMaxWidth(60);
-          return null;
-        });
-    awaitFrames();
-    assertThat(cutShort("after")).singleElement().asString().contains(button);
-  }
-
-  private List<String> cutShort(String page) throws Exception {
-    awaitFrames();
-    return onFx(
-        () ->
-            stage().getScene().getRoot().lookupAll("*").stream()
-                .filter(node -> node instanceof Labeled && !isInACell(node) && isOnShow(node))
-                .map(Labeled.class::cast)
-                .filter(label -> !"banner-news".equals(label.getId())) // whole once acknowledged
-                .filter(PagesFitTest::isCut)
-                .map(
-                    label ->
-                        page
-                            + ": "
-                            + label.getId()
-                            + " “"
-                            + label.getText()
-                            + "” as “"
-                            + shownBy(label)
-                            + "”")
-                .toList());
-  }
-
-  /** What stands to the right of the window, because something beside or above it is too wide. */
-  private List<String> pushedOut(String page) throws Exception {
-    return onFx(
-        () ->
-            stage().getScene().getRoot().lookupAll("*").stream()
-                .filter(node -> node instanceof Labeled && !isInACell(node) && isShown(node))
-                .filter(
-                    node ->
-                        node.localToScene(node.getLayoutBounds()).getMaxX()
-                            > stage().getScene().getWidth() + 1)
-                .map(node -> page + ": " + node.getId() + " “" + ((Labeled) node).getText() + "”")
-                .toList());
-  }
-
-  private boolean isOnShow(Node node) {
-    return isShown(node) && isInside(node);
-  }
-
-  private static boolean isCut(Labeled label) {
-    return shownBy(label).endsWith(ELLIPSIS) && !label.getText().endsWith(ELLIPSIS);
-  }
-
-  /** What is drawn: an ellipsis stands for what has no room. */
-  private static String shownBy(Labeled label) {
-    return label.lookup(".text") instanceof Text text ? text.getText() : "";
   }
 }

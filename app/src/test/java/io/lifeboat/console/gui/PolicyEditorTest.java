@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.control.ChoiceBox;
-import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +44,7 @@ class PolicyEditorTest extends GuiTest {
     assertThat(cluster.asked()).as("no key of the text is a key of the window").isEmpty();
     assertThat(text()).startsWith("k = nothere\n-- Conservative");
     await("its line is marked", () -> isThere("fault-in-1"));
-    assertThat(((ListView<?>) find("policy-faults")).getItems()).isNotEmpty();
+    assertThat(textOf("policy-fault-1")).contains("nothere");
     assertThat(textOf("policy-name")).isEqualTo("conservative.lua, modified");
     assertThat(find("policy-activate").isDisabled()).as("a text with a fault").isTrue();
     press(KeyCode.CONTROL, KeyCode.END);

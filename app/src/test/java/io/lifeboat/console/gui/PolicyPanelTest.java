@@ -193,6 +193,17 @@ class PolicyPanelTest extends GuiTest {
         .isEqualTo("The text has errors, so it cannot be activated.");
     assertThat(textOf("dry-run-summary")).contains("Correct the errors");
     shot("policy-fault-marked-en-light");
+    double oneLine = onFx(() -> find("policy-fault-1").getLayoutBounds().getHeight());
+    size(300, 640);
+    await(
+        "the error is wrapped, and needs no scrolling",
+        () -> {
+          double height = find("policy-fault-1").getLayoutBounds().getHeight();
+          return height > oneLine && find("policy-faults").getLayoutBounds().getHeight() > height;
+        });
+    assertThat(onFx(() -> Clipping.in(stage().getScene())))
+        .noneMatch(it -> it.contains("policy-fault"));
+    size(1280, 640);
     chinese(Theme.DARK);
     shot("policy-fault-marked-zh-dark");
   }

@@ -11,42 +11,48 @@ import org.jspecify.annotations.Nullable;
 final class ScriptedFiles implements FilePicker {
   @Nullable Path next;
   @Nullable String suggested;
+  int asked;
+
+  private Optional<Path> answer() {
+    asked++;
+    return Optional.ofNullable(next);
+  }
 
   @Override
   public Optional<Path> open(Window owner, String kind) {
-    return Optional.ofNullable(next);
+    return answer();
   }
 
   @Override
   public Optional<Path> save(Window owner, String kind, ScriptLanguage language, String name) {
     suggested = name;
-    return Optional.ofNullable(next);
+    return answer();
   }
 
   @Override
   public Optional<Path> openReport(Window owner, String kind) {
-    return Optional.ofNullable(next);
+    return answer();
   }
 
   @Override
   public Optional<Path> openWithExtension(Window owner, String kind, String suffix) {
-    return Optional.ofNullable(next);
+    return answer();
   }
 
   @Override
   public Optional<Path> saveWithExtension(Window owner, String kind, String suffix, String name) {
     suggested = name;
-    return Optional.ofNullable(next);
+    return answer();
   }
 
   @Override
   public Optional<Path> saveReport(Window owner, String kind, String name) {
     suggested = name;
-    return Optional.ofNullable(next);
+    return answer();
   }
 
   @Override
   public Optional<Path> chooseFolder(Window owner) {
-    return Optional.ofNullable(next);
+    return answer();
   }
 }

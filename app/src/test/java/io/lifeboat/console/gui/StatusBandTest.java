@@ -30,12 +30,6 @@ class StatusBandTest extends GuiTest {
                 .withPolicy(
                     BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA)));
     open(cluster, 1280, 640);
-    onFx(
-        () -> {
-          stage().setMinHeight(0);
-          return null;
-        });
-    size(1280, 640);
     awaitUp();
   }
 

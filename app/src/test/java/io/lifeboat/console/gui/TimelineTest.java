@@ -54,7 +54,7 @@ class TimelineTest extends GuiTest {
     assertThat(isThere("trends")).isFalse();
     press(KeyCode.CONTROL, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
-    type("show trends");
+    type("trends");
     press(KeyCode.ENTER);
     await("the trends", () -> isThere("trends"));
     assertThat(isThere("timeline")).isFalse();

@@ -13,6 +13,7 @@ import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.theme.Fonts;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
@@ -44,6 +45,7 @@ public final class AlarmBanner extends HBox {
   private final Label since = new Label();
   private final Label flood = new Label();
   private final Label news = new Label();
+  private final VBox words = new VBox();
   private final Button more = new Button();
   private final ToggleButton whatToDo = new ToggleButton();
   private final Tooltip when = new Tooltip();
@@ -85,7 +87,7 @@ public final class AlarmBanner extends HBox {
     news.getStyleClass().add("alarm-news");
     news.setMinWidth(0);
     more.setMinWidth(USE_PREF_SIZE);
-    VBox words = new VBox(title, new HBox(8, priority, since, flood, news));
+    words.getChildren().addAll(title, new HBox(8, priority, since, flood, news));
     words.getStyleClass().add("alarm-words");
     words.setMinWidth(0);
     HBox.setHgrow(words, Priority.ALWAYS);
@@ -112,7 +114,7 @@ public final class AlarmBanner extends HBox {
         AlarmBoardMsg.ACKNOWLEDGE_KEY,
         name,
         last == null ? "" : i18n.text(last.line().title()),
-        true,
+        isSettled(),
         this::acknowledge);
   }
 
@@ -127,7 +129,8 @@ public final class AlarmBanner extends HBox {
       return true;
     }
     Text alarm = model.line().title();
-    Optional<Text> gist = headline.gistAbove(model.line());
+    Optional<Text> related = headline.gistAbove(model.line());
+    Optional<Text> gist = related.filter(this::fitsAsTitle);
     title.setText(i18n.text(gist.orElse(alarm)));
     news.setText(i18n.text(gist.isPresent() ? alarm : headline.sentence()));
     whole.setText(title.getText() + "\n" + news.getText());
@@ -138,7 +141,12 @@ public final class AlarmBanner extends HBox {
     } else if (!getStyleClass().contains("critical")) {
       getStyleClass().add("critical");
     }
-    return gist.isPresent();
+    return related.isPresent();
+  }
+
+  private boolean fitsAsTitle(Text sentence) {
+    double room = words.getWidth();
+    return room <= 0 || Fonts.width(i18n.text(sentence), title.getFont()) < room;
   }
 
   /** Draws the alarms of this state. */
@@ -196,8 +204,7 @@ public final class AlarmBanner extends HBox {
   /** Acknowledges the displayed alarm, unless it has only just replaced another. */
   public void acknowledge() {
     AlarmBannerModel model = last;
-    boolean meant = System.nanoTime() - replacedAtNanos > GRACE_NANOS || replacedAtNanos == 0;
-    if (model != null && meant) {
+    if (model != null && isSettled()) {
       operator.submit(new AlarmAction.Acknowledge(model.line().key()));
     }
   }
@@ -225,5 +232,10 @@ public final class AlarmBanner extends HBox {
     whatToDo.setSelected(shown);
     advice.setVisible(shown);
     advice.setManaged(shown);
+  }
+
+  /** An alarm that has just replaced another one cannot have been read yet. */
+  private boolean isSettled() {
+    return replacedAtNanos == 0 || System.nanoTime() - replacedAtNanos > GRACE_NANOS;
   }
 }

@@ -92,7 +92,7 @@ public final class AlarmListView extends BorderPane {
               list.refresh();
               showDetail();
             });
-    setMinSize(280, 150);
+    setMinSize(280, 0);
     update();
   }
 

@@ -5,9 +5,11 @@ import io.lifeboat.console.application.training.classroom.InstructorClassControl
 import io.lifeboat.console.application.training.classroom.TraineeClassController;
 import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.ui.control.Lazy;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.policy.FilePicker;
 import javafx.scene.Node;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.StackPane;
 
 /** The Class page: how to open or join a class, or the class that this console teaches. */
@@ -15,6 +17,7 @@ public final class ClassPage extends StackPane {
   private final InstructorClassController teaching;
   private final ClassStartView start;
   private final Lazy<ClassRosterView> roster;
+  private final ScrollPane rosterPlace = new LiveScrollPane();
 
   public ClassPage(
       InstructorClassController teaching,
@@ -27,19 +30,24 @@ public final class ClassPage extends StackPane {
     setMinSize(280, 150);
     start = new ClassStartView(teaching, attending, drills, i18n);
     roster = new Lazy<>(() -> new ClassRosterView(teaching, drills, files, i18n));
+    rosterPlace.getStyleClass().add("on-ground");
+    rosterPlace.setFitToWidth(true);
+    rosterPlace.setFitToHeight(true);
+    rosterPlace.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     show();
   }
 
   /** Updates the page several times a second while it is visible. */
   public void show() {
     ClassServer server = teaching.server();
-    Node shown = server == null ? start : roster.get();
+    Node shown = server == null ? start : rosterPlace;
     if (!getChildren().contains(shown)) {
       getChildren().setAll(shown);
     }
     if (server == null) {
       start.show();
     } else {
+      rosterPlace.setContent(roster.get());
       roster.get().show(server);
     }
   }

@@ -99,6 +99,7 @@ final class ClassRosterView extends BorderPane {
       HBox.setHgrow(wide, Priority.ALWAYS);
     }
     setTop(top);
+    table.setMinHeight(120);
     setCenter(table);
     setBottom(bottom);
   }

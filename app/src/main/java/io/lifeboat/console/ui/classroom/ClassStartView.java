@@ -121,6 +121,8 @@ final class ClassStartView extends BorderPane {
     attending.join(line.getText(), name.getText());
     if (attending.isJoined()) {
       drills.setName(name.getText());
+    } else {
+      line.requestFocus();
     }
     show();
   }

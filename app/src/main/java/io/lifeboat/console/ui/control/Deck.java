@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.control;
 
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -16,7 +17,7 @@ import javafx.scene.layout.BorderPane;
 import org.jspecify.annotations.Nullable;
 
 /** Shows one of several contents. Only that one is in the scene, so the others cost nothing. */
-public class Deck extends BorderPane {
+public class Deck extends BorderPane implements Foldable {
   private final ObservableList<Entry> entries = FXCollections.observableArrayList();
   private final ReadOnlyStringWrapper selected = new ReadOnlyStringWrapper("");
 
@@ -67,6 +68,13 @@ public class Deck extends BorderPane {
 
   public final ObservableList<Entry> entries() {
     return entries;
+  }
+
+  @Override
+  public final List<Part> parts() {
+    return entries.stream()
+        .map(entry -> new Part(entry.name.getValue(), entry.content, () -> select(entry.id)))
+        .toList();
   }
 
   public final void setBadge(String id, String text) {

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.control;
 
 import io.lifeboat.console.application.state.ConsoleState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
@@ -21,7 +22,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** A view of one sentence and one picture. Its details open below the picture, one at a time. */
 @SuppressWarnings("this-escape") // the constructor calls only final methods
-public class Sheet extends BorderPane {
+public class Sheet extends BorderPane implements Foldable {
   private final Label sentence = Labels.wrapping("kit-sentence");
   private final HBox head = new HBox(sentence);
   private final FlowPane openers = new FlowPane(6, 6);
@@ -29,8 +30,11 @@ public class Sheet extends BorderPane {
   private final Card details = new Card();
   private final VBox body = new VBox(head, openers, details);
   private final ScrollPane scroll = new LiveScrollPane(body);
+  private final List<Detail> all = new ArrayList<>();
   private Consumer<ConsoleState> painter = state -> {};
   private @Nullable ConsoleState shown;
+
+  private record Detail(ToggleButton opener, Node view, Consumer<ConsoleState> paint) {}
 
   protected Sheet(String id) {
     setId(id);
@@ -81,7 +85,27 @@ public class Sheet extends BorderPane {
             });
     opener.setOnAction(e -> scrollToDetails());
     openers.getChildren().add(opener);
+    all.add(new Detail(opener, view, paint));
     return opener;
+  }
+
+  @Override
+  public final List<Part> parts() {
+    List<Part> parts = new ArrayList<>();
+    for (Detail detail : all) {
+      ToggleButton opener = detail.opener;
+      if (shown != null && opener.isVisible()) {
+        detail.paint.accept(shown);
+        Runnable reveal =
+            () -> {
+              if (!opener.isSelected()) {
+                opener.fire();
+              }
+            };
+        parts.add(new Part(opener.getText(), detail.view, reveal));
+      }
+    }
+    return parts;
   }
 
   /** In a low window a detail would open out of sight. */

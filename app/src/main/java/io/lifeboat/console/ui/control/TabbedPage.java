@@ -31,13 +31,24 @@ public final class TabbedPage {
   public <T extends Region> void add(
       String id, MessageKey title, Supplier<T> create, BiConsumer<T, ConsoleState> paint) {
     Lazy<T> view = new Lazy<>(create);
-    BorderPane place = new BorderPane();
+    class Place extends BorderPane implements Foldable {
+      void show(ConsoleState state) {
+        setCenter(view.get());
+        paint.accept(view.get(), state);
+      }
+
+      @Override
+      public List<Part> parts() {
+        show(display.shown());
+        return List.of(new Part("", view.get(), () -> {}));
+      }
+    }
+    Place place = new Place();
     place.setMinSize(0, 0);
     painters.add(
         state -> {
           if (place.getScene() != null) {
-            place.setCenter(view.get());
-            paint.accept(view.get(), state);
+            place.show(state);
           }
         });
     place.sceneProperty().addListener((o, was, is) -> show(display.shown()));

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Locale;
@@ -26,8 +27,8 @@ final class TreatmentCell extends VBox {
 
   private final I18n i18n;
   private final Label word = new Label();
-  private final Label rate = new Label();
-  private final Label cause = new Label();
+  private final Label rate = Labels.wrapping();
+  private final Label cause = Labels.wrapping();
   private final Tooltip whole = new Tooltip();
   private @Nullable Treatment shown;
 

@@ -6,9 +6,11 @@ import io.lifeboat.console.application.training.drill.DrillController;
 import io.lifeboat.console.application.training.drill.DrillView;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
+import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.theme.Appearance;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +24,7 @@ import org.controlsfx.control.SegmentedButton;
 import org.jspecify.annotations.Nullable;
 
 /** The Drills panel: catalogue, current drill, debrief, and the editor or its form. */
-public final class DrillPane extends BorderPane {
+public final class DrillPane extends BorderPane implements Foldable {
   private final DrillController desk;
   private final DrillCatalogue catalogue;
   private final DrillPanel drill;
@@ -159,12 +161,25 @@ public final class DrillPane extends BorderPane {
     } else if (ends && page == Page.DRILL) {
       openPage(Page.DEBRIEF);
     } else {
-      showPage();
+      showPage(page);
     }
   }
 
-  private void showPage() {
-    switch (page) {
+  @Override
+  public List<Part> parts() {
+    List<Part> parts = new ArrayList<>();
+    buttons.forEach(
+        (each, button) -> {
+          if (button.isVisible() && !button.isDisable()) {
+            showPage(each);
+            parts.add(new Part(button.getText(), content(each), () -> openPage(each)));
+          }
+        });
+    return parts;
+  }
+
+  private void showPage(Page wanted) {
+    switch (wanted) {
       case CATALOGUE -> catalogue.show();
       case DRILL -> drill.show();
       case DEBRIEF -> debrief.show();

@@ -15,6 +15,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -70,8 +71,9 @@ public final class FailoverView extends BorderPane {
     this.texts = new FailoverFormatter(i18n);
     setId("failovers");
     getStyleClass().add("failover-table");
-    setMinSize(280, 150);
+    setMinSize(280, 0);
     buildTable();
+    view.setMinHeight(0);
     setCenter(view);
     setBottom(createFooter());
     i18n.languageProperty().addListener((o, was, is) -> refresh());
@@ -182,6 +184,8 @@ public final class FailoverView extends BorderPane {
     if (!next.equals(widths)) {
       widths = next;
       next.apply(view.getColumns());
+      // By itself the table shares out its width only when that changes.
+      view.getColumnResizePolicy().call(new TableView.ResizeFeatures<>(view, null, 0.0));
     }
   }
 
@@ -219,6 +223,7 @@ public final class FailoverView extends BorderPane {
     Tooltip tooltip = new Tooltip();
     tooltip.textProperty().bind(i18n.bind(FailoverMsg.COPY));
     copy.setTooltip(tooltip);
+    copy.disableProperty().bind(Bindings.isEmpty(rows));
     copy.setOnAction(e -> copyToClipboard());
     VBox words = new VBox(2, spread, legendLine);
     HBox.setHgrow(words, Priority.ALWAYS);

@@ -48,6 +48,10 @@ final class DetachablePanel extends StackPane {
             });
   }
 
+  Node content() {
+    return content.get();
+  }
+
   /** Whether its content is in a scene, here or in its own window. */
   boolean isOnScreen() {
     return content.ifCreated().map(Node::getScene).isPresent();
@@ -88,6 +92,7 @@ final class DetachablePanel extends StackPane {
     window.setOnCloseRequest(e -> attach());
     stage = window;
     window.show();
+    Screens.fit(window);
     // The first control may inject a fault, so a stray Enter must not reach it.
     root.requestFocus();
   }

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.IconButtons;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import javafx.css.PseudoClass;
@@ -69,8 +70,10 @@ public final class FooterView extends HBox {
   public void show(ConsoleState state) {
     Text text = lastCommand(state);
     command.setText(i18n.text(text));
-    command.pseudoClassStateChanged(
-        ABNORMAL, text.key() == UiMsg.COMMAND_FAILED || text.key() == UiMsg.COMMAND_PARTLY_DONE);
+    boolean failed = text.key() == UiMsg.COMMAND_FAILED || text.key() == UiMsg.COMMAND_PARTLY_DONE;
+    command.pseudoClassStateChanged(ABNORMAL, failed);
+    // The reason of a failure needs the room.
+    Labels.setShown(run, !failed);
     run.setText(
         state.phase() == ConsoleState.Phase.BLANK
             ? ""

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.control.Deck;
+import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.glossary.GlossaryView;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -214,16 +215,25 @@ public final class Panels {
   public List<PaletteEntry> paletteEntries() {
     List<PaletteEntry> entries = new ArrayList<>();
     for (Panel panel : panels.values()) {
-      entries.add(entry(UiMsg.CMD_SHOW, panel, () -> select(panel.id())));
+      entries.add(
+          new PaletteEntry(i18n.text(panel.name()), "", "", true, () -> select(panel.id())));
     }
     for (Panel panel : panels.values()) {
-      entries.add(entry(UiMsg.CMD_DETACH, panel, panel.place()::toggle));
+      String name = i18n.text(UiMsg.CMD_DETACH, panel.name());
+      entries.add(new PaletteEntry(name, "", "", true, panel.place()::toggle));
     }
     return entries;
   }
 
-  private PaletteEntry entry(MessageKey name, Panel panel, Runnable run) {
-    return new PaletteEntry(i18n.text(name, panel.name()), "", "", true, run);
+  /** Creates all panels and draws this state, so that their buttons have labels. */
+  public List<Foldable.Part> parts(ConsoleState state) {
+    List<Foldable.Part> parts = new ArrayList<>();
+    for (Panel panel : List.copyOf(panels.values())) {
+      Node view = panel.place().content();
+      panel.painter().show(state, System.nanoTime());
+      parts.add(new Foldable.Part(i18n.text(panel.name()), view, () -> select(panel.id())));
+    }
+    return parts;
   }
 
   private Panel panel(String id) {

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.KindNames;
 import io.lifeboat.console.application.text.NemesisMsg;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.nemesis.FaultType.TargetKind;
 import java.util.EnumMap;
@@ -20,7 +21,7 @@ import javafx.scene.layout.Priority;
 /** Selects the affected message kinds. No selection means all. */
 final class KindsPart extends FormPart {
   private final Map<MessageKind, ToggleButton> buttons = new EnumMap<>(MessageKind.class);
-  private final Label all = new Label();
+  private final Label all = Labels.wrapping();
 
   KindsPart(I18n i18n, Editor editor) {
     super(i18n, editor);

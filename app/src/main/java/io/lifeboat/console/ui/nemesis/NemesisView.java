@@ -4,6 +4,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.FaultView;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.Comparator;
@@ -18,7 +19,7 @@ import javafx.scene.layout.HBox;
 import org.controlsfx.control.SegmentedButton;
 
 /** The Faults tab, with one page for injecting and one for active faults. */
-public final class NemesisView extends BorderPane {
+public final class NemesisView extends BorderPane implements Foldable {
   private final Display display;
   private final I18n i18n;
   private final ToggleButton setUpPage = new ToggleButton();
@@ -53,6 +54,14 @@ public final class NemesisView extends BorderPane {
     setUpPage.setSelected(page == form);
     activePage.setSelected(page == ledger);
     show(display.shown());
+  }
+
+  @Override
+  public List<Part> parts() {
+    form.show(display.shown());
+    ledger.show(display.shown());
+    return List.of(
+        new Part("", form, () -> openPage(form)), new Part("", ledger, this::showLedger));
   }
 
   public void show(ConsoleState state) {

@@ -9,6 +9,8 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.control.ActionButton;
+import io.lifeboat.console.ui.control.Foldable;
+import io.lifeboat.console.ui.control.LiveScrollPane;
 import io.lifeboat.console.ui.control.RoleMark;
 import io.lifeboat.console.ui.display.Display;
 import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
@@ -30,6 +32,7 @@ import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.ColumnConstraints;
@@ -43,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Shows the selected node's actions, its log, and its view of the cluster next to the actual state.
  */
-public final class FaceplateView extends VBox {
+public final class FaceplateView extends VBox implements Foldable {
   private static final PseudoClass ABNORMAL = PseudoClass.getPseudoClass("abnormal");
 
   /** The basic actions, in fixed positions. */
@@ -118,7 +121,14 @@ public final class FaceplateView extends VBox {
     preview.setTooltip(wholePreview);
     wholePreview.setWrapText(true);
     wholePreview.setMaxWidth(420);
-    preview.setMaxWidth(Double.MAX_VALUE);
+    preview.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
+    preview.setMinHeight(USE_PREF_SIZE);
+    // Its height is fixed, so that the buttons below it do not move under the pointer.
+    ScrollPane previewPlace = new LiveScrollPane(preview);
+    previewPlace.getStyleClass().add("preview-place");
+    previewPlace.setFitToWidth(true);
+    previewPlace.setFitToHeight(true);
+    previewPlace.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     terminal.setId("face-terminal");
     terminal.getStyleClass().addAll("preview-terminal", "command-line");
     terminal.setWrapText(true);
@@ -150,7 +160,7 @@ public final class FaceplateView extends VBox {
     body =
         new VBox(
             head,
-            preview,
+            previewPlace,
             buttons,
             rest,
             terminal,
@@ -213,6 +223,11 @@ public final class FaceplateView extends VBox {
   private void previewAction(String id) {
     lookedAt = id;
     showPreview();
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(new Part("", rest, () -> more.setSelected(true)));
   }
 
   /** Whether the advanced actions are shown. */

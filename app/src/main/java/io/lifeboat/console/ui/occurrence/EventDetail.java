@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.glossary.Glossary;
 import io.lifeboat.console.application.training.glossary.Term;
 import io.lifeboat.console.ui.action.Actions;
+import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.display.Clock;
 import io.lifeboat.console.ui.glossary.TermLinks;
 import io.lifeboat.console.ui.i18n.I18n;
@@ -53,6 +54,7 @@ final class EventDetail extends VBox {
     title.setMaxWidth(Double.MAX_VALUE);
     Button close = new Button("×");
     close.setId("detail-close");
+    close.setMinWidth(USE_PREF_SIZE);
     close.getStyleClass().addAll("flat", "small");
     close.setAccessibleText(i18n.text(UiMsg.CLOSE));
     close.setTooltip(new Tooltip(i18n.text(UiMsg.CLOSE)));
@@ -101,8 +103,7 @@ final class EventDetail extends VBox {
   }
 
   private void showKin(ClusterEvent open, CommandId cause, ConsoleState state) {
-    Label heading = new Label(i18n.text(UiMsg.DETAIL_KIN));
-    heading.getStyleClass().add("column-head");
+    Label heading = Labels.of(i18n.text(UiMsg.DETAIL_KIN), "column-head");
     getChildren().add(heading);
     state.events().stream()
         .filter(o -> cause.equals(o.cause()))

@@ -26,7 +26,6 @@ import javafx.collections.ObservableList;
 import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
-import javafx.geometry.Side;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
@@ -34,6 +33,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.SplitPane;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
@@ -47,7 +47,6 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import org.controlsfx.control.MasterDetailPane;
 import org.controlsfx.control.textfield.TextFields;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
@@ -74,7 +73,8 @@ public final class EventLogView extends BorderPane {
   private final ToggleButton absolute = new ToggleButton();
   private final Map<Category, CheckMenuItem> categories = new EnumMap<>(Category.class);
   private final Label count = new Label();
-  private final MasterDetailPane pane = new MasterDetailPane(Side.RIGHT);
+  private final SplitPane pane = new SplitPane();
+  private final ScrollPane detailPlace = new ScrollPane();
   private final EventDetail detail;
   private final IdentityHashMap<ClusterEvent, String> titles = new IdentityHashMap<>();
   private ConsoleState state;
@@ -93,13 +93,10 @@ public final class EventLogView extends BorderPane {
     getStyleClass().add("occurrences");
     buildList();
     setTop(createToolbar());
-    ScrollPane scroll = new ScrollPane(detail);
-    scroll.setFitToWidth(true);
-    pane.setMasterNode(list);
-    pane.setDetailNode(scroll);
-    pane.setShowDetailNode(false);
-    pane.setAnimated(false);
-    pane.setDividerPosition(0.55);
+    detailPlace.setContent(detail);
+    detailPlace.setFitToWidth(true);
+    detailPlace.setMinWidth(240);
+    pane.getItems().add(list);
     setCenter(pane);
     i18n.languageProperty()
         .addListener(
@@ -119,7 +116,7 @@ public final class EventLogView extends BorderPane {
                 update();
               }
             });
-    setMinSize(280, 150);
+    setMinSize(280, 0);
   }
 
   private void buildList() {
@@ -309,6 +306,10 @@ public final class EventLogView extends BorderPane {
     return found.isPresent();
   }
 
+  public void focusList() {
+    list.requestFocus();
+  }
+
   /** The sequence number of the event whose explanation is open, or null. */
   public @Nullable Long openEventSequence() {
     ClusterEvent open = selectedEvent();
@@ -445,7 +446,12 @@ public final class EventLogView extends BorderPane {
 
   private void showDetail() {
     ClusterEvent open = selectedEvent();
-    pane.setShowDetailNode(open != null);
+    if (open == null) {
+      pane.getItems().remove(detailPlace);
+    } else if (!pane.getItems().contains(detailPlace)) {
+      pane.getItems().add(detailPlace);
+      pane.setDividerPositions(0.55);
+    }
     display.momentProperty().set(open == null ? null : (Long) open.atMicros());
     detail.show(open, state);
   }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.palette;
 
+import io.lifeboat.console.ui.palette.FuzzyMatcher.Match;
 import java.util.Comparator;
 import java.util.List;
 
@@ -25,18 +26,25 @@ public record PaletteEntry(
   /**
    * The entries that match the query, or all for an empty query. An exact name comes first even if
    * disabled, so that Enter never runs a different command. Enabled entries follow, best match
-   * first.
+   * first. Scattered letters count only if no name has the words.
    */
   public static List<PaletteEntry> matching(String typed, List<PaletteEntry> all) {
     if (typed.isBlank()) {
       return all;
     }
-    return all.stream()
-        .filter(e -> FuzzyMatcher.score(typed, e.name()) != FuzzyMatcher.NO_MATCH)
+    record Hit(PaletteEntry entry, Match match) {}
+    List<Hit> hits = all.stream().map(e -> new Hit(e, FuzzyMatcher.match(typed, e.name))).toList();
+    boolean byWords = hits.stream().anyMatch(hit -> hit.match.isByWords());
+    return hits.stream()
+        .filter(hit -> byWords ? hit.match.isByWords() : hit.match == Match.LETTERS)
         .sorted(
-            Comparator.comparing((PaletteEntry e) -> !FuzzyMatcher.isExact(typed, e.name()))
-                .thenComparing(e -> !e.possible())
-                .thenComparingInt(e -> -FuzzyMatcher.score(typed, e.name())))
+            Comparator.comparing((Hit hit) -> hit.match != Match.EXACT)
+                .thenComparing(hit -> !hit.entry.possible)
+                .thenComparing(Hit::match)
+                .thenComparingInt(
+                    hit -> byWords ? 0 : -FuzzyMatcher.scoreLetters(typed, hit.entry.name))
+                .thenComparingInt(hit -> hit.entry.name.length()))
+        .map(Hit::entry)
         .toList();
   }
 }

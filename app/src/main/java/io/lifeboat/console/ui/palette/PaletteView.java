@@ -1,10 +1,12 @@
 package io.lifeboat.console.ui.palette;
 
+import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
 import io.lifeboat.console.ui.keys.InputMethodKeyFilter;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.geometry.Pos;
@@ -24,18 +26,32 @@ import org.jspecify.annotations.Nullable;
 /** The command palette, searchable and operated by keyboard. */
 public final class PaletteView extends StackPane {
   private final Supplier<List<PaletteEntry>> source;
+  private final Supplier<List<Foldable.Part>> views;
   private final TextField field = new TextField();
   private final ObservableList<PaletteEntry> shown = FXCollections.observableArrayList();
   private final ListView<PaletteEntry> list = new ListView<>(shown);
   private final InputMethodKeyFilter inputMethod = InputMethodKeyFilter.of(field);
   private List<PaletteEntry> all = List.of();
 
+  /**
+   * Whether {@link #all} has the buttons. They are read on demand, because that creates every page.
+   */
+  private boolean hasButtons;
+
   /** Whether the user has chosen an entry by moving to it. */
   private boolean chosen;
 
   private @Nullable Node focusBefore;
 
-  public PaletteView(I18n i18n, Supplier<List<PaletteEntry>> source) {
+  /**
+   * Creates the closed palette.
+   *
+   * @param source the commands
+   * @param views the views whose buttons it finds, too
+   */
+  public PaletteView(
+      I18n i18n, Supplier<List<PaletteEntry>> source, Supplier<List<Foldable.Part>> views) {
+    this.views = views;
     this.source = source;
     setId("palette");
     getStyleClass().add("overlay");
@@ -91,6 +107,7 @@ public final class PaletteView extends StackPane {
   public void open() {
     focusBefore = getScene() == null ? null : getScene().getFocusOwner();
     all = source.get();
+    hasButtons = false;
     field.clear();
     inputMethod.reset();
     filter();
@@ -111,6 +128,10 @@ public final class PaletteView extends StackPane {
 
   private void filter() {
     chosen = false;
+    if (!hasButtons && !field.getText().isBlank()) {
+      hasButtons = true;
+      all = Stream.concat(all.stream(), ButtonEntries.of(views.get(), all).stream()).toList();
+    }
     shown.setAll(PaletteEntry.matching(field.getText(), all));
     list.getSelectionModel().select(0);
     list.scrollTo(0);

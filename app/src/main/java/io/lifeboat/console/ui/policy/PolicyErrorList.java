@@ -6,21 +6,21 @@ import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.List;
 import java.util.function.IntConsumer;
-import javafx.beans.binding.Bindings;
 import javafx.css.PseudoClass;
-import javafx.scene.control.ListCell;
-import javafx.scene.control.ListView;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
-import javafx.scene.layout.Region;
-import org.jspecify.annotations.Nullable;
+import javafx.scene.layout.VBox;
 
-/** Lists errors by line. A click or Enter jumps to the line. */
-final class PolicyErrorList extends ListView<DraftFault> {
+/** Lists errors in full. A click or Enter jumps to the line. */
+final class PolicyErrorList extends ScrollPane {
   private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
-  private static final int MOST_ROWS = 4;
 
   private final I18n i18n;
   private final IntConsumer goTo;
+  private final VBox rows = new VBox();
+  private List<DraftFault> shown = List.of();
 
   PolicyErrorList(I18n i18n, IntConsumer goTo) {
     this.i18n = i18n;
@@ -28,21 +28,11 @@ final class PolicyErrorList extends ListView<DraftFault> {
     setId("policy-faults");
     getStyleClass().add("policy-faults");
     accessibleTextProperty().bind(i18n.bind(PolicyMsg.FAULTS));
-    setCellFactory(list -> new Cell());
-    setMinHeight(Region.USE_PREF_SIZE);
-    setOnKeyPressed(
-        e -> {
-          if (e.getCode() == KeyCode.ENTER) {
-            goToError(getSelectionModel().getSelectedItem());
-            e.consume();
-          }
-        });
-    prefHeightProperty()
-        .bind(
-            Bindings.createDoubleBinding(
-                () -> Math.min(getItems().size(), MOST_ROWS) * getFixedCellSize() + 4,
-                fixedCellSizeProperty(),
-                getItems()));
+    setContent(rows);
+    setFitToWidth(true);
+    setHbarPolicy(ScrollBarPolicy.NEVER);
+    // A scroll pane would ask for the height of unwrapped lines.
+    prefViewportHeightProperty().bind(rows.heightProperty());
     Labels.setShown(this, false);
   }
 
@@ -52,40 +42,35 @@ final class PolicyErrorList extends ListView<DraftFault> {
    * @param stale whether the text has changed since it was checked
    */
   void show(List<DraftFault> found, boolean stale) {
-    if (!getItems().equals(found)) {
-      getItems().setAll(found);
+    if (!shown.equals(found)) {
+      shown = List.copyOf(found);
+      rows.getChildren().setAll(found.stream().map(this::row).toList());
     }
     pseudoClassStateChanged(STALE, stale);
     Labels.setShown(this, !found.isEmpty());
-    refresh();
   }
 
-  private void goToError(@Nullable DraftFault fault) {
-    if (fault != null && fault.line() > 0) {
-      goTo.accept(fault.line());
-    }
-  }
-
-  private final class Cell extends ListCell<DraftFault> {
-    private Cell() {
-      setOnMouseClicked(
+  private Labeled row(DraftFault fault) {
+    Labeled row = Labels.plain();
+    if (fault.line() > 0) {
+      Hyperlink link = new Hyperlink();
+      link.setMnemonicParsing(false);
+      link.setOnAction(e -> goTo.accept(fault.line()));
+      link.setOnKeyPressed(
           e -> {
-            if (!isEmpty()) {
-              goToError(getItem());
+            if (e.getCode() == KeyCode.ENTER) {
+              link.fire();
+              e.consume();
             }
           });
+      row = link;
     }
-
-    @Override
-    protected void updateItem(@Nullable DraftFault fault, boolean empty) {
-      super.updateItem(fault, empty);
-      if (empty || fault == null) {
-        setText(null);
-        setId(null);
-      } else {
-        setText("✕ " + i18n.text(PolicyLabels.of(fault)));
-        setId("policy-fault-" + fault.line());
-      }
-    }
+    row.setId("policy-fault-" + fault.line());
+    row.getStyleClass().add("policy-error");
+    row.setWrapText(true);
+    row.setMinHeight(USE_PREF_SIZE);
+    row.textProperty()
+        .bind(i18n.languageProperty().map(language -> "✕ " + i18n.text(PolicyLabels.of(fault))));
+    return row;
   }
 }

@@ -2,12 +2,15 @@ package io.lifeboat.console.ui.policy;
 
 import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.control.Labels;
 import io.lifeboat.console.ui.i18n.I18n;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
@@ -20,7 +23,7 @@ import org.controlsfx.control.SegmentedButton;
  * The policy editor. It shows the source and one page side by side if both fit. The activation step
  * replaces both.
  */
-public final class PolicyPanel extends BorderPane {
+public final class PolicyPanel extends BorderPane implements Foldable {
   /** The width at which a table fits next to eighty characters. */
   private static final double WIDE_EM = 74;
 
@@ -153,6 +156,18 @@ public final class PolicyPanel extends BorderPane {
       case DRY_RUN -> dryRunScroll;
       case VERSIONS -> versions;
     };
+  }
+
+  @Override
+  public List<Part> parts() {
+    if (stepOpen) {
+      return List.of();
+    }
+    refresh();
+    versions.show();
+    return Stream.of(Page.values())
+        .map(each -> new Part("", content(each), () -> openPage(each)))
+        .toList();
   }
 
   /** Updates the panel while it is visible. */

@@ -37,7 +37,6 @@ import javafx.scene.layout.VBox;
 
 /** Lists the recordings and their actions. */
 public final class RecordingsView extends BorderPane {
-  private static final double HEADER_PX = 14;
   private static final double DETAILS_FROM_PX = 1_100;
   private static final long MICROS_PER_SECOND = 1_000_000;
   private static final double BYTES_PER_MEGABYTE = 1_048_576;
@@ -147,12 +146,17 @@ public final class RecordingsView extends BorderPane {
     TableColumn<RecordingSummary, String> column = new TableColumn<>();
     column.textProperty().bind(i18n.bind(name));
     column.setPrefWidth(width);
+    // The heading stays whole in each language and text size.
     column
         .minWidthProperty()
         .bind(
-            column
-                .textProperty()
-                .map(text -> Fonts.width(text, Fonts.bold(HEADER_PX)) + HEADER_PX));
+            Bindings.createDoubleBinding(
+                () -> {
+                  double px = note.getFont().getSize();
+                  return Fonts.width(column.getText(), Fonts.bold(px)) + 1.5 * px;
+                },
+                column.textProperty(),
+                note.fontProperty()));
     column.setSortable(false);
     column.setReorderable(false);
     column.setCellValueFactory(row -> new ReadOnlyStringWrapper(cell.apply(row.getValue())));

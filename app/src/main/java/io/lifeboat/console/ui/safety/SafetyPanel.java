@@ -51,7 +51,7 @@ public final class SafetyPanel extends BorderPane {
     this.onOpen = onOpen;
     setId("safety");
     getStyleClass().add("safety");
-    setMinSize(280, 150);
+    setMinSize(280, 0);
     VBox body = new VBox(summary);
     body.getStyleClass().add("safety-body");
     summary.setId("safety-summary");

@@ -251,6 +251,7 @@ final class ConsolePanels {
     panels.select(EVENTS);
     events.show(display.shown());
     events.open(sequence);
+    events.focusList();
   }
 
   /** Selects the next or previous event in the log. */

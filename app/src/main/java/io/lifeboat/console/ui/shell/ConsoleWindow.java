@@ -28,6 +28,7 @@ import io.lifeboat.console.ui.frame.MessageLine;
 import io.lifeboat.console.ui.frame.NavigationRail;
 import io.lifeboat.console.ui.frame.Page;
 import io.lifeboat.console.ui.frame.Panels;
+import io.lifeboat.console.ui.frame.Screens;
 import io.lifeboat.console.ui.frame.WindowLayout;
 import io.lifeboat.console.ui.frame.WorkspaceLayout;
 import io.lifeboat.console.ui.fx.Carets;
@@ -121,7 +122,13 @@ public final class ConsoleWindow {
             this::showMessage);
     AlarmBanner alarmBanner = new AlarmBanner(display, alarmActions, i18n);
     status = new StatusBand(actions, display, i18n, alarmBanner, () -> run(ShellCommand.HEAL_ALL));
-    healing = new HealingController(display, actions, alarmActions::submit, this::canLockFaults);
+    healing =
+        new HealingController(
+            display,
+            actions,
+            alarmActions::submit,
+            this::canLockFaults,
+            text -> showMessage(i18n.text(text)));
     Panels all = new Panels(i18n, look, deck -> workspaceLayout().reveal(deck));
     side =
         new SideTabs(
@@ -172,6 +179,7 @@ public final class ConsoleWindow {
             message,
             panels.registry()::describe,
             paletteEntries(alarmActions)::entries,
+            () -> all.parts(display.shown()),
             this::openForTour);
     stageMenu = new StageMenu(display, overlays, i18n, files);
     actions.setOnDataLoss(this::askBeforeDataLoss);
@@ -415,7 +423,8 @@ public final class ConsoleWindow {
     stage.setScene(scene);
     stage.setTitle(user.title());
     stage.setMinWidth(1000);
-    stage.setMinHeight(700);
+    stage.setMinHeight(640);
+    Screens.fit(stage);
     // Esc leaves the presentation mode, and with it the full screen.
     stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
     stage.setFullScreenExitHint("");

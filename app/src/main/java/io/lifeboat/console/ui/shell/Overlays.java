@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
 import io.lifeboat.console.application.training.tour.Tour;
+import io.lifeboat.console.ui.control.Foldable;
 import io.lifeboat.console.ui.control.Lazy;
 import io.lifeboat.console.ui.drill.TeamBar;
 import io.lifeboat.console.ui.frame.MessageLine;
@@ -13,6 +14,7 @@ import io.lifeboat.console.ui.keys.HelpView;
 import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.palette.PaletteView;
 import io.lifeboat.console.ui.tour.TourView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -41,6 +43,7 @@ final class Overlays {
    * @param body the content whose terms the glossary explains
    * @param about the glossary's descriptions of the visible panels
    * @param entries the palette entries
+   * @param panels the panels, whose buttons the palette finds
    * @param openForTour opens the panel that a tour step describes
    */
   Overlays(
@@ -50,12 +53,25 @@ final class Overlays {
       MessageLine message,
       Supplier<List<GlossaryView.PanelDescription>> about,
       Supplier<List<PaletteEntry>> entries,
+      Supplier<List<Foldable.Part>> panels,
       Consumer<Tour> openForTour) {
     this.message = message;
     form.setVisible(false);
     // The keyboard cannot leave an open form.
     body.disableProperty().bind(form.visibleProperty());
-    palette = new PaletteView(i18n, entries);
+    palette =
+        new PaletteView(
+            i18n,
+            entries,
+            () -> {
+              // An open form disables everything behind it.
+              if (form.isVisible()) {
+                return List.of(new Foldable.Part("", form, () -> {}));
+              }
+              List<Foldable.Part> parts = new ArrayList<>(panels.get());
+              parts.add(new Foldable.Part("", body, () -> {}));
+              return parts;
+            });
     help = new HelpView(i18n);
     glossary = new GlossaryView(i18n, body, about);
     tour = new TourView(i18n, openForTour, () -> tourSeen = true);

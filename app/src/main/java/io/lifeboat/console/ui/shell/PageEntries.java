@@ -3,14 +3,9 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
-import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.comparison.ComparisonPanel;
 import io.lifeboat.console.ui.control.Lazy;
-import io.lifeboat.console.ui.data.DataTab;
-import io.lifeboat.console.ui.degradation.DegradationTab;
 import io.lifeboat.console.ui.frame.Panels;
-import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
-import io.lifeboat.console.ui.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.palette.PaletteEntry;
 import io.lifeboat.console.ui.policy.PolicyPanel;
@@ -34,13 +29,7 @@ final class PageEntries {
 
   List<PaletteEntry> entries() {
     List<PaletteEntry> all = new ArrayList<>();
-    for (DataTab tab : DataTab.values()) {
-      add(all, tab.id(), () -> {}, DetectionPanelMsg.CMD_PAGE, Text.of(tab.title()));
-    }
     add(all, "policies", () -> policies.get().openEditor(), PolicyMsg.CMD_OPEN);
-    for (DegradationTab tab : DegradationTab.values()) {
-      add(all, tab.id(), () -> {}, DegradationPanelMsg.CMD_PAGE, Text.of(tab.title()));
-    }
     add(all, "comparison", () -> comparison.get().focusForm(), ComparisonMsg.CMD_OPEN);
     add(
         all,
@@ -50,15 +39,14 @@ final class PageEntries {
     return all;
   }
 
-  private void add(
-      List<PaletteEntry> all, String panel, Runnable turn, MessageKey name, Object... arguments) {
+  private void add(List<PaletteEntry> all, String panel, Runnable turn, MessageKey name) {
     if (panels.has(panel)) {
       Runnable open =
           () -> {
             panels.select(panel);
             turn.run();
           };
-      all.add(new PaletteEntry(i18n.text(name, arguments), "", "", true, open));
+      all.add(new PaletteEntry(i18n.text(name), "", "", true, open));
     }
   }
 }

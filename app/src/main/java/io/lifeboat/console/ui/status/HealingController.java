@@ -5,6 +5,7 @@ import io.lifeboat.console.application.command.healing.HealingProcedure;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.action.ActionItem;
 import io.lifeboat.console.ui.action.Actions;
 import io.lifeboat.console.ui.display.Display;
@@ -29,6 +30,7 @@ public final class HealingController {
   private final Actions actions;
   private final Consumer<AlarmAction> alarms;
   private final BooleanSupplier mayLock;
+  private final Consumer<Text> say;
   private final Set<AlarmAction> acknowledged = new HashSet<>();
   private @Nullable HealingProcedure healing;
   private @Nullable HealingProcedure finished;
@@ -41,9 +43,15 @@ public final class HealingController {
    *
    * @param alarms receives the acknowledgements of cleared alarms
    * @param mayLock whether locked faults stay locked
+   * @param say shows a line
    */
   public HealingController(
-      Display display, Actions actions, Consumer<AlarmAction> alarms, BooleanSupplier mayLock) {
+      Display display,
+      Actions actions,
+      Consumer<AlarmAction> alarms,
+      BooleanSupplier mayLock,
+      Consumer<Text> say) {
+    this.say = say;
     this.display = display;
     this.actions = actions;
     this.alarms = alarms;
@@ -55,7 +63,10 @@ public final class HealingController {
     ActionItem all = actions.healAll();
     if (!all.isPossible()) {
       actions.refuse(new HealAll(reason), Objects.requireNonNull(all.refusal()));
-    } else if (healing == null) {
+      return;
+    }
+    Headline before = report;
+    if (healing == null) {
       long now = System.nanoTime();
       acknowledged.clear();
       healing =
@@ -63,6 +74,12 @@ public final class HealingController {
               display.latest(), reason, mayLock.getAsBoolean(), actions::isPossible, now);
       lookedNanos = now - PERIOD_NANOS;
       advance(now);
+    }
+    // If the band does not change, the click would seem to be lost.
+    if (report != null
+        && (isAfter(report, display.shown())
+            || (before != null && before.sentence().equals(report.sentence())))) {
+      say.accept(report.sentence());
     }
   }
 
@@ -81,6 +98,9 @@ public final class HealingController {
         healing = null;
         finished = current;
         clearsUntilNanos = now + CLEARING_NANOS;
+        if (isAfter(report, display.shown())) {
+          say.accept(report.sentence());
+        }
       }
       return;
     }
@@ -105,22 +125,23 @@ public final class HealingController {
     }
   }
 
+  /** A frozen display shows a moment of which a later report is not true. */
+  private static boolean isAfter(Headline report, ConsoleState shown) {
+    return report.atMicros() != null && report.atMicros() > shown.nowMicros();
+  }
+
   /** The healing report, until a newer event replaces it or it no longer holds. */
   public Headline headline(ConsoleState shown) {
     Headline latest = Headline.of(shown);
     Headline mine = report;
-    if (mine == null) {
+    if (mine == null || isAfter(mine, shown)) {
       return latest;
     }
     Long reported = mine.atMicros();
     Long happened = latest.atMicros();
     boolean replaced = reported != null && happened != null && happened > reported;
     boolean outdated =
-        finished != null
-            && reported != null
-            && shown.nowMicros() >= reported
-            && !mine.abnormal()
-            && !finished.isNormal(shown);
+        finished != null && reported != null && !mine.abnormal() && !finished.isNormal(shown);
     if (healing == null && (replaced || outdated)) {
       report = null;
       return latest;

@@ -49,7 +49,21 @@ class PaletteEntryTest {
     assertThat(
             find(
                 "read-only", entry("Restart each node only", true), entry("Force read-only", true)))
-        .startsWith("Force read-only");
+        .containsExactly("Force read-only");
+    assertThat(
+            find(
+                "overload",
+                entry("Move Drills to a separate window, or load", true),
+                entry("End overload", false)))
+        .as("even if the word's command is disabled")
+        .containsExactly("End overload");
+    assertThat(find("过载", entry("跳过并加载", true), entry("结束过载", false))).containsExactly("结束过载");
+  }
+
+  @Test
+  void findsWordsInAnyOrder() {
+    assertThat(find("n2 kill", entry("Kill n1", true), entry("Kill n2", true)))
+        .containsExactly("Kill n2");
   }
 
   @Test

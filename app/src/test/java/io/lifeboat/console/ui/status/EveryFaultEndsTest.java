@@ -28,10 +28,7 @@ import io.lifeboat.console.application.command.healing.HealingProcedure;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
-import io.lifeboat.console.application.state.NodeView;
 import io.lifeboat.console.application.state.ServiceStatus;
-import io.lifeboat.console.application.state.alarm.AlarmKind;
-import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
@@ -40,7 +37,6 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.nemesis.OfferedFault;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -156,7 +152,7 @@ class EveryFaultEndsTest {
                     List.of(NodeId.of(3))))
             .state();
 
-    assertThat(problems(left, "Back to normal."))
+    assertThat(Healed.problems(left, "Back to normal."))
         .containsExactly(
             "alarm replica-differs/n3",
             "alarm safety-broken/state-machine-safety",
@@ -253,49 +249,9 @@ class EveryFaultEndsTest {
             () -> {
               ConsoleState state = store.latest();
               String report = english(healing.headline(state, 0).sentence());
-              assertThat(problems(state, report)).as(report).isEmpty();
+              assertThat(Healed.problems(state, report)).as(report).isEmpty();
               assertThat(WriteCount.of(state).orElseThrow().written()).isGreaterThan(written);
             });
-  }
-
-  /**
-   * Only two alarms may remain, and only if the report names them, because they are about the past:
-   * frequent elections, and wrong answers of a leader that applied a write wrongly.
-   */
-  private static List<String> problems(ConsoleState state, String report) {
-    List<String> problems = new ArrayList<>();
-    boolean answeredWrongly =
-        report.contains("Linearizability is broken")
-            && state.commands().stream()
-                .anyMatch(each -> each.command() instanceof NemesisCommand.ApplyWrongly);
-    boolean flapped = report.contains("the leader changed three times");
-    for (AlarmLine alarm : state.alarms().active()) {
-      boolean named =
-          alarm.key().kind() == AlarmKind.LEADER_FLAPPING
-              ? flapped
-              : answeredWrongly && alarm.key().id().equals("safety-broken/linearizability");
-      if (alarm.clearedMicros() == null && !named) {
-        problems.add("alarm " + alarm.key().id());
-      }
-    }
-    String band = english(StatusModel.of(state).state());
-    if (!band.equals(answeredWrongly ? "At risk" : "Up")) {
-      problems.add("band " + band);
-    }
-    if (!answeredWrongly && WriteCount.of(state).map(WriteCount::lost).isEmpty()) {
-      problems.add("lost writes not known");
-    }
-    List<NodeView> members =
-        state.nodes().stream().filter(node -> state.members().isMember(node.node())).toList();
-    if (!members.stream()
-        .allMatch(
-            node -> node.digest() != null && node.digest().equals(members.getFirst().digest()))) {
-      problems.add("checksums not equal");
-    }
-    if (report.contains("Not healed") && !flapped && !answeredWrongly) {
-      problems.add("not healed");
-    }
-    return problems;
   }
 
   private ConsoleState awaitState(String what, Predicate<ConsoleState> condition) {

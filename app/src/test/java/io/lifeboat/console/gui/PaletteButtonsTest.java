@@ -1,0 +1,106 @@
+package io.lifeboat.console.gui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.palette.ButtonEntries;
+import io.lifeboat.console.ui.palette.PaletteEntry;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import javafx.scene.control.ListView;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The palette finds a button by its label, wherever the button is. */
+class PaletteButtonsTest extends WholeWindowTest {
+  private final ScriptedCluster cluster = new ScriptedCluster(5, true);
+
+  @BeforeEach
+  void openWindow() throws Exception {
+    openWithAllPages(cluster, 1280, 640);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
+  void findsButtonsOfAllPagesFromAnotherPage(Language language) throws Exception {
+    language(language);
+    Set<String> labels = new TreeSet<>();
+    visitEveryView(
+        view ->
+            labels.addAll(
+                onFx(
+                    () ->
+                        Clipping.shownIn(stage().getScene().getRoot())
+                            .filter(node -> !isInACell(node) && !node.isDisabled())
+                            .map(ButtonEntries::labelOf)
+                            .filter(label -> !label.isEmpty())
+                            .toList())));
+    assertThat(labels).hasSizeGreaterThan(150);
+
+    // In a new window, no page but the first has been created.
+    endClass();
+    closeWindow();
+    openWithAllPages(new ScriptedCluster(5, true), 1280, 640);
+    language(language);
+    press(KeyCode.CONTROL, KeyCode.K);
+
+    assertThat(onFx(() -> labels.stream().filter(label -> !isFirstFor(label)).toList())).isEmpty();
+  }
+
+  private boolean isFirstFor(String label) {
+    List<String> found = search(label);
+    return !found.isEmpty()
+        && found
+            .getFirst()
+            .replace("…", "")
+            .strip()
+            .equalsIgnoreCase(label.replace("…", "").strip());
+  }
+
+  private List<String> search(String query) {
+    ((TextField) find("palette-field")).setText(query);
+    return ((ListView<?>) find("palette-list"))
+        .getItems().stream().map(entry -> ((PaletteEntry) entry).name()).toList();
+  }
+
+  @Test
+  void pressesButtonOfStripFromAnotherPage() throws Exception {
+    click("show-drills");
+    press(KeyCode.CONTROL, KeyCode.K);
+    type("overload");
+    shot("palette-overload");
+    assertThat(onFx(() -> search("overload")))
+        .startsWith("Overload")
+        .allMatch(name -> name.contains("verload"));
+    press(KeyCode.ENTER);
+
+    assertThat(cluster.asked()).singleElement().isInstanceOf(NemesisCommand.Overload.class);
+    assertThat(onFx(() -> isThere("quick-overload"))).isTrue();
+  }
+
+  @Test
+  void opensPageAndTabThatWereNeverShown() throws Exception {
+    press(KeyCode.CONTROL, KeyCode.K);
+    type("versions");
+    assertThat(onFx(() -> isThere("quick-overload"))).as("a search opens nothing").isTrue();
+    press(KeyCode.ENTER);
+
+    await("the versions", () -> ((ToggleButton) find("policy-page-versions")).isSelected());
+    assertThat(cluster.asked()).isEmpty();
+  }
+
+  @Test
+  void listsButtonAndItsCommandOnce() throws Exception {
+    press(KeyCode.CONTROL, KeyCode.K);
+
+    assertThat(onFx(() -> search("heal all"))).containsOnlyOnce("Heal all");
+    assertThat(onFx(() -> search("data"))).containsOnlyOnce("Data");
+  }
+}

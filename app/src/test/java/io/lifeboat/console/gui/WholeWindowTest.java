@@ -1,0 +1,151 @@
+package io.lifeboat.console.gui;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.console.application.recording.Recordings;
+import io.lifeboat.console.application.training.classroom.InstructorClassController;
+import io.lifeboat.console.application.training.classroom.TraineeClassController;
+import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.DrillFiles;
+import io.lifeboat.console.application.training.drill.DrillHistory;
+import io.lifeboat.console.bootstrap.RunRecording;
+import io.lifeboat.console.ui.classroom.ClassBanner;
+import io.lifeboat.console.ui.classroom.ClassPage;
+import io.lifeboat.console.ui.fx.FxThread;
+import io.lifeboat.console.ui.i18n.I18n;
+import io.lifeboat.console.ui.shell.ConsoleWindow;
+import java.net.InetAddress;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import javafx.event.ActionEvent;
+import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.ToggleButton;
+import org.junit.jupiter.api.AfterEach;
+
+/** A window with all of an operator's pages. It stays on its cluster, and in the test's folder. */
+abstract class WholeWindowTest extends GuiTest {
+  /** The ids of the buttons that open a page, a tab or a detail. */
+  private static final Pattern OPENER =
+      Pattern.compile("show-.*|open-.*|.*-page-.*|faults-(set-up|active)|more-actions");
+
+  /** How often the user has asked for another cluster, such as that of a drill. */
+  final AtomicInteger departures = new AtomicInteger();
+
+  private InstructorClassController teaching;
+
+  /** What a test does with a view that is on the screen. */
+  interface Visitor {
+    void visit(String opener) throws Exception;
+  }
+
+  void openWithAllPages(Cluster cluster, int width, int height) throws Exception {
+    recording = RunRecording.start(new Recordings(folder.resolve("recordings")), cluster);
+    open(cluster, width, height);
+    await("a leader", () -> state().service().leaderReady());
+    DrillController desk =
+        DrillController.of(
+            (drill, seed) -> depart(),
+            new DrillFiles(folder.resolve("drills")),
+            new DrillHistory(folder.resolve("history")),
+            FxThread::later);
+    desk.setOnLead(this::depart);
+    onFx(
+        () -> {
+          ConsoleWindow window = console().window();
+          window.setDrills(desk, false);
+          window.setIncidents(drill -> depart(), demo -> depart());
+          window.enableClusterSwitching(settings -> depart(), demo -> depart());
+          addClassPage(desk);
+          return null;
+        });
+    await("the drills", () -> !desk.entries().isEmpty());
+    awaitFrames();
+  }
+
+  private void depart() {
+    departures.incrementAndGet();
+  }
+
+  private void addClassPage(DrillController drills) {
+    teaching =
+        new InstructorClassController(folder, (file, name) -> {}, Runnable::run, Runnable::run);
+    TraineeClassController attending =
+        new TraineeClassController(
+            folder,
+            new TraineeClassController.WindowControl() {
+              @Override
+              public boolean openDrill(Drill drill, long seed) {
+                return false;
+              }
+
+              @Override
+              public void setBlocked(boolean on) {}
+            },
+            Runnable::run,
+            Runnable::run);
+    I18n i18n = console().i18n();
+    console()
+        .window()
+        .setClassroom(
+            () -> onLoopback(new ClassPage(teaching, attending, drills, files, i18n)),
+            new ClassBanner(attending, i18n));
+  }
+
+  /** A class that a test opens must not be reachable from the network. */
+  @SuppressWarnings("unchecked")
+  private static ClassPage onLoopback(ClassPage page) {
+    page.addEventFilter(
+        ActionEvent.ACTION,
+        e -> {
+          if (e.getTarget() instanceof Node button && "class-open".equals(button.getId())) {
+            ((ComboBox<InetAddress>) page.lookup("#class-address"))
+                .setValue(InetAddress.getLoopbackAddress());
+          }
+        });
+    return page;
+  }
+
+  @AfterEach
+  void endClass() {
+    if (teaching != null) {
+      teaching.close();
+    }
+  }
+
+  /** Opens every page, and each of its tabs and details, by clicks. */
+  void visitEveryView(Visitor visitor) throws Exception {
+    visitViews(new HashSet<>(), visitor);
+  }
+
+  private void visitViews(Set<String> known, Visitor visitor) throws Exception {
+    List<String> openers =
+        onFx(
+            () ->
+                Clipping.shownIn(stage().getScene().getRoot())
+                    .filter(node -> node instanceof ToggleButton && !node.isDisabled())
+                    .filter(node -> node.getId() != null && OPENER.matcher(node.getId()).matches())
+                    .map(Node::getId)
+                    .sorted(Comparator.comparingInt(this::levelOf))
+                    .filter(known::add)
+                    .toList());
+    for (String id : openers) {
+      if (!onFx(() -> ((ToggleButton) find(id)).isSelected())) {
+        reveal(id);
+        click(id);
+      }
+      awaitFrames();
+      visitor.visit(id);
+      visitViews(known, visitor);
+    }
+  }
+
+  /** Details come before tabs, and tabs before pages, because the latter replace the former. */
+  private int levelOf(String id) {
+    return find("rail").lookup("#" + id) != null ? 2 : id.startsWith("show-") ? 1 : 0;
+  }
+}
