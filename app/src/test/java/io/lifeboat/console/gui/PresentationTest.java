@@ -241,9 +241,24 @@ class PresentationTest extends GuiTest {
       press(key);
     }
 
+    press(KeyCode.CONTROL, KeyCode.K);
+
     await("why not", () -> textOf("message").contains("controls the cluster"));
+    assertThat(onFx(() -> isThere("palette-field"))).isFalse();
     assertThat(cluster.asked()).isEmpty();
     assertThat(onFx(() -> isThere("stage-logs"))).isTrue();
+  }
+
+  @Test
+  void paletteCannotPutPageOnStage() throws Exception {
+    present(1440, 900);
+
+    press(KeyCode.CONTROL, KeyCode.K);
+    await("the palette", () -> isThere("palette-field"));
+    type("security");
+    press(KeyCode.ENTER);
+
+    await("the ring", () -> !isThere("palette-field") && isThere("node-n1"));
   }
 
   @Test

@@ -43,7 +43,7 @@ final class FuzzyMatcher {
     return scoreLetters(typed, name) < 0 ? Match.NONE : Match.LETTERS;
   }
 
-  /** Nobody types the ellipsis of "Custom…". */
+  /** Users do not type the ellipsis of "Custom…". */
   private static String normalize(String text) {
     return text.replace("…", "").strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
   }

@@ -137,6 +137,7 @@ public final class Presentation {
       demo = null;
       display.overrideShownState(null);
       host.stage().setRight(null);
+      pictures.setInteractive(true);
     }
   }
 

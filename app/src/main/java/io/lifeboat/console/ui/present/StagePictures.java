@@ -60,24 +60,26 @@ final class StagePictures {
 
   void select(StagePicture next) {
     picture = next;
+    host.stage().setRight(null);
+    putIntoWindow();
+  }
+
+  private void putIntoWindow() {
     host.showPicture(
-        switch (next) {
+        switch (picture) {
           case RING, LOG -> null;
           case REPLICAS -> replicas.get();
           case TRAFFIC -> traffic.get();
         });
-    host.stage().setRight(null);
   }
 
-  /** In a demonstration, the switches only show their state. */
+  /** In a demonstration, the pictures take no clicks, and the switches show no keys. */
   void setInteractive(boolean on) {
+    host.stage().setMouseTransparent(!on);
     traffic
         .ifCreated()
         .ifPresent(
-            view -> {
-              view.pseudoClassStateChanged(PseudoClass.getPseudoClass("scripted"), !on);
-              view.setMouseTransparent(!on);
-            });
+            view -> view.pseudoClassStateChanged(PseudoClass.getPseudoClass("scripted"), !on));
   }
 
   void flipSwitch(int number) {
@@ -85,6 +87,7 @@ final class StagePictures {
   }
 
   void show(ConsoleState state) {
+    putIntoWindow(); // A command of the palette may have opened a page.
     if (picture == StagePicture.REPLICAS) {
       replicas.get().show(state);
     } else if (picture == StagePicture.TRAFFIC) {

@@ -96,7 +96,11 @@ final class CommandDispatcher {
       case HELP -> parts.overlays.toggleHelp();
       case GLOSSARY -> parts.overlays.toggleGlossary();
       case TOUR -> startTour();
-      case PALETTE -> parts.overlays.palette().open();
+      case PALETTE -> {
+        if (parts.presentation.requireFreeStage()) {
+          parts.overlays.palette().open();
+        }
+      }
       case HEAL_ALL -> {
         if (parts.presentation.requireFreeStage()) {
           parts.healing.start("");

@@ -113,9 +113,12 @@ final class WindowBody extends BorderPane implements PresentationHost {
 
   @Override
   public void showPicture(@Nullable Node picture) {
-    panels.select(ConsolePanels.CLUSTER);
-    stage.setCenter(picture == null ? page : picture);
-    if (picture != null) {
+    if (!panels.isOnScreen(ConsolePanels.CLUSTER) && picture == null) {
+      panels.select(ConsolePanels.CLUSTER);
+    }
+    Node next = picture == null ? page : picture;
+    if (!next.equals(stage.getCenter())) {
+      stage.setCenter(next);
       stage.requestFocus();
     }
   }
