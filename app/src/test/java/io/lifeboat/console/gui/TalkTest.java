@@ -12,6 +12,7 @@ import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.SampleDemo;
+import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.bootstrap.VisitedConsole;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,8 @@ import org.testfx.api.FxToolkit;
 @Timeout(1_200)
 class TalkTest extends GuiTest {
   static final List<String> NAMES = BuiltInDemos.NAMES;
+
+  static final List<String> INCIDENTS = BuiltInIncidents.NAMES;
 
   private static final long SEED = Long.getLong("seed", 50);
 
@@ -105,6 +108,32 @@ class TalkTest extends GuiTest {
     leave();
   }
 
+  @Tag("slow")
+  @ParameterizedTest
+  @FieldSource("INCIDENTS")
+  void clickerAloneGetsThroughIncident(String name) throws Exception {
+    playPrelude(new Random(SEED + name.hashCode()));
+    click("present-" + name);
+    int parts = BuiltInIncidents.load(name).demo().parts().size();
+    for (int number = 1; number <= parts; number++) {
+      awaitPart(" · " + number + " of " + parts, name);
+      assertThat(onFx(() -> find("caption").isDisabled())).as("a dialog is open").isFalse();
+      if (number == 1) {
+        assertThat(
+                onFx(() -> !isThere("stage-leaderless") || textOf("stage-leaderless").equals("–")))
+            .as("a handover is no failover")
+            .isTrue();
+      }
+      Awaitility.await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
+      shot("talk-%s-%02d".formatted(name, number));
+      press(KeyCode.PAGE_DOWN);
+    }
+    await("the card", () -> isThere("closing-card"));
+    shot("talk-" + name + "-card");
+    await("clients are served", () -> stores.getLast().latest().service().leaderReady());
+    leave();
+  }
+
   @Test
   void claimOfThreeRunningNodesFindsFourth() {
     Predicate<ConsoleState> claim =
@@ -151,15 +180,7 @@ class TalkTest extends GuiTest {
       String place = " · " + number + " of " + parts.size();
       String what = name + place + ", seed " + SEED;
       Predicate<ConsoleState> claim = claims.get(number - 1);
-      Awaitility.await(what)
-          .atMost(Duration.ofMinutes(3))
-          .until(
-              () ->
-                  onFx(
-                      () ->
-                          textOf("caption-line").contains(place)
-                              && !textOf("caption-line").contains("waiting")));
-      assertThat(onFx(() -> textOf("caption-line"))).as(what).doesNotContain("not seen");
+      awaitPart(place, what);
       boolean isReplay = parts.get(number - 1).again() != null;
       await(
           what + ", live or slow",
@@ -187,6 +208,18 @@ class TalkTest extends GuiTest {
     String line = onFx(() -> textOf("closing-writes"));
     assertThat(line).endsWith(" 0 lost");
     assertThat(Long.parseLong(line.replaceAll(" .*|,", ""))).isBetween(1L, written);
+  }
+
+  private void awaitPart(String place, String what) throws Exception {
+    Awaitility.await(what)
+        .atMost(Duration.ofMinutes(3))
+        .until(
+            () ->
+                onFx(
+                    () ->
+                        textOf("caption-line").contains(place)
+                            && !textOf("caption-line").contains("waiting")));
+    assertThat(onFx(() -> textOf("caption-line"))).as(what).doesNotContain("not seen");
   }
 
   private void assertClaim(Predicate<ConsoleState> claim, String what) {

@@ -26,9 +26,9 @@ public final class MessageLine extends Label {
     clear();
   }
 
-  /** On the stage the caption is at the bottom, so messages stand at the top. */
+  /** On the stage, a message covers the small line below the caption, and not the picture. */
   public void setPresenting(boolean on) {
-    StackPane.setAlignment(this, on ? Pos.TOP_CENTER : Pos.BOTTOM_CENTER);
+    setMaxWidth(on ? Double.MAX_VALUE : 820);
     pseudoClassStateChanged(PRESENTED, on);
   }
 

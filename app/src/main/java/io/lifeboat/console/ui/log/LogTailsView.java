@@ -84,7 +84,11 @@ public final class LogTailsView extends Region {
       g.setFont(Fonts.of(em));
       g.setFill(palette.muted());
       g.setTextAlign(TextAlignment.LEFT);
-      g.fillText(i18n.text(PictureMsg.LOGS_ENDS_AT, row.lastIndex()), NAME_EMS * em, y + step / 2);
+      g.fillText(
+          i18n.text(PictureMsg.LOGS_ENDS_AT, row.lastIndex()),
+          NAME_EMS * em,
+          y + step / 2,
+          getWidth() - (NAME_EMS + CHECKSUM_EMS) * em);
       return;
     }
     double width = Math.floor((getWidth() - (NAME_EMS + CHECKSUM_EMS) * em) / (COLUMNS + 1));

@@ -44,7 +44,7 @@ public enum QuickFault {
     return "quick-" + label.key();
   }
 
-  FrameMsg label() {
+  public FrameMsg label() {
     return label;
   }
 

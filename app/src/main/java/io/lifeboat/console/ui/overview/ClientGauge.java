@@ -48,8 +48,10 @@ final class ClientGauge {
     RequestRates total = traffic == null ? RequestRates.NONE : traffic.total();
     long refused = Math.round(total.refused());
     long timedOut = Math.round(total.timedOut());
-    // What is normal says nothing.
-    gauge.setVisible(traffic != null && (refused + timedOut > 0 || traffic.queueShare() > 0.25));
+    // What is normal says nothing, and an election needs the middle of the ring for its votes.
+    boolean isElecting = state.service().leader() == null && state.service().margin() >= 0;
+    gauge.setVisible(
+        traffic != null && !isElecting && (refused + timedOut > 0 || traffic.queueShare() > 0.25));
     if (traffic != null && gauge.isVisible()) {
       bar.show(traffic.queueShare());
       Labels.setTroubled(bar, traffic.isCongested());

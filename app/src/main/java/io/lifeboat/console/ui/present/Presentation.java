@@ -75,7 +75,8 @@ public final class Presentation {
     this.i18n = i18n;
     this.look = look;
     this.host = host;
-    this.submit = actions::submit;
+    // The author of a demonstration has decided already, so no step asks for confirmation.
+    this.submit = actions::confirm;
     this.say = say;
     pictures = new StagePictures(host, actions, i18n, look);
     card = new ClosingCard(i18n);

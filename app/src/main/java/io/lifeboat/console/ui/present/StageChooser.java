@@ -27,7 +27,7 @@ public final class StageChooser extends StackPane {
   private final I18n i18n;
   private final Consumer<Demo> demonstrate;
   private final CheckBox auto = new CheckBox();
-  private final Label problem = Labels.wrapping("kit-sentence");
+  private final Label problem = Labels.wrapping();
   private final Button free;
 
   public StageChooser(
@@ -68,7 +68,6 @@ public final class StageChooser extends StackPane {
     HBox last = new HBox(auto, close);
     last.setAlignment(Pos.CENTER_LEFT);
     problem.setId("present-problem");
-    Labels.setTroubled(problem, true);
     Labels.setShown(problem, false);
     Label note = Labels.wrapping("muted");
     note.setText(i18n.text(PresentMsg.CHOOSER_NOTE));

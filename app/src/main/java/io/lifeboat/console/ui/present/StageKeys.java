@@ -5,6 +5,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.PresentMsg;
 import io.lifeboat.console.ui.nemesis.QuickFault;
 import java.util.Locale;
 import java.util.Map;
@@ -99,7 +100,13 @@ public final class StageKeys implements Predicate<KeyEvent> {
     ConsoleState state = display.latest();
     fault
         .command(state, display.faultDurationMsProperty().get())
-        .ifPresentOrElse(submit, () -> say.accept(fault.unavailableReason(state)));
+        .ifPresentOrElse(
+            submit,
+            () ->
+                say.accept(
+                    state.service().leader() == null
+                        ? Text.of(PresentMsg.KEY_NEEDS_LEADER, Text.of(fault.label()))
+                        : fault.unavailableReason(state)));
     if (fault == QuickFault.DAMAGE_DATA) {
       pictures.select(StagePicture.REPLICAS);
     } else if (fault == QuickFault.OVERLOAD) {

@@ -81,6 +81,9 @@ public record Headline(
     if (state.phase() == Phase.BLANK || state.phase() == Phase.STARTING) {
       return ofStartup(state);
     }
+    if (state.phase() == Phase.STOPPED) {
+      return new Headline(Text.of(FactsMsg.CLUSTER_STOPPED), null, false, null);
+    }
     Headline news = ofPresent(state);
     if (state.ledger().hidden()) {
       return news.withSuggestedCommand(null);

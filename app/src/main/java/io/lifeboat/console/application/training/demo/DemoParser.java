@@ -19,6 +19,8 @@ import io.lifeboat.console.application.training.demo.Demo.Part;
 import io.lifeboat.console.application.training.drill.BilingualText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parses a demonstration. An error is reported with its line and column. */
 public final class DemoParser {
@@ -28,6 +30,8 @@ public final class DemoParser {
       List.of("id", "title", "minutes", "algorithm", "nodes", "parts");
   private static final List<String> PART =
       List.of("say", "show", "do", "until", "atMostMs", "restMs", "again");
+  private static final Pattern UNKNOWN_PLACEHOLDER =
+      Pattern.compile("\\{(?!(leader|lost|damaged|term)\\})\\p{Alpha}+\\}");
   private static final int MAX_NODES = 9;
   private static final int MAX_PARTS = 100;
   private static final int MAX_STEPS = 10;
@@ -78,8 +82,13 @@ public final class DemoParser {
         steps.add(step);
       }
     }
+    BilingualText say = BilingualText.read(file, part, "say", MAX_CAPTION_CHARS);
+    Matcher unknown = UNKNOWN_PLACEHOLDER.matcher(say.english() + " " + say.chinese());
+    if (unknown.find()) {
+      throw part.problem(part.place("say"), FileError.UNKNOWN_WORD.of(unknown.group(), "say"));
+    }
     return new Part(
-        BilingualText.read(file, part, "say", MAX_CAPTION_CHARS),
+        say,
         StagePicture.read(part),
         steps,
         part.has("until") ? part.constant("until", Condition.class) : Condition.NOTHING,

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.demo;
 
+import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -27,7 +28,9 @@ public final class DemoTally {
     }
     if (electedAfterMicros == null) {
       RecentFacts.lastElection(state)
-          .filter(each -> each.startedAtMicros() > noQuorumMicros)
+          .filter(
+              each ->
+                  each.startedAtMicros() > noQuorumMicros && each.cause() != FailoverCause.TRANSFER)
           .ifPresent(
               each ->
                   electedAfterMicros = RecentFacts.electedMicros(each) - each.startedAtMicros());

@@ -25,8 +25,10 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.command.QuorumForecast;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.util.List;
@@ -35,6 +37,13 @@ import org.junit.jupiter.api.Test;
 
 /** What the sentence under the ring says, from facts alone. */
 class HeadlineTest {
+  @Test
+  void stoppedClusterHasNoLeader() {
+    ConsoleState stopped = Facts.healthy(3).add(new Fact.ClusterStopped()).state();
+
+    assertThat(Headline.of(stopped).sentence().key()).isEqualTo(FactsMsg.CLUSTER_STOPPED);
+  }
+
   private static final NodeId N2 = NodeId.of(2);
 
   private static String said(Facts facts) {

@@ -211,6 +211,15 @@ class DemoTest {
   }
 
   @Test
+  void refusesMisspeltPlaceholder() {
+    assertThatThrownBy(
+            () ->
+                DemoParser.parse(
+                    "demo.json", "{\"title\": \"T\", \"parts\": [{\"say\": \"{leeder} leads\"}]}"))
+        .hasMessageContaining("{leeder}");
+  }
+
+  @Test
   void reportsErrorWithLocation() {
     assertThatThrownBy(
             () ->
