@@ -169,6 +169,10 @@ final class SessionManager {
 
   /** A booth is not recorded, because its runs would push out the user's recordings. */
   Session ofDemo(Demo demo) {
+    if (demo.isAuto()) {
+      // The collector would rather grow the heap than free the clusters of earlier rounds.
+      System.gc();
+    }
     ClusterConfig config = demo.cluster().apply(own.seed());
     return Session.of(
         beginning.clusters().apply(config.withAccess(own.access())),

@@ -37,13 +37,6 @@ import org.junit.jupiter.api.Test;
 
 /** What the sentence under the ring says, from facts alone. */
 class HeadlineTest {
-  @Test
-  void stoppedClusterHasNoLeader() {
-    ConsoleState stopped = Facts.healthy(3).add(new Fact.ClusterStopped()).state();
-
-    assertThat(Headline.of(stopped).sentence().key()).isEqualTo(FactsMsg.CLUSTER_STOPPED);
-  }
-
   private static final NodeId N2 = NodeId.of(2);
 
   private static String said(Facts facts) {
@@ -296,5 +289,12 @@ class HeadlineTest {
     facts.add(new Fact.RoleChanged(N2, Role.PROMOTABLE, 0));
 
     assertThat(facts.state().service().margin()).isZero();
+  }
+
+  @Test
+  void stoppedClusterHasNoLeader() {
+    ConsoleState stopped = Facts.healthy(3).add(new Fact.ClusterStopped()).state();
+
+    assertThat(Headline.of(stopped).sentence().key()).isEqualTo(FactsMsg.CLUSTER_STOPPED);
   }
 }
