@@ -11,6 +11,7 @@ import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.log.SlotsPanel;
 import io.lifeboat.console.ui.replicas.ReplicasPicture;
 import io.lifeboat.console.ui.theme.Appearance;
+import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.scene.layout.Region;
 
@@ -20,6 +21,9 @@ final class StagePictures {
   private static final double WIDTH_EMS = 85;
 
   private static final double HEIGHT_EMS = 37;
+
+  /** The text sizes that the style sheet has, in pixels. */
+  private static final List<Integer> SIZES = List.of(11, 12, 13, 15, 16, 18, 20, 22, 26, 30, 44);
 
   private final PresentationHost host;
   private final Lazy<FigureColumn> figures;
@@ -47,8 +51,13 @@ final class StagePictures {
     Runnable fit =
         () -> {
           double px = Math.min(host.stage().getWidth() / WIDTH_EMS, view.getHeight() / HEIGHT_EMS);
-          view.setStyle("-fx-font-size: " + Math.max(11, (int) px) + "px;");
+          int size = SIZES.stream().filter(each -> each <= px).reduce(SIZES.getFirst(), Math::max);
+          SIZES.forEach(
+              each ->
+                  view.pseudoClassStateChanged(
+                      PseudoClass.getPseudoClass("px" + each), each == size));
         };
+    view.getStyleClass().add("stage-picture");
     view.heightProperty().subscribe(fit);
     host.stage().widthProperty().subscribe(fit);
     return view;

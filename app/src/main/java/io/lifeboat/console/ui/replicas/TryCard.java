@@ -35,8 +35,8 @@ final class TryCard extends Card {
   private final TextField key = new TextField(EXAMPLE_KEY);
   private final TextField value = new TextField(EXAMPLE_VALUE);
   private final NodeChooser source = new NodeChooser("read-from");
-  private final Label sentence = Labels.plain("kit-sentence");
-  private final Label details = Labels.plain("muted");
+  private final Label sentence = Labels.wrapping("kit-sentence");
+  private final Label details = Labels.wrapping("muted");
 
   /** Why the last request was not even sent. */
   private @Nullable Text refusal;

@@ -77,6 +77,8 @@ final class NodeTable extends GridPane {
   private Labeled name(NodeId node) {
     Hyperlink link = new Hyperlink(node.value());
     link.setOnAction(e -> display.selectedProperty().set(node));
+    link.disableProperty().bind(display.selectedProperty().isEqualTo(node));
+    link.getStyleClass().add("node-link");
     Labeled name = node.isClient() ? new Label(node.value()) : link;
     name.setMinWidth(USE_PREF_SIZE);
     return name;
