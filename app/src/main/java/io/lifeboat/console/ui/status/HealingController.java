@@ -58,7 +58,7 @@ public final class HealingController {
     this.mayLock = mayLock;
   }
 
-  /** Starts healing, unless it is already in progress. */
+  /** Starts healing, unless it is in progress and no fault has come since. */
   public void start(String reason) {
     ActionItem all = actions.healAll();
     if (!all.isPossible()) {
@@ -66,7 +66,7 @@ public final class HealingController {
       return;
     }
     Headline before = report;
-    if (healing == null) {
+    if (healing == null || healing.isOvertaken(display.latest())) {
       long now = System.nanoTime();
       acknowledged.clear();
       healing =

@@ -145,6 +145,11 @@ public final class HealingProcedure {
                         || Outcome.isPartlyDone(asked.outcome())));
   }
 
+  /** Whether a fault was injected after its start. It reverts faults only once. */
+  public boolean isOvertaken(ConsoleState state) {
+    return state.faults().stream().anyMatch(fault -> fault.sinceMicros() > startedMicros);
+  }
+
   /** Whether everything is back to normal or the remaining steps were abandoned. */
   public boolean isFinished() {
     return over;
