@@ -20,7 +20,8 @@ public final class DemoTally {
 
   void observe(ConsoleState state) {
     DamageProgress progress = state.detection().replicas().damage();
-    if (progress != null && progress.foundMicros() != null) {
+    // A wiped disk is found only when the speaker has its node started.
+    if (progress != null && progress.damage().isInMemory() && progress.foundMicros() != null) {
       foundAfterMicros = progress.foundMicros() - progress.damage().atMicros();
     }
     if (state.service().marginKnown() && state.service().margin() < 0) {
@@ -51,7 +52,7 @@ public final class DemoTally {
     }
   }
 
-  /** How long the cluster took to find the last damage; null if it found none. */
+  /** How long the cluster took to find the last wrong value; null if it found none. */
   public @Nullable Long foundAfterMicros() {
     return foundAfterMicros;
   }
