@@ -52,7 +52,7 @@ final class CodeView extends BorderPane {
     area.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     setCenter(new VirtualizedScrollPane<>(area));
     getStyleClass().add("policy-code-box");
-    setMinHeight(90);
+    setMinHeight(0);
     replace(first);
   }
 

@@ -56,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsolePanels {
   static final String CLUSTER = "cluster";
   static final String EVENTS = "occurrences";
-  private static final String DATA = "data";
+  static final String DATA = "data";
 
   /** The panels in which most of the picture changes with every drawing. */
   private static final Set<String> COSTLY = Set.of(DATA, WindowLayout.LINKS, "timeline");

@@ -44,6 +44,7 @@ final class SideTabs {
   private final TabGroup tabs;
   private final FaceplateView faceplate;
   private final Lazy<NemesisView> nemesis;
+  private final Hyperlink openLog = new Hyperlink();
   private final LogTailsView logEnds;
   private final VBox pane;
 
@@ -111,16 +112,15 @@ final class SideTabs {
   }
 
   private VBox createLogsSection() {
-    Hyperlink open = new Hyperlink();
-    open.setId("log-ends-open");
-    open.textProperty().bind(i18n.bind(PictureMsg.LOGS));
-    open.accessibleHelpProperty().bind(i18n.bind(PictureMsg.LOGS_OPEN));
-    open.setOnAction(e -> panels.select(DataTab.LOG.id()));
-    logEnds.setOnMouseClicked(e -> open.fire());
+    openLog.setId("log-ends-open");
+    openLog.textProperty().bind(i18n.bind(PictureMsg.LOGS));
+    openLog.accessibleHelpProperty().bind(i18n.bind(PictureMsg.LOGS_OPEN));
+    openLog.setOnAction(e -> panels.select(DataTab.LOG.id()));
+    logEnds.setOnMouseClicked(e -> openLog.fire());
     Label checksum = new Label();
     checksum.textProperty().bind(i18n.bind(PictureMsg.LOGS_CHECKSUM));
     checksum.getStyleClass().add("column-head");
-    VBox box = new VBox(new BorderPane(null, null, checksum, null, open), logEnds);
+    VBox box = new VBox(new BorderPane(null, null, checksum, null, openLog), logEnds);
     box.getStyleClass().add("log-ends");
     box.setMinHeight(Region.USE_PREF_SIZE);
     return box;
@@ -142,6 +142,9 @@ final class SideTabs {
   void show(ConsoleState shown) {
     if (pane.getScene() != null) {
       logEnds.show(shown);
+      openLog.setDisable(
+          panels.isOnScreen(ConsolePanels.DATA)
+              && DataTab.LOG.id().equals(panels.selectedPanels().get(ConsolePanels.DATA)));
     }
   }
 

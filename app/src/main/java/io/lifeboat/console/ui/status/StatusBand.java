@@ -20,6 +20,7 @@ import io.lifeboat.console.ui.control.ActionButton;
 import io.lifeboat.console.ui.control.IconButtons;
 import io.lifeboat.console.ui.control.SteadyButton;
 import io.lifeboat.console.ui.display.Display;
+import io.lifeboat.console.ui.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.i18n.FrameMsg;
 import io.lifeboat.console.ui.i18n.I18n;
 import io.lifeboat.console.ui.i18n.UiMsg;
@@ -202,6 +203,8 @@ public final class StatusBand extends VBox {
         switch (command) {
           case RebuildNode(NodeId node) -> Text.of(CommandMsg.ACTION_REPAIR, node);
           case SwitchCommand.ActivatePolicy _ -> Text.of(HealingMsg.RESET_POLICY);
+          case SwitchCommand.ForceSwitch _, SwitchCommand.ChooseLevel _ ->
+              Text.of(DegradationPanelMsg.BACK_TO_AUTO);
           case OperatorCommand.SetWorkload _ -> Text.of(HealingMsg.RESET_LOAD);
           case NemesisCommand.RevertFault(String id)
               when display
